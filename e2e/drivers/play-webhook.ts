@@ -117,7 +117,9 @@ export async function tryWebhook(studio: StudioDriver): Promise<void> {
   const { label, nextBlock } = read('Try it, and publish it');
   await studio.fromRunMenu(label('Try the DAG'));
   await page.getByRole('button', { name: label('Try with Yes') }).click();
-  await expect(page.getByTestId('tried-request')).toContainText(nextBlock());
+  await expect(page.getByTestId('tried-request')).toContainText(nextBlock(), {
+    useInnerText: true,
+  });
 }
 
 export async function publishWebhook(studio: StudioDriver): Promise<void> {

@@ -79,8 +79,8 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     .getByLabel('Time')
     .fill(new Date(startedAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' }));
   await page.getByLabel('Input contains').fill('user: 7');
-  const inputs = page.getByRole('cell', { name: /^user: /u });
-  await expect(inputs).toHaveText(['user: 7, slow: true']);
+  const inputs = page.getByRole('cell', { name: /^user /u });
+  await expect(inputs).toHaveText(['user 7']);
   await inputs.click();
   await studio.expectResult({ price: 12 });
   await expect(
@@ -104,7 +104,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expect(page.getByTestId('step-sentence')).toContainText('quote reads a stale price');
   await page.goBack();
   await version.getByRole('link', { name: 'All runs that got this version' }).click();
-  await expect(page.getByRole('cell', { name: /^user: \d\b/u })).toHaveText([
+  await expect(page.getByRole('cell', { name: /^user \d\b/u })).toHaveText([
     /7/u,
     /3/u,
     /2/u,
@@ -114,7 +114,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await studio.find('stale', 'Runs with a stale read');
   await expect(page.getByLabel('a stale read')).toBeChecked();
   await page.getByLabel('Input contains').fill('user: 7');
-  await expect(page.getByRole('row', { name: 'checkout' })).toHaveText([/stale price.*user: 7,/u]);
+  await expect(page.getByRole('row', { name: 'checkout' })).toHaveText([/^user 7.*stale price/u]);
 
   const { workers } = (await api.http.get<{ workers: string[] }>(`/api/v1/invocations/${reader}`))
     .body;
@@ -152,7 +152,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expectAccessible(page, 'Live');
     await expectLegible(page, 'Live');
     await node.getByRole('link', { name: '1 error' }).press('Enter');
-    await expect(page.getByRole('row', { name: 'till' })).toHaveText([/count: 99/u]);
+    await expect(page.getByRole('row', { name: 'till' })).toHaveText([/^count 99/u]);
   });
 
   await test.step('the shop loses updates, shows their vectors, and ends with a repair', async () => {

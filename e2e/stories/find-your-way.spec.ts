@@ -109,15 +109,15 @@ test('Step takes the newest run, names it, and leads to the others', async ({
   await link(page, 'Edit').click();
   await link(page, 'Step').click();
   const run = page.getByTestId('step-run');
-  await expect(run).toHaveText(/^Run \S+ at .*\d\d:\d\d:\d\d · x: 2$/u);
+  await expect(run).toHaveText(/^x 2 at .*\d\d:\d\d:\d\d$/u);
   await expect(link(page, 'Next run')).toBeDisabled();
   await link(page, 'Previous run').click();
-  await expect(run).toContainText('x: 1');
+  await expect(run).toContainText('x 1');
   await link(page, 'Next run').click();
-  await expect(run).toContainText('x: 2');
+  await expect(run).toContainText('x 2');
   await api.invokeDag(name, { twice: { x: 3 } });
   await link(page, 'Next run').click();
-  await expect(run).toContainText('x: 3');
+  await expect(run).toContainText('x 3');
   await test.step('the inspector comes with a selection, also in a window that has shrunk', async () => {
     await page.goto(`/d/${name}`);
     const inspector = page.getByRole('region', { name: 'Inspector' });

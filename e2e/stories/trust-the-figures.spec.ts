@@ -36,7 +36,7 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   await expect
     .poll(() => rows.evaluateAll((all) => all.slice(0, 50).map((row) => row.dataset['testid'])))
     .toEqual(ids.slice(0, 50).map((id) => `run-${id}`));
-  await expect(rows.first()).toContainText(DATE_AND_TIME);
+  await expect(list.row(ids[0] ?? '')).toContainText(DATE_AND_TIME);
 });
 
 test('a page that comes late shows how long a run has run', async ({

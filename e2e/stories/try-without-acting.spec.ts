@@ -62,12 +62,14 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   bank.isDown = false;
 
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {
+    await press('Open the block');
+    await expect(page.getByRole('group', { name: 'The request' })).toContainText('"total": 30');
     await press('Open the code');
     await page.getByTestId('run-alone').click();
     await expect(request).toContainText('Not sent. Got the recorded 503');
     await page.getByLabel('Value of body').fill('{"total": 31}');
     await page.getByTestId('run-alone').click();
-    await expect(request).toContainText(/Not sent, and not answered.*\{"total":31\}/u);
+    await expect(request).toContainText(/Not sent, and not answered.*"total": 31/u);
     await expectAccessible(page, 'a held request');
     await press('Mock an answer');
     await page.getByLabel('Body', { exact: true }).fill('{"receipt": "mock"}');
@@ -92,11 +94,11 @@ test('trying never acts, and Send it and Retry together pay once', async ({
     await page.getByRole('link', { name: 'Open the run' }).click();
     await expect(part(page, 'Next step').getByTestId('tried-request')).toBeVisible();
     await act(page, 'Send it');
-    await expect(headline(page)).toContainText('Returned');
+    await expect(headline(page)).toContainText('Sent POST /charges');
     await switchTo(page, `./d/shop/r/${failed}`);
     await expect(part(page, 'Sent to other services')).toContainText('One came from Send it');
     await act(page, 'Retry');
-    await expect(headline(page)).toContainText('Returned');
+    await expect(headline(page)).toContainText('Sent POST /charges');
     expect([bank.asked, bank.ledger.size]).toEqual([3, 1]);
   });
 

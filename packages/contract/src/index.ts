@@ -338,9 +338,19 @@ export { type MoveBody, moveBody, type MovedInvocations, movedInvocations } from
 export { type ProjectDetail, projectList } from './http/projects.ts';
 export { type HoldDetail, holdDetail, holdList } from './http/holds.ts';
 export { groupNodeOf, type RunGroup, type RunGroupList, runGroupList } from './http/run-groups.ts';
-export { type InputField, inputFieldsOf, openedFields } from './values/input-fields.ts';
+export {
+  type InputField,
+  inputFieldsOf,
+  openedFields,
+  requestFieldsIn,
+} from './values/input-fields.ts';
 export { parseBeginning } from './values/json-beginning.ts';
-export { type RunSummary, SUMMARY_KINDS, summaryOf, type TraceSummary } from './events/run-summary.ts';
+export {
+  type RunSummary,
+  SUMMARY_KINDS,
+  summaryOf,
+  type TraceSummary,
+} from './events/run-summary.ts';
 export { argumentsLine } from './values/arguments-line.ts';
 export {
   COUNTED_VERSIONS_MAX,

@@ -33,11 +33,13 @@ import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
 import { DELETED_ADDRESS, dagAddress, runEventsAddress } from '../base/address/addresses.ts';
+import { useLoadedBlockSources } from '../base/blocks/use-block-functions.ts';
 import messageStyles from '../base/ui/Message.module.css';
 
 /** Reloads the functions whenever the page becomes visible, since other clients may have changed them. */
 function useReloadedFunctions(): void {
   const backend = useBackend();
+  useLoadedBlockSources();
   useEffect(() => {
     void loadFunctions(backend);
     const onVisible = () => {

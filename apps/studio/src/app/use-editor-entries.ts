@@ -1,7 +1,7 @@
 /**
  * The editor's palette entries: nodes, functions to add, its triggers, levels.
  */
-import type { DagName } from '@stormglass/core';
+import type { DagName, DagNode } from '@stormglass/core';
 import { useLocation } from 'wouter';
 import { dagAddress, triggersAddress } from '../base/address/addresses.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
@@ -14,6 +14,9 @@ import { draftedFunctions, functionStoreOf } from '../base/document/function-sto
 import { levels } from '../base/text/levels.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
+import { partsText } from '../base/blocks/parts.ts';
+import { sentenceOf } from '../base/blocks/sentence.ts';
+import { isBlockFunction, useBlockSources } from '../base/blocks/use-block-functions.ts';
 
 export async function download(backend: Backend, dag: DagName): Promise<void> {
   const { downloadDag } = await import('../author/bundles/download-bundle.ts');
@@ -38,26 +41,33 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
   const { next } = usePlaceInView();
   const [, navigate] = useLocation();
   const duplicate = useDuplicate();
+  const functions = useBlockSources();
+  const nameOf = (node: DagNode): string => {
+    const sentence = sentenceOf(node, { ...getDocument(), functions });
+    return sentence === undefined ? node.id : `${node.id}: ${partsText(sentence.parts)}`;
+  };
   return () => [
     { kind: 'command', title: 'Duplicate the DAG', run: duplicate },
     { kind: 'command', title: 'Download as a bundle', run: () => void download(backend, dag) },
     { kind: 'command', title: 'Discard the draft', run: () => void discardDraft(backend) },
-    ...getDocument().nodes.map(({ id }) => ({
+    ...getDocument().nodes.map((node) => ({
       kind: 'node' as const,
-      title: `Go to ${id}`,
+      title: `Go to ${nameOf(node)}`,
       run: () => {
-        selectNode(id);
-        reveal(id);
+        selectNode(node.id);
+        reveal(node.id);
       },
     })),
-    ...[...(draftedFunctions(functionStoreOf(backend).getState())?.keys() ?? [])].map((name) => ({
-      kind: 'function' as const,
-      title: `Add ${name}`,
-      run: () => {
-        const id = addNodeOf(backend, { function: name }, next());
-        requestAnimationFrame(() => reveal(id));
-      },
-    })),
+    ...[...(draftedFunctions(functionStoreOf(backend).getState())?.keys() ?? [])]
+      .filter((name) => !isBlockFunction(name, functions))
+      .map((name) => ({
+        kind: 'function' as const,
+        title: `Add ${name}`,
+        run: () => {
+          const id = addNodeOf(backend, { function: name }, next());
+          requestAnimationFrame(() => reveal(id));
+        },
+      })),
     {
       kind: 'place' as const,
       title: `Triggers of ${dag}`,

@@ -32,12 +32,22 @@ function requestFields(value: unknown): readonly InputField[] | undefined {
   ];
 }
 
-/** Of two fields with one name, the first counts. */
-export function inputFieldsOf(args: unknown, kind: 'dag' | 'function'): readonly InputField[] {
-  const ofNodes = kind === 'function' ? [args] : membersOf(args).map(([, one]) => one);
-  const given = ofNodes.flatMap(membersOf);
-  const ofRequest = given.map(([, value]) => requestFields(value)).find(Boolean);
-  const distinct = (fields: readonly InputField[]) =>
-    Array.from(Map.groupBy(fields, ([name]) => name).values()).flatMap((all) => all.slice(0, 1));
-  return ofRequest === undefined ? openedFields(distinct(given)) : distinct(ofRequest);
+type Kind = 'dag' | 'function';
+
+const givenIn = (args: unknown, kind: Kind): InputField[] =>
+  (kind === 'function' ? [args] : membersOf(args).map(([, one]) => one)).flatMap(membersOf);
+
+/** The first field of each name. */
+const distinct = (fields: readonly InputField[]): InputField[] =>
+  [...Map.groupBy(fields, ([name]) => name).values()].flatMap((all) => all.slice(0, 1));
+
+/** `undefined` if no argument is the request to an endpoint. */
+export function requestFieldsIn(args: unknown, kind: Kind): readonly InputField[] | undefined {
+  const fields = givenIn(args, kind)
+    .map(([, value]) => requestFields(value))
+    .find(Boolean);
+  return fields && distinct(fields);
 }
+
+export const inputFieldsOf = (args: unknown, kind: Kind): readonly InputField[] =>
+  requestFieldsIn(args, kind) ?? openedFields(distinct(givenIn(args, kind)));

@@ -428,8 +428,12 @@ export class RunDirectory {
   }
 
   /** Like {@link marksOf}, for the runs' summaries. */
-  async summariesOf(runs: readonly RunRecord[]): Promise<readonly (TraceSummary | undefined)[] | undefined> {
-    return this.#deps.history.reader()?.summaries(runs.map(({ id, firstBlock }) => ({ id, firstBlock })));
+  async summariesOf(
+    runs: readonly RunRecord[],
+  ): Promise<readonly (TraceSummary | undefined)[] | undefined> {
+    return this.#deps.history
+      .reader()
+      ?.summaries(runs.map(({ id, firstBlock }) => ({ id, firstBlock })));
   }
 
   /** The matching runs that the history may lack. If only events can tell, none, once the log has them. */

@@ -73,7 +73,9 @@ export interface RunQueries {
   readonly marks: (
     runs: readonly Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>[],
   ) => Promise<readonly RunMarks[]>;
-  readonly summaries: (runs: readonly Pick<RunRecord, 'id' | 'firstBlock'>[]) => Promise<readonly (TraceSummary | undefined)[]>;
+  readonly summaries: (
+    runs: readonly Pick<RunRecord, 'id' | 'firstBlock'>[],
+  ) => Promise<readonly (TraceSummary | undefined)[]>;
   readonly pin: (id: InvocationId, isPinned: boolean) => Promise<unknown>;
 }
 

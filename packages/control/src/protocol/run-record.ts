@@ -215,7 +215,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
 export const LISTED_LENGTH_MAX = 2_000;
 const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
-/** A list looks for the first fields of long arguments in this many characters, behind a request's headers. */
+/** A list looks this far for the first fields of long arguments, which may follow a request's headers. */
 export const SEARCHED_ARGUMENTS_LENGTH_MAX = 8_000;
 
 /** Truncates a record for a list, so that a page of large runs stays small. */

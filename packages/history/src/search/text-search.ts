@@ -3,7 +3,7 @@
  * the bare value, so a value is compared in each of these spellings.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { argumentsLine } from '@stormglass/contract';
+import { argumentsLine, inputFieldsOf } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
 import { type Boundaries, maskLinks, type RunFilter, type RunRecord } from '@stormglass/control';
 
@@ -35,7 +35,16 @@ function* spellingsOf(json: string): Generator<string> {
 function* spellingsOfArguments(json: string, { program }: RunRecord): Generator<string> {
   if (json === '') return;
   yield* spellingsOf(json);
-  yield* spellingsOf(argumentsLine(JSON.parse(json), program.kind));
+  const args: Readonly<Record<string, unknown>> = JSON.parse(json);
+  yield* spellingsOf(argumentsLine(args, program.kind));
+  // The studio calls a run by its fields, as in `id 1042`.
+  yield inputFieldsOf(args, program.kind)
+    .flatMap(([name, value]) =>
+      typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+        ? `${name} ${value}`
+        : [],
+    )
+    .join(' ');
 }
 
 interface StoredProblem {

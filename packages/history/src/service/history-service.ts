@@ -128,7 +128,8 @@ export function makeHistoryService(settings: HistorySettings) {
     failures: (after: number) => search(({ failuresAfter }) => failuresAfter(store, after)),
     latest: (dags: readonly string[]) => search(({ latestRuns }) => latestRuns(store, dags)),
     marks: (runs: readonly MarkedRun[]) => search(({ marksOfRuns }) => marksOfRuns(store, runs)),
-    summaries: (runs: readonly Pick<MarkedRun, 'id' | 'firstBlock'>[]) => search(({ summariesOfRuns }) => summariesOfRuns(store, runs)),
+    summaries: (runs: readonly Pick<MarkedRun, 'id' | 'firstBlock'>[]) =>
+      search(({ summariesOfRuns }) => summariesOfRuns(store, runs)),
     keyVersions: (query: KeyVersionsQuery) =>
       search(({ readKeyVersions }) => readKeyVersions(store, query)),
     versionCounts: (keys: readonly string[]) =>

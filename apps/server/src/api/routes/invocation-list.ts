@@ -117,7 +117,9 @@ const listQuery = pageQuery.extend({
   'repeated-request': mark(
     'Traced runs of which an abandoned attempt sent a request that the last did not repeat.',
   ),
-  with: oneOf(['marks', 'summary', 'total']).describe('`marks`, `summary`, `total` or several: adds these fields.'),
+  with: oneOf(['marks', 'summary', 'total']).describe(
+    '`marks`, `summary`, `total` or several: adds these fields.',
+  ),
 });
 
 /** A name that nothing has any longer stands for the deleted DAGs or functions that had it. */
@@ -186,7 +188,12 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       const summaries = extras.includes('summary') ? await summariesOf(context, page.runs) : [];
       const texts = await Promise.all(
         page.runs.map(async (run, at) =>
-          (await statusText(catalog, run, LISTED_LENGTH_MAX, { marks: marks?.[at], summary: summaries[at] })).join(''),
+          (
+            await statusText(catalog, run, LISTED_LENGTH_MAX, {
+              marks: marks?.[at],
+              summary: summaries[at],
+            })
+          ).join(''),
         ),
       );
       const next = page.reached === 0 ? undefined : String(page.reached);

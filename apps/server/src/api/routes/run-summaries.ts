@@ -9,7 +9,11 @@ import type { ServerContext } from './server-context.ts';
 
 async function dagsOf({ catalog }: ServerContext, run: RunRecord): Promise<readonly Dag[]> {
   const subDags = await Promise.all(run.program.subDags.map((one) => catalog.dags.version(one)));
-  const dag = { ...(await graphOf(catalog, run)), name: run.program.name };
+  const dag = {
+    ...(await graphOf(catalog, run)),
+    name: run.program.name,
+    version: run.program.version,
+  };
   return [dag, ...subDags.filter((one) => one !== undefined)];
 }
 

@@ -6,7 +6,11 @@ import {
   type EventKind,
   missingEvents,
   type InvocationStatus,
-  VALUE_PREVIEW_LENGTH_MAX, type InputField, inputFieldsOf, parseBeginning } from '@stormglass/contract';
+  VALUE_PREVIEW_LENGTH_MAX,
+  type InputField,
+  inputFieldsOf,
+  parseBeginning,
+} from '@stormglass/contract';
 import {
   beginningOf,
   groupIdOf,
@@ -17,7 +21,9 @@ import {
   parseProgram,
   type Program,
   resultsBeside,
-  type RunRecord, SEARCHED_ARGUMENTS_LENGTH_MAX } from '@stormglass/control';
+  type RunRecord,
+  SEARCHED_ARGUMENTS_LENGTH_MAX,
+} from '@stormglass/control';
 import { totalLength } from '@stormglass/core';
 import { problemOf } from '../../http/problem-document.ts';
 

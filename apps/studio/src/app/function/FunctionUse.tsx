@@ -75,7 +75,7 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
   const backend = useBackend();
   const { value, problem } = useRequest(
     ['function runs', name],
-    () => listNewestRuns(backend, { function: name, limit: RUNS_SHOWN, with: 'marks' }),
+    () => listNewestRuns(backend, { function: name, limit: RUNS_SHOWN, with: 'marks,summary' }),
     POLL_INTERVAL_MS,
   );
   const row = health.functions.get(name);
@@ -105,7 +105,7 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
         </PanelNote>
       ) : (
         <div className={styles['runs']}>
-          <RunTable runs={value?.invocations ?? []} />
+          <RunTable runs={value?.invocations ?? []} isScoped />
         </div>
       )}
     </Panel>

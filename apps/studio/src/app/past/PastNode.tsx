@@ -2,7 +2,7 @@
 import type { FunctionDetail } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';
-import { lazy } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { Link } from 'wouter';
 import { workbenchAddress } from '../../base/address/addresses.ts';
 import { useRun } from '../../base/backend/run-store.ts';
@@ -15,6 +15,9 @@ import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
 import { Rerun } from '../../base/run/again/Rerun.tsx';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { BlockIcon } from '../../base/blocks/Sentence.tsx';
+import type { BlockSentence } from '../../base/blocks/sentence.ts';
+import { EditBlockLink } from './EditBlockLink.tsx';
 import editorStyles from '../workspace/Workspace.module.css';
 import styles from './Run.module.css';
 
@@ -44,9 +47,11 @@ interface PastNodeProps {
   /** A node has run a function or a sub-DAG, or else it is a wait. */
   readonly ran: FunctionDetail | undefined;
   readonly subDag: string | undefined;
+  readonly sentence: BlockSentence | undefined;
+  readonly cause: ReactNode;
 }
 
-export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
+export function PastNode({ node, ran, subDag, edges, sentence, cause }: PastNodeProps) {
   const record = useRun((run) => run.outcome);
   const mayChange = useMayChange();
   const name = ran?.name ?? subDag ?? 'wait';
@@ -63,26 +68,36 @@ export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
     ) : (
       <PastCode node={node} ran={ran} />
     );
+  const links = mayChange &&
+    record !== undefined &&
+    record.deleted !== true &&
+    ran !== undefined && (
+      <>
+        {sentence ? (
+          <EditBlockLink run={record}>Edit with this input</EditBlockLink>
+        ) : (
+          <Link href={workbenchAddress(record, node)}>Open today’s code with these inputs</Link>
+        )}
+        <Rerun run={record} from={node} />
+      </>
+    );
   return (
     <>
       <div className={editorStyles['inspectorHead']}>
+        {sentence && <BlockIcon look={sentence.look} />}
         <h2 className={editorStyles['inspectorTitle']} title={node}>
-          {node}
+          {sentence?.look.title ?? node}
         </h2>
         <span className={editorStyles['inspectorKind']} title={`${name} ${note}`}>
-          <code>{name}</code> <span>{note}</span>
+          <code>{sentence ? node : name}</code> {!sentence && <span>{note}</span>}
         </span>
         <IconButton label="Close" onPress={clearSelection}>
           <X size={16} aria-hidden />
         </IconButton>
       </div>
-      {mayChange && record !== undefined && record.deleted !== true && ran !== undefined && (
-        <p className={editorStyles['toWorkbench']}>
-          <Link href={workbenchAddress(record, node)}>Open today’s code with these inputs</Link>
-          <Rerun run={record} from={node} />
-        </p>
-      )}
-      <NodeInspector edges={edges} node={node} codeTab={code} />
+      {!sentence && links && <p className={editorStyles['toWorkbench']}>{links}</p>}
+      <NodeInspector edges={edges} node={node} codeTab={code} sentence={sentence} cause={cause} />
+      {sentence && links && <p className={styles['blockLinks']}>{links}</p>}
     </>
   );
 }

@@ -1,14 +1,21 @@
 /** A graph that can be looked at but not changed, with the inspector of its selected node. */
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
-import { useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
-import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
+import {
+  clearSelection,
+  selectionStore,
+  selectNode,
+  useSelectedNode,
+} from '../../base/document/selection-store.ts';
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';
 import { RunPicture } from '../../base/picture/RunPicture.tsx';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
 import { RunGraph } from './RunGraph.tsx';
 import type { RunTime } from './time/run-time.ts';
+import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import styles from './Run.module.css';
 
 export interface Program {
@@ -16,8 +23,10 @@ export interface Program {
   readonly functions: readonly FunctionDetail[];
 }
 
-const graphOf = ({ dag, functions }: Program): ShownDag =>
-  dag ?? { nodes: functions.map(({ name }) => ({ id: name, function: name })), edges: [] };
+const graphOf = ({ dag, functions }: Program): ShownDag => ({
+  ...(dag ?? { nodes: functions.map(({ name }) => ({ id: name, function: name })), edges: [] }),
+  functions,
+});
 
 /** A card above the graph may have selected the node. */
 function reveal(inspector: HTMLElement | null): void {
@@ -31,6 +40,10 @@ interface ReadOnlyWorkspaceProps {
   readonly dag: string | undefined;
   readonly invocation: string | undefined;
   readonly time?: RunTime | undefined;
+  /** The node that is selected at first. */
+  readonly opensAt?: string | undefined;
+  /** Says why the selected node ran. */
+  readonly cause?: ReactNode;
 }
 
 export function ReadOnlyWorkspace({
@@ -39,6 +52,8 @@ export function ReadOnlyWorkspace({
   dag,
   invocation,
   time,
+  opensAt,
+  cause,
 }: ReadOnlyWorkspaceProps) {
   const backend = useBackend();
   const graph = useMemo(() => graphOf(program), [program]);
@@ -46,11 +61,21 @@ export function ReadOnlyWorkspace({
   const selected = useSelectedNode();
   const node = graph.nodes.find(({ id }) => id === selected);
   const ran = program.functions.find((one) => one.name === node?.function);
+  // The page does not scroll to a node that it has opened by itself.
+  const [hasChosen, setHasChosen] = useState(false);
+  const { run } = useShownNode(selected ?? '');
+  const sentence = node && sentenceOf(node, graph, run?.arguments);
   useLayoutEffect(() => {
     clearSelection();
     runStoreOf(backend).show(dag, invocation);
     return clearSelection;
   }, [backend, dag, invocation]);
+  useLayoutEffect(() => {
+    if (opensAt === undefined || selectionStore.getState().selectedNode !== undefined)
+      return undefined;
+    selectNode(opensAt);
+    return selectionStore.subscribe(() => setHasChosen(true));
+  }, [opensAt, invocation]);
   return (
     <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
@@ -59,9 +84,22 @@ export function ReadOnlyWorkspace({
         </RunPicture>
       </section>
       {node !== undefined && (
-        <section ref={reveal} className={styles['inspector']} aria-label="Inspector" data-region>
+        <section
+          ref={selected === opensAt && !hasChosen ? undefined : reveal}
+          className={styles['inspector']}
+          aria-label="Inspector"
+          data-region
+          data-wide={(run?.requests.length ?? 0) > 0 || undefined}
+        >
           <div>
-            <PastNode node={node.id} ran={ran} subDag={node.dag} edges={graph.edges} />
+            <PastNode
+              node={node.id}
+              ran={ran}
+              subDag={node.dag}
+              edges={graph.edges}
+              sentence={sentence}
+              cause={cause}
+            />
           </div>
         </section>
       )}

@@ -36,6 +36,9 @@ import { Notice } from '../../base/ui/Notice.tsx';
 import { Mismatch } from './Mismatch.tsx';
 import { Requests } from './RunCards.tsx';
 import type { RunPage } from './use-run-page.ts';
+import { useFailedBlock } from './use-failed-block.ts';
+import { runTitleOf } from '../../base/text/run-name.ts';
+import { EditBlockLink } from './EditBlockLink.tsx';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './Run.module.css';
 
@@ -47,7 +50,10 @@ function MainLink({ href, children }: { readonly href: string; readonly children
   );
 }
 
-function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
+function Retry({ page }: { readonly page: RunPage }) {
+  const { record, effects } = page;
+  const block = useFailedBlock(page);
+  const hasBadInput = block?.hasBadInput === true && versionsBehind(page) === 0;
   const backend = useBackend();
   const [question, setQuestion] = useState<{
     effects?: InvocationEffects;
@@ -73,15 +79,27 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
   const warning = record.isDryRun === true ? undefined : effects && repeatWarning(effects);
   return (
     <>
-      <div className={styles['main']}>
+      {hasBadInput && (
+        <>
+          <div className={styles['main']}>
+            <EditBlockLink run={record} isMain>
+              Edit with this input
+            </EditBlockLink>
+          </div>
+          <p>With this input the block fails again, until you change it and publish.</p>
+        </>
+      )}
+      <div className={styles[hasBadInput ? 'links' : 'main']}>
         <Button
-          variant="primary"
-          size="large"
+          variant={hasBadInput ? 'link' : 'primary'}
+          size={hasBadInput ? 'small' : 'large'}
           isPending={isPending}
           needs="operate"
           onPress={() => void press()}
         >
-          <RotateCw size={16} aria-hidden /> {record.isDryRun === true ? 'Dry run again' : 'Retry'}
+          {!hasBadInput && <RotateCw size={16} aria-hidden />}{' '}
+          {record.isDryRun === true ? 'Dry run again' : 'Retry'}
+          {hasBadInput && ' all the same'}
         </Button>
         {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
         {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
@@ -109,6 +127,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
           perform={startAndSend}
           onClose={() => setAsksToSend(false)}
         >
+          <strong>{runTitleOf(record)}</strong>
           <Mismatch mismatch={mismatch} />
           <p>
             Every request of the retry leaves, also one that the service has had under another key.
@@ -125,6 +144,7 @@ function Retry({ page: { record, effects } }: { readonly page: RunPage }) {
           perform={start}
           onClose={() => setQuestion(undefined)}
         >
+          <strong>{runTitleOf(record)}</strong>
           {question.unknown !== undefined && (
             <Notice tone="warning">It is unknown what this run has sent. {question.unknown}</Notice>
           )}

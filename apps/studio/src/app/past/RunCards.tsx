@@ -7,7 +7,7 @@ import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useRunConflicts } from '../../base/backend/run-conflicts.ts';
-import { isOpen, useRun } from '../../base/backend/run-store.ts';
+import { isOpen, runStoreOf, useRun } from '../../base/backend/run-store.ts';
 import { VectorChips } from '../../base/clock-glyph/VectorChips.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { vectorsInRun } from '../../base/run/marks/access-versions.ts';
@@ -26,6 +26,11 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Mismatch } from './Mismatch.tsx';
 import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
+import { openTab } from '../../base/document/inspector-tab-store.ts';
+import { selectNode } from '../../base/document/selection-store.ts';
+import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
+import { useFailedBlock } from './use-failed-block.ts';
+import { tellsResult, useClauses } from './use-clauses.ts';
 import styles from './Run.module.css';
 
 const ROWS_AT_FIRST = 5;
@@ -179,7 +184,20 @@ function Writes({
 export function Requests(props: {
   readonly requests: readonly RequestEffect[];
   readonly omitted?: number;
+  /** The shown run, whose own requests can be opened. */
+  readonly shown?: string;
 }) {
+  const backend = useBackend();
+  const nodes = useRun((run) => run.nodes);
+  function show({ node, method, url }: RequestEffect) {
+    const own = nodes.get(topNodeOf(node))?.requests;
+    const last = own?.findLast(
+      (one) => one.node === node && one.method === method && one.url === url,
+    );
+    selectNode(topNodeOf(node));
+    runStoreOf(backend).selectRecord(last?.seq);
+    openTab('ran');
+  }
   return (
     <Rows omitted={props.omitted ?? 0}>
       {props.requests.map((request, at) => {
@@ -192,7 +210,12 @@ export function Requests(props: {
               {sentText(request)}
             </span>
             <p>
-              {facts} <em>{doubt}</em>
+              {facts} <em>{doubt}</em>{' '}
+              {request.invocations.includes(props.shown ?? '') && (
+                <Button variant="link" onPress={() => show(request)}>
+                  Show it
+                </Button>
+              )}
             </p>
           </li>
         );
@@ -202,7 +225,7 @@ export function Requests(props: {
 }
 
 function Sent({
-  effects: { requests, runs, omitted, unknown },
+  effects: { invocation, requests, runs, omitted, unknown },
 }: {
   readonly effects: InvocationEffects;
 }) {
@@ -215,7 +238,7 @@ function Sent({
         title="Sent to other services"
         note={runs.length > 1 ? note : undefined}
       >
-        <Requests requests={requests} omitted={omitted.requests} />
+        <Requests requests={requests} omitted={omitted.requests} shown={invocation} />
         <Unknown why={unknown.requests} />
       </Part>
     </div>
@@ -286,18 +309,21 @@ export function RunCards({ page }: { readonly page: RunPage }) {
   const { record, effects, effectsProblem } = page;
   const nodes = useRun((run) => run.nodes);
   const failure = runFailureOf(undefined, record, nodes);
+  const block = useFailedBlock(page);
+  const clauses = useClauses(page);
   return (
     <>
       {effectsProblem !== undefined && <RetryNotice problem={effectsProblem} />}
       {record.status === 'cancelled' && <CancelledNote invocation={record.invocation} />}
       <div className={styles['cards']} data-region>
-        {record.status === 'succeeded' && !isShortResult(record) && (
-          <div className={styles['card']}>
-            <Part icon={Braces} title="Result">
-              <ResultPanel run={record} />
-            </Part>
-          </div>
-        )}
+        {record.status === 'succeeded' &&
+          (!isShortResult(record) || !tellsResult(page, clauses)) && (
+            <div className={styles['card']}>
+              <Part icon={Braces} title="Result">
+                <ResultPanel run={record} />
+              </Part>
+            </div>
+          )}
         {effects !== undefined && (
           <>
             <Writes page={page} effects={effects} />
@@ -307,7 +333,11 @@ export function RunCards({ page }: { readonly page: RunPage }) {
         )}
         {failure !== undefined && (
           <div className={styles['card']}>
-            <FailureReport failure={failure} />
+            {block?.run ? (
+              <BlockFailure sentence={block.sentence} run={block.run} />
+            ) : (
+              <FailureReport failure={failure} />
+            )}
           </div>
         )}
       </div>

@@ -6,12 +6,13 @@ import { Link } from 'wouter';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { FunctionDiff } from '../../author/versions/Diffs.tsx';
+import { FunctionDiff, toldChangesOf } from '../../author/versions/Diffs.tsx';
 import { GraphDiff } from '../../author/versions/GraphDiff.tsx';
 import { TextDiff } from '../../base/diff/TextDiff.tsx';
-import { dagChangesOf, dagText } from '../../base/diff/dag-changes.ts';
+import { dagChangesOf } from '../../base/diff/dag-changes.ts';
 import { versionsAddress } from '../../base/address/addresses.ts';
 import { functionBehind, type PastRun } from '../../base/backend/past-run.ts';
+import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
 import page from '../../base/page/Page.module.css';
 
 interface HeadingProps {
@@ -47,10 +48,12 @@ function OfDag({
   const backend = useBackend();
   const { value: today, problem } = useRequest(['dag', name], () => getDag(backend, name));
   if (today === undefined) return <RetryNotice problem={problem} />;
-  const [before, after] = [dagText(ran), dagText(today)];
+  const { blocks, texts } = toldChangesOf({ before: ran, after: today });
+  const { before, after } = texts;
   return (
     <>
       <Heading kind="dag" name={name} from={ran.version} to={today.version} />
+      <BlockChanges changes={blocks} />
       <GraphDiff changes={dagChangesOf(ran, today, edited)} />
       {before !== after && (
         <details open={edited.length === 0}>

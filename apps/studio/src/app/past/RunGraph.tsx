@@ -57,6 +57,8 @@ export function RunGraph({ dag, time }: RunGraphProps) {
         dag={dag}
         label="Canvas"
         rowsHeight={56}
+        calls={own}
+        mayStack
         focus={failed?.id ?? waitsAt?.[0] ?? slowest?.id}
         selected={selected}
         onPress={(id) => selectNode(id)}

@@ -50,6 +50,13 @@ import { causeOf, SLOW_US } from './time/time-cause.ts';
 import type { RunPage } from './use-run-page.ts';
 import { ValueText } from '../../base/ui/ValueText.tsx';
 import { ForgetButton } from '../../base/page/Forget.tsx';
+import { Sentence } from '../../base/blocks/Sentence.tsx';
+import { Clauses } from '../../base/run/result/Clauses.tsx';
+import { runNameOf } from '../../base/text/run-name.ts';
+import { tellsResult, useClauses } from './use-clauses.ts';
+import { useFailedBlock } from './use-failed-block.ts';
+import { capital } from '../../base/text/phrases.ts';
+import { EditBlockLink } from './EditBlockLink.tsx';
 import styles from './Run.module.css';
 
 interface Props {
@@ -98,6 +105,7 @@ function Facts({ page }: Props) {
   const isMarked = anomaliesOf(page).length > 0;
   const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const settlement = settlementOf(record);
+  const name = runNameOf(record);
   const shape =
     useRefusal(page) === undefined && (!settlement || status === 'succeeded')
       ? status
@@ -178,7 +186,11 @@ function Facts({ page }: Props) {
         </details>
       )}
       {!isOpen(status) && (
-        <ForgetButton variant="link" what="this run" body={{ invocations: [invocation] }} />
+        <ForgetButton
+          variant="link"
+          what={name.isId ? 'this run' : `the run ${name.text}`}
+          body={{ invocations: [invocation] }}
+        />
       )}
       {behind > 0 && (
         <Button
@@ -202,20 +214,53 @@ function Facts({ page }: Props) {
   );
 }
 
-function Returned({ run }: { readonly run: InvocationStatus }) {
+function Returned({
+  run,
+  isFirst = true,
+}: {
+  readonly run: InvocationStatus;
+  readonly isFirst?: boolean;
+}) {
+  const verb = (word: string) => <span data-part="verb">{isFirst ? capital(word) : word}</span>;
   const text = JSON.stringify(run.results ?? run.result);
   const streamed = streamedText(text);
-  if (streamed !== undefined) return `Streamed ${streamed}`;
+  if (streamed !== undefined)
+    return (
+      <>
+        {verb('streamed')} {streamed}
+      </>
+    );
   if (!isShortResult(run))
     return (
       <>
-        Returned{' '}
+        {verb('returned')}{' '}
         <code>{valueWithin(JSON.stringify(run.result) ?? text ?? '', HEADLINE_LENGTH_MAX)}</code>
       </>
     );
   return (
     <>
-      Returned <code data-testid="result-value">{text ?? 'nothing'}</code>
+      {verb('returned')} <code data-testid="result-value">{text ?? 'nothing'}</code>
+    </>
+  );
+}
+
+/** `id 1042 got Yes, sent POST /charge and put order:1042` */
+function Did({ page, isSlow = false }: Props & { readonly isSlow?: boolean }) {
+  const { record } = page;
+  const name = runNameOf(record);
+  const clauses = useClauses(page);
+  // A long result has its card, and would push the rest out of view.
+  const isTold = isShortResult(record)
+    ? tellsResult(page, clauses)
+    : clauses.length === 0 && !isSlow;
+  if (clauses.length === 0 && !isTold) return name.isId ? 'Done' : `${name.text} is done`;
+  const hasSubject = !name.isId;
+  return (
+    <>
+      {hasSubject && `${name.text} `}
+      <Clauses clauses={clauses} hasSubject={hasSubject} goesOn={isTold} />
+      {isTold && clauses.length > 0 && <span data-part="verb"> and </span>}
+      {isTold && <Returned run={record} isFirst={!hasSubject && clauses.length === 0} />}
     </>
   );
 }
@@ -227,15 +272,28 @@ function Headline({ page, time }: TimedProps) {
   const failure = runFailureOf(undefined, record, nodes);
   const [anomaly] = anomaliesOf({ marks });
   const { status, waits = [] } = record;
+  const block = useFailedBlock(page);
+  const name = runNameOf(record);
+  const subject = name.isId ? 'The run' : name.text;
+  const lead = name.isId ? '' : `${subject}: `;
   const stopped = failure && stoppedHeadline(failure);
-  if (stopped !== undefined) return stopped;
+  if (stopped !== undefined) return lead + stopped;
   if (failure !== undefined) {
     const { node, thrown, detail } = failure;
     const words =
-      thrown?.name === 'Error' && thrown.message ? stripAnsi(thrown.message) : undefined;
+      (thrown?.name === 'Error' || block !== undefined) && thrown?.message
+        ? stripAnsi(thrown.message)
+        : undefined;
+    const place = block ? <Sentence parts={block.sentence.brief} /> : node;
     return (
       <>
-        {node ?? 'The run'} failed:{' '}
+        {name.isId || place === undefined ? (
+          <>{place ?? subject} failed:</>
+        ) : (
+          <>
+            {subject} <span data-part="verb">failed at</span> {place}:
+          </>
+        )}{' '}
         <em data-tone={settlementOf(record)}>
           {words ?? (thrown === undefined ? detail : failureHeadline(failure))}
         </em>
@@ -245,33 +303,33 @@ function Headline({ page, time }: TimedProps) {
   if (anomaly !== undefined) {
     return (
       <>
-        Done, but with <em>{anomaly.mark === 'lost-update' ? 'a lost update' : anomaly.name}</em> on{' '}
+        {name.isId ? 'Done' : `${subject} is done`}, but with{' '}
+        <em>{anomaly.mark === 'lost-update' ? 'a lost update' : anomaly.name}</em> on{' '}
         {nodesText(anomaly.keys)}
       </>
     );
   }
-  if (refusal !== undefined) return refusal.text;
+  if (refusal !== undefined) return lead + refusal.text;
   if (status === 'succeeded') {
     const cause = time !== undefined && time.workUs >= SLOW_US ? causeOf(time) : undefined;
-    if (cause === undefined) return <Returned run={record} />;
-    // A long result has its card, and would push the cause out of view.
+    if (cause === undefined) return <Did page={page} />;
     return (
       <>
-        {isShortResult(record) ? <Returned run={record} /> : 'Done'}, but{' '}
-        <em data-tone="slow">{cause.text}</em>
+        <Did page={page} isSlow />, but <em data-tone="slow">{cause.text}</em>
       </>
     );
   }
-  if (record.onHold === true && waits.length === 0) return 'The run is on hold';
+  if (record.onHold === true && waits.length === 0) return `${subject} is on hold`;
   if (status === 'suspended') {
     const [only, second] = waits;
-    return (only && !second && promptOf(only)) || `The run ${waitingText(waits)}`;
+    const prompt = only && !second && promptOf(only);
+    return prompt ? `${lead}${prompt}` : `${subject} ${waitingText(waits)}`;
   }
-  if (status !== 'running') return 'The run was cancelled';
-  if (record.heldBy !== undefined) return 'The run waits for its turn';
+  if (status !== 'running') return `${subject} was cancelled`;
+  if (record.heldBy !== undefined) return `${subject} waits for its turn`;
   const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
-  if (running.length === 0) return 'The run is under way';
-  return `${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
+  if (running.length === 0) return `${subject} is under way`;
+  return `${lead}${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
 }
 
 function Summary({ page }: Props) {
@@ -299,7 +357,8 @@ function Summary({ page }: Props) {
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
   const { handled } = flowSummaryOf(nodes);
   const ended = (effects?.runs.length ?? 1) > 1 ? [] : (waits?.ended ?? []).slice(-ENDED_WAITS_MAX);
-  const culprit = failure?.function === undefined ? undefined : failed;
+  const block = useFailedBlock(page);
+  const culprit = failure?.function === undefined || block !== undefined ? undefined : failed;
   return (
     <p className={styles['summary']}>
       {writes && (
@@ -322,6 +381,9 @@ function Summary({ page }: Props) {
       {record.onHold === true && 'It goes on only when the hold has ended. '}
       {record.heldBy && `${heldSentence(record, record.heldBy, program)} `}
       {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}
+      {block && !block.hasBadInput && mayChange && record.deleted !== true && (
+        <EditBlockLink run={record}>Edit with this input</EditBlockLink>
+      )}
       {culprit !== undefined && mayChange && record.deleted !== true && (
         <Link href={workbenchAddress(record, culprit)}>
           Edit {culprit || failure?.function} with this input
@@ -336,7 +398,8 @@ export function RunHead({ page, time }: TimedProps) {
   const { record, marks } = page;
   const { status, invocation, result } = record;
   const fields = fieldsOf(record);
-  const isResult = status === 'succeeded' && isShortResult(record);
+  const isResult =
+    tellsResult(page, useClauses(page)) && status === 'succeeded' && isShortResult(record);
   const isMarked = anomaliesOf({ marks }).length > 0;
   const hasResult = (record.results ?? result) !== undefined;
   const hasRefusal = useRefusal(page) !== undefined;

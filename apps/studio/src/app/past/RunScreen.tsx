@@ -14,7 +14,7 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
 import { RerunDialog } from '../../base/run/again/RerunDialog.tsx';
 import { RunAgainDialog } from '../../base/run/again/RunAgainDialog.tsx';
-import { shortId } from '../../base/text/run-texts.ts';
+import { runNameOf } from '../../base/text/run-name.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
@@ -26,6 +26,8 @@ import { RunHead } from './RunHead.tsx';
 import { useRunTime } from './time/use-run-time.ts';
 import { TimeCard } from './TimeCard.tsx';
 import { type RunPage, useRunPage } from './use-run-page.ts';
+import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { NodeCause } from './NodeCause.tsx';
 import styles from './Run.module.css';
 
 const AGAIN = [
@@ -36,6 +38,17 @@ const AGAIN = [
 function firstNodeOf({ record, program }: RunPage): string | undefined {
   const failed = record.error?.['node'];
   return typeof failed === 'string' ? topNodeOf(failed) : program.dag?.nodes[0]?.id;
+}
+
+/** A succeeded run's page opens at the request that its headline names, if a block has sent that. */
+function sendingBlockOf({ record, program: { dag, functions }, effects }: RunPage) {
+  const own = effects?.requests.filter(({ invocations }) =>
+    invocations.includes(record.invocation),
+  );
+  const sender = own?.find(({ isSafe }) => !isSafe) ?? own?.[0];
+  const node = dag?.nodes.find(({ id }) => id === topNodeOf(sender?.node ?? ''));
+  const isBlock = dag && node && sentenceOf(node, { ...dag, functions }) !== undefined;
+  return record.status === 'succeeded' && isBlock === true ? node?.id : undefined;
 }
 
 function AgainMenu({ page }: { readonly page: RunPage }) {
@@ -64,7 +77,7 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
   const { invocation, dag } = record;
   const subject = subjectOf(record);
   const time = useRunTime(record, program.dag);
-  usePageTitle(`${subject.name}, run ${shortId(invocation)}`);
+  usePageTitle(`${subject.name}, ${runNameOf(record).text}`);
   return (
     <SubjectScreen
       subject={subject}
@@ -92,6 +105,8 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
             dag={dag}
             invocation={invocation}
             time={time}
+            opensAt={sendingBlockOf(page)}
+            cause={<NodeCause page={page} />}
           />
           <TimeCard run={record} time={time} isPlayable={!hasPython(program.functions)} />
         </div>

@@ -44,6 +44,10 @@ import { offeredCommands } from '../../base/ui/commands.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { partsText } from '../../base/blocks/parts.ts';
+import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
+import { openTab } from '../../base/document/inspector-tab-store.ts';
 import styles from './RunHeadline.module.css';
 
 const RetryDraftDialog = lazyComponent(
@@ -66,6 +70,15 @@ function useTriedWait(run: RunState) {
       wait?.answer !== undefined &&
       (run.nodes.get(id)?.timedOut === true || (error?.type === 'timeout' && error['node'] === id)),
   );
+}
+
+/** The sentence of the block at which the run has failed. */
+function useFailedSentence({ summary, outcome, nodes: calls }: RunState) {
+  const { nodes, edges } = useDocument();
+  const functions = useBlockSources();
+  const failure = runFailureOf(summary, outcome, calls);
+  const node = nodes.find(({ id }) => id === failure?.node);
+  return node && failure?.thrown && sentenceOf(node, { nodes, edges, functions });
 }
 
 /** A longer sentence gets smaller print, and two lines. */
@@ -153,6 +166,7 @@ function Sentence({ run }: { readonly run: RunState }) {
   );
   const [anomaly] = anomaliesOf({ marks: useRunMarks(run.outcome) });
   const graph = useDocument();
+  const block = useFailedSentence(run);
   const wait = useTriedWait(run);
   const status = shownStatus(run);
   if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
@@ -191,6 +205,7 @@ function Sentence({ run }: { readonly run: RunState }) {
         status,
         refusal,
         failure,
+        block: block && partsText(block.brief),
         waitsAt: run.summary?.waitsAt ?? [],
         requests,
         written: written.map(({ key }) => key),
@@ -269,6 +284,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const isLive = useStore(useBackend().connection, isCurrent);
   const outdated = useOutdatedRun();
   const wait = useTriedWait(run);
+  const block = useFailedSentence(run);
   const { dag, invocation } = run;
   if (otherRun !== undefined) {
     return (
@@ -314,10 +330,11 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
             size="small"
             onPress={() => {
               selectNode(culprit);
-              openWorkbench('focus');
+              if (block === undefined) openWorkbench('focus');
+              else openTab('ran');
             }}
           >
-            Open the code
+            {block === undefined ? 'Open the code' : 'Open the block'}
           </Button>
         )}
         {run.outcome && <RetryWithDraft key={`retry ${invocation}`} run={run.outcome} />}

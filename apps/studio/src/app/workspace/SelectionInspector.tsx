@@ -20,6 +20,9 @@ import { commands, offeredCommands, useCommandKeys } from '../../base/ui/command
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
+import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import styles from './Workspace.module.css';
 
 const OptionsTab = lazyComponent(
@@ -139,6 +142,8 @@ export function SelectionInspector() {
   const { nodes, edges } = document;
   const output = selectedOutput(document, selection);
   const node = nodes.find(({ id }) => id === selectedNode);
+  const functions = useBlockSources();
+  const called = useShownNode(selectedNode ?? '').run;
   if (node !== undefined && output !== undefined)
     return <OpenOutput node={node.id} output={output} />;
   if (node !== undefined) {
@@ -152,6 +157,9 @@ export function SelectionInspector() {
         <NodeInspector
           edges={edges}
           node={node.id}
+          sentence={
+            node.wait ? undefined : sentenceOf(node, { nodes, edges, functions }, called?.arguments)
+          }
           codeTab={node.dag && <SubDagCode dag={node.dag} />}
           optionsTab={
             <Suspense>

@@ -28,6 +28,7 @@ export const AFTER_PORT = 'after:';
 
 export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
   readonly node: DagNode;
+  readonly inputs: readonly DagEdge[];
   /** The dashed lines into it. */
   readonly after: readonly DagEdge[];
   /** Absent until its code and the functions have loaded. */
@@ -201,6 +202,7 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
   const data: FunctionNodeData = {
     ...face,
     node,
+    inputs: model.inputs,
     after: model.inputs.filter(({ parameter }) => parameter === undefined),
     sentence,
     mark: survey.marks.get(node.id),

@@ -11,7 +11,8 @@ import {
   Webhook,
   Workflow,
 } from 'lucide-react';
-import { BLOCK_LOOKS, type CodeBlockId } from '../../base/picture/block-look.ts';
+import { LOOKS } from '../../base/blocks/looks.ts';
+import type { CodeBlockId } from '../../base/document/block-functions.ts';
 
 export type BlockId =
   | Exclude<CodeBlockId, 'receive'>
@@ -34,16 +35,16 @@ export interface Block {
 }
 
 export const BLOCKS = {
-  get: { ...BLOCK_LOOKS.get, id: 'get', hint: 'Read a value from the store', words: 'read load' },
+  get: { ...LOOKS.get, id: 'get', hint: 'Read a value from the store', words: 'read load' },
   put: {
-    ...BLOCK_LOOKS.put,
+    ...LOOKS.put,
     id: 'put',
     hint: 'Write a value to the store',
     words: 'write set save',
   },
-  add: { ...BLOCK_LOOKS.add, id: 'add', hint: 'Add an amount to it', words: 'plus sum increment' },
+  add: { ...LOOKS.add, id: 'add', hint: 'Add an amount to it', words: 'plus sum increment' },
   request: {
-    ...BLOCK_LOOKS.request,
+    ...LOOKS.request,
     id: 'request',
     hint: 'Call another service',
     words: 'fetch api url post curl',

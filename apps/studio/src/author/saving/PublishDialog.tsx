@@ -14,6 +14,7 @@ import { DagWarnings } from '../paths/DagWarnings.tsx';
 import { followInAddress } from './catch-up.ts';
 import type { Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
+import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
 import dialog from '../../base/ui/Dialog.module.css';
 import styles from './PublishDialog.module.css';
 
@@ -162,6 +163,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           title="It changes, all at once"
           rows={changedRows(question, text.trim(), nowOf(backend))}
         />
+        <BlockChanges changes={open?.blocks ?? []} />
         {reached.length > 0 && <Rows title="It reaches" rows={reached} />}
         <p className={styles['quiet']}>
           {reached.length === 0 &&

@@ -11,6 +11,7 @@ import type { TriggerChange } from '../../base/document/document.ts';
 import { templatesOf } from '../../base/document/templates.ts';
 import { blockOf } from '../../base/picture/block-look.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
+import type { BlockChange } from '../../base/diff/block-changes.ts';
 
 export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
@@ -37,7 +38,13 @@ export interface Publication {
   readonly followers: readonly DagName[];
   readonly breaks: readonly DagName[];
   /** The open DAG, if it is among `changes`, with the lines that say how it changes. */
-  readonly open?: { readonly name: DagName; readonly lines: readonly string[] } | undefined;
+  readonly open?:
+    | {
+        readonly name: DagName;
+        readonly lines: readonly string[];
+        readonly blocks?: readonly BlockChange[];
+      }
+    | undefined;
   /** The endpoints whose callers can set the texts of the open DAG's blocks. */
   readonly exposing?: readonly string[];
   /** The open DAG's requests whose idempotency key is the same in all runs. */

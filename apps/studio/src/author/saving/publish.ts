@@ -46,6 +46,8 @@ import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
 import { deleteTriggers, triggerFieldsOf, unseenChangeOf } from './trigger-changes.ts';
+import { blockSourcesOf } from '../../base/blocks/use-block-functions.ts';
+import { blockChangesOf } from '../../base/diff/block-changes.ts';
 
 interface Parts {
   readonly functions: readonly CheckedDraft[];
@@ -179,9 +181,12 @@ async function confirmAndSend(
   const followers = parts.followers.map(({ name }) => name);
   const { dag } = parts;
   const before = dags.find(({ name }) => name === dag?.name);
-  const open = dag && {
-    name: dag.name,
-    lines: changeLinesOf(before, toDagDetail(dag.document, dag.name, 0)),
+  const after = dag && toDagDetail(dag.document, dag.name, 0);
+  const functions = blockSourcesOf(functionStoreOf(backend).getState());
+  const open = after && {
+    name: after.name,
+    lines: changeLinesOf(before, after),
+    blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
   const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
   const fixedKeys = dag && fixedKeysOf(dag.document);

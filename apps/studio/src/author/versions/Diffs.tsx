@@ -4,6 +4,8 @@ import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { GraphDiff } from './GraphDiff.tsx';
 import { TextDiff } from '../../base/diff/TextDiff.tsx';
 import { dagChangesOf, dagText } from '../../base/diff/dag-changes.ts';
+import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
+import { blockChangesOf, withoutForms } from '../../base/diff/block-changes.ts';
 import page from '../../base/page/Page.module.css';
 
 export interface VersionPair<T> {
@@ -11,14 +13,26 @@ export interface VersionPair<T> {
   readonly after: T;
 }
 
+/** The blocks that differ, and the texts of both versions without what those rows tell. */
+export function toldChangesOf({ before, after }: VersionPair<DagDetail>) {
+  const blocks = blockChangesOf(before, after);
+  const texts = {
+    before: dagText(withoutForms(before, after, blocks)),
+    after: dagText(withoutForms(after, before, blocks)),
+  };
+  return { blocks, texts, hasRest: blocks.length === 0 || texts.before !== texts.after };
+}
+
 export function DagDiff({ before, after }: VersionPair<DagDetail>) {
+  const { blocks, texts, hasRest } = toldChangesOf({ before, after });
   return (
     <>
       {before.version !== after.version && dagText(before) === dagText(after) && (
         <p className={page['quiet']}>Both have the same graph.</p>
       )}
+      <BlockChanges changes={blocks} />
       <GraphDiff changes={dagChangesOf(before, after, [])} />
-      <TextDiff before={dagText(before)} after={dagText(after)} />
+      {hasRest && <TextDiff {...texts} />}
     </>
   );
 }

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { type Change, type DagChanges, edgeText } from '../../base/diff/dag-changes.ts';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';
+import { blockOf } from '../../base/picture/block-look.ts';
 import styles from '../../base/diff/Diff.module.css';
 
 const LOOKS = {
@@ -25,16 +26,17 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
       <DagGraph
         dag={dag}
         label="Changes of the graph"
-        rowsHeight={34}
+        rowsHeight={nodes.every(({ node }) => node.wait ?? blockOf(node)) ? 8 : 34}
         focus={nodes.find(({ change }) => change !== 'same')?.node.id}
-        nodeLook={({ id }) => {
+        nodeLook={(node) => {
+          const { id } = node;
           const { change, note } = byId.get(id) ?? {};
           const { words, tone } = lookOf(change);
           return {
             tone,
             testId: `change-${id}`,
             badge: words && <span>{words}</span>,
-            rows: (
+            rows: node.wait === undefined && blockOf(node) === undefined && (
               <code className={`${styles['note']} ellipsis`} title={note}>
                 {note}
               </code>

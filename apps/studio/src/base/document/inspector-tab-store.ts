@@ -8,10 +8,19 @@ import { selectionStore, selectNode } from './selection-store.ts';
 import { closeWorkbench } from './workbench-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
-export type InspectorTab = 'answer' | 'code' | 'options' | 'inputs' | 'reads' | 'why';
+/** `first` is whichever tab a node has first. */
+export type InspectorTab =
+  | 'first'
+  | 'answer'
+  | 'ran'
+  | 'code'
+  | 'options'
+  | 'inputs'
+  | 'reads'
+  | 'why';
 
 const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
-  tab: 'code',
+  tab: 'first',
 }));
 
 export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, ({ tab }) => tab);

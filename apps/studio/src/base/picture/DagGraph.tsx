@@ -32,6 +32,9 @@ import { TopFloor } from './Picture.tsx';
 import { type ShownDag, useDrawing } from './use-drawing.ts';
 import { wirePathsOf } from './wire-paths.ts';
 import { type WireLook, Wires } from './Wires.tsx';
+import { partsText } from '../blocks/parts.ts';
+import { type BlockSentence, sentenceOf } from '../blocks/sentence.ts';
+import { columnOf } from './column.ts';
 import styles from './DagGraph.module.css';
 
 interface DagGraphProps {
@@ -44,6 +47,13 @@ interface DagGraphProps {
     node: DagNode,
     size: { readonly form: NodeForm; readonly width: number },
   ) => NodeLook;
+  /** The calls of a run, whose values the chips of its blocks then hold. */
+  readonly calls?: ReadonlyMap<
+    NodeId,
+    { readonly arguments?: Readonly<Record<string, string>> | undefined }
+  >;
+  /** Blocks may leave their places for a column, in which their sentences are whole. */
+  readonly mayStack?: boolean;
   readonly wireLook?: (edge: DagEdge, index: number) => WireLook;
   /** The node that the view goes to, until the reader moves it. */
   readonly focus?: NodeId | undefined;
@@ -92,6 +102,9 @@ function viewOf(
   };
 }
 
+const spokenName = (id: string, sentence: BlockSentence | undefined): string =>
+  sentence === undefined ? id : `${id}: ${partsText(sentence.parts)}`;
+
 const nodeAround = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest('.react-flow__node') : null;
 
@@ -100,22 +113,37 @@ export function DagGraph(props: DagGraphProps) {
   const [box, ref] = useBox();
   const floor = use(TopFloor);
   const isPresenting = useAddressQuery()['present'] === '1';
-  const drawing = useDrawing(dag, rowsHeight, box.width < NARROW);
+  const { calls, mayStack = false } = props;
+  const sentences = useMemo(
+    () =>
+      new Map(
+        dag.nodes.map((node) => [node.id, sentenceOf(node, dag, calls?.get(node.id)?.arguments)]),
+      ),
+    [dag, calls],
+  );
+  const drawing = useDrawing(dag, rowsHeight, box.width < NARROW, sentences);
   const [side, top, bottom] = [box.width < NARROW ? 12 : 24, floor?.inset ?? 20, 20];
   const room = useMemo(
     () => ({ x: side, y: top, width: box.width - 2 * side, height: box.height - top - bottom }),
     [box, side, top, bottom],
   );
+  const column = useMemo(() => {
+    if (!mayStack || drawing === undefined || room.width <= 0) return undefined;
+    const hasRoom = hasRows(arrange(drawing, { width: room.width, height: Infinity }).form);
+    return hasRoom ? undefined : columnOf(drawing, room.width);
+  }, [mayStack, drawing, room.width]);
   const askFor = floor?.askFor;
   useLayoutEffect(() => {
     if (drawing !== undefined && room.width > 0)
-      askFor?.(heightWanted(drawing, room.width) + top + bottom);
-  }, [askFor, drawing, room.width, top, bottom]);
+      askFor?.((column?.height ?? heightWanted(drawing, room.width)) + top + bottom);
+  }, [askFor, drawing, column, room.width, top, bottom]);
   const arranged = useMemo(() => {
     if (drawing === undefined || room.width <= 0 || room.height <= 0) return undefined;
     const arrangement = arrange(drawing, room, isPresenting ? 1.6 : room.width > WIDE ? 1.2 : 1);
+    const fits = ({ width, height }: Box) => width <= room.width && height <= room.height;
+    if (column !== undefined && (fits(column) || !fits(arrangement))) return column;
     return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges) };
-  }, [drawing, room, isPresenting]);
+  }, [drawing, column, room, isPresenting]);
   const byId = useMemo(() => new Map(dag.nodes.map((node) => [node.id, node])), [dag]);
   useBusy(drawing === undefined);
   const isPressable = onPress !== undefined;
@@ -131,13 +159,13 @@ export function DagGraph(props: DagGraphProps) {
           measured: { width, height },
           data: {},
         },
-        ...(byId.has(id) && { ariaRole: 'group', ariaLabel: id }),
+        ...(byId.has(id) && { ariaRole: 'group', ariaLabel: spokenName(id, sentences.get(id)) }),
         domAttributes: {
           tabIndex: isPressable && byId.has(id) ? 0 : undefined,
           'aria-current': id === selected || undefined,
         },
       })),
-    [arranged, byId, isPressable, selected],
+    [arranged, byId, sentences, isPressable, selected],
   );
   // The reader's own view holds until the nodes move, or another one is selected.
   const [moved, setMoved] = useState<{
@@ -162,7 +190,14 @@ export function DagGraph(props: DagGraphProps) {
     const node = byId.get(id);
     const form = arranged?.form ?? 'full';
     if (node !== undefined)
-      return <NodeCard node={node} form={form} {...nodeLook?.(node, { form, width })} />;
+      return (
+        <NodeCard
+          node={node}
+          form={form}
+          sentence={sentences.get(id)}
+          {...nodeLook?.(node, { form, width })}
+        />
+      );
     const note = drawing?.items.find((item) => item.id === id);
     return (
       <p className={styles['note']} data-testid="sticky-note">
@@ -237,7 +272,9 @@ export function DagGraph(props: DagGraphProps) {
               <Wires
                 wires={arranged.wires}
                 boxes={arranged.boxes}
-                labelOf={hasRows(arranged.form) ? drawing?.labelOf : undefined}
+                labelOf={
+                  hasRows(arranged.form) || arranged.form === 'row' ? drawing?.labelOf : undefined
+                }
                 wireLook={wireLook}
               />
             </EdgeLabelRenderer>

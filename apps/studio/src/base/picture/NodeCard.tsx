@@ -1,10 +1,11 @@
-/** A node where a DAG is only shown: its name and its time, and where there is room its screen's rows. */
+/** A node where a DAG is only shown: its name or sentence, its time, and if there is room some rows. */
 import { calleeOf, type DagNode } from '@stormglass/core';
 import { Code, Copy, Hourglass, Repeat, Workflow } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { withBreaks } from '../ui/with-breaks.tsx';
 import { hasRows, type NodeForm } from './arrange.ts';
-import { BLOCK_LOOKS, blockOf } from './block-look.ts';
+import { BlockIcon, Sentence } from '../blocks/Sentence.tsx';
+import type { BlockSentence } from '../blocks/sentence.ts';
 import styles from './NodeCard.module.css';
 
 export interface NodeLook {
@@ -27,9 +28,7 @@ export function NodeIcon({ node }: { readonly node: DagNode }) {
     [node.repeat, Repeat],
     [node.dag, Workflow],
   ] as const;
-  const block = blockOf(node);
-  const [, Icon = block ? BLOCK_LOOKS[block].icon : Code] =
-    kinds.find(([option]) => option !== undefined) ?? [];
+  const [, Icon = Code] = kinds.find(([option]) => option !== undefined) ?? [];
   return (
     <span className={styles['icon']} data-icon>
       <Icon size={15} aria-hidden />
@@ -40,9 +39,11 @@ export function NodeIcon({ node }: { readonly node: DagNode }) {
 interface NodeCardProps extends NodeLook {
   readonly node: DagNode;
   readonly form: NodeForm;
+  readonly sentence: BlockSentence | undefined;
 }
 
-export function NodeCard({ node, form, time, tone, badge, rows, mark, testId }: NodeCardProps) {
+export function NodeCard(props: NodeCardProps) {
+  const { node, form, sentence, time, tone, badge, rows, mark, testId } = props;
   const { id } = node;
   const callee = node.wait === undefined ? calleeOf(node) : id;
   return (
@@ -55,8 +56,17 @@ export function NodeCard({ node, form, time, tone, badge, rows, mark, testId }: 
       data-testid={testId}
     >
       <div className={styles['head']}>
-        {form === 'full' && <NodeIcon node={node} />}
-        <b title={callee === id ? id : `${id}: ${callee}`}>{withBreaks(id)}</b>
+        {sentence === undefined ? (
+          <>
+            {(form === 'full' || form === 'row') && <NodeIcon node={node} />}
+            <b title={callee === id ? id : `${id}: ${callee}`}>{withBreaks(id)}</b>
+          </>
+        ) : (
+          <>
+            {form !== 'stack' && <BlockIcon look={sentence.look} />}
+            <Sentence parts={hasRows(form) || form === 'row' ? sentence.parts : sentence.brief} />
+          </>
+        )}
         <small data-part="time">
           {!hasRows(form) && mark}
           {time}

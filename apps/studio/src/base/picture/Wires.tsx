@@ -48,12 +48,13 @@ export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
   return (
     <>
       <svg className={styles['wires']} aria-hidden>
-        {drawn.map(({ edge, index, path, end, state, title }) => (
+        {drawn.map(({ edge, index, path, end, endsDown, state, title }) => (
           <g key={index} data-testid="wire" {...state}>
             {title !== '' && <title>{title}</title>}
             <path d={path} data-wire={`${edge.from} ${edge.to}`} data-index={index} />
-            {state['data-kind'] !== undefined && (
+            {(state['data-kind'] !== undefined || endsDown) && (
               <polygon
+                transform={endsDown ? `rotate(90 ${end.x} ${end.y})` : undefined}
                 points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`}
               />
             )}

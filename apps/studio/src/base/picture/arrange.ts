@@ -6,8 +6,11 @@ import { type DagEdge, must, type NodePlace } from '@stormglass/core';
 import { NODE_WIDTH, nodeHeight } from '../graph/node-geometry.ts';
 import type { Box } from '../ui/use-box.ts';
 
-/** `full` and `compact` nodes have rows below their name. The others have only a name and a time. */
-export type NodeForm = 'full' | 'compact' | 'line' | 'stack';
+/**
+ * `full` and `compact` nodes have rows below their name. The others have only a name and a time. A `row`
+ * stands in a column, and has a block's whole sentence.
+ */
+export type NodeForm = 'full' | 'compact' | 'line' | 'stack' | 'row';
 
 export const hasRows = (form: NodeForm): boolean => form === 'full' || form === 'compact';
 
@@ -16,6 +19,8 @@ export interface Item extends NodePlace {
   readonly id: string;
   /** Only a note has one. */
   readonly text?: string | undefined;
+  /** Only a block has them: texts as wide as its sentence, and as the brief form of that. */
+  readonly sentence?: readonly [whole: string, brief: string] | undefined;
 }
 
 export interface Placed extends NodePlace, Box {
@@ -119,9 +124,9 @@ const NOTE = { width: 184, line: 17, length: 24, padding: 20 };
 export const LABEL_LENGTH_MAX = 18;
 
 /** A name breaks between its words, and inside a word that is longer than a line. */
-function linesOf(name: string, room: number, type: number): number {
+export function linesOf(name: string, room: number, type: number): number {
   let [lines, used] = [1, 0];
-  for (const word of name.split(/(?<=[a-z_])(?=[A-Z\d])|(?<=[_-])/u)) {
+  for (const word of name.split(/(?<=[a-z_])(?=[A-Z\d])|(?<=[ _-])/u)) {
     const width = textWidthOf(word, type);
     if (used > 0 && used + width > room) [lines, used] = [lines + 1, 0];
     for (used += width; used > room; used -= room) lines += 1;
@@ -129,7 +134,21 @@ function linesOf(name: string, room: number, type: number): number {
   return Math.min(NAME_LINES_MAX, lines);
 }
 
-function sizeOf({ id, text }: Item, measures: Measures, rowsHeight: number): Box {
+/** A sentence has smaller type than a name, an icon in more forms, and more room before it wraps. */
+const SENTENCES: Partial<Record<NodeForm, Pick<Measures, 'type' | 'beside' | 'widthMax'>>> = {
+  full: { type: 14, beside: 116, widthMax: 400 },
+  compact: { type: 13, beside: 104, widthMax: 250 },
+  line: { type: 13, beside: 116, widthMax: 230 },
+  stack: { type: 12, beside: 16, widthMax: 132 },
+};
+const SENTENCE_LINE = 20;
+
+function sizeOf(
+  { id, text, sentence }: Item,
+  form: NodeForm,
+  given: Measures,
+  rowsHeight: number,
+): Box {
   if (text !== undefined) {
     const lines = text.split('\n').map(({ length }) => Math.ceil((length || 1) / NOTE.length));
     return {
@@ -137,12 +156,14 @@ function sizeOf({ id, text }: Item, measures: Measures, rowsHeight: number): Box
       height: lines.reduce((sum, one) => sum + one * NOTE.line, NOTE.padding),
     };
   }
+  const measures = sentence ? { ...given, ...SENTENCES[form], line: SENTENCE_LINE } : given;
   const { type, beside, widthMin, widthMax, head, line } = measures;
-  const wanted = textWidthOf(id, type) + beside;
-  const lines = wanted > widthMax ? linesOf(id, widthMax - beside, type) : 1;
+  const name = sentence?.[hasRows(form) ? 0 : 1] ?? id;
+  const wanted = textWidthOf(name, type) + beside;
+  const lines = wanted > widthMax ? linesOf(name, widthMax - beside, type) : 1;
   return {
     width: Math.min(widthMax, Math.max(widthMin, wanted)),
-    height: head + line * (lines - 1) + rowsHeight,
+    height: head + line * (lines - 1) + rowsHeight + (sentence && form === 'stack' ? 4 : 0),
   };
 }
 
@@ -212,7 +233,9 @@ function fill(ranks: readonly Rank[], room: number, scaleMax: number) {
 function arrangeAs(form: NodeForm, measures: Measures, drawing: Drawing, room: Box) {
   const { items, edges, labelOf } = drawing;
   const { gap } = measures;
-  const own = items.map((item) => sizeOf(item, measures, hasRows(form) ? drawing.rowsHeight : 0));
+  const own = items.map((item) =>
+    sizeOf(item, form, measures, hasRows(form) ? drawing.rowsHeight : 0),
+  );
   // The nodes of a column are equally wide.
   const widest = new Map<number, number>();
   for (const [at, { x }] of items.entries())

@@ -1,24 +1,10 @@
-/** The library's blocks without code: their titles and icons, and the names of their nodes. Pure. */
+/** The names that the nodes of blocks get. Pure. */
 import type { DagNode } from '@stormglass/core';
-import { Diff, Download, Globe, Inbox, type LucideIcon, Upload } from 'lucide-react';
 import { type CodeBlockId, stemOf } from '../document/block-functions.ts';
 import { templateOfPort } from '../document/templates.ts';
 import { looksRandom } from '../text/looks-random.ts';
 
 export { blockOf, type CodeBlockId, isCodeBlock } from '../document/block-functions.ts';
-
-interface BlockLook {
-  readonly title: string;
-  readonly icon: LucideIcon;
-}
-
-export const BLOCK_LOOKS: Readonly<Record<CodeBlockId, BlockLook>> = {
-  get: { title: 'Get a key', icon: Upload },
-  put: { title: 'Put a key', icon: Download },
-  add: { title: 'Add to a number', icon: Diff },
-  request: { title: 'HTTP request', icon: Globe },
-  receive: { title: 'Fields of a request', icon: Inbox },
-};
 
 /** With its verb and a number, the name still fits its node. */
 const SUBJECT_LENGTH_MAX = 14;

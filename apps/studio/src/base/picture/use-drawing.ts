@@ -1,5 +1,5 @@
 /** A DAG's nodes and notes with their places: its own, or tidy ones if a node has none. */
-import type { DagEdge, DagNode, NodePlace, Note } from '@stormglass/core';
+import type { DagEdge, NodePlace, Note } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
 import { keepApart } from '../graph/keep-apart.ts';
 import { NODE_WIDTH, nodeHeight } from '../graph/node-geometry.ts';
@@ -7,10 +7,10 @@ import type { tidyLayout } from '../graph/tidy-layout.ts';
 import { outputKindOf, shortExpression } from '../text/conditions.ts';
 import { waitOutcomeOf } from '../text/wait-outcomes.ts';
 import { type Drawing, LABEL_LENGTH_MAX } from './arrange.ts';
+import { filledText, type Part } from '../blocks/parts.ts';
+import type { BlockSentence, Program } from '../blocks/sentence.ts';
 
-export interface ShownDag {
-  readonly nodes: readonly DagNode[];
-  readonly edges: readonly DagEdge[];
+export interface ShownDag extends Program {
   readonly layout?: Readonly<Record<string, NodePlace>> | undefined;
   readonly notes?: readonly Note[] | undefined;
 }
@@ -56,11 +56,23 @@ function packed(places: Places, edges: readonly DagEdge[]): Places {
 const inColumn: typeof tidyLayout = ({ nodes }) =>
   nodes.map(({ id, height }, at) => [id, { x: 0, y: at * height }]);
 
+/** A text that is as wide as the parts: each sign of code is as wide as a `0`, and a chip has its padding. */
+const measuringTextOf = (parts: readonly Part[]): string =>
+  parts
+    .map((part) => {
+      const filled = filledText(part);
+      if (part.kind === 'words' || part.kind === 'verb') return part.text;
+      if (filled === undefined && part.kind !== 'code') return `00${part.text}0`;
+      return (filled === undefined ? part.text : `${filled}0`).replaceAll(/\S/gu, '0');
+    })
+    .join('');
+
 /** `undefined` while the layout's code loads, which only a DAG without places needs. */
 export function useDrawing(
   dag: ShownDag,
   rowsHeight: number,
   isNarrow: boolean,
+  sentences: ReadonlyMap<string, BlockSentence | undefined>,
 ): Drawing | undefined {
   const { nodes, edges, layout = {}, notes = [] } = dag;
   const isPlaced = nodes.length === 1 || nodes.every(({ id }) => Object.hasOwn(layout, id));
@@ -73,13 +85,27 @@ export function useDrawing(
     );
   }, [isPlaced]);
   const shape = isPlaced ? undefined : SHAPES[isNarrow ? 'narrow' : 'wide'];
+  const textsOf = (id: string) => {
+    const sentence = sentences.get(id);
+    return (
+      sentence && ([measuringTextOf(sentence.parts), measuringTextOf(sentence.brief)] as const)
+    );
+  };
+  // The reader's view holds for as long as the drawing keeps its identity.
+  const widths = nodes.map(({ id }) => textsOf(id)).join();
   return useMemo(() => {
     const sized = nodes.map(({ id }) => ({ id, height: nodeHeight(1) }));
     const places = shape ? tidy?.({ nodes: sized, edges, shape }) : Object.entries(layout);
     if (places === undefined) return undefined;
     const byId = shape ? packed(new Map(places), edges) : new Map(places);
     const items = [
-      ...sized.map((node) => ({ ...node, x: 0, y: 0, ...byId.get(node.id) })),
+      ...sized.map((node) => ({
+        ...node,
+        x: 0,
+        y: 0,
+        ...byId.get(node.id),
+        sentence: textsOf(node.id),
+      })),
       ...notes.map(({ id, text, x, y }, at) => ({
         ...{ id: `note ${id}`, text, height: 1 },
         ...(shape ? { x: at * NODE_WIDTH, y: -nodeHeight(1) } : { x, y }),
@@ -89,5 +115,5 @@ export function useDrawing(
     const moved = items.map((item) => ({ ...item, ...apart.get(item.id) }));
     return { items: moved, edges, rowsHeight, labelOf: (edge) => labelOf(dag, edge) };
     // eslint-disable-next-line react/exhaustive-deps -- the defaults of a DAG's parts are new in each render
-  }, [dag, rowsHeight, shape, tidy]);
+  }, [dag, rowsHeight, shape, tidy, widths]);
 }

@@ -12,6 +12,8 @@ export interface WirePath {
   /** SVG path data. */
   readonly path: string;
   readonly end: NodePlace;
+  /** It arrives from above, and not from the left. */
+  readonly endsDown?: boolean;
   /** The best place for its label, and places all along it. */
   readonly middle: NodePlace;
   readonly points: readonly NodePlace[];

@@ -9,6 +9,8 @@ export interface CodeLine {
   /** Its number, or whatever else stands before it. */
   readonly gutter?: ReactNode;
   readonly pieces: Pieces;
+  /** Stands in place of code, such as a block's sentence. */
+  readonly content?: ReactNode;
   readonly place?: 'here' | 'ahead' | undefined;
   readonly deed?: Deed | undefined;
 }
@@ -16,7 +18,7 @@ export interface CodeLine {
 /** A source with longer lines gets smaller type. */
 const ROOMY_LINE_MAX = 62;
 
-function Line({ gutter, pieces, place, deed }: CodeLine) {
+function Line({ gutter, pieces, content, place, deed }: CodeLine) {
   return (
     <div
       data-line={typeof gutter === 'number' ? gutter : undefined}
@@ -29,13 +31,17 @@ function Line({ gutter, pieces, place, deed }: CodeLine) {
         </svg>
       )}
       <i>{gutter}</i>
-      <code>
-        {pieces.map(([text, kind], at) => (
-          <span key={at} data-kind={kind}>
-            {text}
-          </span>
-        ))}
-      </code>
+      {content !== undefined ? (
+        <p>{content}</p>
+      ) : (
+        <code>
+          {pieces.map(([text, kind], at) => (
+            <span key={at} data-kind={kind}>
+              {text}
+            </span>
+          ))}
+        </code>
+      )}
       {deed !== undefined && <DeedTag {...deed} />}
     </div>
   );

@@ -8,6 +8,8 @@ interface HeadlineFacts {
   readonly status: InvocationStatus['status'];
   readonly failure: RunFailure | undefined;
   readonly refusal?: string | undefined;
+  /** The words of the block that has failed. */
+  readonly block?: string | undefined;
   readonly waitsAt: readonly string[];
   readonly requests: readonly { readonly method: string; readonly url: string }[];
   readonly written: readonly string[];
@@ -58,6 +60,7 @@ export function runHeadlineOf(facts: HeadlineFacts): string {
   const { status, failure, refusal, waitsAt } = facts;
   const stopped = failure && stoppedHeadline(failure);
   if (stopped !== undefined) return stopped;
+  if (facts.block !== undefined) return `${facts.block} failed: ${failure?.thrown?.message}`;
   if (failure !== undefined) {
     const cause = failure.thrown === undefined ? failure.detail : failureHeadline(failure);
     return `${failure.node ?? 'The run'} failed: ${cause}`;

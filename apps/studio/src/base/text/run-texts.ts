@@ -1,5 +1,10 @@
 /** One-line texts about a run: its input, output and id. Pure. */
-import { argumentsLine, type InvocationStatus } from '@stormglass/contract';
+import {
+  argumentsLine,
+  type InputField,
+  type InvocationStatus,
+  requestFieldsIn,
+} from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { countText, durationText } from './format-amount.ts';
 import { failureHeadline, runFailureOf } from './run-failure.ts';
@@ -9,9 +14,15 @@ const LINE_LENGTH_MAX = 300;
 const truncate = (text: string): string =>
   text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}…` : text;
 
+/** `user: 7`. An endpoint's request is told by its fields. */
 export function inputText(run: InvocationStatus): string {
-  if (run.argumentsPreview !== undefined) return `${run.argumentsPreview}…`;
-  return truncate(argumentsLine(run.arguments ?? {}, run.dag === undefined ? 'function' : 'dag'));
+  const kind = run.dag === undefined ? 'function' : 'dag';
+  const line = (fields: readonly InputField[]) =>
+    argumentsLine(Object.fromEntries(fields), 'function');
+  if (run.argumentsPreview !== undefined)
+    return `${run.inputFields?.length ? line(run.inputFields) : run.argumentsPreview}…`;
+  const ofRequest = requestFieldsIn(run.arguments, kind);
+  return truncate(ofRequest?.length ? line(ofRequest) : argumentsLine(run.arguments ?? {}, kind));
 }
 
 export function outputText(run: InvocationStatus): string {
@@ -22,11 +33,11 @@ export function outputText(run: InvocationStatus): string {
   return truncate(JSON.stringify(run.results ?? run.result) ?? '');
 }
 
-/** Abbreviates a run's id to its end, where ids of the same moment differ. */
 /** A run's duration without its waits, which are no latency. `undefined` until it has ended. */
 export const workText = ({ durationMs, waitedMs = 0 }: InvocationStatus): string | undefined =>
   durationMs === undefined ? undefined : durationText(Math.round((durationMs - waitedMs) * 1_000));
 
+/** Abbreviates a run's id to its end, where ids of the same moment differ. */
 export const shortId = (invocation: InvocationId): string =>
   invocation.length <= 10 ? invocation : `…${invocation.slice(-8)}`;
 

@@ -11,11 +11,17 @@ import { InputsTab } from './InputsTab.tsx';
 import { openTab, useInspectorTab } from '../../base/document/inspector-tab-store.ts';
 import { ReadsTab } from './ReadsTab.tsx';
 import { WhyTab } from './WhyTab.tsx';
+import type { BlockSentence } from '../../base/blocks/sentence.ts';
+import { RanTab } from './RanTab.tsx';
 import styles from './Inspector.module.css';
 
 interface NodeInspectorProps {
   readonly node: NodeId;
   readonly edges: readonly DagEdge[];
+  /** A block's, with the values of the shown run. */
+  readonly sentence?: BlockSentence | undefined;
+  /** Why the node ran. */
+  readonly cause?: ReactNode;
   /** Absent where the workbench has the code. */
   readonly codeTab?: ReactNode;
   /** Absent where the node cannot be changed. */
@@ -26,7 +32,7 @@ export const NodeInspector = (props: NodeInspectorProps) => (
   <NodeTabs key={props.node} {...props} />
 );
 
-function NodeTabs({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
+function NodeTabs({ node, edges, sentence, cause, codeTab, optionsTab }: NodeInspectorProps) {
   const tab = useInspectorTab();
   const { run, isEarlier } = useShownNode(node);
   const isWaiting = useRun((state) => openWaitsOf(state, run?.node ?? node).length > 0);
@@ -39,19 +45,34 @@ function NodeTabs({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
   );
   const shown = isWaiting && (tab === 'answer' || tab === tabBehindForm) ? 'answer' : undefined;
   const reads = run === undefined ? 0 : accessCountsOf(run).reads;
-  const first = codeTab === undefined ? 'inputs' : 'code';
+  const requests = run?.requests.length ?? 0;
+  const hasRan = requests > 0 || (sentence !== undefined && (run ?? codeTab) !== undefined);
+  const usual = codeTab === undefined ? 'inputs' : 'code';
+  // A function that has failed opens at its line.
+  const first = hasRan && (sentence !== undefined || run?.error === undefined) ? 'ran' : usual;
   const isAbsent =
-    tab === 'code' || tab === 'answer' || (tab === 'options' && optionsTab === undefined);
+    tab === 'first' ||
+    tab === 'answer' ||
+    (tab === 'ran' && !hasRan) ||
+    (tab === 'code' && codeTab === undefined) ||
+    (tab === 'options' && optionsTab === undefined);
+  const ran = {
+    id: 'ran',
+    title: sentence === undefined ? 'Requests' : run === undefined ? 'Form' : 'It ran',
+    badge: requests > 1 ? requests : undefined,
+    content: <RanTab run={run} sentence={sentence} cause={cause} />,
+  } as const;
   return (
     <Tabs
       label={`About ${node}`}
       selected={shown ?? (isAbsent ? first : tab)}
       onSelect={(id) => {
         setTabBehindForm(undefined);
-        openTab(id);
+        openTab(id === first && id !== 'inputs' ? 'first' : id);
       }}
       items={[
         ...(isWaiting ? [{ id: 'answer', title: 'Answer', content: form } as const] : []),
+        ...(hasRan ? [ran] : []),
         ...(codeTab === undefined
           ? []
           : [{ id: 'code', title: 'Code', content: codeTab } as const]),

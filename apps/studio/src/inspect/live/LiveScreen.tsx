@@ -38,6 +38,7 @@ import { keptOf } from './updates.ts';
 import { type LiveDraft, useDraft } from './use-draft.ts';
 import { type Figures, useFigures } from './use-figures.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { useBlockSources, useLoadedBlockSources } from '../../base/blocks/use-block-functions.ts';
 import styles from './Live.module.css';
 
 const RepairPanel = lazyComponent(
@@ -80,7 +81,9 @@ function Panels({ dag, draft, figures }: PanelsProps) {
   const { traffic, loss, lostKey, trial } = figures;
   const refusal = useOpenDocument((open) => (draft.isDraft ? open.saveProblem : undefined));
   const [chosen, choose] = useState<string>();
-  const shown = useMemo(() => ({ ...dag, notes: undefined }), [dag]);
+  useLoadedBlockSources();
+  const functions = useBlockSources();
+  const shown = useMemo(() => ({ ...dag, notes: undefined, functions }), [dag, functions]);
   const kept = traffic && keptOf(traffic, lostKey);
   const keys = traffic?.keys ?? [];
   const followed =

@@ -66,7 +66,8 @@ export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined })
     paging,
   } = useSteadyList(
     ['runs', filters],
-    (cursor) => searchRuns(backend, { ...filters, limit: PAGE_LENGTH, cursor, with: 'marks' }),
+    (cursor) =>
+      searchRuns(backend, { ...filters, limit: PAGE_LENGTH, cursor, with: 'marks,summary' }),
     ({ invocations }) => invocations,
     ({ invocation }) => invocation,
   );
@@ -112,7 +113,7 @@ export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined })
             : 'This filter searches traces: a run with its trace off is not found.'}
         </p>
       )}
-      <RunTable runs={rows} />
+      <RunTable runs={rows} isScoped={scope !== undefined} />
       <ListEnd paging={paging} more="Older runs" isEmpty={rows.length === 0}>
         {isFiltered
           ? 'No kept run matches these filters.'

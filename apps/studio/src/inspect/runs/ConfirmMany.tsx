@@ -1,12 +1,12 @@
 /** The one question before an action on many runs. It names those that it takes, and why it leaves others. */
 import type { RunGroup } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
-import { shortId } from '../../base/text/run-texts.ts';
+import { runNameOf } from '../../base/text/run-name.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { type Action, answersOf, type Row, whyLeftOut } from './to-do-rows.ts';
-import { answerText, causeText, fieldsOf } from './to-do-texts.ts';
+import { answerText, causeText } from './to-do-texts.ts';
 import page from '../../base/page/Page.module.css';
 
 export interface Question {
@@ -16,13 +16,11 @@ export interface Question {
 }
 
 const NAMED_MAX = 25;
-const NAME_LENGTH_MAX = 40;
 
 function namesOf(rows: readonly Row[]): string {
-  const names = rows.slice(0, NAMED_MAX).map(({ run, wait }) => {
-    const [name = ''] = fieldsOf(run, wait).values();
-    return name === '' || name.length > NAME_LENGTH_MAX ? shortId(run.invocation) : name;
-  });
+  const names = rows
+    .slice(0, NAMED_MAX)
+    .map(({ run, wait }) => runNameOf(run, wait?.question).text);
   return names.join(', ') + (rows.length > NAMED_MAX ? ` and ${rows.length - NAMED_MAX} more` : '');
 }
 

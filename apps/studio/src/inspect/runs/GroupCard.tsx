@@ -25,6 +25,7 @@ import {
 } from './to-do-rows.ts';
 import { answerText, causeText, concernOf, kindOf, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
+import { hasBadField } from '../../base/blocks/block-fault.ts';
 import styles from './ToDo.module.css';
 
 const FIRST_ROWS = 5;
@@ -211,7 +212,12 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
             many({ type: 'dismiss' }, 'Dismiss', false)}
           {showsActions &&
             mayRetry &&
-            many(RETRY, 'Retry', true, <RotateCw size={15} aria-hidden />)}
+            many(
+              RETRY,
+              'Retry',
+              !rows.every(({ run }) => hasBadField(run)),
+              <RotateCw size={15} aria-hidden />,
+            )}
           {showsActions &&
             answersOf(open).map(({ label }) =>
               many(

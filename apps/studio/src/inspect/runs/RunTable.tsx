@@ -1,4 +1,4 @@
-/** Runs as rows: when, of what, how it ended, its marks, what came in and what came out. */
+/** Runs as rows: its name, how it ended, what it did, its input, its marks, and when. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { memo } from 'react';
 import { Link } from 'wouter';
@@ -12,46 +12,65 @@ import { statusWords } from '../../base/text/status-words.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { PinButton } from './PinButton.tsx';
 import { UndoDismissal } from './UndoDismissal.tsx';
-import { anomaliesOf, inputText, outputText, workText } from '../../base/text/run-texts.ts';
+import { anomaliesOf, inputText, workText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
-import { waitingText } from '../../base/text/wait-texts.ts';
+import { fieldValueText, runNameOf } from '../../base/text/run-name.ts';
+import { WhatItDid } from './WhatItDid.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
 
-function RunRowView({ run }: { readonly run: InvocationStatus }) {
-  const backend = useBackend();
-  const href = listedRunAddress(run);
-  const name = run.dag ?? `${run.function}()`;
+const FIELDS_MAX = 8;
+
+const nameOf = (run: InvocationStatus): string => run.dag ?? `${run.function}()`;
+
+function notesOf(run: InvocationStatus): string {
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
-  const kept = run.onHold === true ? 'on hold' : run.heldBy && 'waits for a limit';
-  const waiting = kept ?? (run.waits && waitingText(run.waits));
-  const [input, output, level] = [
-    inputText(run),
-    waiting ?? outputText(run),
-    levelWords(run.consistency),
-  ];
-  const isSettled = run.retriedBy !== undefined || run.dismissed === true;
+  return [
+    run.isDraft === true ? ' draft' : version !== undefined && ` v${version}`,
+    run.isDryRun === true && ', dry run',
+    run.deleted === true && ', deleted',
+    run.retryOf !== undefined && ', retry',
+    run.retriedBy !== undefined && ', retried',
+    run.dismissed === true && ', dismissed',
+    run.handledBy !== undefined && ', handled',
+  ]
+    .filter(Boolean)
+    .join('');
+}
+
+/** A column is as wide as its texts, so that the rest is left for what the runs did and got. */
+const widthOf = (texts: readonly string[], lengthMax: number): string =>
+  `${Math.min(lengthMax, Math.max(6, ...texts.map(({ length }) => length))) * 8.6 + 24}px`;
+
+interface Scope {
+  /** All runs are of one DAG or function, which the page names. */
+  readonly isScoped: boolean;
+}
+
+function RunRowView({ run, isScoped }: Scope & { readonly run: InvocationStatus }) {
+  const backend = useBackend();
+  const href = listedRunAddress(run);
+  const name = nameOf(run);
+  const level = levelWords(run.consistency);
+  const { text, isId, others } = runNameOf(run);
   return (
     <LinkedRow href={href}>
-      <td>
-        <Link href={href} data-testid={`run-${run.invocation}`}>
-          {dateTimeText(run.startedAt, nowOf(backend))}
+      <td title={text}>
+        <Link
+          href={href}
+          className={styles['run']}
+          data-id={isId}
+          data-testid={`run-${run.invocation}`}
+        >
+          {text}
         </Link>
       </td>
       <td title={run.ranAs === undefined ? name : `${name}, then called ${run.ranAs}`}>
         <span className={styles['name']}>
-          <span>{name}</span>
-          <span className={page['quiet']}>
-            {run.isDraft === true ? ' draft' : version !== undefined && ` v${version}`}
-            {run.isDryRun === true && ', dry run'}
-            {run.deleted === true && ', deleted'}
-            {run.retryOf !== undefined && ', retry'}
-            {run.retriedBy !== undefined && ', retried'}
-            {run.dismissed === true && ', dismissed'}
-            {run.handledBy !== undefined && ', handled'}
-          </span>
+          {!isScoped && <span>{name}</span>}
+          <span className={page['quiet']}>{notesOf(run)}</span>
         </span>
       </td>
       <td>
@@ -60,20 +79,21 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
           {statusWords[run.status]}
         </span>
       </td>
+      <WhatItDid run={run} />
+      <td title={inputText(run)}>
+        <span className={styles['lines']}>
+          {others.slice(0, FIELDS_MAX).map(([field, value]) => (
+            <span key={field} className={styles['field']}>
+              <span className={page['quiet']}>{field}</span>
+              {'\u00A0'}
+              {fieldValueText(value)}{' '}
+            </span>
+          ))}
+          {run.argumentsPreview !== undefined && (isId ? inputText(run) : '…')}
+        </span>
+      </td>
       <td>
         <RunMarks run={run} />
-      </td>
-      <td title={input}>
-        <code>{input}</code>
-      </td>
-      <td title={output}>
-        {waiting !== undefined ? (
-          <span className={page['quiet']}>{output}</span>
-        ) : run.error === undefined ? (
-          <code>{output}</code>
-        ) : (
-          <span className={isSettled ? page['quiet'] : styles['failure']}>{output}</span>
-        )}
       </td>
       <td title={level} className={page['quiet']}>
         {level}
@@ -88,6 +108,9 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
       >
         {workText(run)}
       </td>
+      <td className={page['quiet']} data-number>
+        {dateTimeText(run.startedAt, nowOf(backend))}
+      </td>
       <td>
         <span className={styles['actions']}>
           <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
@@ -100,36 +123,90 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
   );
 }
 
-const isMarked = ({ marks, attempts, trigger }: InvocationStatus): boolean =>
+/** Its version is the newest, and nothing else is to be said of it. */
+const isPlain = (run: InvocationStatus): boolean =>
+  run.behind === 0 && /^ v\d+$/u.test(notesOf(run));
+
+const isMarked = ({ marks, attempts }: InvocationStatus): boolean =>
   attempts > 1 ||
-  trigger !== undefined ||
+  (marks?.['repeated-request']?.length ?? 0) > 0 ||
   anomaliesOf({ marks }).length > 0 ||
   (marks !== undefined && marks.stale.length + marks.siblings.length > 0);
 
 const RunRow = memo(RunRowView);
 
-export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] }) {
+export function RunTable({
+  runs,
+  isScoped,
+}: Scope & { readonly runs: readonly InvocationStatus[] }) {
   const backend = useBackend();
   const oldest = runs.at(-1);
   if (oldest === undefined) return null;
   return (
     <div className={page['card']}>
-      <table className={styles['runs']} aria-label="Runs, newest first">
+      <table
+        className={styles['runs']}
+        data-one-version={isScoped && runs.every(isPlain)}
+        data-one-level={runs.every(({ consistency }) => consistency === oldest.consistency)}
+        aria-label="Runs, newest first"
+      >
         <thead>
           <tr>
-            <th style={{ width: `${dateTimeText(oldest.startedAt, nowOf(backend)).length + 4}ch` }}>
-              Started
+            <th
+              style={{
+                width: widthOf(
+                  runs.map((run) => runNameOf(run).text),
+                  28,
+                ),
+              }}
+            >
+              Run
             </th>
-            <th style={{ width: '16%' }}>DAG</th>
+            <th
+              style={{
+                width: widthOf(
+                  runs.map((run) => `${isScoped ? '' : nameOf(run)}${notesOf(run)}`),
+                  24,
+                ),
+              }}
+            >
+              {isScoped ? 'Version' : 'DAG'}
+            </th>
             <th style={{ width: runs.some(({ status }) => status === 'suspended') ? 124 : 100 }}>
               Status
             </th>
-            <th style={{ width: runs.some(isMarked) ? '15%' : 80 }}>Marks</th>
+            <th style={{ width: '23%' }}>What it did</th>
             <th>Input</th>
-            <th>Result</th>
-            <th style={{ width: 128 }}>Level</th>
+            <th
+              style={{
+                width: runs.some(isMarked)
+                  ? '15%'
+                  : widthOf(
+                      runs.map(({ trigger }) => (trigger ? `trigger ${trigger}` : '')),
+                      22,
+                    ),
+              }}
+            >
+              Marks
+            </th>
+            <th
+              style={{
+                width: widthOf(
+                  runs.map((run) => levelWords(run.consistency)),
+                  16,
+                ),
+              }}
+            >
+              Level
+            </th>
             <th style={{ width: 88 }} data-number>
               Duration
+            </th>
+            <th
+              style={{ width: `${dateTimeText(oldest.startedAt, nowOf(backend)).length + 2}ch` }}
+              data-number
+            >
+              Started
             </th>
             <th style={{ width: runs.some(({ dismissed }) => dismissed) ? 160 : 122 }}>
               <span className="visually-hidden">Actions</span>
@@ -138,7 +215,7 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
         </thead>
         <tbody>
           {runs.map((run) => (
-            <RunRow key={run.invocation} run={run} />
+            <RunRow key={run.invocation} run={run} isScoped={isScoped} />
           ))}
         </tbody>
       </table>

@@ -137,6 +137,7 @@ export function NodesAtStep({ dag, scene, lead, moves, earlier }: NodesAtStepPro
   return (
     <div className={styles['nodes']}>
       <DagGraph
+        mayStack
         dag={dag}
         label="The nodes at this step"
         rowsHeight={ROWS_HEIGHT}

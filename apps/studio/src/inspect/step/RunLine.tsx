@@ -10,9 +10,11 @@ import { type Backend, nowOf, useBackend } from '../../base/backend/backend.ts';
 import { findLastRun } from '../../base/backend/last-run.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
 import { isWithPresenter, useClass } from '../../base/class/class-store.ts';
-import { inputText, shortId } from '../../base/text/run-texts.ts';
+import { inputText } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { type ListRuns, nextRun, previousRun } from './neighbour-runs.ts';
+import { capital } from '../../base/text/phrases.ts';
+import { fieldText, runNameOf } from '../../base/text/run-name.ts';
 import styles from './Step.module.css';
 
 const PAGE_LENGTH = 20;
@@ -69,7 +71,8 @@ function Neighbour({ run, direction }: { run: InvocationStatus; direction: Direc
 export const RunLine = memo(({ run }: { readonly run: InvocationStatus }) => {
   const backend = useBackend();
   const isLed = useClass(isWithPresenter);
-  const input = inputText(run);
+  const name = runNameOf(run);
+  const rest = name.isId ? inputText(run) || 'no input' : name.others.map(fieldText).join(', ');
   const time = timeText(run.startedAt, nowOf(backend));
   return (
     <div className={styles['runLine']} data-testid="step-run">
@@ -77,16 +80,12 @@ export const RunLine = memo(({ run }: { readonly run: InvocationStatus }) => {
         directions.map((direction) => (
           <Neighbour key={direction.label} run={run} direction={direction} />
         ))}
-      <p
-        className="ellipsis"
-        title={`Run ${shortId(run.invocation)} at ${time} · ${input || 'no input'}`}
-      >
+      <p className="ellipsis" title={`${name.text} at ${time} · ${rest}`}>
         <Link href={listedRunAddress(run)} title={`The page of ${run.invocation}`}>
-          <b>Run {shortId(run.invocation)}</b>
+          <b>{name.isId ? capital(name.text) : name.text}</b>
         </Link>{' '}
         at <time dateTime={run.startedAt}>{time}</time>
-        {' · '}
-        {input === '' ? 'no input' : <code>{input}</code>}
+        {rest !== '' && ` · ${rest}`}
       </p>
     </div>
   );

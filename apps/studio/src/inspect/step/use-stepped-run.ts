@@ -16,6 +16,7 @@ import type { ShownDag } from '../../base/picture/use-drawing.ts';
 
 /** The DAG and the functions as they ran. */
 export interface Graph extends ShownDag {
+  readonly name: string;
   readonly functions: readonly FunctionDetail[];
   /** The run's program could not be loaded, so the graph comes from the trace, without the user's layout. */
   readonly isFromTrace: boolean;
@@ -25,7 +26,8 @@ async function loadGraph(backend: Backend, trace: InvocationTrace): Promise<Grap
   const program = await getProgram(backend, trace.invocation);
   const { dag, functions = [] } = program.ok ? program.value : {};
   const { nodes, edges } = dag ?? trace;
-  return { nodes, edges, layout: dag?.layout, functions, isFromTrace: !program.ok };
+  const name = dag?.name ?? nodes[0]?.id ?? '';
+  return { name, nodes, edges, layout: dag?.layout, functions, isFromTrace: !program.ok };
 }
 
 export interface SteppedRun {

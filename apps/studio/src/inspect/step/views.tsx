@@ -8,7 +8,7 @@ import { listedRunAddress } from '../../base/address/addresses.ts';
 import { RunBadge } from '../../base/step-picture/Tags.tsx';
 import { Tracks } from '../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../base/text/event-sentence.ts';
-import { shortId } from '../../base/text/run-texts.ts';
+import { runNameOf } from '../../base/text/run-name.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
 import type { Branches } from './branches.ts';
 import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
@@ -21,6 +21,7 @@ import { isConflict, markOf, type Scene } from './scene.ts';
 import { stepSentence } from './step-sentence.ts';
 import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
 import type { Graph, SteppedRun } from './use-stepped-run.ts';
+import { isBlockCall } from './code/block-lines.tsx';
 
 const RunLetter = ({ letter }: { readonly letter: Letter }) => (
   <RunBadge index={Number(letter === 'B')} name={letter} />
@@ -51,7 +52,8 @@ export function PanesOfOne(
   const { graph, scene, moves, hasCode, earlier } = props;
   const { timeline, head } = scene;
   const node = hasCode ? nodeAt(timeline, head) : undefined;
-  const call = node && callViewOf(timeline, node, ({ step }) => step <= head.step, head);
+  const isPast = ({ step }: Moment) => step <= head.step;
+  const call = node && callViewOf(timeline, node, isPast, head);
   const ran = call ? functionOf(graph, call) : undefined;
   return (
     <>
@@ -65,6 +67,7 @@ export function PanesOfOne(
           ran={ran}
           head={head}
           isCurrent
+          blocks={{ name: graph.name, program: graph, timeline, isPast, detail: whereText(call) }}
           detail={`${versionText(ran) ?? ''} ${whereText(call)}`.trim()}
         />
       )}
@@ -131,8 +134,13 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
   );
   const at = own.findLast(isPast) ?? own[0] ?? side.timeline.moments.at(-1) ?? now.moment;
   const call = callViewOf(side.timeline, nodeAt(side.timeline, at) ?? '', isPast, now.moment);
-  const name = `run ${shortId(side.trace.invocation)}`;
+  const name = runNameOf(status ?? side.trace).text;
   const link: ReactNode = status ? <Link href={listedRunAddress(status)}>{name}</Link> : name;
+  const detail = (
+    <>
+      {whereText(call)} · {link}
+    </>
+  );
   return (
     <CallPane
       anchor={side === now.side ? 'current' : undefined}
@@ -141,14 +149,11 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
       head={now.moment}
       isCurrent={side === now.side}
       badge={<RunLetter letter={side.letter} />}
-      detail={
-        <>
-          {whereText(call)} · {link}
-        </>
-      }
+      detail={detail}
+      blocks={{ name: graph.name, program: graph, timeline: side.timeline, isPast, detail }}
       detailTitle={`${versionText(functionOf(graph, call)) ?? ''} ${whereText(call)}`}
     >
-      <Outline dag={graph} node={call.node} />
+      {!isBlockCall(graph, call.node) && <Outline dag={graph} node={call.node} />}
       {side.letter === 'A' && (
         <IconButton label="Close this run" onPress={onClose}>
           <X size={15} aria-hidden />

@@ -4,6 +4,12 @@ import type { Key } from '@stormglass/core';
 import { Link } from 'wouter';
 import { shortId } from '../../base/text/run-texts.ts';
 import { type ListedRun, listedRunAddress } from '../../base/address/addresses.ts';
+import { listInvocations } from '@stormglass/client';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { runNameOf } from '../../base/text/run-name.ts';
+
+const WRITERS_MAX = 50;
 
 interface MomentLinkProps {
   readonly name: Key;
@@ -14,13 +20,20 @@ interface MomentLinkProps {
 
 export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   const { dag, node, seq = 0, invocation } = moment;
+  const backend = useBackend();
+  // All links of a key share this request.
+  const writers = useRequest(['writers', name], () =>
+    listInvocations(backend, { wrote: name, limit: WRITERS_MAX }),
+  ).value?.invocations;
+  const run = writers?.find((one) => one.invocation === invocation) ?? { invocation };
   if (dag === undefined && moment.function === undefined)
     return <>run {shortId(invocation)}, which is not kept</>;
   const who =
     dag === undefined ? `${moment.function}()` : node === undefined ? dag : `${node} in ${dag}`;
   return (
     <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
-      {!isShort && `${who}, `}run {shortId(invocation)}
+      {!isShort && `${who}, `}
+      {runNameOf(run).text}
     </Link>
   );
 }

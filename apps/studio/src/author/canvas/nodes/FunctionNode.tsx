@@ -15,7 +15,7 @@ import {
 } from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { documentStore } from '../../../base/document/document-store.ts';
+import { documentStore, getDocument } from '../../../base/document/document-store.ts';
 import { openTab } from '../../../base/document/inspector-tab-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
@@ -25,7 +25,10 @@ import { Suspense } from '../../../base/ui/Suspense.tsx';
 import { openMark } from '../../paths/mark-store.ts';
 import { withCode } from '../../paths/Words.tsx';
 import { dropHintStore } from '../interactions/dragged-link.ts';
-import { blockOf } from '../../../base/picture/block-look.ts';
+import { blockOf, hasBlockName } from '../../../base/picture/block-look.ts';
+import { BlockIcon, Sentence } from '../../../base/blocks/Sentence.tsx';
+import { sentenceOf } from '../../../base/blocks/sentence.ts';
+import { useBlockSources } from '../../../base/blocks/use-block-functions.ts';
 import { NodeIcon } from '../../../base/picture/NodeCard.tsx';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { FlowNode } from '../flow-model.ts';
@@ -88,7 +91,13 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
   const { node } = data;
   const { id } = node;
   const callee = calleeOf(node);
-  const isBlock = blockOf(node) !== undefined;
+  const functions = useBlockSources();
+  const block = blockOf(node);
+  const program = { nodes: getDocument().nodes, edges: data.inputs, functions };
+  const said = block && sentenceOf(node, program);
+  const isBlock = said !== undefined;
+  // A name that the user has chosen stays.
+  const brief = block && block !== 'receive' && hasBlockName(node, block) ? said?.brief : undefined;
   const isRenaming = useInteraction(
     ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
   );
@@ -99,7 +108,11 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       onDoubleClick={() => interact({ kind: 'renaming', node: id })}
     >
       {node.dag === undefined ? (
-        <NodeIcon node={node} />
+        said && node.each === undefined ? (
+          <BlockIcon look={said.look} />
+        ) : (
+          <NodeIcon node={node} />
+        )
       ) : (
         <button
           type="button"
@@ -114,6 +127,8 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
       )}
       {isRenaming ? (
         <NodeName node={id} />
+      ) : brief ? (
+        <Sentence parts={brief} className={styles['said']} />
       ) : (
         <span
           className={styles['name']}

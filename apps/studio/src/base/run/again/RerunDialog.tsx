@@ -10,6 +10,7 @@ import { ActionDialog } from '../../ui/ActionDialog.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { Repeats } from './Repeats.tsx';
 import { codeWords, startRerun } from './start-rerun.ts';
+import { runTitleOf } from '../../text/run-name.ts';
 import styles from './RunAgain.module.css';
 
 interface RerunDialogProps {
@@ -41,8 +42,9 @@ export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
         onChange={setFrom}
       />
       <p>
-        A new run of <strong>{run.dag}</strong>, {codeWords(run)}, calls <strong>{from}</strong> and
-        the nodes behind it. The others keep their results of then, and write nothing.
+        A new run of <strong>{run.dag}</strong> with the input of <strong>{runTitleOf(run)}</strong>
+        , {codeWords(run)}, calls <strong>{from}</strong> and the nodes behind it. The others keep
+        their results of then, and write nothing.
         {run.status === 'failed' && ' Only Retry repeats the writes that the failure dropped.'}
       </p>
       <label className={styles['choice']}>

@@ -8,6 +8,7 @@ import { ActionDialog } from '../../ui/ActionDialog.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { codeWords } from './start-rerun.ts';
 import { useRetry } from './use-retry.tsx';
+import { runTitleOf } from '../../text/run-name.ts';
 
 interface RetryDraftDialogProps {
   readonly run: InvocationStatus;
@@ -24,6 +25,7 @@ export function RetryDraftDialog({ run, onClose }: RetryDraftDialogProps) {
   const warning = value ? repeatWarning(value) : 'It is unknown what this run has sent.';
   return (
     <ActionDialog title="Retry with your draft?" action="Retry" perform={start} onClose={onClose}>
+      <strong>{runTitleOf(run)}</strong>
       <p>The run goes on from its last checkpoint, or else from its start, {codeWords(run)}.</p>
       {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
       {questions}

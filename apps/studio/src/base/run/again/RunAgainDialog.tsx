@@ -15,6 +15,7 @@ import { maskWarning } from '../form/hidden-inputs.ts';
 import { documentStore } from '../../document/document-store.ts';
 import { offeredCommands } from '../../ui/commands.ts';
 import { Repeats } from './Repeats.tsx';
+import { runTitleOf } from '../../text/run-name.ts';
 import styles from './RunAgain.module.css';
 
 interface RunAgainDialogProps {
@@ -94,7 +95,8 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
         {run !== undefined && given !== undefined && (
           <>
             <p>
-              Runs <strong>{subjectOf(run).name}</strong>{' '}
+              Runs <strong>{subjectOf(run).name}</strong> with the input of{' '}
+              <strong>{runTitleOf(run)}</strong>,{' '}
               {pressRun ? 'as it is in the editor' : 'as it is published now'}, and{' '}
               <strong>writes real keys</strong>. To try a draft or change the inputs, edit first.
             </p>

@@ -17,6 +17,7 @@ import {
 } from './held-requests.ts';
 import { changeMock, mockStoreOf } from './mock-store.ts';
 import { MockDialog } from './MockDialog.tsx';
+import { SentWire, useRecordedRequest } from '../requests/Wire.tsx';
 import styles from './HeldRequests.module.css';
 
 const SHOWN_MAX = 10;
@@ -47,7 +48,8 @@ function RequestCard(props: HeldRequestsProps & { readonly request: TriedRequest
   const backend = useBackend();
   const mock = mockFor(useStore(mockStoreOf(backend)), request);
   const [isMocking, setMocking] = useState(false);
-  const { method, url, body, notSent } = request;
+  const { method, url, notSent } = request;
+  const found = useRecordedRequest(request);
   const isMissed = hasMissed(invocation, requests);
   const Icon = ICONS[notSent ?? 'sent'];
   return (
@@ -55,10 +57,7 @@ function RequestCard(props: HeldRequestsProps & { readonly request: TriedRequest
       <strong>
         <Icon size={15} aria-hidden /> {fateText(request)}
       </strong>
-      <code>
-        <b>{method}</b> {url}
-      </code>
-      {body !== undefined && body !== '' && <pre tabIndex={0}>{body}</pre>}
+      <SentWire fetch={request} found={found} />
       {notSent !== undefined && (
         <>
           <div className={styles['actions']}>

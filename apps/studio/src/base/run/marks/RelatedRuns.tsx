@@ -6,6 +6,7 @@ import { listedRunAddress, subjectOf } from '../../address/addresses.ts';
 import { useBackend } from '../../backend/backend.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { shortId } from '../../text/run-texts.ts';
+import { runNameOf } from '../../text/run-name.ts';
 
 const RELATIONS = [
   ['startedBy', 'Started by', 'run-started-by'],
@@ -24,13 +25,14 @@ function RunLink({ invocation }: { readonly invocation: string }) {
     getInvocation(backend, invocation),
   );
   const id = <code title={invocation}>{shortId(invocation)}</code>;
+  const name = run && runNameOf(run);
   return run === undefined ? (
     <>
       {id} {problem?.detail}
     </>
   ) : (
     <Link href={listedRunAddress(run)}>
-      {subjectOf(run).name}, run {id}
+      {subjectOf(run).name}, {!name?.isId && `${name?.text}, `}run {id}
     </Link>
   );
 }

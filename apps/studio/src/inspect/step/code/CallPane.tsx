@@ -1,13 +1,15 @@
 /** A call of a function in the shared pane: its source as it ran, and what it did on each line. */
 import type { FunctionDetail, Moment } from '@stormglass/contract';
-import { Lock } from 'lucide-react';
-import { type ComponentProps, useEffect, useMemo, useState } from 'react';
+import { Code, Lock } from 'lucide-react';
+import { type ComponentProps, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { type CodeLine, CodePane } from '../../../base/step-picture/CodePane.tsx';
 import type { Deed, State } from '../../../base/step-picture/Tags.tsx';
 import { markOf } from '../scene.ts';
 import type { CallView } from './call-view.ts';
 import { deedOf } from './deeds.ts';
 import type { highlight, Highlighted } from './highlight.ts';
+import { Button } from '../../../base/ui/Button.tsx';
+import { blockLinesOf, type BlockRun, isBlockCall } from './block-lines.tsx';
 
 /** A longer source stays plain, since parsing it would hold the page. */
 const HIGHLIGHTED_LENGTH_MAX = 200_000;
@@ -68,12 +70,53 @@ interface CallPaneProps extends Omit<ComponentProps<typeof CodePane>, 'name' | '
   readonly nextLine?: number | undefined;
   /** Stands in place of code that the node does not have. */
   readonly noCode?: string | undefined;
+  /** If the call is a block's, the pane lists the sentences of its run, until the code is asked for. */
+  readonly blocks?: (BlockRun & { readonly detail: ReactNode }) | undefined;
 }
 
 const UNKNOWN_LINE = [['The trace has no line for this.', 'comment']] as const;
 const ENDED = [['The call has ended.', 'comment']] as const;
 
-export function CallPane({ call, ran, head, nextLine, noCode, state, ...pane }: CallPaneProps) {
+export function CallPane({ blocks, children, ...props }: CallPaneProps) {
+  const [showsCode, setShowsCode] = useState(false);
+  const { call, ran: _ran, head, nextLine, noCode: _noCode, state, ...pane } = props;
+  if (blocks === undefined || !isBlockCall(blocks.program, call.node))
+    return <SourcePane {...props}>{children}</SourcePane>;
+  const toggle = (
+    <Button
+      size="small"
+      variant="plain"
+      aria-pressed={showsCode}
+      onPress={() => setShowsCode(!showsCode)}
+    >
+      <Code size={14} aria-hidden /> Code
+    </Button>
+  );
+  if (showsCode)
+    return (
+      <SourcePane {...props}>
+        {toggle}
+        {children}
+      </SourcePane>
+    );
+  const current = { node: call.node, head, isNext: nextLine !== undefined };
+  const lines = blockLinesOf(blocks, current, tagOf);
+  return (
+    <CodePane
+      {...pane}
+      name={blocks.name}
+      detail={blocks.detail}
+      state={state ?? (call.status === 'returned' ? undefined : states[call.status])}
+      lines={lines}
+      view={{ shown: lines.findIndex(({ place }) => place === 'here') + 1 }}
+    >
+      {toggle}
+      {children}
+    </CodePane>
+  );
+}
+
+function SourcePane({ call, ran, head, nextLine, noCode, state, ...pane }: CallPaneProps) {
   const { node, status, byLine, last, hasLines } = call;
   const { lines, entry } = useLines(ran);
   const hasReturned = last?.record.kind === 'function.finished' && status !== 'failed';

@@ -10,7 +10,8 @@ import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
-import { useLines } from '../../../inspect/step/code/CallPane.tsx';
+import { blockLinesOf, isBlockCall } from '../../../inspect/step/code/block-lines.tsx';
+import { tagOf, useLines } from '../../../inspect/step/code/CallPane.tsx';
 import { SentenceView } from '../../../inspect/step/SentenceView.tsx';
 import type { CrowdSummary, CrowdUpdate } from './concurrent-runs.ts';
 import { crowdStory, valueText } from './concurrent-text.ts';
@@ -71,6 +72,12 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
   const [chosenId, choose] = useState<string>();
   const name = writer?.function ?? experiment.dag.nodes[0]?.function;
   const { lines, entry } = useLines(experiment.functions.find((one) => one.name === name));
+  const program = { ...experiment.dag, functions: experiment.functions };
+  const node = program.nodes.find((one) => one.function === name)?.id ?? '';
+  const run = { name: program.name, program, timeline: undefined, isPast: () => false };
+  const sentences = isBlockCall(program, node)
+    ? blockLinesOf(run, { node: '', head: undefined, isNext: false }, tagOf)
+    : undefined;
   const groups = groupsOf(updates);
   const largest = groups
     .toSorted((a, b) => b.length - a.length)
@@ -181,9 +188,11 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
       {outcome?.ok === false && <Notice tone="danger">{outcome.failure.detail}</Notice>}
       <CodePane
         anchor="code"
-        name={name ?? experiment.dag.name}
-        lines={lines.map((pieces, at) => ({ gutter: at + 1, pieces }))}
-        view={{ shown: writer?.line ?? entry?.[0] ?? 1, start: entry?.[0] }}
+        name={sentences ? program.name : (name ?? program.name)}
+        lines={sentences ?? lines.map((pieces, at) => ({ gutter: at + 1, pieces }))}
+        view={
+          sentences ? { shown: 1 } : { shown: writer?.line ?? entry?.[0] ?? 1, start: entry?.[0] }
+        }
       />
       {summary && <Results endings={summary.endings} />}
     </Floors>

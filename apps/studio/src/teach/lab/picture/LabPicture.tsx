@@ -16,6 +16,7 @@ import type { Controls } from './Go.tsx';
 import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
 import { ActorPane, FoldedRuns } from './Runs.tsx';
+import { shownActorsOf } from './shown-actors.ts';
 import styles from './Picture.module.css';
 
 interface LabPictureProps {
@@ -83,7 +84,10 @@ export function LabPicture(props: LabPictureProps) {
   const { experiment, play, next } = controls;
   const step = play.steps.length;
   const [pick, setPick] = useState<{ readonly id: string; readonly step: number }>();
-  const actors = useMemo(() => actorsOf(experiment, play), [experiment, play]);
+  const actors = useMemo(
+    () => shownActorsOf(experiment, actorsOf(experiment, play)),
+    [experiment, play],
+  );
   const floors = useMemo(
     () => floorsOf(experiment, play, way, followed ?? ''),
     [experiment, play, way, followed],

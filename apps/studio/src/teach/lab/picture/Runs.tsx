@@ -11,6 +11,7 @@ import { isRead, valueText } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
 import { type Actor, indexOfRun, isAsked, isWaiting, letterOf } from '../play/actors.ts';
 import { ActorButton, type Controls } from './Go.tsx';
+import { isBlockCall } from '../../../inspect/step/code/block-lines.tsx';
 import styles from './Picture.module.css';
 
 const DEEDS_MAX = 3;
@@ -70,6 +71,10 @@ export function ActorPane({ controls, actor, head }: ActorPaneProps) {
   const { run, dag, node, worker, inputs, wait, choice } = actor;
   const isCurrent = actor.lastStep > 0 && actor.lastStep === play.steps.length;
   const question = wait?.question === undefined ? '' : `Its question: ${valueText(wait.question)}`;
+  const where = worker !== undefined && !wait && `on ${worker}`;
+  const detail = [inputs, where].filter(Boolean).join(' · ');
+  const program = { ...dag, functions: experiment.functions };
+  const timeline = run.status === 'planned' ? undefined : timelineOfRun(play, run.name);
   return (
     <CallPane
       anchor={`call-${actor.id}`}
@@ -78,7 +83,8 @@ export function ActorPane({ controls, actor, head }: ActorPaneProps) {
       head={isCurrent ? head : undefined}
       isCurrent={isCurrent}
       badge={<Letter play={play} run={run.name} />}
-      detail={[inputs, worker && !wait && `on ${worker}`].filter(Boolean).join(' · ')}
+      detail={detail}
+      blocks={{ name: dag.name, program, timeline, isPast: () => true, detail: where }}
       state={stateOf(actor, isCurrent)}
       nextLine={choice?.sourceLine}
       noCode={
@@ -87,7 +93,7 @@ export function ActorPane({ controls, actor, head }: ActorPaneProps) {
       }
       action={isWaiting(actor) && <ActorButton controls={controls} actor={actor} />}
     >
-      <Outline dag={dag} node={node} />
+      {!isBlockCall(program, node) && <Outline dag={dag} node={node} />}
     </CallPane>
   );
 }

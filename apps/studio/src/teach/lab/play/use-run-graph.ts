@@ -24,6 +24,6 @@ export function useRunGraph({ dag, dags, functions, runs }: Experiment, run: str
     const places = nodes.every(({ id }) => saved.has(id))
       ? saved
       : new Map(tidyLayout({ nodes: nodes.map(({ id }) => ({ id, height: NODE_HEIGHT })), edges }));
-    return { nodes, edges, layout: Object.fromEntries(places) };
+    return { nodes, edges, functions, layout: Object.fromEntries(places) };
   }, [dag, dags, functions, runs, run]);
 }

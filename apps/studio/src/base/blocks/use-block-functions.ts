@@ -1,0 +1,47 @@
+/** Tells the blocks' functions from those that a user has written or changed, in the editor's store. */
+import type { FunctionName } from '@stormglass/core';
+import { useEffect, useMemo } from 'react';
+import { useBackend } from '../backend/backend.ts';
+import { blockOfSource } from '../document/block-versions.ts';
+import {
+  type FunctionState,
+  functionStoreOf,
+  loadSource,
+  useFunctions,
+} from '../document/function-store.ts';
+import { blockOf } from '../document/block-functions.ts';
+
+const hasBlockName = (name: FunctionName): boolean => blockOf({ function: name }) !== undefined;
+
+/** The known sources of the functions that have a block's name, drafts first. */
+export const blockSourcesOf = ({ drafts, details }: Pick<FunctionState, 'drafts' | 'details'>) =>
+  [...new Map([...details, ...drafts])].flatMap(([name, { source }]) =>
+    hasBlockName(name) ? { name, source } : [],
+  );
+
+export function useBlockSources(): ReturnType<typeof blockSourcesOf> {
+  const drafts = useFunctions((state) => state.drafts);
+  const details = useFunctions((state) => state.details);
+  return useMemo(() => blockSourcesOf({ drafts, details }), [drafts, details]);
+}
+
+/** Loads the sources that {@link useBlockSources} lacks. One component of a screen calls it. */
+export function useLoadedBlockSources(): void {
+  const backend = useBackend();
+  const functions = useFunctions((state) => state.functions);
+  const names = [...(functions?.keys() ?? [])].filter(hasBlockName).join(' ');
+  useEffect(() => {
+    const { details } = functionStoreOf(backend).getState();
+    for (const name of names.split(' '))
+      if (name !== '' && !details.has(name)) void loadSource(backend, name);
+  }, [backend, names]);
+}
+
+/** Until its source has loaded, a function with a block's name counts as the block's. */
+export function isBlockFunction(
+  name: FunctionName,
+  sources: ReturnType<typeof blockSourcesOf>,
+): boolean {
+  const source = sources.find((one) => one.name === name)?.source;
+  return hasBlockName(name) && (source === undefined || blockOfSource(source) !== undefined);
+}

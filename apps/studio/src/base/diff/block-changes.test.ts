@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { partsText } from '../blocks/parts.ts';
+import { orderDag } from '../blocks/testkit/order-dag.ts';
+import { blockChangesOf, withoutForms } from './block-changes.ts';
+
+type Dag = ReturnType<typeof orderDag>;
+
+const toldOf = (before: Dag, after: Dag) =>
+  blockChangesOf(before, after).map(({ id, change, rows }) => [
+    `${id} ${change}`,
+    ...rows.map(({ row, before: was, after: is }) =>
+      [row.label, ...row.path, was && partsText(was.parts), is && partsText(is.parts)].join('|'),
+    ),
+  ]);
+
+test('a changed row has its old and its new value, and a text differs from a number', () => {
+  expect(toldOf(orderDag({ value: 900 }), orderDag())).toEqual([
+    ['post-charge changed', 'Body|amount|900|‹total›'],
+  ]);
+  expect(toldOf(orderDag({ value: 900 }), orderDag({ text: ['900'] }))).toEqual([
+    ['post-charge changed', 'Body|amount|900|"900"'],
+  ]);
+  expect(toldOf(orderDag(), orderDag())).toEqual([]);
+});
+
+test('a new block lists its rows, and a removed one only its sentence', () => {
+  const get = { id: 'get-a', function: 'getKey', arguments: { key: 'a' } };
+  const more = { ...orderDag(), nodes: [...orderDag().nodes, get] };
+  expect(toldOf(orderDag(), more)).toEqual([['get-a added', 'Key||a']]);
+  expect(toldOf(more, orderDag())).toEqual([['get-a removed']]);
+});
+
+test('the text of a version keeps a form whose change no row tells', () => {
+  const formsIn = (dag: Dag, other: Dag) =>
+    withoutForms(dag, other, blockChangesOf(other, dag)).nodes.flatMap((node) =>
+      node.arguments === undefined ? [] : node.id,
+    );
+  expect(formsIn(orderDag(), orderDag({ value: 900 }))).toEqual([]);
+  const rows = ['a', 'b'].map((name) => [name, { value: 1 }]);
+  const [one, reordered] = [rows, rows.toReversed()].map((members) => orderDag({ members }));
+  expect(formsIn(one!, reordered!)).toEqual(['post-charge']);
+});

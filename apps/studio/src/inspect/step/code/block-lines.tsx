@@ -1,0 +1,101 @@
+/** A DAG with blocks as the lines of a pane: one sentence for each node, with its last deed. */
+import type { Moment, RecordOf, Timeline } from '@stormglass/contract';
+import { type DagNode, topNodeOf, topologicalOrder } from '@stormglass/core';
+import { code, words } from '../../../base/blocks/parts.ts';
+import { BlockIcon, Sentence } from '../../../base/blocks/Sentence.tsx';
+import { lookOf, type Program, sentenceOf } from '../../../base/blocks/sentence.ts';
+import type { CodeLine } from '../../../base/step-picture/CodePane.tsx';
+import type { Deed } from '../../../base/step-picture/Tags.tsx';
+import { fetchOutcomeText } from '../../../base/text/fetch-text.ts';
+import { shortValue } from '../../../base/text/short-value.ts';
+import { callViewOf } from './call-view.ts';
+
+/** A run as far as it has come. */
+export interface BlockRun {
+  readonly name: string;
+  readonly program: Program;
+  /** Absent before the run's start. */
+  readonly timeline: Timeline | undefined;
+  readonly isPast: (moment: Moment) => boolean;
+}
+
+/** Whether the call is that of a block, or of an item of one. */
+export function isBlockCall(program: Program, path: string): boolean {
+  const node = program.nodes.find(({ id }) => id === topNodeOf(path));
+  return node?.function !== undefined && sentenceOf(node, program) !== undefined;
+}
+
+interface Current {
+  readonly node: string;
+  /** The event of the current step. */
+  readonly head: Moment | undefined;
+  /** The call waits to make an access. */
+  readonly isNext: boolean;
+}
+
+const isEnd = ({ record }: Moment): boolean =>
+  record.kind === 'function.finished' && record.status === 'succeeded';
+
+const answerText = (fetch: RecordOf<'fetch.finished'>): string =>
+  `${fetch.status === undefined ? '' : 'got '}${fetchOutcomeText(fetch)}`;
+
+function sumText(
+  { number = '0', amount = '0' }: Readonly<Record<string, string>>,
+  sum = '?',
+): string {
+  const added = amount.startsWith('-') ? `− ${amount.slice(1)}` : `+ ${shortValue(amount)}`;
+  return `${shortValue(number)} ${added} = ${sum}`;
+}
+
+export function blockLinesOf(
+  { program, timeline, isPast }: BlockRun,
+  current: Current,
+  tagOf: (deed: Moment, isNow: boolean, isCommitted: boolean) => Deed,
+): readonly CodeLine[] {
+  const past = timeline?.moments.filter((one) => one.isOwn && isPast(one)) ?? [];
+  const lastOf = (id: string, kind: string) =>
+    past.findLast(({ record }) => record.kind === kind && 'node' in record && record.node === id)
+      ?.record;
+
+  function deedOf(node: DagNode, isHere: boolean): Deed | undefined {
+    if (isHere && current.isNext) return { text: 'next', tone: 'next' };
+    const call =
+      timeline && callViewOf(timeline, isHere ? current.node : node.id, isPast, current.head);
+    if (call?.last === undefined) return lastOf(node.id, 'function.skipped') && { text: 'skipped' };
+    // A block's access or request says more than its return, which only repeats the value.
+    const access = [...call.byLine.values()].findLast((one) => !isEnd(one));
+    const deed = isEnd(call.last) ? (access ?? call.last) : call.last;
+    const { record } = deed;
+    if (record.kind === 'fetch.finished') return { text: answerText(record) };
+    if (record.kind === 'function.finished' && record.status === 'succeeded') {
+      const kind = sentenceOf(node, program)?.kind;
+      if (kind === 'receive') return { text: 'done' };
+      if (kind === 'wait') return { text: record.timedOut === true ? 'timed out' : 'answered' };
+      const started = lastOf(node.id, 'function.started');
+      const values = started?.kind === 'function.started' ? started.arguments : undefined;
+      if (kind === 'add' && node.each === undefined && values !== undefined)
+        return { text: sumText(values, record.result) };
+    }
+    return tagOf(deed, deed === current.head, call.status === 'committed');
+  }
+
+  const byId = new Map(program.nodes.map((node) => [node.id, node]));
+  return topologicalOrder(program).flatMap((id): CodeLine | [] => {
+    const node = byId.get(id);
+    if (node === undefined) return [];
+    const isHere = id === topNodeOf(current.node);
+    const parts = sentenceOf(node, program)?.parts ?? [words('Call '), code(id)];
+    const deed = deedOf(node, isHere);
+    return {
+      pieces: [],
+      content: (
+        <>
+          <BlockIcon look={lookOf(node, program)} />
+          <Sentence parts={parts} />
+        </>
+      ),
+      place: isHere ? 'here' : undefined,
+      deed,
+    };
+  });
+}

@@ -1,0 +1,93 @@
+/**
+ * Story: the tutorial's webhook takes a real order, and every screen tells of it in sentences and data.
+ */
+import { getKey, listInvocations, listTriggers, unwrap } from '@stormglass/client';
+import { must } from '@stormglass/core';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { MockBank } from '../drivers/mock-bank.ts';
+import { drawWebhook, publishWebhook } from '../drivers/play-webhook.ts';
+import { act, headline, part } from '../drivers/run-page-driver.ts';
+import { RunsDriver } from '../drivers/runs-driver.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+
+const ID = '9007199254740993123';
+
+test('an order with a long id and a statusCode is charged, and its page shows the amount that left', async ({
+  api,
+  page,
+  studio,
+}) => {
+  using bank = await MockBank.start();
+  await drawWebhook(studio, bank.host);
+  await publishWebhook(studio);
+  await expect(page.getByRole('navigation', { name: 'Library' })).not.toContainText('httpRequest');
+  const [{ url = '' } = {}] = await unwrap(listTriggers(api.client));
+  async function order(body: string) {
+    const headers = { 'content-type': 'application/json' };
+    const { status } = await fetch(url, { method: 'POST', headers, body });
+    await api.settled();
+    const [run] = (await unwrap(listInvocations(api.client, { limit: 1 }))).invocations;
+    return { status, invocation: must(run, 'a run').invocation };
+  }
+  const paid = await order(`{"id":${ID},"statusCode":503,"total":40}`);
+  const lacking = await order('{"id":18,"statusCode":200}');
+  expect([paid.status, lacking.status]).toEqual([200, 500]);
+  expect(bank.ledger).toMatchObject([{ body: { id: ID, total: 40 } }]);
+  expect(await unwrap(getKey(api.client, `order:${ID}`))).toMatchObject({
+    value: { statusCode: 503 },
+  });
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const runs = new RunsDriver(page);
+
+  await test.step('the list calls each run by its data, and says what it did', async () => {
+    await runs.open('All runs');
+    await expect(runs.runs).toHaveText(['id 18', `id ${ID}`]);
+    await expect(runs.row(paid.invocation)).toContainText(`Sent POST /charge, put order:${ID}`);
+    await expect(runs.row(paid.invocation)).toContainText('statusCode 503 total 40');
+    await expect(runs.row(lacking.invocation)).toContainText(
+      'POST …/charge The field total is missing.',
+    );
+  });
+
+  await test.step('the run’s page shows the request as the bank got it', async () => {
+    await runs.runs.last().click();
+    await expect(headline(page)).toContainText(`id ${ID} sent POST /charge and put order:${ID}`);
+    const request = page.getByRole('group', { name: 'The request' });
+    await expect(request).toContainText('"total": 40 ← total, of request');
+    await expect(request).toContainText(`"id": "${ID}"`);
+    await expect(request).toContainText(`idempotency-key: ${bank.ledger[0]?.key}`);
+    await expect(request).toContainText(/authorization: Bearer [A-Z_\d]+content-type/u);
+    await expect(page.getByRole('group', { name: 'The answer' })).toContainText('"number": 0');
+    await expect(page.getByTestId('node-put-order')).toContainText(`Put order:${ID}`);
+    await expect(page.locator('body')).not.toContainText(/made-up-token|filler/u);
+    await expectLegible(page, 'the page of a drawn run');
+    await expectAccessible(page, 'the page of a drawn run');
+  });
+
+  await test.step('Step has sentences, and the code is one click further', async () => {
+    await page.getByRole('link', { name: 'Step through' }).click();
+    const pane = page.getByTestId('step-code');
+    await expect(pane).toContainText('Put order:id = request');
+    await expect(pane).not.toContainText('export default');
+    await pane.getByRole('button', { name: 'Code' }).click();
+    await expect(pane).toContainText('export default');
+  });
+
+  await test.step('a missing field is told by its row, and asks for no retry', async () => {
+    await runs.open('All runs');
+    await runs.runs.first().click();
+    await expect(headline(page)).toHaveText(
+      'id 18 failed at POST …/charge: The field total is missing.',
+    );
+    await expect(page.getByTestId('block-problem')).toContainText('at Body, total');
+    await expect(part(page, 'Next step').getByRole('link').first()).toHaveText(
+      'Edit with this input',
+    );
+    await act(page, 'Edit with this input');
+    await page.getByRole('button', { name: 'Open the block' }).click();
+    await expect(part(page, 'Inspector').getByTestId('block-problem')).toContainText(
+      'at Body, total',
+    );
+  });
+});
