@@ -37,7 +37,7 @@ import { Mismatch } from './Mismatch.tsx';
 import { Requests } from './RunCards.tsx';
 import type { RunPage } from './use-run-page.ts';
 import { useFailedBlock } from './use-failed-block.ts';
-import { runTitleOf } from '../../base/text/run-name.ts';
+import { runTitleOf } from '../../base/text/run-label.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './Run.module.css';

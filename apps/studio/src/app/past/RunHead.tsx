@@ -52,7 +52,7 @@ import { ValueText } from '../../base/ui/ValueText.tsx';
 import { ForgetButton } from '../../base/page/Forget.tsx';
 import { Sentence } from '../../base/blocks/Sentence.tsx';
 import { Clauses } from '../../base/run/result/Clauses.tsx';
-import { runNameOf } from '../../base/text/run-name.ts';
+import { runLabelOf } from '../../base/text/run-label.ts';
 import { tellsResult, useClauses } from './use-clauses.ts';
 import { useFailedBlock } from './use-failed-block.ts';
 import { capital } from '../../base/text/phrases.ts';
@@ -105,7 +105,7 @@ function Facts({ page }: Props) {
   const isMarked = anomaliesOf(page).length > 0;
   const question = record.waits?.length === 1 ? record.waits[0]?.question : undefined;
   const settlement = settlementOf(record);
-  const name = runNameOf(record);
+  const name = runLabelOf(record);
   const shape =
     useRefusal(page) === undefined && (!settlement || status === 'succeeded')
       ? status
@@ -247,7 +247,7 @@ function Returned({
 /** `id 1042 got Yes, sent POST /charge and put order:1042` */
 function Did({ page, isSlow = false }: Props & { readonly isSlow?: boolean }) {
   const { record } = page;
-  const name = runNameOf(record);
+  const name = runLabelOf(record);
   const clauses = useClauses(page);
   // A long result has its card, and would push the rest out of view.
   const isTold = isShortResult(record)
@@ -273,7 +273,7 @@ function Headline({ page, time }: TimedProps) {
   const [anomaly] = anomaliesOf({ marks });
   const { status, waits = [] } = record;
   const block = useFailedBlock(page);
-  const name = runNameOf(record);
+  const name = runLabelOf(record);
   const subject = name.isId ? 'The run' : name.text;
   const lead = name.isId ? '' : `${subject}: `;
   const stopped = failure && stoppedHeadline(failure);

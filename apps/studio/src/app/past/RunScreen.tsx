@@ -14,7 +14,7 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
 import { RerunDialog } from '../../base/run/again/RerunDialog.tsx';
 import { RunAgainDialog } from '../../base/run/again/RunAgainDialog.tsx';
-import { runNameOf } from '../../base/text/run-name.ts';
+import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
@@ -77,7 +77,7 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
   const { invocation, dag } = record;
   const subject = subjectOf(record);
   const time = useRunTime(record, program.dag);
-  usePageTitle(`${subject.name}, ${runNameOf(record).text}`);
+  usePageTitle(`${subject.name}, ${runLabelOf(record).text}`);
   return (
     <SubjectScreen
       subject={subject}

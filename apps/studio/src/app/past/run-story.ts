@@ -11,7 +11,7 @@ import { describeLimit } from '@stormglass/core';
 import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { knownFieldsOf } from '../../base/text/run-name.ts';
+import { knownFieldsOf } from '../../base/text/run-label.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { consequenceText } from '../../base/text/wait-texts.ts';

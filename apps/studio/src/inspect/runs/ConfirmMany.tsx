@@ -1,7 +1,7 @@
 /** The one question before an action on many runs. It names those that it takes, and why it leaves others. */
 import type { RunGroup } from '@stormglass/contract';
 import { countText } from '../../base/text/format-amount.ts';
-import { runNameOf } from '../../base/text/run-name.ts';
+import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -20,7 +20,7 @@ const NAMED_MAX = 25;
 function namesOf(rows: readonly Row[]): string {
   const names = rows
     .slice(0, NAMED_MAX)
-    .map(({ run, wait }) => runNameOf(run, wait?.question).text);
+    .map(({ run, wait }) => runLabelOf(run, wait?.question).text);
   return names.join(', ') + (rows.length > NAMED_MAX ? ` and ${rows.length - NAMED_MAX} more` : '');
 }
 

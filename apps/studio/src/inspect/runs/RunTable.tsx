@@ -15,7 +15,7 @@ import { UndoDismissal } from './UndoDismissal.tsx';
 import { anomaliesOf, inputText, workText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
-import { fieldValueText, runNameOf } from '../../base/text/run-name.ts';
+import { fieldValueText, runLabelOf } from '../../base/text/run-label.ts';
 import { WhatItDid } from './WhatItDid.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
@@ -54,7 +54,7 @@ function RunRowView({ run, isScoped }: Scope & { readonly run: InvocationStatus 
   const href = listedRunAddress(run);
   const name = nameOf(run);
   const level = levelWords(run.consistency);
-  const { text, isId, others } = runNameOf(run);
+  const { text, isId, others } = runLabelOf(run);
   return (
     <LinkedRow href={href}>
       <td title={text}>
@@ -155,7 +155,7 @@ export function RunTable({
             <th
               style={{
                 width: widthOf(
-                  runs.map((run) => runNameOf(run).text),
+                  runs.map((run) => runLabelOf(run).text),
                   28,
                 ),
               }}

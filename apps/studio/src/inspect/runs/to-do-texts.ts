@@ -10,7 +10,7 @@ import {
 } from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
 import { countText } from '../../base/text/format-amount.ts';
-import { knownFieldsOf } from '../../base/text/run-name.ts';
+import { knownFieldsOf } from '../../base/text/run-label.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 

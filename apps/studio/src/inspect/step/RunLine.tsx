@@ -14,7 +14,7 @@ import { inputText } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { type ListRuns, nextRun, previousRun } from './neighbour-runs.ts';
 import { capital } from '../../base/text/phrases.ts';
-import { fieldText, runNameOf } from '../../base/text/run-name.ts';
+import { fieldText, runLabelOf } from '../../base/text/run-label.ts';
 import styles from './Step.module.css';
 
 const PAGE_LENGTH = 20;
@@ -71,7 +71,7 @@ function Neighbour({ run, direction }: { run: InvocationStatus; direction: Direc
 export const RunLine = memo(({ run }: { readonly run: InvocationStatus }) => {
   const backend = useBackend();
   const isLed = useClass(isWithPresenter);
-  const name = runNameOf(run);
+  const name = runLabelOf(run);
   const rest = name.isId ? inputText(run) || 'no input' : name.others.map(fieldText).join(', ');
   const time = timeText(run.startedAt, nowOf(backend));
   return (

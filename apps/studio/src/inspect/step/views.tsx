@@ -8,7 +8,7 @@ import { listedRunAddress } from '../../base/address/addresses.ts';
 import { RunBadge } from '../../base/step-picture/Tags.tsx';
 import { Tracks } from '../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../base/text/event-sentence.ts';
-import { runNameOf } from '../../base/text/run-name.ts';
+import { runLabelOf } from '../../base/text/run-label.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
 import type { Branches } from './branches.ts';
 import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
@@ -134,7 +134,7 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
   );
   const at = own.findLast(isPast) ?? own[0] ?? side.timeline.moments.at(-1) ?? now.moment;
   const call = callViewOf(side.timeline, nodeAt(side.timeline, at) ?? '', isPast, now.moment);
-  const name = runNameOf(status ?? side.trace).text;
+  const name = runLabelOf(status ?? side.trace).text;
   const link: ReactNode = status ? <Link href={listedRunAddress(status)}>{name}</Link> : name;
   const detail = (
     <>

@@ -7,7 +7,7 @@ import { type ListedRun, listedRunAddress } from '../../base/address/addresses.t
 import { listInvocations } from '@stormglass/client';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
-import { runNameOf } from '../../base/text/run-name.ts';
+import { runLabelOf } from '../../base/text/run-label.ts';
 
 const WRITERS_MAX = 50;
 
@@ -33,7 +33,7 @@ export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   return (
     <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
       {!isShort && `${who}, `}
-      {runNameOf(run).text}
+      {runLabelOf(run).text}
     </Link>
   );
 }

@@ -47,7 +47,7 @@ function BarView({ bar, scale }: { readonly bar: Bar; readonly scale: TimeScale 
     <span
       className={styles['bar']}
       style={placed(scale, bar)}
-      title={bar.request?.url ?? text}
+      title={bar.request === undefined ? text : `${text}\n${bar.request.url}`}
       data-kind={bar.kind}
       data-failed={bar.hasFailed === true || undefined}
       data-late={scale.placeOf(bar.to) > 0.75 || undefined}

@@ -15,6 +15,7 @@ import { findMarkedRun, searchRuns } from '../../backend/search-runs.ts';
 import { timeText } from '../../text/time-text.ts';
 import { keepPresenting } from '../../address/keep-presenting.ts';
 import type { PaletteEntry } from './palette-entries.ts';
+import { runLabelOf } from '../../text/run-label.ts';
 
 const FOUND_MAX = 5;
 /** More than are shown, because `searchRuns` drops matches on a mere prefix of a number. */
@@ -35,7 +36,7 @@ const runEntry = (backend: Backend, run: InvocationStatus): PaletteEntry => ({
   ...entryTo(
     listedRunAddress(run),
     'run',
-    `${timeText(run.startedAt, nowOf(backend))} ${run.dag ?? run.function} · ${inputText(run)} → ${outputText(run)}`,
+    `${timeText(run.startedAt, nowOf(backend))} ${run.name === undefined ? (run.dag ?? run.function) : runLabelOf(run).text} · ${inputText(run)} → ${outputText(run)}`,
   ),
   marks: markWordsOf(run),
 });

@@ -10,7 +10,7 @@ import { ActionDialog } from '../../ui/ActionDialog.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { Repeats } from './Repeats.tsx';
 import { codeWords, startRerun } from './start-rerun.ts';
-import { runTitleOf } from '../../text/run-name.ts';
+import { runTitleOf } from '../../text/run-label.ts';
 import styles from './RunAgain.module.css';
 
 interface RerunDialogProps {

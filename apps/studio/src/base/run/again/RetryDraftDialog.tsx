@@ -8,7 +8,7 @@ import { ActionDialog } from '../../ui/ActionDialog.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { codeWords } from './start-rerun.ts';
 import { useRetry } from './use-retry.tsx';
-import { runTitleOf } from '../../text/run-name.ts';
+import { runTitleOf } from '../../text/run-label.ts';
 
 interface RetryDraftDialogProps {
   readonly run: InvocationStatus;

@@ -15,7 +15,7 @@ import { maskWarning } from '../form/hidden-inputs.ts';
 import { documentStore } from '../../document/document-store.ts';
 import { offeredCommands } from '../../ui/commands.ts';
 import { Repeats } from './Repeats.tsx';
-import { runTitleOf } from '../../text/run-name.ts';
+import { runTitleOf } from '../../text/run-label.ts';
 import styles from './RunAgain.module.css';
 
 interface RunAgainDialogProps {

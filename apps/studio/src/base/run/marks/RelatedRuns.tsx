@@ -6,7 +6,7 @@ import { listedRunAddress, subjectOf } from '../../address/addresses.ts';
 import { useBackend } from '../../backend/backend.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { shortId } from '../../text/run-texts.ts';
-import { runNameOf } from '../../text/run-name.ts';
+import { runLabelOf } from '../../text/run-label.ts';
 
 const RELATIONS = [
   ['startedBy', 'Started by', 'run-started-by'],
@@ -25,7 +25,7 @@ function RunLink({ invocation }: { readonly invocation: string }) {
     getInvocation(backend, invocation),
   );
   const id = <code title={invocation}>{shortId(invocation)}</code>;
-  const name = run && runNameOf(run);
+  const name = run && runLabelOf(run);
   return run === undefined ? (
     <>
       {id} {problem?.detail}

@@ -9,6 +9,7 @@ import { statusWords } from '../../text/status-words.ts';
 import { dateTimeText } from '../../text/time-text.ts';
 import { RunMarks } from '../marks/RunMarks.tsx';
 import { RunState } from '../marks/RunState.tsx';
+import { runLabelOf } from '../../text/run-label.ts';
 import styles from './RunRow.module.css';
 
 interface RunRowProps {
@@ -41,7 +42,9 @@ export function RunRow({ run, code }: RunRowProps) {
             <span className={styles['level']}>{levelWords(run.consistency)}</span>
             {run.retriedBy !== undefined && <span>retried</span>}
             {run.handledBy !== undefined && <span>handled</span>}
-            <code className={styles['id']}>{shortId(invocation)}</code>
+            <code className={styles['id']}>
+              {run.name === undefined ? shortId(invocation) : runLabelOf(run).text}
+            </code>
           </span>
           <code className={styles['values']} title={`${inputText(run)} → ${outputText(run)}`}>
             <span>{inputText(run)}</span> → <span>{outputText(run)}</span>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runNameOf, runTitleOf } from './run-name.ts';
+import { runLabelOf, runTitleOf } from './run-label.ts';
 import { clausesOf, clausesText } from './summary-words.ts';
 
 const invocation = 'abcdefgh12345678';
@@ -23,9 +23,15 @@ test.each([
 
 test('other runs are called by their arguments, a long input by its first fields, a wait by its question', () => {
   const run = { invocation, arguments: { user: 'ann', limit: 5 } };
-  expect(runNameOf(run)).toEqual({ text: 'user ann', isId: false, others: [['limit', 5]] });
-  expect(runNameOf({ invocation, inputFields: [['id', 7]] }).text).toBe('id 7');
-  expect(runNameOf(run, { order: 3 }).text).toBe('order 3');
+  expect(runLabelOf(run)).toEqual({ text: 'user ann', isId: false, others: [['limit', 5]] });
+  expect(runLabelOf({ invocation, inputFields: [['id', 7]] }).text).toBe('id 7');
+  expect(runLabelOf(run, { order: 3 }).text).toBe('order 3');
+});
+
+test('a run’s name leads, and its field is not told twice', () => {
+  const run = ofEndpoint({ ...HEAD, body: { event: 'paid', id: 1042 } });
+  expect(runTitleOf({ ...run, name: '1042' })).toBe('order 1042, event paid');
+  expect(runTitleOf({ ...run, name: 'A7' })).toBe('order A7, event paid, id 1042');
 });
 
 test('a summary is told in words, and names a secret in its URL', () => {
