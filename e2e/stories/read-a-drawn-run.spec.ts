@@ -43,6 +43,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
   await test.step('the list calls each run by its data, and says what it did', async () => {
     await runs.open('All runs');
     await expect(runs.runs).toHaveText(['id 18', `id ${ID}`]);
+    await expectLegible(page, 'the runs of a webhook');
     await expect(runs.row(paid.invocation)).toContainText(`Sent POST /charge, put order:${ID}`);
     await expect(runs.row(paid.invocation)).toContainText('statusCode 503 total 40');
     await expect(runs.row(lacking.invocation)).toContainText(
@@ -61,7 +62,6 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await expect(page.getByRole('group', { name: 'The answer' })).toContainText('"number": 0');
     await expect(page.getByTestId('node-put-order')).toContainText(`Put order:${ID}`);
     await expect(page.locator('body')).not.toContainText(/made-up-token|filler/u);
-    await expectLegible(page, 'the page of a drawn run');
     await expectAccessible(page, 'the page of a drawn run');
   });
 

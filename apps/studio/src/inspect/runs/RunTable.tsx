@@ -15,7 +15,7 @@ import { UndoDismissal } from './UndoDismissal.tsx';
 import { anomaliesOf, inputText, workText } from '../../base/text/run-texts.ts';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
-import { fieldValueText, runLabelOf } from '../../base/text/run-label.ts';
+import { fieldText, fieldValueText, runLabelOf } from '../../base/text/run-label.ts';
 import { WhatItDid } from './WhatItDid.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
@@ -41,8 +41,8 @@ function notesOf(run: InvocationStatus): string {
 }
 
 /** A column is as wide as its texts, so that the rest is left for what the runs did and got. */
-const widthOf = (texts: readonly string[], lengthMax: number): string =>
-  `${Math.min(lengthMax, Math.max(6, ...texts.map(({ length }) => length))) * 8.6 + 24}px`;
+const widthOf = (texts: readonly string[]): string =>
+  `min(${Math.max(6, ...texts.map(({ length }) => length)) * 8.6 + 24}px, 16cqw)`;
 
 interface Scope {
   /** All runs are of one DAG or function, which the page names. */
@@ -80,7 +80,7 @@ function RunRowView({ run, isScoped }: Scope & { readonly run: InvocationStatus 
         </span>
       </td>
       <WhatItDid run={run} />
-      <td title={inputText(run)}>
+      <td title={isId ? inputText(run) : others.map(fieldText).join(' ')}>
         <span className={styles['lines']}>
           {others.slice(0, FIELDS_MAX).map(([field, value]) => (
             <span key={field} className={styles['field']}>
@@ -154,20 +154,14 @@ export function RunTable({
           <tr>
             <th
               style={{
-                width: widthOf(
-                  runs.map((run) => runLabelOf(run).text),
-                  28,
-                ),
+                width: widthOf(runs.map((run) => runLabelOf(run).text)),
               }}
             >
               Run
             </th>
             <th
               style={{
-                width: widthOf(
-                  runs.map((run) => `${isScoped ? '' : nameOf(run)}${notesOf(run)}`),
-                  24,
-                ),
+                width: widthOf(runs.map((run) => `${isScoped ? '' : nameOf(run)}${notesOf(run)}`)),
               }}
             >
               {isScoped ? 'Version' : 'DAG'}
@@ -175,26 +169,20 @@ export function RunTable({
             <th style={{ width: runs.some(({ status }) => status === 'suspended') ? 124 : 100 }}>
               Status
             </th>
-            <th style={{ width: '23%' }}>What it did</th>
+            <th className={styles['did']}>What it did</th>
             <th>Input</th>
             <th
               style={{
                 width: runs.some(isMarked)
                   ? '15%'
-                  : widthOf(
-                      runs.map(({ trigger }) => (trigger ? `trigger ${trigger}` : '')),
-                      22,
-                    ),
+                  : widthOf(runs.map(({ trigger }) => (trigger ? `trigger ${trigger}` : ''))),
               }}
             >
               Marks
             </th>
             <th
               style={{
-                width: widthOf(
-                  runs.map((run) => levelWords(run.consistency)),
-                  16,
-                ),
+                width: widthOf(runs.map((run) => levelWords(run.consistency))),
               }}
             >
               Level
