@@ -15,6 +15,7 @@
  *     checkpoint in=pay passed=a     It lies inside the call `pay`, and the call `a` has ended
  *     end -> no mark                 The run succeeds, or with `cancel` is cancelled. Else the kinds of its
  *                                    findings follow, as they may after a checkpoint
+ *     end without-receipts           A worker of 1.2.0 may have run a call of the segment
  */
 import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';
@@ -87,6 +88,7 @@ class ScriptedRun {
       case 'checkpoint':
       case 'retry': {
         const account = this.#accountAt(
+          words,
           verb === 'retry',
           verb === 'retry' ? undefined : checkpointOf(words),
         );
@@ -95,15 +97,21 @@ class ScriptedRun {
       }
       case 'end':
       case 'cancel':
-        return textOfFindings(this.#accountAt(verb === 'cancel').findings());
+        return textOfFindings(this.#accountAt(words, verb === 'cancel').findings());
       default:
         return this.#request(words, answer);
     }
   }
 
-  #accountAt(hasFailed: boolean, checkpoint?: GivenOutcomes): RequestAccount {
+  #accountAt(
+    words: readonly string[],
+    hasFailed: boolean,
+    checkpoint?: GivenOutcomes,
+  ): RequestAccount {
     const attempt = this.#guard.tagOf(this.#attempt);
-    const end = { attempt, hasFailed, checkpoint, receipts: hasFailed ? [] : this.#receipts };
+    const committed = hasFailed ? [] : this.#receipts;
+    const receipts = words.includes('without-receipts') ? undefined : committed;
+    const end = { attempt, hasFailed, checkpoint, receipts };
     return new RequestAccount(this.#guard.requests, end, (host) => host === 'llm');
   }
 

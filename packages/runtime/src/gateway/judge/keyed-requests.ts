@@ -217,11 +217,27 @@ export class KeyedRequests {
     return this.#entries.get(id);
   }
 
-  /** The request that this lookup has led up to, unless the service may have acted on several such. */
+  /**
+   * The request that this lookup has led up to. There is none if the service may have acted on several such,
+   * or if the lookup has since led up to an unrelated one, whatever became of that.
+   */
   onlyOneAfter(lookup: string): EarlierRequest | undefined {
-    const all = (this.#byLookup.get(lookup) ?? []).values();
-    const [first, second] = all.filter(({ outcome }) => outcome !== 'refused');
-    return second === undefined ? first : undefined;
+    const all = this.#byLookup.get(lookup) ?? [];
+    const [first, second] = all.values().filter(({ outcome }) => outcome !== 'refused');
+    if (first === undefined || second !== undefined) return undefined;
+    const hasMovedOn = all.some(
+      ({ key, digest, lastOrdinal }) =>
+        lastOrdinal > first.lastOrdinal && key !== first.key && digest !== first.digest,
+    );
+    return hasMovedOn ? undefined : first;
+  }
+
+  /** The highest `lastOrdinal` below `before` among the requests that this lookup has led up to. */
+  lastSendingAfter(lookup: string, before: number): number | undefined {
+    let last: number | undefined;
+    for (const { lastOrdinal } of this.#byLookup.get(lookup) ?? [])
+      if (lastOrdinal < before) last = Math.max(last ?? 0, lastOrdinal);
+    return last;
   }
 
   claimsIn(entry: EarlierRequest, attempt: string): Claim[] {

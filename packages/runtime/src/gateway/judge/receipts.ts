@@ -27,6 +27,17 @@ export const isFinalRejection = (outcome: FetchOutcome): boolean =>
 export const receiptOfAnswer = ({ id, outcome }: Pick<EarlierRequest, 'id' | 'outcome'>): string =>
   `${id} ${outcome}`;
 
-/** It names the last sending, since a lookup says nothing about a later one. */
-export const receiptOfLookup = ({ id, lastOrdinal }: EarlierRequest): string =>
-  `${id} ${lastOrdinal}`;
+const LOOKUP_RECEIPT = /^lookup (?<lookup>\S+) (?<upTo>\d+)$/u;
+
+/** It names the last sending before the lookup, since a lookup says nothing about a later one. */
+export const receiptOfLookup = (lookup: string, upTo: number): string => `lookup ${lookup} ${upTo}`;
+
+/** For each lookup among the receipts, the ordinal of the last sending that it has followed. */
+export function lookupsIn(receipts: readonly string[]): ReadonlyMap<string, number> {
+  const lookups = new Map<string, number>();
+  for (const receipt of receipts) {
+    const { lookup, upTo } = LOOKUP_RECEIPT.exec(receipt)?.groups ?? {};
+    if (lookup !== undefined) lookups.set(lookup, Math.max(lookups.get(lookup) ?? 0, Number(upTo)));
+  }
+  return lookups;
+}

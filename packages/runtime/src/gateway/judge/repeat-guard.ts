@@ -198,8 +198,9 @@ export class RepeatGuard {
 
   /** The receipt for a call that has looked this URL up, by the safe request with this ordinal. */
   receiptOfLookup(url: string, ordinal: number): string | undefined {
-    const one = this.requests.onlyOneAfter(tagOfText(url));
-    return one !== undefined && one.lastOrdinal < ordinal ? receiptOfLookup(one) : undefined;
+    const lookup = tagOfText(url);
+    const upTo = this.requests.lastSendingAfter(lookup, ordinal);
+    return upTo === undefined ? undefined : receiptOfLookup(lookup, upTo);
   }
 
   /** A try may make no keyed request, by which the judge would learn of it. */

@@ -153,6 +153,17 @@ test.each(
     key=ann body=ann after=/ann dropped -> sent, lost
     GET /ann dropped
     end -> unanswered`,
+    "nor one that is dropped in a later try of a node's retry": `
+    key=ann body=ann after=/ann dropped -> sent, 201
+    try pay~1
+    GET /ann dropped
+    end -> open`,
+    'nor one whose run has failed since': `
+    key=ann body=ann after=/ann -> sent, 201
+    retry
+    GET /ann
+    retry
+    end -> open`,
     'nor one that asks before the last sending': `
     key=ann body=ann after=/ann dropped -> sent, lost
     GET /ann
@@ -171,6 +182,35 @@ test.each(
     GET /rates
     key=b body=2 after=/rates -> sent, 201
     checkpoint passed=pay -> open
+    end -> open`,
+    'one committed lookup accounts for all the open requests that it has led up to': `
+    key=ann body=ann after=/all dropped -> sent, 201
+    key=ben body=ben after=/all dropped -> sent, lost
+    try pay~1
+    GET /all
+    checkpoint passed=pay -> no mark
+    end -> no mark`,
+    'a lookup that leads up to another request is not about the first, also if that is declined': `
+    key=ann body=ann after=/rates by=pay[0] dropped -> sent, 201
+    GET /rates
+    key=ben body=ben after=/rates by=pay[1] -> sent, 402
+    checkpoint -> uncommitted
+    GET /rates
+    end -> uncommitted`,
+    'a decline before the request does not take its lookup': `
+    key=visa body=visa after=/ann by=pay[0] -> sent, 402
+    GET /ann
+    key=amex body=amex after=/ann by=pay[1] dropped -> sent, lost
+    GET /ann
+    end -> no mark`,
+    'without receipts, the calls of the last attempt count': `
+    key=ann body=ann -> sent, 201
+    restart
+    key=ann body=ann replays=1 -> replay
+    end without-receipts -> no mark`,
+    'but not if it has failed': `
+    key=ann body=ann -> sent, 201
+    retry without-receipts -> uncommitted
     end -> open`,
     'a response under another key is never silent': `
     key=t1 body=refund -> sent, 201

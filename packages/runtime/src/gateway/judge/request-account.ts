@@ -17,7 +17,7 @@ import {
 } from '../../protocol/values/keyed-requests.ts';
 import { type EarlierRequest, isInDoubt, toStored } from './earlier-request.ts';
 import type { KeyedRequests } from './keyed-requests.ts';
-import { receiptOfAnswer, receiptOfLookup } from './receipts.ts';
+import { lookupsIn, receiptOfAnswer } from './receipts.ts';
 import { UnfinishedCalls } from './unfinished-calls.ts';
 
 const findingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
@@ -53,6 +53,7 @@ export class RequestAccount {
   readonly #end: SegmentEnd;
   readonly #isHarmless: (host: string) => boolean;
   readonly #receipts: ReadonlySet<string> | undefined;
+  readonly #lookups: ReadonlyMap<string, number>;
   readonly #accountedBefore: ReadonlySet<string>;
   /** Absent at the end of the run. */
   readonly #calls: UnfinishedCalls | undefined;
@@ -68,6 +69,7 @@ export class RequestAccount {
       return known;
     };
     this.#receipts = end.receipts && new Set(end.receipts);
+    this.#lookups = lookupsIn(end.receipts ?? []);
     this.#accountedBefore = new Set(requests.inherited.accounted);
     this.#calls = end.checkpoint && new UnfinishedCalls(end.checkpoint);
   }
@@ -143,17 +145,21 @@ export class RequestAccount {
 
   #hasCommittedAnswer(one: EarlierRequest): boolean {
     if (one.isAccountedFor === true || this.#accountedBefore.has(one.id)) return true;
-    // The workers of 1.2.0 collect no receipts, so there every call of the last attempt counts.
-    if (this.#receipts === undefined) return !this.#isOpen(one);
+    // The workers of 1.2.0 collect no receipts, so there every call of a committed attempt counts.
+    if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(one);
     // A full disk may have kept a response from the records.
     const outcomes = [one.outcome, 'acted'] as const;
     return outcomes.some((outcome) => this.#receipts?.has(receiptOfAnswer({ ...one, outcome })));
   }
 
-  /** Whether the run has asked the service anew, and has then sent nothing in the request's place. */
+  /** Whether a committed call has asked the service anew, and the run has sent nothing in its place. */
   #wasLookedUp(one: EarlierRequest): boolean {
-    if (one.wasLookedUpAgain === true && this.#isOpen(one)) return !this.#isPlaceTaken(one);
-    return this.#receipts?.has(receiptOfLookup(one)) === true && this.#hasOwnLookup(one);
+    const wasOpen = one.wasLookedUpAgain === true && this.#isOpen(one);
+    const isCommitted =
+      this.#receipts === undefined
+        ? wasOpen && !this.#end.hasFailed
+        : one.lookup !== undefined && (this.#lookups.get(one.lookup) ?? -1) >= one.lastOrdinal;
+    return isCommitted && (wasOpen ? !this.#isPlaceTaken(one) : this.#hasOwnLookup(one));
   }
 
   #isPlaceTaken(one: EarlierRequest): boolean {
