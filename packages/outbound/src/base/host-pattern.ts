@@ -61,3 +61,28 @@ export const isListed = (entries: readonly string[], { host, port }: Target): bo
     const listed = hostAtPort(entry, port);
     return listed?.startsWith('*.') === true ? host.endsWith(listed.slice(1)) : listed === host;
   });
+
+/** Among the entries that cover one target, a name beats a wildcard, then a longer domain, then a port. */
+function specificityOf(entry: string): number {
+  const host = entry.replace(/:\d+$/u, '');
+  const labels = host.split('.').length - (host.startsWith('*.') ? 1 : 0);
+  return 2 * labels + (host === entry ? 0 : 1);
+}
+
+/**
+ * Whether the most specific of the entries that cover the host is one of the harmless ones.
+ * @param host as a URL has it, with its port if it names one
+ */
+export function isHarmlessAmong(
+  entries: readonly string[],
+  harmless: readonly string[],
+  host: string,
+): boolean {
+  const targets = ['https', 'http'].flatMap((scheme) => {
+    const url = URL.parse(`${scheme}://${host}`);
+    return (url === null ? undefined : targetOf(url)) ?? [];
+  });
+  const covering = entries.filter((entry) => targets.some((target) => isListed([entry], target)));
+  const highest = Math.max(...covering.map((entry) => specificityOf(entry)));
+  return covering.some((entry) => specificityOf(entry) === highest && harmless.includes(entry));
+}

@@ -3,7 +3,6 @@
  */
 import { Table, type TableCluster, TABLES } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
-import { isListed, targetOf } from '../base/host-pattern.ts';
 
 /** One record, because the list has an order and is replaced whole. */
 const KEY = 'list';
@@ -40,16 +39,6 @@ export class OutboundHosts {
   harmless(): readonly string[] {
     // A controller of 1.2.0 removes a host, and leaves its flag.
     return (this.#table.get(HARMLESS_KEY) ?? []).filter((entry) => this.all().includes(entry));
-  }
-
-  /** @param host as a URL has it, with its port if it names one */
-  isHarmless(host: string): boolean {
-    const entries = this.harmless();
-    return ['https', 'http'].some((scheme) => {
-      const url = URL.parse(`${scheme}://${host}`);
-      const target = url === null ? undefined : targetOf(url);
-      return target !== undefined && isListed(entries, target);
-    });
   }
 
   /**

@@ -6,6 +6,7 @@ import type { SpaceId } from '@stormglass/core';
 import type { Outbound, OutboundResult } from '@stormglass/runtime';
 import { FetchError } from '../base/fetch-error.ts';
 import { hmacOf } from '../secrets/hmac.ts';
+import { isHarmlessAmong } from '../base/host-pattern.ts';
 import type { OutboundHosts } from './outbound-hosts.ts';
 import type { ProxySettings } from '../network/proxies.ts';
 import { type Secrets, valueOfSecret } from '../secrets/secrets.ts';
@@ -59,8 +60,12 @@ export class ServerOutbound implements Outbound {
       return sender.send(request, permissions, limits);
     });
 
-  readonly isHarmless = (space: SpaceId, host: string): boolean =>
-    this.#deps.hostsOf(space).some((list) => list.isHarmless(host));
+  readonly isHarmless = (space: SpaceId, host: string): boolean => {
+    const lists = this.#deps.hostsOf(space);
+    const harmless = lists.flatMap((list) => list.harmless());
+    const entries = lists.flatMap((list) => list.all());
+    return isHarmlessAmong(entries, harmless, host);
+  };
 
   readonly hmac: Outbound['hmac'] = (space, request) =>
     this.#withSettings(space, async ({ secrets }) => {
