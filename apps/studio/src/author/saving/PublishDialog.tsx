@@ -192,9 +192,9 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             the edition under More settings.
           </Notice>
         )}
-        {fixedKeys.map(({ node, header }) => (
+        {fixedKeys.map(({ node, name }) => (
           <Notice key={node} tone="warning" data-testid="fixed-key">
-            The <code>{header}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}
+            The <code>{name}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}
           </Notice>
         ))}
         {isHarmful && (

@@ -78,7 +78,7 @@ export function BlockDialog({ node, ports, port = ports[0], texts, curl }: Block
   const [dragged, setDragged] = useState<Offered>();
   const aimed = useRef<{ insert: Insert; port: string }>(undefined);
   const secrets = useSecrets(form);
-  const [braced, fixedKey] = [bracedIn(form), fixedKeyIn(form.get('headers'))];
+  const [braced, fixedKey] = [bracedIn(form), fixedKeyIn(form.get('headers'), form.get('body'))];
   const before = document.nodes
     .filter(
       ({ id, wait }) =>

@@ -132,6 +132,13 @@ test('an idempotency key without a field or the run’s key is fixed', () => {
   ]);
 });
 
+test('a fixed key is found at any depth of a body', () => {
+  const keyOf = (value: Template) =>
+    fixedKeyIn({ members: [['payments', { items: [{ members: [['idempotency_key', value]] }] }]] });
+  expect(keyOf({ text: ['7b0f'] })).toBe('idempotency_key');
+  expect([keyOf({ text: [RUN_KEY] }), keyOf({ value: null })]).toEqual([undefined, undefined]);
+});
+
 const QUOTINGS: readonly ((text: string) => string)[] = [
   (text) => `'${text.replaceAll("'", String.raw`'\''`)}'`,
   (text) => `"${text.replaceAll(/["\\$`]/gu, String.raw`\$&`)}"`,

@@ -2,6 +2,7 @@
 import { isIdempotencyHeader } from '@stormglass/core';
 import { type Member, RUN_KEY } from '../../../base/document/templates.ts';
 import { FROM_FILE, partsOfWord } from './curl-body.ts';
+import { noteOfRunKey } from './curl-keys.ts';
 import { type Option, valuesOf } from './curl-options.ts';
 import { COMPUTED, type Note, Refusal, VARIABLE } from './shell-words.ts';
 
@@ -76,9 +77,7 @@ export function rowsOfHeaders(headers: HeaderTexts, note: Note): Member[] {
   return [...headers].flatMap(([lower, [name, value]]): Member[] => {
     if (OF_CONNECTION.has(lower)) return [];
     if (isIdempotencyHeader(name)) {
-      note(
-        `${name} gets this run’s key. With one key for all runs, the service would act only once.`,
-      );
+      note(noteOfRunKey(name));
       return [[name, { text: [RUN_KEY] }]];
     }
     const literal = value.replaceAll(VARIABLE, '').replaceAll(COMPUTED, '');

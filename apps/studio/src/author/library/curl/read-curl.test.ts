@@ -1,6 +1,6 @@
 /** The refusals and the notes. pasted-commands.long.test.ts holds the requests to those of bash and curl. */
 import { assert, expect, test } from 'vitest';
-import { RUN_KEY, templateText } from '../../../base/document/templates.ts';
+import { RUN_KEY, type Template, templateText } from '../../../base/document/templates.ts';
 import { isCurl } from '../pasted-text.ts';
 import { readCurl } from './read-curl.ts';
 
@@ -89,3 +89,30 @@ test.each(['Idempotency-Key', 'PayPal-Request-Id', 'X-Idempotency-Key', 'Idempot
     expect(taken(`curl a.example -H '${name}: 1'`).headers).toEqual([[name, { text: [RUN_KEY] }]]);
   },
 );
+
+test.each([
+  `-d '{"idempotency_key":"7b0f"}'`,
+  `--json '{"idempotency_key":7}'`,
+  '-d idempotency_key=7b0f',
+  '-F idempotency_key=7b0f',
+])('an idempotency key in the body gets the run’s key: %s', (data) => {
+  const { body, notes } = taken(`curl a.example ${data}`);
+  expect(body).toEqual({ members: [['idempotency_key', { text: [RUN_KEY] }]] });
+  expect(notes).toContainEqual(expect.stringMatching(/^idempotency_key gets this run’s key/u));
+});
+
+test('the keys of a batch stay apart', () => {
+  const batch = (...keys: Template[]): Template => ({
+    items: keys.map((key) => ({ members: [['idempotencyKey', key]] })),
+  });
+  const data = JSON.stringify(['a', 'b', null].map((idempotencyKey) => ({ idempotencyKey })));
+  expect(taken(`curl a.example --json '${data}'`).body).toEqual(
+    batch({ text: [RUN_KEY] }, { text: [RUN_KEY, '-2'] }, { value: null }),
+  );
+});
+
+test('a key in a body that stays a text has a note', () => {
+  expect(taken("curl a.example -d idempotency_key=7b0f -d 'meta[a]=1'").notes).toContainEqual(
+    expect.stringMatching(/^idempotency_key is the same in all runs/u),
+  );
+});

@@ -7,6 +7,7 @@ import type { Member, Part, Template } from '../../../base/document/templates.ts
 import { urlOf } from '../pasted-text.ts';
 import { bodyOfData, bodyOfForm, dataOf, FROM_FILE, partsOfWord, urlEncoded } from './curl-body.ts';
 import { headersOf, rowsOfHeaders } from './curl-headers.ts';
+import { withRunKeys } from './curl-keys.ts';
 import { LEFT_OUT, type Option, optionsOf, valuesOf } from './curl-options.ts';
 import { COMPUTED, type Note, Refusal, VARIABLE, wordsOf } from './shell-words.ts';
 
@@ -125,7 +126,8 @@ function read(command: string, note: Note): Omit<CurlRequest, 'notes'> {
   if (method !== written) note(`The method is sent as ${method}.`);
   if (body?.template !== undefined && /^(?:GET|HEAD)$/u.test(method))
     note(`The block cannot send a body with a ${method}. Many services take a POST in its place.`);
-  const request = { method, url: partsOfWord(url), headers, body: body?.template };
+  const template = body?.template && withRunKeys(body.template, note);
+  const request = { method, url: partsOfWord(url), headers, body: template };
   const all = JSON.stringify(request);
   if (all.includes(COMPUTED) || all.includes(VARIABLE) || written.includes(VARIABLE))
     throw new Refusal('It has a text that only the shell can compute. Put the value in its place.');
