@@ -39,7 +39,7 @@ export { SentLists } from './gateway/sent-lists.ts';
 export { SentRequests } from './gateway/sent-requests.ts';
 export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
 export { RequestAccount } from './gateway/judge/request-account.ts';
-export { marksOfFindings } from './protocol/values/request-findings.ts';
+export { isKeylessCase, marksOfFindings } from './protocol/values/request-findings.ts';
 export {
   attemptTagOf,
   keyedRequest,

@@ -35,7 +35,7 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import { FLAG, type RunSideRecords } from '../runs/run-side-records.ts';
 import type { Concern } from '../protocol/accepted-records.ts';
-import { memberOfConcern } from '../protocol/run-groups.ts';
+import { memberOfConcern, passesToRetry } from '../protocol/run-groups.ts';
 import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { eventsAfterMoves } from './moved-events.ts';
 import type { RemoteRuns } from './remote-runs.ts';
@@ -306,12 +306,13 @@ export class RunDirectory {
     return { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
   }
 
-  /** A retry takes the open requests of its run on, and has its own entries. */
+  /** A run that is retried keeps only the entries that its retry does not take on. */
   async #withConcerns(run: RunRecord): Promise<RunRecord> {
     const { isLeading, concerns } = this.#deps.invocations.accepted;
-    if (!isLeading || isTrial(run) || run.retriedBy !== undefined) return run;
-    const found = await concerns.of(run.id);
-    if (found === undefined) return run;
+    if (!isLeading || isTrial(run)) return run;
+    const stored = (await concerns.of(run.id)) ?? [];
+    const found = stored.filter((one) => run.retriedBy === undefined || !passesToRetry(one));
+    if (found.length === 0) return run;
     const wasDismissed =
       run.status === 'succeeded' && (await this.#dismissals.get(run.id)) === true;
     const all = found.map((one) => ({ ...one, isDismissed: one.isDismissed ?? wasDismissed }));

@@ -175,9 +175,10 @@ export class RunGroups {
       const [first] = members;
       const hasSucceeded = first?.runStatus === 'succeeded';
       if (first === undefined || (added === 'succeeded' && !hasSucceeded)) continue;
-      // A retry takes the open requests on.
-      if (retried.has(first.id) && !cancelled.has(first.id)) continue;
-      const wanted = members.filter(({ group }) => isWanted(group));
+      const isRetried = retried.has(first.id) && !cancelled.has(first.id);
+      const wanted = members.filter(
+        ({ group, passesToRetry }) => isWanted(group) && !(isRetried && passesToRetry === true),
+      );
       const open = wanted.filter(({ isDismissed }) => isDismissed !== true);
       if (open.length > 0) {
         concerned.concerns += 1;

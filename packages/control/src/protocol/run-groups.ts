@@ -3,7 +3,7 @@
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
-import { isPlatformFault, noteIdOf } from '@stormglass/runtime';
+import { isKeylessCase, isPlatformFault, noteIdOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Concern } from './accepted-records.ts';
 import type { Program } from './program.ts';
@@ -29,7 +29,8 @@ export interface Member {
   readonly text: string;
   /** A handler has taken the failure on, or a call was refused, which its caller can repeat or correct. */
   readonly needsNobody?: true;
-  /** These two for a concern. */
+  /** These three for a concern. */
+  readonly passesToRetry?: boolean;
   readonly runStatus?: string;
   readonly isDismissed?: boolean | undefined;
 }
@@ -122,12 +123,17 @@ function failedMemberOf(run: RunRecord): Member {
     : member;
 }
 
+/** A retry accounts for the keyed requests of its run, and knows no other reason for a concern. */
+export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
+  type === 'repeated-request' && !cases.some((one) => isKeylessCase(one));
+
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;
   // The message of a `repeated-request` is too long for a group's heading.
   const text = type === 'repeated-request' ? cause : message;
   return {
     ...memberOf(run, node, text, cause, { type, host }),
+    passesToRetry: passesToRetry(concern),
     runStatus: run.status,
     isDismissed,
   };

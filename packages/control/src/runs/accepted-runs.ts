@@ -576,7 +576,7 @@ export class AcceptedRuns {
   readonly #openMarksOf: Circumstances['openMarksOf'] = (run, answer, end) => {
     const { id, request, target, related, isDryRun } = run.saved;
     if (request === undefined || isDryRun === true) return [];
-    if (!this.handlers.leavesRequests({ ...request, target, related }, end)) return [];
+    if (!this.handlers.leavesRequests({ ...request, target, related }, end, true)) return [];
     // A checkpoint that no segment follows is a cancellation.
     const asCancelled = { hasFailed: true, checkpoint: undefined };
     const marks = answer.openMarks ?? this.#accountOf(run, answer, asCancelled)?.openMarks();

@@ -181,7 +181,7 @@ export class SynchronousCalls {
         );
         const { openMarks: marks } = invoked;
         const end = { failure: answer.failure, hasHandler: handledBy !== undefined };
-        if (marks !== undefined && handlers.leavesRequests(request, end)) {
+        if (marks !== undefined && handlers.leavesRequests(request, end, false)) {
           if (request.trace) logLines(cluster, id, invoked, marks.map(lineOfMark));
           await concerns.noteMarks(id, { marks }, false);
         }

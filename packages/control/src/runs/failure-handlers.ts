@@ -30,6 +30,7 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import { unlessAborted } from '../ports/within.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
+import { needsNobody } from '../protocol/run-groups.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
@@ -119,13 +120,15 @@ export class FailureHandlers {
 
   /**
    * Whether nobody takes the open requests of a run on. A failed run without a handler is in *To do*, for its
-   * retry.
+   * retry, unless its failure needs nobody.
    */
   leavesRequests(
     request: Parameters<FailureHandlers['requestLogOf']>[0],
     { failure, hasHandler }: RunEnd,
+    isAccepted: boolean,
   ): boolean {
-    return hasHandler ? this.requestLogOf(request) === undefined : failure.type === 'cancelled';
+    if (hasHandler) return this.requestLogOf(request) === undefined;
+    return failure.type === 'cancelled' || needsNobody({ related: undefined, isAccepted }, failure);
   }
 
   requestLogBefore({ saved: { request, target, related } }: Run): string | undefined {

@@ -106,6 +106,31 @@ test('only a failure trigger of the edition is told, once, and when the run has 
   expect(sent()).toHaveLength(1);
 });
 
+test('a missed resume stays in To do when its run is retried, until it is dismissed', async () => {
+  const { accept, put, define, resume, send, find } = await start();
+  await define(
+    'check',
+    "async (cloud) => { if (!(await cloud.get('fine'))) throw new Error('No.') }",
+  );
+  const nodes = [{ id: 'hook', function: 'hook' }, wait('end'), { id: 'check', function: 'check' }];
+  await put('dags/relay', chain(...nodes));
+  const id = await accept('dags/relay', {
+    hook: { id: await accept('dags/order'), at: 'settled' },
+  });
+  await resume(id, 'end');
+  await put('keys/fine', { value: true });
+  await accept('dags/relay', undefined, { rerun: { invocation: id } });
+  const toDo = () => send('GET', 'invocations/groups?with=concerns');
+  expect(await find(id)).toMatchObject({
+    retriedBy: expect.any(String),
+    needsPerson: [{ type: 'missed-resume' }],
+  });
+  const { groups } = await toDo();
+  expect(groups).toMatchObject([{ concern: 'missed-resume', runs: 1 }]);
+  await send('PATCH', `invocations/${id}`, { dismissed: true, group: groups[0].id });
+  expect((await toDo()).groups).toEqual([]);
+});
+
 test('the run of a failure trigger that needs a person does not start that trigger again', async () => {
   const { accept, define, hook, told, toDo, advance, put } = await start();
   await put('dags/long', chain(wait('end')));

@@ -1,7 +1,7 @@
 // Keyed requests that no committed call has accounted for, and the entries that their runs get.
 import { startMockService } from '@stormglass/outbound/testkit';
 import { describe, expect, test } from 'vitest';
-import { startShop } from '../../testkit/test-shop.ts';
+import { startBusyShop, startShop } from '../../testkit/test-shop.ts';
 
 const CALL_KEY = 'cloud.invocation.key';
 const wait = (id: string, timeoutMs = 1e8) => ({ id, wait: { timeoutMs } });
@@ -312,6 +312,51 @@ describe('[JUDGE7] the open requests of a run that does not succeed', () => {
       [],
     ]);
   });
+});
+
+test('[JUDGE7] a call that pays and then meets a fault of the platform needs a person', async () => {
+  const { put, define, accept, arrived, send, ended } = await startBusyShop();
+  const bank = await startLedger();
+  await put('outbound-hosts', {
+    hosts: [...(await send('GET', 'outbound-hosts')).hosts, bank.host],
+  });
+  const take = "await cloud.update('stock', (n = 0) => n - 1)";
+  await define('hold', `async (cloud) => { ${take}; await post('slow') }`);
+  await define('pay', `async (cloud) => { await ${bank.post(CALL_KEY)}; ${take} }`);
+  const holder = await accept('functions/hold');
+  const held = await arrived('/slow');
+  const { type } = await send('POST', 'functions/pay/invocations', { timeoutMs: 3_000 });
+  held.end();
+  await ended(holder);
+  expect([type, bank.acted.size]).toEqual([expect.stringContaining('serialization-failure'), 1]);
+  expect(await send('GET', 'invocations/groups?with=concerns&needsPerson=true')).toMatchObject({
+    hidden: 1,
+    groups: [{ host: bank.host }],
+  });
+});
+
+test('[JUDGE7] a retry does not take on the entry of a request without a key', async () => {
+  const { put, define, accept, arrived, send, ended, find } = await startBusyShop();
+  await define(
+    'pay',
+    `async (cloud) => {
+      const price = await cloud.update('price', (one) => one);
+      if (price === 3) return;
+      await post(price === 1 ? 'slow' : 'other');
+      if (price === 2) throw new Error('Late.');
+    }`,
+  );
+  await put('keys/price', { value: 1 });
+  const id = await accept('functions/pay');
+  const held = await arrived('/slow');
+  await put('keys/price', { value: 2 });
+  held.end();
+  const entries = [{ type: 'repeated-request' }];
+  expect(await ended(id)).toMatchObject({ status: 'failed', needsPerson: entries });
+  await put('keys/price', { value: 3 });
+  await ended(await accept('functions/pay', undefined, { rerun: { invocation: id } }));
+  expect(await find(id)).toMatchObject({ retriedBy: expect.any(String), needsPerson: entries });
+  expect(await send('GET', 'invocations/groups?with=concerns')).toMatchObject({ concerns: 1 });
 });
 
 test('[JUDGE6] a harmless host gives no mark, and a retry does not ask about it', async () => {

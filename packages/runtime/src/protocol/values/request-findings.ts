@@ -2,11 +2,17 @@
  * Turns the judge's findings into lines of a run's log, and into its entries for *To do*: one for each host.
  * A scheduler does that, or the controller in its place.
  */
-import { topNodeOf } from '@stormglass/core';
+import { tagOfText, topNodeOf } from '@stormglass/core';
 import { MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
 import type { Findings, RequestFinding, RequestMark } from './keyed-requests.ts';
 
 export const OWN_KEY = "Make the idempotency key from an id of your own, such as the invoice's";
+
+const KEYLESS = ' keyless';
+
+/** The id of the case for a segment's abandoned requests without a key, which the judge does not know. */
+export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
+export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
 const CHECK = "Check the service's records.";
 const SAME_CONTENT = 'Keep the time and random values out of the key, the URL and the body.';

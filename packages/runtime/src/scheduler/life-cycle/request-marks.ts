@@ -2,12 +2,13 @@
  * Gives a segment's answer and its run's log the mark `repeated-request`: for the judge's findings, and for
  * the requests without a key that an earlier attempt has abandoned (docs/internals/runs.md#accounting).
  */
-import { localName, tagOfText, topNodeOf } from '@stormglass/core';
+import { localName, topNodeOf } from '@stormglass/core';
 import { MARKED_HOSTS_MAX } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Findings } from '../../protocol/values/keyed-requests.ts';
 import {
   harmlessRemedy,
+  keylessCaseOf,
   type MarkLine,
   marksOfFindings,
   withdrawalText,
@@ -62,7 +63,7 @@ function withAbandoned(
   const { host } = first;
   const node = topNodeOf(first.node);
   const text = `${abandonedText(invocation, first, others.length)} ${harmlessRemedy(host)}`;
-  const own = keyless.length > 0 ? [tagOfText(invocation.id)] : [];
+  const own = keyless.length > 0 ? [keylessCaseOf(invocation.id)] : [];
   const key = conflictKeyOf(invocation);
   const isFinal = keyless.length > 0 || judged?.line?.repeatedRequest !== undefined;
   return {
