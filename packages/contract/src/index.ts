@@ -136,6 +136,7 @@ export {
   explainRead,
   explainSiblings,
   isTaken,
+  type ReadFacts,
 } from './events/read-sentences.ts';
 export {
   type EventKind,

@@ -34,6 +34,8 @@ export type {
   ReadEvent,
   StoryCopy,
   StoryEvent,
+  StoryRead,
+  StoryTrigger,
   StoryVersion,
 } from './story/played-story.ts';
 export { type SearchProgress, WAYS_MAX } from './story/search-result.ts';

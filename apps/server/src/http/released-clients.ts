@@ -7,6 +7,7 @@ import {
   type BundleImported,
   CONTRACT_HEADER,
   type Draft,
+  type EventRecord,
   releasedValues,
   unsetSince,
   withNewerFields,
@@ -19,7 +20,7 @@ export const contractHeader = {
   description:
     "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
     'Below 18, so are DAGs with a sub-DAG or an edge without a parameter, and below 19 those with a wait. ' +
-    'Without it or below 20, so are Python functions.',
+    'Without it or below 20, so are Python functions. Without it, a trace has no `cache.refused`.',
 };
 
 type Enumeration = keyof typeof releasedValues;
@@ -32,6 +33,20 @@ const isReadable = (
   value === undefined ||
   headers[CONTRACT_HEADER] !== undefined ||
   releasedValues[enumeration].some((released) => released === value);
+
+/**
+ * The pieces of the JSON text of a trace's events. A run needs no newer feature to have a refused read, and a
+ * client without the header would refuse the whole trace for it.
+ */
+export function readableEvents(
+  headers: IncomingHttpHeaders,
+  pieces: readonly string[],
+  hasRefusedRead: boolean,
+): readonly string[] {
+  if (!hasRefusedRead || headers[CONTRACT_HEADER] !== undefined) return pieces;
+  const events: readonly EventRecord[] = JSON.parse(pieces.join(''));
+  return [JSON.stringify(events.filter(({ kind }) => kind !== 'cache.refused'))];
+}
 
 /** The first version whose clients take a node without `function`, and an edge without `parameter`. */
 const FLOWS_CONTRACT = 18;

@@ -50,6 +50,20 @@ export const cacheRead = z.object({
   /** Invocations whose writes were read before they were durable. The reader commits after them. */
   commitsAfter: z.array(z.string()).optional(),
   line,
+  /** The first 16 requirements on later reads that this read has raised; omitted if there are none. */
+  raised: versionVectors.optional(),
+});
+
+/** No copy would do for a read, so its run starts again. */
+export const cacheRefused = z.object({
+  kind: z.literal('cache.refused'),
+  ...ofNode,
+  key: z.string(),
+  rule: z.enum(readRules),
+  required: versionVector.optional(),
+  /** The copies that the cache considered, nearest first. */
+  held: z.array(readCandidate),
+  line,
 });
 
 export const cacheWrite = z.object({

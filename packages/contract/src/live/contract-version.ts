@@ -86,6 +86,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     function have `idempotencyKeys`. Groups `with=concerns`; an entry of `needsPerson` has its `host`, and
  *     is dismissed by its `group`. The end of a failed run may say `mayLackRequests`.
  *     A DAG may have `respondWith`.
+ *     `cache.refused`; a read names the requirements that it has `raised`.
  */
 export const CONTRACT_VERSION = 23;
 
@@ -129,6 +130,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'invocation.resumed': 19,
   'invocation.committed': 21,
   'keys.queried': 21,
+  'cache.refused': 23,
 };
 
 /** The version that added the event's kind, its `change`, its level, or the newest of its actions. */

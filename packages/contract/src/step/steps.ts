@@ -43,6 +43,7 @@ const runOf = ({ record }: Moment) => ('invocation' in record ? record.invocatio
 function trackOf({ record }: Moment): string | undefined {
   switch (record.kind) {
     case 'cache.read':
+    case 'cache.refused':
     case 'cache.write':
     case 'keys.listed':
     case 'keys.queried':

@@ -131,6 +131,8 @@ function accessOf(record: EventRecord): Pick<Moment, 'key' | 'version'> {
     case 'cache.write':
     case 'cache.update':
       return record;
+    case 'cache.refused':
+      return { key: record.key, version: undefined };
     default:
       return savedBy(record) ?? { key: undefined, version: undefined };
   }

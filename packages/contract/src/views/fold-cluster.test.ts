@@ -176,6 +176,13 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     node: fc.constant('a'),
     by: fc.constant('link'),
   }),
+  'cache.refused': fc.record({
+    kind: fc.constant('cache.refused'),
+    ...ofNode,
+    key: name,
+    rule: fc.constant('causal-cut/too-new'),
+    held: fc.constant([]),
+  }),
   'commit.refused': fc.record({
     kind: fc.constant('commit.refused'),
     invocation,
@@ -271,6 +278,7 @@ test('[VW2] a record that changes nothing returns the same view, and nothing is 
     'message.sent',
     'message.received',
     'fetch.finished',
+    'cache.refused',
     'commit.refused',
     'invocation.committed',
     'keys.listed',

@@ -91,6 +91,8 @@ export interface Step {
   readonly story: readonly StoryPart[];
   readonly again: readonly Again[];
   readonly versions?: VersionsBlock;
+  /** The step has a `read-rule` block, so it opens with the session and the read rule. */
+  readonly opensRule?: true;
   readonly answers?: readonly Answer[];
   readonly lineNumber: number;
 }

@@ -131,6 +131,13 @@ export class StoryTable {
       attempt,
       machine: access.worker,
       text: accessText(access, isRestart),
+      triggers: access.triggers.map(({ from, worker, readSet, dependencies, writes }) => ({
+        from,
+        worker,
+        readSet,
+        dependencies,
+        writes,
+      })),
     };
     switch (result.kind) {
       case 'read':
@@ -175,18 +182,19 @@ export class StoryTable {
   #read(access: Access, value: string, attempt: Attempt) {
     const { event } = access;
     assert(event?.kind === 'cache.read', 'A traced read has an event');
-    const { key, outcome, rule } = event;
+    const { key, outcome, rule, version, required, held, raised } = event;
+    const facts = { rule, version, required, held, raised };
     const versions = this.graph.at(key, event.version);
     attempt.seen.push(...versions);
     const isFirst = !this.#readsOf(access).some((read) => read.key === key);
     // Pins from before a restart count as earlier reads for the cache, but the table shows none.
     if (isFirst && attempt.number > 1 && rule === 'causal-cut/same')
-      return { value, versions, outcome, rule, reason: PINNED_REASON };
+      return { value, versions, outcome, rule, facts, reason: PINNED_REASON };
     const show = (vector: VersionVector): string =>
       `the version “${formatValue(this.graph.at(key, vector).map((id) => this.graph.versions[id]?.value))}”`;
     // Lessons speak of one store, not of its nodes.
     const reason = explainRead(outcome === 'miss' ? { ...event, from: undefined } : event, show);
-    return { value, versions, outcome, rule, reason };
+    return { value, versions, outcome, rule, facts, reason };
   }
 
   #write({ step, event }: Access, written: string, attempt: Attempt) {
@@ -221,7 +229,9 @@ export class StoryTable {
       earlier === undefined || earlier.key === key
         ? `Nobody has the version of ${key} that this run needs`
         : `This ${key} depends on a newer ${earlier.key} than this run has read`;
+    const { refusal } = access;
     return {
+      facts: refusal && { rule: refusal.rule, required: refusal.required, held: refusal.held },
       conflictIndex: earlier && this.events.indexOf(earlier),
       reason: `${cause}, so the run restarts.`,
     };

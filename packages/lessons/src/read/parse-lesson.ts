@@ -20,7 +20,7 @@ export type ParsedLesson =
 export const LESSON_LENGTH_MAX = 64_000;
 const PROBLEMS_MAX = 100;
 
-const stepBlocks = ['schedule', 'again', 'versions', 'program', 'rule'];
+const stepBlocks = ['schedule', 'again', 'versions', 'read-rule', 'program', 'rule'];
 /** The fixed headings, each with the kinds of block that it takes. */
 const headings = new Map<string, readonly string[]>([
   ['Tries', ['wrong', 'right']],

@@ -19,8 +19,20 @@ export function readStep(section: Section, report: Report): Step {
     story: blocksOf(section, 'schedule').map((block) => readSchedule(block, report)),
     again: blocksOf(section, 'again').map((block) => readAgain(block, report)),
     ...(versions && { versions }),
+    ...(opensRule(section, report) && { opensRule: true }),
     lineNumber: section.lineNumber,
   };
+}
+
+function opensRule(section: Section, report: Report): boolean {
+  const blocks = blocksOf(section, 'read-rule');
+  for (const { info, lines, lineNumber } of blocks) {
+    if (info !== '' || lines.some(({ text }) => text !== ''))
+      report(lineNumber, 'A block "read-rule" is empty. The story chooses the level and the read.');
+    if (blocksOf(section, 'program').length > 0)
+      report(lineNumber, 'The task has no story to draw. Move this block into an earlier step.');
+  }
+  return blocks.length > 0;
 }
 
 function withoutNumber([first, ...others]: readonly Inline[]): readonly Inline[] {

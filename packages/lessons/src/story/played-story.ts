@@ -2,6 +2,7 @@
  * A story after it was played, as plain data. Values are written as in claims: `nothing` for an absent key,
  * `a|b` for siblings. A `lineIndex` counts the lines that were passed to the engine, from 0.
  */
+import type { ReadFacts, RecordOf, VersionVectors } from '@stormglass/contract';
 import type { ConsistencyLevel, ReadRule } from '@stormglass/core';
 
 export interface PlayedStory {
@@ -107,9 +108,23 @@ interface RunEventBase extends EventBase {
   readonly node: string;
   /** Counts from 1. */
   readonly attempt: number;
+  /** The sessions that have come to the event's node with the results of others. */
+  readonly triggers: readonly StoryTrigger[];
+}
+
+export type StoryTrigger = Pick<
+  RecordOf<'function.triggered'>,
+  'from' | 'worker' | 'readSet' | 'dependencies' | 'writes'
+>;
+
+/** What the cache compared for a read, as in its event. A refused read has no `version`. */
+export interface StoryRead extends Pick<ReadFacts, 'rule' | 'required' | 'held'> {
+  readonly version?: ReadFacts['version'] | undefined;
+  readonly raised?: VersionVectors | undefined;
 }
 
 export interface ReadEvent extends RunEventBase {
+  readonly facts: StoryRead;
   readonly kind: 'read';
   readonly outcome: 'hit' | 'miss' | 'upstream';
   readonly rule: ReadRule;
@@ -120,6 +135,8 @@ export interface ReadEvent extends RunEventBase {
 /** A read that gave no value, because the level made the run start again. */
 export interface ConflictEvent extends RunEventBase {
   readonly kind: 'conflict';
+  /** Absent if no cache has refused it, as when two branches meet. */
+  readonly facts: StoryRead | undefined;
   /** The index of the earlier read that it does not fit to, if there is one. */
   readonly conflictIndex: number | undefined;
   readonly reason: string;

@@ -2,7 +2,7 @@
  * Gives the events of roles local names. An event of a space other than `main` gets `space` as its first
  * field, by which the server routes it. Events about a key have their space from that key.
  */
-import type { EmittedEvent, PlainHits } from '@stormglass/contract';
+import type { EmittedEvent, PlainHits, ReadCandidate } from '@stormglass/contract';
 import {
   hasSpacePrefix,
   localName,
@@ -46,8 +46,10 @@ function localHits(plain: PlainHits): PlainHits {
   const prefixed = plain.hits.find(({ key }) => hasSpacePrefix(key));
   if (prefixed === undefined) return plain;
   const space = spaceOf(prefixed.key);
+  const { raised } = plain.shared;
+  const shared = raised ? { ...plain.shared, raised: byLocalName(raised) } : plain.shared;
   return {
-    shared: space === MAIN_SPACE ? plain.shared : { space, ...plain.shared },
+    shared: space === MAIN_SPACE ? shared : { space, ...shared },
     hits: plain.hits.map((hit) => ({ ...hit, key: localName(hit.key) })),
   };
 }
@@ -55,17 +57,22 @@ function localHits(plain: PlainHits): PlainHits {
 const byLocalName = <T>(byKey: Readonly<Record<string, T>>): Record<string, T> =>
   Object.fromEntries(Object.entries(byKey).map(([key, value]) => [localName(key), value]));
 
+const localCandidate = (copy: ReadCandidate): ReadCandidate => ({
+  ...copy,
+  dependsOn: copy.dependsOn && byLocalName(copy.dependsOn),
+});
+
 function withLocalNames(event: EmittedEvent, space: SpaceId): EmittedEvent {
   switch (event.kind) {
     case 'cache.read':
       return {
         ...event,
         because: event.because && localText(space, event.because),
-        held: event.held?.map((copy) => ({
-          ...copy,
-          dependsOn: copy.dependsOn && byLocalName(copy.dependsOn),
-        })),
+        held: event.held?.map(localCandidate),
+        raised: event.raised && byLocalName(event.raised),
       };
+    case 'cache.refused':
+      return { ...event, held: event.held.map(localCandidate) };
     case 'cache.write':
       return { ...event, dependencies: byLocalName(event.dependencies) };
     case 'function.triggered':

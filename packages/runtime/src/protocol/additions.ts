@@ -22,6 +22,10 @@ const ADDITIONS = {
   'shared-time': {
     protocol: 28,
     reason: 'An older machine does not know the message `machine.time`.',
+  'session-events': {
+    protocol: 28,
+    reason:
+      'An older machine knows no `cache.refused`, and misreads a run line whose read has `raised`.',
   },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 

@@ -30,6 +30,10 @@ export interface Access {
   readonly result: StepResult | { readonly kind: 'conflict'; readonly keys: readonly Key[] };
   /** The cache's event for a read or write that succeeded. */
   readonly event: Extract<RuntimeEvent, { kind: 'cache.read' | 'cache.write' }> | undefined;
+  /** The cache's event for a conflict. */
+  readonly refusal: Extract<RuntimeEvent, { kind: 'cache.refused' }> | undefined;
+  /** The triggers that have brought the session to the step's node. */
+  readonly triggers: readonly Extract<RuntimeEvent, { kind: 'function.triggered' }>[];
 }
 
 export interface Turn {
@@ -127,6 +131,12 @@ export class TurnRecorder {
           kind === `cache.${result.kind}` && node === step.node && keysOf(step).includes(key),
       );
     const worker = started?.schedule[step.node]?.worker ?? step.worker;
-    this.#accesses.push({ step, attempt, worker, result, event });
+    const refusal = own
+      .filter((one) => one.kind === 'cache.refused')
+      .findLast(({ node }) => result.kind === 'conflict' && node === step.node);
+    const triggers = own
+      .filter((one) => one.kind === 'function.triggered')
+      .filter(({ to }) => to === step.node);
+    this.#accesses.push({ step, attempt, worker, result, event, refusal, triggers });
   }
 }

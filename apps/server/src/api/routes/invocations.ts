@@ -52,6 +52,7 @@ import { graphOf, sourcesOf } from './run-program.ts';
 import { waitsOf } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
+import { contractHeader, readableEvents } from '../../http/released-clients.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -126,6 +127,7 @@ function traceRoute(context: ServerContext): Endpoint {
       '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
     query: z.object({ with: z.literal('keys').optional() }),
     isCompressed: true,
+    headers: [contractHeader],
     answers: { 200: { description: 'The trace.', schema: invocationTrace } },
     problems: ['invocation-not-found'],
     handle: (input, query) =>
@@ -148,7 +150,11 @@ function traceRoute(context: ServerContext): Endpoint {
           edges,
           ...ofKeys,
         });
-        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
+        return jsonText(200, [
+          `${head.slice(0, -1)},"events":`,
+          ...readableEvents(input.headers, events, kinds.includes('cache.refused')),
+          '}',
+        ]);
       }),
   });
 }

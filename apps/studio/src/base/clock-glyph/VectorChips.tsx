@@ -11,16 +11,22 @@ interface VectorChipsProps extends ShownVersion {
   readonly size?: 'small' | 'big';
   /** Set inside a link or a button, and where the parent has a tooltip of its own. */
   readonly isUntitled?: boolean;
+  /** An absent key has a 0 in each column, for a comparison column by column. */
+  readonly showsZeros?: boolean;
+  /** The column that has decided a comparison. */
+  readonly marked?: number | undefined;
 }
 
-export function VectorChips({ version, writer, vectors, size, isUntitled }: VectorChipsProps) {
+export function VectorChips(props: VectorChipsProps) {
+  const { version, writer, vectors, size, isUntitled, showsZeros = false, marked } = props;
   const shown = { version, writer };
   const small = vectors ?? smallVectorsOf([shown]);
   const counts = small.countsOf(version);
   const own = small.ownOf(shown);
   const text = smallText(small, version);
   const isAbsent = text === 'absent';
-  const words = isAbsent ? text : text === undefined ? 'raw entries' : undefined;
+  const hasZeros = showsZeros && small.columns.length > 0;
+  const words = isAbsent && !hasZeros ? text : text === undefined ? 'raw entries' : undefined;
   const raw = isUntitled === true || isAbsent ? undefined : clockWords(version);
   return (
     <span
@@ -38,6 +44,7 @@ export function VectorChips({ version, writer, vectors, size, isUntitled }: Vect
           <span
             key={column.writer}
             data-own={at === own || undefined}
+            data-marked={at === marked || undefined}
             title={raw && rawEntryText(version, column.writer)}
           >
             <small>{withPrimes(column.name)}</small> {counts?.[at]}

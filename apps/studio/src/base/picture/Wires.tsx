@@ -1,6 +1,6 @@
 /** The lines of a shown DAG. A solid one always brings its value; a dashed one says when. */
 import { type DagEdge, isErrorEdge } from '@stormglass/core';
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { Placed } from './arrange.ts';
 import { labelPlacesOf } from './label-places.ts';
 import type { NodeLook } from './NodeCard.tsx';
@@ -14,6 +14,8 @@ export interface WireLook {
   /** Stands on the line, after its condition. */
   readonly label?: string | undefined;
   readonly title?: string | undefined;
+  /** Stands on the middle of the line, in place of its label. */
+  readonly mark?: ReactNode;
 }
 
 interface WiresProps {
@@ -32,7 +34,7 @@ function useLabelPlaces(wires: readonly WirePath[], texts: string, boxes: readon
 export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
     const { edge, index } = wire;
-    const { isUntaken, tone, label, title } = wireLook?.(edge, index) ?? {};
+    const { isUntaken, tone, label, title, mark } = wireLook?.(edge, index) ?? {};
     const says = edge.when !== undefined || wire.isOnlyAfter ? 'when' : undefined;
     const kind = isErrorEdge(edge) ? 'error' : says;
     const rule = [edge.when, edge.required === true && 'required'].filter(Boolean).join(', ');
@@ -41,8 +43,8 @@ export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
       'data-tone': tone,
       'data-untaken': isUntaken === true || undefined,
     };
-    const text = [labelOf?.(edge), label].filter(Boolean).join(' · ');
-    return { ...wire, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
+    const text = mark === undefined ? [labelOf?.(edge), label].filter(Boolean).join(' · ') : '';
+    return { ...wire, mark, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
   });
   const places = useLabelPlaces(wires, drawn.map(({ text }) => text).join('\0'), boxes);
   return (
@@ -62,6 +64,14 @@ export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
         ))}
       </svg>
       <svg className={styles['runs']} data-layer="runs" aria-hidden />
+      {drawn.map(
+        ({ index, mark, middle }) =>
+          mark !== undefined && (
+            <span key={index} className={styles['mark']} style={{ left: middle.x, top: middle.y }}>
+              {mark}
+            </span>
+          ),
+      )}
       {drawn.map(
         ({ index, state, rule, text }, at) =>
           text !== '' && (

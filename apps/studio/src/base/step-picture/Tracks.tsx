@@ -1,7 +1,8 @@
 /** The steps as stops on a track for each run or branch. Only those near the current one are drawn. */
-import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type ComponentProps, Fragment, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { Mark } from '../run/marks/Mark.tsx';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { SessionMark } from './SessionMark.tsx';
 import styles from './Tracks.module.css';
 
 export interface Track {
@@ -19,6 +20,8 @@ export interface TrackStop {
   readonly title: string;
   readonly mark: MarkKind | undefined;
   readonly tone?: 'bad' | 'warn' | undefined;
+  /** After the step, the run's session goes to this other worker. */
+  readonly sessionTo?: string | undefined;
 }
 
 interface TracksProps {
@@ -30,6 +33,8 @@ interface TracksProps {
   /** The steps after the current one may still turn out otherwise, so they are dashed. */
   readonly isOpenEnded?: boolean | undefined;
   readonly onSelect: (index: number, isShifted: boolean) => void;
+  /** Opens the session that leaves after this step. */
+  readonly onSession?: ((index: number) => void) | undefined;
   /** Lets a stop be dragged. */
   readonly handlersOf?: ((index: number) => ComponentProps<'button'>) | undefined;
 }
@@ -43,8 +48,11 @@ function placed(steps: readonly (readonly TrackStop[])[]) {
   return steps.map((stops) => {
     start = Math.max(start + 1, ...stops.map(({ track }) => ends.get(track) ?? 0));
     const span = stops.some(({ text }) => text !== undefined) ? 2 : 1;
-    for (const { track } of stops) ends.set(track, start + span);
-    return { stops, start, span };
+    const width = span + Number(stops.some(({ sessionTo }) => sessionTo !== undefined));
+    for (const { track } of stops) ends.set(track, start + width);
+    const place = { stops, start, span, width };
+    if (width > span) start += width - 1;
+    return place;
   });
 }
 
@@ -60,7 +68,7 @@ export function Tracks(props: TracksProps) {
   const steps = placed(
     Array.from({ length: Math.min(count, DRAWN_MAX) }, (_, at) => stopsAt(first + at)),
   );
-  const columns = Math.max(2, ...steps.map(({ start, span }) => start + span)) - 2;
+  const columns = Math.max(2, ...steps.map(({ start, width }) => start + width)) - 2;
   const now = steps[current - first];
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -99,30 +107,45 @@ export function Tracks(props: TracksProps) {
         );
       })}
       {steps.flatMap(({ stops, start, span }, at) =>
-        stops.map(({ track, text, title, mark, tone }) => {
+        stops.map(({ track, text, title, mark, tone, sessionTo }) => {
           const index = first + at;
           const { style, ...handlers } = handlersOf?.(index) ?? {};
           return (
-            <button
-              key={`${index} ${track}`}
-              type="button"
-              {...handlers}
-              style={{ ...style, gridArea: `${track + 1} / ${start} / auto / span ${span}` }}
-              // The arrow keys walk the stops, and Space must still play after a click.
-              tabIndex={-1}
-              onMouseDown={(event) => event.preventDefault()}
-              onClick={({ shiftKey }) => onSelect(index, shiftKey)}
-              title={title}
-              aria-label={text === undefined ? title : undefined}
-              aria-current={index === current ? 'step' : undefined}
-              data-step={index + 1}
-              data-dot={text === undefined || undefined}
-              data-ahead={(isOpenEnded && index > current) || undefined}
-              data-tone={tone}
-            >
-              {mark !== undefined && <Mark kind={mark} size={text === undefined ? 10 : 14} />}
-              {text}
-            </button>
+            <Fragment key={`${index} ${track}`}>
+              <button
+                type="button"
+                {...handlers}
+                style={{ ...style, gridArea: `${track + 1} / ${start} / auto / span ${span}` }}
+                // The arrow keys walk the stops, and Space must still play after a click.
+                tabIndex={-1}
+                onMouseDown={(event) => event.preventDefault()}
+                onClick={({ shiftKey }) => onSelect(index, shiftKey)}
+                title={title}
+                aria-label={text === undefined ? title : undefined}
+                aria-current={index === current ? 'step' : undefined}
+                data-step={index + 1}
+                data-dot={text === undefined || undefined}
+                data-ahead={(isOpenEnded && index > current) || undefined}
+                data-tone={tone}
+              >
+                {mark !== undefined && <Mark kind={mark} size={text === undefined ? 10 : 14} />}
+                {text}{' '}
+              </button>
+              {sessionTo !== undefined && (
+                <button
+                  type="button"
+                  style={{ gridArea: `${track + 1} / ${start + span}` }}
+                  tabIndex={-1}
+                  onMouseDown={(event) => event.preventDefault()}
+                  onClick={() => props.onSession?.(index)}
+                  title={`The session goes to ${sessionTo}. Show it (Y)`}
+                  data-session
+                  data-ahead={(isOpenEnded && index > current) || undefined}
+                >
+                  <SessionMark /> to {sessionTo}
+                </button>
+              )}
+            </Fragment>
           );
         }),
       )}

@@ -12,3 +12,18 @@ export function excerptOf(preview: string, rival?: string): string {
   const start = preview.slice(0, same).search(/[\p{L}\d.]*$/u);
   return start < CONTEXT_LENGTH ? shortValue(preview) : shortValue(`…${preview.slice(start)}`);
 }
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** A value beside its rival. Of two objects it is the fields in which they differ. */
+export function differenceOf(value: unknown, rival: unknown): string {
+  const [own = 'nothing', other] = [JSON.stringify(value), JSON.stringify(rival)];
+  if (!isRecord(value) || !isRecord(rival) || own === other) return excerptOf(own, other);
+  const [name, ...more] = Object.keys(value).filter(
+    (field) => JSON.stringify(value[field]) !== JSON.stringify(rival[field]),
+  );
+  if (name === undefined) return excerptOf(own, other);
+  const isWhole = Object.keys(value).length === 1;
+  return `{${isWhole || more.length > 0 ? '' : '…, '}${name}: ${differenceOf(value[name], rival[name])}${more.length > 0 ? ', …' : ''}}`;
+}

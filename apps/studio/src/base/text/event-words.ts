@@ -224,6 +224,16 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     detail: (read) => `${outcomeWord(read)}, ${durationText(read.durationUs)}`,
     sentence: (read) => [`${read.node ?? 'The run'} reads `, { key: read.key }, readEnding(read)],
   },
+  'cache.refused': {
+    group: 'reads',
+    noun: 'refused read',
+    detail: ({ rule }) => rule,
+    sentence: ({ node = 'The run', key }) => [
+      `${node} finds no copy of `,
+      { key },
+      ' that will do, so the run starts again',
+    ],
+  },
   'cache.write': {
     group: 'writes',
     noun: 'write',

@@ -11,6 +11,8 @@ import { isConflict } from './scene.ts';
 import { lastOf, type Letter, type Stop } from './two-runs.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import type { TwoRuns } from './use-two-runs.ts';
+import { decidingLineOf } from '../../base/step-picture/read-rule.ts';
+import { hasDecidingLine, isRuled } from './session/session-at.ts';
 
 /** Between two runs, what a run writes follows from what it got. So that read is what needs a reason. */
 export function explainedOf(head: Moment, past: readonly Stop[]): Moment {
@@ -22,19 +24,22 @@ interface HeadlineLinksProps {
   readonly timeline: Timeline;
   readonly explained: Moment;
   readonly letter: Letter | undefined;
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
+  readonly isRuleOpen: boolean;
+  readonly isPanelOpen: boolean;
+  readonly onRule: () => void;
+  readonly onPanel: () => void;
   /** Absent while another run stands beside this one. */
   readonly onBeside: ((run: string) => void) | undefined;
 }
 
 export function HeadlineLinks(props: HeadlineLinksProps) {
-  const { timeline, explained, letter, isOpen, onToggle, onBeside } = props;
+  const { timeline, explained, letter, isRuleOpen, isPanelOpen, onRule, onPanel, onBeside } = props;
   const { record } = explained;
   const isRead = record.kind === 'cache.read';
+  const hasLine = hasDecidingLine(timeline, explained);
   const question = isRead
-    ? `Why did ${letter ?? 'it'} get ${gotText(record)?.replace(/^an? /u, 'this ') ?? 'this'}?`
-    : isConflict(timeline, explained)
+    ? `Why did ${letter ?? 'it'} get ${gotText(record) ?? 'this'}?`
+    : isConflict(timeline, explained) || hasLine
       ? 'Why?'
       : 'Details';
   const [writer] = (isRead ? shownValuesOf(timeline, explained) : []).flatMap(({ write }) =>
@@ -45,14 +50,29 @@ export function HeadlineLinks(props: HeadlineLinksProps) {
       <span>
         <Button
           variant="link"
-          aria-expanded={isOpen}
+          aria-expanded={hasLine ? isRuleOpen : isPanelOpen}
           preventFocusOnPress
-          onPress={onToggle}
+          onPress={hasLine ? onRule : onPanel}
           data-testid="step-why"
         >
-          {question}
-        </Button>
+          {' '}
+          {question}{' '}
+        </Button>{' '}
       </span>
+      {hasLine && isRuleOpen && (
+        <span>
+          {isRuled(record) && `Line ${decidingLineOf(record)} decided. `}
+          <Button
+            variant="link"
+            aria-expanded={isPanelOpen}
+            preventFocusOnPress
+            onPress={onPanel}
+            data-testid="step-more"
+          >
+            More
+          </Button>
+        </span>
+      )}
       {writer !== undefined && onBeside !== undefined && (
         <span>
           <Button variant="link" onPress={() => onBeside(writer)}>

@@ -15,6 +15,10 @@ import { deedOf } from './code/deeds.ts';
 import type { Moves } from './moves.ts';
 import { lastAccessesOf, nodeStateOf, remarkOn } from './node-states.ts';
 import { lettersOf, markOf, type Scene } from './scene.ts';
+import { entriesCarried } from '../../base/step-picture/session.ts';
+import { SessionMark } from '../../base/step-picture/SessionMark.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { crosses, type Trigger } from './session/session-at.ts';
 import styles from './Step.module.css';
 
 interface NodesAtStepProps {
@@ -25,6 +29,9 @@ interface NodesAtStepProps {
   readonly moves: Moves;
   /** The nodes that the runs before a retry have committed. */
   readonly earlier?: ReadonlyMap<string, NodeRun>;
+  /** While the rule is open, every session has its mark, and else only those that change the worker. */
+  readonly isRuleOpen: boolean;
+  readonly onSession: (trigger: Trigger) => void;
 }
 
 const ROWS_HEIGHT = 44;
@@ -48,7 +55,8 @@ function Access({ access, scene }: { readonly access: Moment; readonly scene: Sc
   );
 }
 
-export function NodesAtStep({ dag, scene, lead, moves, earlier }: NodesAtStepProps) {
+export function NodesAtStep(props: NodesAtStepProps) {
+  const { dag, scene, lead, moves, earlier, isRuleOpen, onSession } = props;
   const { timeline, head, followed } = scene;
   const [cursor] = useState(() => new RunCursor());
   // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
@@ -127,7 +135,26 @@ export function NodesAtStep({ dag, scene, lead, moves, earlier }: NodesAtStepPro
   };
   const wireLook = ({ from, to }: DagEdge, index: number) => {
     const trigger = triggers.get(`${from} ${to}`);
-    return { isUntaken: trigger === undefined || !takesEdge(trigger, index) };
+    if (trigger === undefined || !takesEdge(trigger, index)) return { isUntaken: true };
+    const isCrossing = crosses(timeline, trigger);
+    if (!isCrossing && !isRuleOpen) return {};
+    const { length } = entriesCarried(trigger);
+    const words = `The session from ${from} to ${to}: ${countText(length, 'entry', 'entries')}`;
+    return {
+      mark: (
+        <button
+          type="button"
+          className={`${styles['case']} nopan`}
+          aria-label={words}
+          title={words}
+          data-crosses={isCrossing || undefined}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => onSession(trigger)}
+        >
+          <SessionMark /> {isRuleOpen && length}
+        </button>
+      ),
+    };
   };
   const goToNode = (id: string, isShifted: boolean) => {
     const moments = callOf(id)?.moments;

@@ -13,6 +13,7 @@ import { verdictOf } from '../../base/step-picture/verdict.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import type { Floors as KeyFloors, Held } from './floors.ts';
 import { markOnTrack } from './views.tsx';
+import { isRuled } from './session/session-at.ts';
 
 const CARDS_MAX = 4;
 const byName = new Intl.Collator('en', { numeric: true }).compare;
@@ -24,10 +25,12 @@ interface StepPictureProps {
   /** The event of the current step. */
   readonly head: Moment;
   readonly isLow: boolean;
+  /** Makes the open rule, from the cards that stand beside it. */
+  readonly rule: ((caches: ReactNode) => ReactNode) | undefined;
   readonly children: ReactNode;
 }
 
-export function StepPicture({ timeline, floors, head, isLow, children }: StepPictureProps) {
+export function StepPicture({ timeline, floors, head, isLow, rule, children }: StepPictureProps) {
   const {
     key = '',
     caches = new Map<string, readonly Held[]>(),
@@ -61,12 +64,25 @@ export function StepPicture({ timeline, floors, head, isLow, children }: StepPic
   // The current worker has a card, and then those that hold the key.
   const rankOf = (name: string) => (name === worker ? 0 : caches.get(name)?.length ? 1 : 2);
   const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, CARDS_MAX);
-  const workers = all.length > 2 ? kept.toSorted(byName) : all;
+  const sorted = all.length > 2 ? kept.toSorted(byName) : all;
+  // The cache that reads is the rule's card, and one other has room beside it.
+  const reader = isRuled(head.record) ? worker : undefined;
+  const workers = rule ? kept.filter((name) => name !== reader).slice(0, 1) : sorted;
   const writers = namesText([...new Set(stored.map(({ name }) => name).filter(Boolean))]);
   const mark = head.key === key && worker !== undefined ? markOnTrack(head) : undefined;
   const pipes: Pipe[] = [
-    ...workers.map((name) => ({ from: `cache-${name}`, to: 'store' })),
-    ...(mark ? [{ from: 'current', to: `cache-${worker}`, kind: 'now', mark } as const] : []),
+    ...workers.map((name) => ({ from: `cache-${name}`, to: rule ? 'floor' : 'store' })),
+    ...(rule ? [{ from: 'rule', to: 'floor' }] : []),
+    ...(mark
+      ? [
+          {
+            from: 'current',
+            to: `cache-${worker}`,
+            kind: 'now',
+            mark: rule ? undefined : mark,
+          } as const,
+        ]
+      : []),
   ];
   const cards = workers.map((name, at) => (
     <Fragment key={name}>
@@ -78,7 +94,7 @@ export function StepPicture({ timeline, floors, head, isLow, children }: StepPic
           .slice(0, 2)
           .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
       />
-      {at === 0 && contrast && (
+      {at === 0 && contrast && !rule && (
         <Verdict
           words={verdictOf(contrast, vectors)}
           versions={
@@ -90,10 +106,12 @@ export function StepPicture({ timeline, floors, head, isLow, children }: StepPic
   ));
   return (
     <Floors
-      form={isLow || floors === undefined ? 'strips' : 'wide'}
+      form={!rule && (isLow || floors === undefined) ? 'strips' : 'wide'}
       pipes={pipes}
       caches={
-        workers.length === 0 ? (
+        rule ? (
+          rule(cards)
+        ) : workers.length === 0 ? (
           <Nothing>{floors ? 'No cache has it yet.' : 'This run touched no key.'}</Nothing>
         ) : (
           <>

@@ -21,7 +21,7 @@ import { Headline } from './Headline.tsx';
 import { explainedOf, HeadlineLinks, RepairButton } from './HeadlineLinks.tsx';
 import { Lanes } from './lanes/Lanes.tsx';
 import { useLedPlace } from './lead/use-led-position.ts';
-import { focusReason, moveCommands } from './move-commands.ts';
+import { focusReason, focusRule, moveCommands } from './move-commands.ts';
 import { landmarksOf, movesOf } from './moves.ts';
 import { MovesBar } from './MovesBar.tsx';
 import { type PanelTab, Reason } from './panel/Reason.tsx';
@@ -41,6 +41,15 @@ import type { SteppedRun } from './use-stepped-run.ts';
 import { useTwoRuns } from './use-two-runs.ts';
 import { PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { NeedJumps, RuleButton } from './session/RuleControls.tsx';
+import {
+  hasDecidingLine,
+  hasRefusedCopy,
+  readsWithNeed,
+  type Trigger,
+} from './session/session-at.ts';
+import { RuleAtStep, SessionAtStep } from './session/SessionAtStep.tsx';
+import { withBase } from '../../base/address/base-path.ts';
 import styles from './Step.module.css';
 
 const RunPresenter = lazyComponent(
@@ -114,7 +123,33 @@ export function Stepper(props: StepperProps) {
   useEffect(() => {
     if (isLed) pause();
   }, [isLed, pause]);
-  const closeReason = () => onChange({ isExplained: false, a: undefined, b: undefined });
+  const past = two?.stops.slice(0, two.at + 1) ?? [];
+  const isAtStop = walked !== undefined && past.at(-1) === walked.now;
+  const explained = explainedOf(head, isAtStop ? past : []);
+  const hasLine = hasDecidingLine(timeline, explained);
+  // Where no line of the rule has decided, `why=1` in a link or a lead asks for the panel.
+  const [wantsPanel, setWantsPanel] = useState(
+    isExplained && !hasLine && position.with === undefined,
+  );
+  const hasPanel = isLed ? isExplained && !hasLine : wantsPanel;
+  const isRuleOpen = isExplained && below === 'tracks' && !(hasPanel && !hasLine);
+  const toggleRule = () => {
+    onChange({ isExplained: !isRuleOpen });
+    setWantsPanel(false);
+    if (!isRuleOpen) setBelow('tracks');
+  };
+  const closeReason = () => {
+    setWantsPanel(false);
+    onChange({ a: undefined, b: undefined, ...(!hasLine && { isExplained: false }) });
+  };
+  const togglePanel = () =>
+    hasPanel || anchor !== undefined ? closeReason() : setWantsPanel(true);
+  const needs = useMemo(() => readsWithNeed(timeline), [timeline]);
+  const [edge, setEdge] = useState<{ readonly trigger: Trigger; readonly at: Moment }>();
+  const openSession = (trigger: Trigger) => {
+    setEdge({ trigger, at: head });
+    onChange({ isExplained: true });
+  };
 
   useCommandKeys({
     ...(toLab && { 'open-in-lab': toLab }),
@@ -130,25 +165,27 @@ export function Stepper(props: StepperProps) {
     slower: () => player.changeSpeed(-1),
     follow: () => setPickingKey(keys.length > 0),
     why: () => {
+      // Beside the lanes the rule has no room.
+      const opensRule = hasLine && below === 'tracks';
       flushSync(() => {
-        onChange({ isExplained: true });
+        if (opensRule) onChange({ isExplained: true });
+        else setWantsPanel(true);
         setTab('why');
       });
-      focusReason();
+      (opensRule ? focusRule : focusReason)();
     },
     present: () => onChange({ isPresenting: !isPresenting }),
     leave: () => {
       if (anchor !== undefined) moves.stopComparing();
+      else if (wantsPanel && !isPresenting) closeReason();
       else
         onChange(isExplained && !isPresenting ? { isExplained: false } : { isPresenting: false });
     },
     'toggle-table': () => setBelow(below === 'events' ? 'lanes' : 'events'),
-    'toggle-panel': () => onChange({ isExplained: !isExplained }),
+    'toggle-panel': togglePanel,
   });
 
   if (isLoading) return <main aria-busy aria-label="Opening the other run" />;
-  const past = two?.stops.slice(0, two.at + 1) ?? [];
-  const isAtStop = walked !== undefined && past.at(-1) === walked.now;
   const opposite = two?.sides.find((side) => side !== two.now.side);
   const sentence = pair
     ? pairSentence(pair)
@@ -162,8 +199,34 @@ export function Stepper(props: StepperProps) {
       : two
         ? floorsOfTwo(two.sides, past, two.now, key)
         : floorsOfRun(timeline, head, key);
-  const explained = explainedOf(head, isAtStop ? past : []);
-  const hasReason = isExplained || anchor !== undefined;
+  const hasReason = hasPanel || anchor !== undefined;
+  const session = isRuleOpen && (
+    <SessionAtStep
+      timeline={timeline}
+      head={explained}
+      followed={followed}
+      edge={edge?.at === head ? edge.trigger : undefined}
+      onFollow={follow}
+    />
+  );
+  const rule = (caches: ReactNode) => (
+    <RuleAtStep
+      timeline={timeline}
+      head={explained}
+      caches={caches}
+      onGo={({ record, key: read }) => onChange({ t: record.seq, key: two ? followed : read })}
+      onClose={isLed ? undefined : toggleRule}
+    >
+      {!isLed && !isPresenting && !hasRefusedCopy(timeline) && (
+        <span>
+          This run’s session refused no cached copy.{' '}
+          <a href={withBase('/lab?why=1#example=missing-question-at-two-levels')}>
+            See one refused in the Lab
+          </a>
+        </span>
+      )}
+    </RuleAtStep>
+  );
   const Chevron = below === 'tracks' ? ChevronUp : ChevronDown;
   return (
     <main className={styles['step']} data-led={isLed || undefined}>
@@ -195,8 +258,10 @@ export function Stepper(props: StepperProps) {
             timeline={timeline}
             explained={explained}
             letter={walked?.now.side.letter}
-            isOpen={hasReason}
-            onToggle={() => (hasReason ? closeReason() : onChange({ isExplained: true }))}
+            isRuleOpen={isRuleOpen}
+            isPanelOpen={hasReason}
+            onRule={toggleRule}
+            onPanel={togglePanel}
             onBeside={
               two
                 ? undefined
@@ -207,27 +272,40 @@ export function Stepper(props: StepperProps) {
       >
         {isRunning && position.t !== 'live' && <Button onPress={moves.toLive}>Back to live</Button>}
         {!isPresenting && !isLed && two?.lost && <RepairButton run={run} two={two} />}
-        {!isPresenting && !two && run.status && <RunLine run={run.status} />}
+        {isRuleOpen && !two && <NeedJumps needs={needs} head={head} />}
+        {!isPresenting && !two && !isRuleOpen && run.status && <RunLine run={run.status} />}
+        <RuleButton isOpen={isRuleOpen} onToggle={toggleRule} />
       </Headline>
       <TraceNotices run={run} isOtherMissing={isMissing} />
       {ledPlace?.caption && <p className={styles['caption']}>{ledPlace.caption}</p>}
       <div className={styles['middle']} data-low={below !== 'tracks' || undefined} data-region>
-        <StepPicture timeline={timeline} floors={floors} head={head} isLow={below !== 'tracks'}>
+        <StepPicture
+          timeline={timeline}
+          floors={floors}
+          head={isRuleOpen ? explained : head}
+          isLow={below !== 'tracks'}
+          rule={isRuleOpen ? rule : undefined}
+        >
+          {' '}
           {two && hasCode ? (
-            two.sides.map((side) => (
-              <PaneOfSide
-                key={side.letter}
-                side={side}
-                run={side.letter === 'A' ? two.other : run}
-                stops={two.stops}
-                now={two.now}
-                onClose={() => onChange({ with: undefined })}
-              />
-            ))
+            <>
+              {two.sides.map((side) => (
+                <PaneOfSide
+                  key={side.letter}
+                  side={side}
+                  run={side.letter === 'A' ? two.other : run}
+                  stops={two.stops}
+                  now={two.now}
+                  onClose={() => onChange({ with: undefined })}
+                />
+              ))}
+              {session}
+            </>
           ) : (
             <PanesOfOne
               graph={(walked?.now.side.letter === 'A' ? walked.other : run).graph}
-              {...{ scene, moves, hasCode, earlier }}
+              {...{ scene, moves, hasCode, earlier, session }}
+              onSession={openSession}
             />
           )}
         </StepPicture>
@@ -252,7 +330,11 @@ export function Stepper(props: StepperProps) {
             {two ? (
               <TracksOfTwo stops={two.stops} current={two.at} lost={two.lost} onSelect={toStep} />
             ) : (
-              <TracksOfOne graph={run.graph} {...{ scene, moves, branches }} />
+              <TracksOfOne
+                graph={run.graph}
+                {...{ scene, moves, branches }}
+                onSession={openSession}
+              />
             )}
           </>
         ) : (
@@ -283,7 +365,14 @@ export function Stepper(props: StepperProps) {
           <RunPresenter
             run={run}
             position={{
-              ...{ t: head.record.seq, key: followed, a, b, with: position.with, why: isExplained },
+              ...{
+                t: head.record.seq,
+                key: followed,
+                a,
+                b,
+                with: position.with,
+                why: isExplained || (hasPanel && !hasLine),
+              },
               selected: hasCode ? nodeAt(timeline, head) : undefined,
             }}
             onToggleCode={toggleCode}

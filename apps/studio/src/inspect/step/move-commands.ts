@@ -9,6 +9,8 @@ export const moveCommands = (moves: Moves): CommandRuns => ({
   'previous-of-key': () => moves.alongKey(-1),
   'next-read': () => moves.jump('read', 1),
   'previous-read': () => moves.jump('read', -1),
+  'next-need': () => moves.toNeed(1),
+  'previous-need': () => moves.toNeed(-1),
   'next-write': () => moves.jump('write', 1),
   'previous-write': () => moves.jump('write', -1),
   'next-conflict': () => moves.jump('conflict', 1),
@@ -22,4 +24,8 @@ export const moveCommands = (moves: Moves): CommandRuns => ({
 
 export function focusReason(): void {
   (document.querySelector<HTMLElement>('[data-why]') ?? document.querySelector('aside'))?.focus();
+}
+
+export function focusRule(): void {
+  document.querySelector<HTMLElement>('[data-testid="read-rule"]')?.focus();
 }

@@ -4,6 +4,7 @@
 import { isScan, type Moment, type Timeline } from '@stormglass/contract';
 import { isConflict, isCrash, leadOf, type Scene, stationsOf } from './scene.ts';
 import type { Position } from './use-position.ts';
+import { isRuled, readsWithNeed } from './session/session-at.ts';
 
 export const jumpKinds = ['read', 'write', 'conflict', 'crash'] as const;
 export type JumpKind = (typeof jumpKinds)[number];
@@ -12,7 +13,7 @@ export type Landmarks = Readonly<Record<JumpKind, readonly Moment[]>>;
 export function landmarksOf(timeline: Timeline): Landmarks {
   const moments = timeline.steps.flat();
   return {
-    read: moments.filter(({ record }) => record.kind === 'cache.read' || isScan(record)),
+    read: moments.filter(({ record }) => isRuled(record) || isScan(record)),
     write: moments.filter(({ record }) => record.kind === 'cache.write'),
     conflict: moments.filter((moment) => isConflict(timeline, moment)),
     crash: moments.filter(isCrash),
@@ -65,6 +66,16 @@ export function movesOf(
         beside(landmarks[kind], direction) ?? landmarks[kind].at(direction > 0 ? 0 : -1);
       if (kind === 'conflict') go(found, found?.key);
       else go(found && leadAt(found.step));
+    },
+    /** Also among the reads of one step, and around the ends. It opens the rule, which shows the need. */
+    toNeed: (direction: Direction) => {
+      const needs = readsWithNeed(timeline);
+      const found =
+        direction > 0
+          ? (needs.find(({ index }) => index > head.index) ?? needs[0])
+          : (needs.findLast(({ index }) => index < head.index) ?? needs.at(-1));
+      if (found !== undefined)
+        change({ t: found.record.seq, key: found.key, isExplained: true, ...alone });
     },
     alongKey: (direction: Direction) =>
       go(

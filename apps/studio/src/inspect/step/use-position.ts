@@ -12,7 +12,7 @@ export interface Position {
   readonly b: number | undefined;
   /** The run that stands beside the opened one. */
   readonly with: string | undefined;
-  /** The reason is open. */
+  /** The session and the read rule are open. */
   readonly isExplained: boolean;
   readonly isPresenting: boolean;
 }

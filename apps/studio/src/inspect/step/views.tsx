@@ -22,6 +22,8 @@ import { stepSentence } from './step-sentence.ts';
 import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
 import type { Graph, SteppedRun } from './use-stepped-run.ts';
 import { isBlockCall } from './code/block-lines.tsx';
+import { crosses, targetOf, type Trigger, triggersIn } from './session/session-at.ts';
+import styles from './Step.module.css';
 
 const RunLetter = ({ letter }: { readonly letter: Letter }) => (
   <RunBadge index={Number(letter === 'B')} name={letter} />
@@ -41,24 +43,36 @@ interface OneRunProps {
   readonly graph: Graph;
   readonly scene: Scene;
   readonly moves: Moves;
+  readonly onSession: (trigger: Trigger) => void;
 }
 
 export function PanesOfOne(
   props: OneRunProps & {
     readonly hasCode: boolean;
     readonly earlier: ReadonlyMap<string, NodeRun>;
+    /** The session's card, while the rule is open. */
+    readonly session: ReactNode;
   },
 ) {
-  const { graph, scene, moves, hasCode, earlier } = props;
+  const { graph, scene, moves, hasCode, earlier, session, onSession } = props;
+  const isRuleOpen = Boolean(session);
   const { timeline, head } = scene;
   const node = hasCode ? nodeAt(timeline, head) : undefined;
   const isPast = ({ step }: Moment) => step <= head.step;
   const call = node && callViewOf(timeline, node, isPast, head);
   const ran = call ? functionOf(graph, call) : undefined;
+  const nodes = (graph.nodes.length > 1 || !call) && (
+    <NodesAtStep dag={graph} {...{ scene, moves, earlier, isRuleOpen, onSession }} />
+  );
   return (
     <>
-      {(graph.nodes.length > 1 || !call) && (
-        <NodesAtStep dag={graph} {...{ scene, moves, earlier }} />
+      {isRuleOpen ? (
+        <div className={styles['withSession']}>
+          {nodes}
+          {session}
+        </div>
+      ) : (
+        nodes
       )}
       {call && (
         <CallPane
@@ -79,19 +93,24 @@ export function PanesOfOne(
 export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }) {
   const { graph, scene, moves, branches } = props;
   const { timeline, head, followed } = scene;
+  const crossingAt = (index: number) =>
+    triggersIn(timeline.steps[index]).find((one) => crosses(timeline, one));
   const stopAt = (index: number) => {
+    const crossing = crossingAt(index);
     const moment = index === head.step ? head : moves.leadAt(index);
     const { record, isOwn, key } = moment;
     const node = isOwn && 'node' in record ? topNodeOf(record.node ?? '') : '';
     const isCommit = record.kind === 'storage.merged';
     const isBad = isConflict(timeline, moment);
-    const isNamed = isOwn && (key === followed || isBad || isScan(record));
+    const isNamed =
+      isOwn && (key === followed || isBad || isScan(record) || record.kind === 'cache.refused');
     return {
       track: branches.trackOf.get(node) ?? 0,
       text: isNamed ? (isCommit ? 'commits' : deedOf(moment)) : undefined,
       title: sentenceText(stepSentence(timeline, moment, followed, graph.edges)),
       mark: markOnTrack(moment),
       tone: isBad ? ('bad' as const) : undefined,
+      sessionTo: crossing && targetOf(timeline, crossing),
     };
   };
   return (
@@ -107,6 +126,10 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
       stopsAt={(index) => [stopAt(index)]}
       current={head.step}
       onSelect={(index, isShifted) => moves.select(moves.leadAt(index), isShifted)}
+      onSession={(index) => {
+        const crossing = crossingAt(index);
+        if (crossing !== undefined) props.onSession(crossing);
+      }}
     />
   );
 }

@@ -16,6 +16,8 @@ interface Origin {
   readonly stepHref?: string | undefined;
   /** For a recorded run: how its replay went, until that is dismissed or the experiment changes. */
   readonly report?: ReplayReport | undefined;
+  /** The number of runs that the link asks *Many at once* for. */
+  readonly many?: number | undefined;
 }
 
 /** A schedule means something only with the setup from which it starts. */

@@ -10,6 +10,7 @@ import { labStore, openExperiment, type OpenLab } from './lab-store.ts';
 import { decodeLink, isLabLink } from './link/decode-link.ts';
 import { encodeLink } from './link/encode-link.ts';
 import { deposit } from './start/deposit.ts';
+import { idOfExample, labExamples, loadExample } from './start/examples.ts';
 
 type AddressState =
   | { readonly status: 'reading' | 'read' }
@@ -44,6 +45,23 @@ const namesSubject = (): boolean =>
 
 const openDeposit = (): void => openExperiment(deposit, { isTrusted: true });
 
+const MANY_MAX = 40;
+
+/** Opens the example that the fragment names. Resolves to the reason if it cannot. */
+async function openNamedExample(fields: URLSearchParams): Promise<string | undefined> {
+  const [id, many] = [fields.get('example'), fields.get('many')];
+  const example = labExamples.find((one) => idOfExample(one) === id);
+  if (example === undefined)
+    return `The Lab has no example "${id}". It has ${labExamples.map(idOfExample).join(', ')}.`;
+  const count = many === null ? undefined : Number(many);
+  if (count !== undefined && !(Number.isInteger(count) && count >= 2 && count <= MANY_MAX))
+    return `"many" takes a number from 2 to ${MANY_MAX}, and not "${many}".`;
+  return loadExample(example, count).then(
+    () => undefined,
+    () => 'This example needs the network. Connect and reload the page.',
+  );
+}
+
 function followAddress(hasServer: boolean, onState: (state: AddressState) => void): () => void {
   const { pathname } = location;
   const stopped = new AbortController();
@@ -59,6 +77,15 @@ function followAddress(hasServer: boolean, onState: (state: AddressState) => voi
     const navigation = (navigations += 1);
     const hasLink = saved === undefined && isLabLink(location.hash);
     labStore.setState({ open: saved });
+    const named = new URLSearchParams(location.hash.slice(1));
+    if (saved === undefined && named.has('example')) {
+      onState({ status: 'reading' });
+      const detail = await openNamedExample(named);
+      if (!isCurrent(navigation)) return;
+      if (detail !== undefined) openDeposit();
+      onState(detail === undefined ? { status: 'read' } : { status: 'failed', detail });
+      return;
+    }
     onState({ status: hasLink ? 'reading' : 'read' });
     if (saved === undefined && !hasLink && !(hasServer && namesSubject())) openDeposit();
     if (!hasLink) return;

@@ -112,6 +112,7 @@
  *    a claim `otherKey`. A function may have `idempotencyKeys`, and the hosts a list of the harmless ones.
  *    A concern may have `host`, `cases` and `isDismissed`.
  *    A DAG may have `respondWith`, and the answer of its run a `responder`.
+ *     The history has `cache.refused`, and a read in a run line may have `raised`.
  */
 export const STORAGE_VERSION = 18;
 

@@ -53,9 +53,7 @@ function writesIn(record: EventRecord): readonly ShownVersion[] {
 
 function versionsIn({ record, version = {} }: Moment): readonly VersionVector[] {
   const weighed =
-    record.kind === 'cache.read'
-      ? [record.required, ...record.held.map((candidate) => candidate.version)]
-      : [];
+    'rule' in record ? [record.required, ...record.held.map((candidate) => candidate.version)] : [];
   const siblings = 'values' in record ? record.values?.map((one) => one.version) : [];
   return [...weighed, version, ...(siblings ?? [])].filter((one) => one !== undefined);
 }

@@ -84,6 +84,7 @@ function valueTextOf(record: EventRecord): string | undefined {
 const marks: Partial<Record<EventKind, MarkKind>> = {
   'cache.update': 'update',
   'cache.evicted': 'left',
+  'cache.refused': 'refused',
   'cache.pinned': 'pinned',
   'cache.released': 'left',
   'storage.gossip': 'update',

@@ -2,7 +2,7 @@
 import type { Moment, ReadRecord } from '@stormglass/contract';
 import { accessPreview } from '../../../base/run/marks/read-outcome.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { shortValue } from '../../../base/text/short-value.ts';
+import { shortValue, valueWithin } from '../../../base/text/short-value.ts';
 
 const WRITE_VERBS = {
   put: ['puts', 'put'],
@@ -10,16 +10,13 @@ const WRITE_VERBS = {
   delete: ['deletes', 'deleted'],
 } as const;
 
-const VALUE_LENGTH_MAX = 14;
-const KINDS = new Map([
-  ['[', 'a list'],
-  ['{', 'an object'],
-  ['"', 'a text'],
-]);
+const VALUE_LENGTH_MAX = 18;
 
+/** A long list keeps its end, where it usually grows, and any other value its beginning. */
 function brief(preview: string | undefined): string | undefined {
   const text = preview && shortValue(preview);
-  return text && text.length > VALUE_LENGTH_MAX ? (KINDS.get(text.charAt(0)) ?? text) : text;
+  if (preview === undefined || (text?.length ?? 0) <= VALUE_LENGTH_MAX) return text;
+  return valueWithin(text?.startsWith('[…') ? text : preview, VALUE_LENGTH_MAX);
 }
 
 /** Whether the preview is what the function got: of siblings, `get` returns one, and prefers the run's own. */
@@ -36,6 +33,7 @@ export const gotText = (read: ReadRecord): string | undefined =>
 
 const DEEDS = new Set([
   'cache.read',
+  'cache.refused',
   'cache.write',
   'keys.listed',
   'keys.queried',
@@ -54,6 +52,8 @@ export function deedOf({ record }: Moment, isPast = false): string | undefined {
   switch (record.kind) {
     case 'cache.read':
       return say(['gets', 'got'], gotText(record));
+    case 'cache.refused':
+      return say(['finds', 'found'], 'no copy that fits');
     case 'cache.write':
       return say(
         WRITE_VERBS[record.operation],

@@ -24,9 +24,10 @@ import {
   vectorsOfPane,
   writesOf,
 } from './value-cards.ts';
+import { differenceOf } from '../../../base/step-picture/excerpt.ts';
 
 export interface PaneContent {
-  /** The large words: "2 values", "restarts". */
+  /** The large words: the value, "2 values", "restarts". */
   readonly figure: string;
   readonly cards: readonly ValueCard[];
   readonly areSiblings?: boolean;
@@ -156,6 +157,14 @@ function versionsRead(
   );
 }
 
+function figureOf(cards: readonly ValueCard[], others: readonly ValueCard[]): string {
+  const [only, second] = cards;
+  if (only === undefined) return 'no value';
+  return second === undefined
+    ? differenceOf(only.value, others[0]?.value)
+    : countText(cards.length, 'value');
+}
+
 export function paneContents(
   comparison: Comparison,
   step: number,
@@ -207,7 +216,7 @@ export function paneContents(
     return {
       key,
       vectors,
-      figure: own.cards.length === 0 ? 'no value' : countText(own.cards.length, 'value'),
+      figure: figureOf(own.cards, values[1 - at]?.cards ?? []),
       cards,
       areSiblings: own.cards.length > 1,
       sentence:

@@ -10,7 +10,7 @@ import { Button } from '../../../base/ui/Button.tsx';
 import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
 import { mapBoth } from '../compare/differences.ts';
 import { SideLevel, TwoLevels } from '../compare/TwoLevels.tsx';
-import { changeView } from '../lab-store.ts';
+import { changeView, labStore } from '../lab-store.ts';
 import { StripRow } from '../strip/StripRow.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
 import { inputsOf } from './concurrent-runs.ts';
@@ -20,11 +20,15 @@ import { useCrowdOutcomes } from './use-crowd-outcomes.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
 import styles from '../Lab.module.css';
 
-const COUNTS = ['2', '5', '10', '20', '40'].map((id) => ({ id, label: id }));
+const COUNTS = [2, 5, 10, 20, 40];
 const SAME = 'same';
 
 export function ConcurrentScreen({ experiment }: { readonly experiment: Experiment }) {
-  const [count, setCount] = useState('20');
+  const [first] = useState(() => labStore.getState().open?.origin.many ?? 20);
+  const [count, setCount] = useState(String(first));
+  const counts = [...new Set([...COUNTS, first])]
+    .toSorted((a, b) => a - b)
+    .map((one) => ({ id: String(one), label: String(one) }));
   const [numbered, setNumbered] = useState(SAME);
   const inputs = inputsOf(experiment).map((one) => ({
     ...one,
@@ -80,7 +84,7 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
         }
       >
         <div className={styles['counts']}>
-          <Select label="Runs at once" choices={COUNTS} value={count} onChange={setCount} />
+          <Select label="Runs at once" choices={counts} value={count} onChange={setCount} />
           <Select
             label="Inputs"
             choices={[

@@ -17,6 +17,7 @@ import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
 import { ActorPane, FoldedRuns } from './Runs.tsx';
 import { shownActorsOf } from './shown-actors.ts';
+import { isRuled } from '../../../inspect/step/session/session-at.ts';
 import styles from './Picture.module.css';
 
 interface LabPictureProps {
@@ -33,6 +34,9 @@ interface LabPictureProps {
   /** The DAG, which takes the place of a second pane that there is not, or that the user has given up. */
   readonly graph?: ReactNode;
   readonly wantsGraph?: boolean;
+  /** While the rule is open: the session's card, and what makes the rule from the cards beside it. */
+  readonly session?: ReactNode;
+  readonly rule?: ((caches: ReactNode) => ReactNode) | undefined;
   /** Stands below the folded runs. */
   readonly children?: ReactNode;
 }
@@ -80,7 +84,7 @@ function shownCaches({ caches, verdict }: KeyFloors, unfolded: readonly Actor[],
 }
 
 export function LabPicture(props: LabPictureProps) {
-  const { controls, way, followed, head, form, isSmall, graph, wantsGraph } = props;
+  const { controls, way, followed, head, form, isSmall, graph, wantsGraph, session, rule } = props;
   const { experiment, play, next } = controls;
   const step = play.steps.length;
   const [pick, setPick] = useState<{ readonly id: string; readonly step: number }>();
@@ -92,13 +96,21 @@ export function LabPicture(props: LabPictureProps) {
     () => floorsOf(experiment, play, way, followed ?? ''),
     [experiment, play, way, followed],
   );
-  const hasGraph = !isSmall && graph !== undefined && (wantsGraph === true || actors.length === 1);
-  const unfolded = unfoldedOf(actors, isSmall || hasGraph ? 1 : 2, {
-    picked: pick?.step === step ? pick.id : undefined,
+  const hasGraph =
+    !isSmall && !rule && graph !== undefined && (wantsGraph === true || actors.length === 1);
+  const unfolded = unfoldedOf(actors, isSmall || hasGraph || rule ? 1 : 2, {
+    picked:
+      pick?.step === step
+        ? pick.id
+        : rule && actors.find(({ lastStep }) => lastStep === step && step > 0)?.id,
     next,
     step,
   });
-  const caches = shownCaches(floors, unfolded, isSmall ? 2 : 4);
+  // The cache that reads is the rule's card, and one other has room beside it.
+  const reader = head && isRuled(head.record) ? head.record.worker : undefined;
+  const caches = rule
+    ? floors.caches.filter(({ worker }) => worker !== reader).slice(0, 1)
+    : shownCaches(floors, unfolded, isSmall ? 2 : 4);
   const { tiles, verdict, vectors } = floors;
   const messages = messagesOf(play, next, followed, isSmall ? 1 : 2);
   const previews = [
@@ -142,11 +154,36 @@ export function LabPicture(props: LabPictureProps) {
     }),
   ];
   // Two levels keep their floors at one height.
-  const hasMore = form === 'compact' || messages.hidden > 0 || caches.length < floors.caches.length;
+  const hasMore =
+    form === 'compact' || messages.hidden > 0 || (!rule && caches.length < floors.caches.length);
   // A small picture has no room for the calls that have ended beside an unfolded one of their run.
   const isSpare = (actor: Actor) =>
     isSmall && !isWaiting(actor) && unfolded.some(({ run }) => run === actor.run);
   const folded = actors.filter((actor) => !unfolded.includes(actor) && !isSpare(actor));
+  const cards = caches.map(({ worker, rows, isStale }, at) => (
+    <Fragment key={worker}>
+      <CacheCard
+        worker={worker}
+        isCurrent={last?.worker === worker}
+        empty={followed === undefined ? 'no key yet' : 'no copy'}
+        rows={rows
+          .slice(0, form === 'compact' ? 1 : 2)
+          .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
+      >
+        <span className={styles['tools']}>
+          {isStale && (form === 'compact' || verdict?.title !== 'Stale') && (
+            <StateTag text="stale" tone="warn" />
+          )}
+          <CacheMenu
+            controls={controls}
+            worker={worker}
+            evictable={rows.length > 0 ? followed : undefined}
+          />
+        </span>
+      </CacheCard>
+      {at === 0 && verdict && !rule && form !== 'compact' && <Verdict words={verdict} />}
+    </Fragment>
+  ));
   return (
     <Floors
       className={styles['picture']}
@@ -155,30 +192,7 @@ export function LabPicture(props: LabPictureProps) {
       heading={props.heading}
       pipes={pipes}
       storeNote={hasMore ? <MoreSteps controls={controls} shown={messages.shown} /> : undefined}
-      caches={caches.map(({ worker, rows, isStale }, at) => (
-        <Fragment key={worker}>
-          <CacheCard
-            worker={worker}
-            isCurrent={last?.worker === worker}
-            empty={followed === undefined ? 'no key yet' : 'no copy'}
-            rows={rows
-              .slice(0, form === 'compact' ? 1 : 2)
-              .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
-          >
-            <span className={styles['tools']}>
-              {isStale && (form === 'compact' || verdict?.title !== 'Stale') && (
-                <StateTag text="stale" tone="warn" />
-              )}
-              <CacheMenu
-                controls={controls}
-                worker={worker}
-                evictable={rows.length > 0 ? followed : undefined}
-              />
-            </span>
-          </CacheCard>
-          {at === 0 && verdict && form !== 'compact' && <Verdict words={verdict} />}
-        </Fragment>
-      ))}
+      caches={rule ? rule(cards) : cards}
       store={
         <div
           className={styles['store']}
@@ -227,6 +241,7 @@ export function LabPicture(props: LabPictureProps) {
         </div>
       )}
       {hasGraph && graph}
+      {session}
       {unfolded.map((actor) => (
         <ActorPane key={actor.id} controls={controls} actor={actor} head={head} />
       ))}

@@ -1,5 +1,5 @@
 /** The order on a track for each run, or each branch of a lone run. Two levels fork a track. */
-import { MAIN_RUN, type Move, type Verdict } from '@stormglass/contract/lab';
+import { MAIN_RUN, type Move, type PlayResult, type Verdict } from '@stormglass/contract/lab';
 import { topNodeOf } from '@stormglass/core';
 import { type Track, Tracks } from '../../../base/step-picture/Tracks.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -11,6 +11,7 @@ import type { Played } from '../play/use-played.ts';
 import { Letter } from './Runs.tsx';
 import { runOfMove, stopOf } from './step-words.ts';
 import { useStopDrag } from './use-stop-drag.ts';
+import { crosses, targetOf, type Trigger } from '../../../inspect/step/session/session-at.ts';
 
 interface LabTracksProps {
   readonly played: Played;
@@ -18,6 +19,7 @@ interface LabTracksProps {
   readonly followed: string | undefined;
   readonly verdict: Verdict | undefined;
   readonly onMove: (from: number, to: number) => void;
+  readonly onSession: (trigger: Trigger, step: number) => void;
 }
 
 /** The labels of the tracks, and the track of a move. The last track is that of messages and faults. */
@@ -53,7 +55,17 @@ function lanesOf({ experiment, play, way }: Played) {
   return { labels: hasOthers ? [...labels, 'cluster'] : labels, laneOf };
 }
 
-export function LabTracks({ played, comparison, followed, verdict, onMove }: LabTracksProps) {
+/** The trigger of a step that takes a session to another worker. */
+function crossingIn(way: PlayResult, index: number): Trigger | undefined {
+  const { recordsFrom = 0, recordsTo = 0 } = way.steps[index] ?? {};
+  return way.records
+    .slice(recordsFrom, recordsTo)
+    .filter((record) => record.kind === 'function.triggered')
+    .find((trigger) => crosses(timelineOfRun(way, trigger.invocation), trigger));
+}
+
+export function LabTracks(props: LabTracksProps) {
+  const { played, comparison, followed, verdict, onMove, onSession } = props;
   const { experiment, play, way } = played;
   const handlersOf = useStopDrag(onMove);
   const { labels, laneOf } = lanesOf(played);
@@ -74,7 +86,11 @@ export function LabTracks({ played, comparison, followed, verdict, onMove }: Lab
   const stopsAt = (index: number) => {
     const lane = lanes[index] ?? 0;
     const track = lane + forks.slice(0, lane).filter((fork) => fork !== undefined).length;
-    const own = stopOf(way, index, followed, verdict);
+    const crossing = crossingIn(way, index);
+    const own = {
+      ...stopOf(way, index, followed, verdict),
+      sessionTo: crossing && targetOf(timelineOfRun(way, crossing.invocation), crossing),
+    };
     if (other === undefined || index < (forks[lane] ?? Infinity)) return [{ ...own, track }];
     return [
       { ...stopOf(other.play, index, followed), track },
@@ -90,6 +106,11 @@ export function LabTracks({ played, comparison, followed, verdict, onMove }: Lab
       isOpenEnded
       onSelect={(index) => changeView({ step: index + 1 })}
       handlersOf={handlersOf}
+      onSession={(index) => {
+        const crossing = crossingIn(way, index);
+        changeView({ step: index + 1 });
+        if (crossing !== undefined) onSession(crossing, index + 1);
+      }}
     />
   );
 }

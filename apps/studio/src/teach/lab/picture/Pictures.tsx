@@ -18,6 +18,11 @@ import { useIsNarrow } from '../use-is-narrow.ts';
 import { choiceOfStep } from '../play/actors.ts';
 import type { Controls } from './Go.tsx';
 import { LabPicture } from './LabPicture.tsx';
+import { OutcomeMark } from '../../../base/step-picture/LevelStrip.tsx';
+import { sideResult } from '../compare/side-result.ts';
+import type { Replays } from '../strip/replay-levels.ts';
+import type { OpenRule } from './use-open-rule.ts';
+import { RuleAtStep, SessionAtStep } from '../../../inspect/step/session/SessionAtStep.tsx';
 import styles from '../Lab.module.css';
 
 interface PicturesProps {
@@ -27,6 +32,8 @@ interface PicturesProps {
   readonly moves: Moves;
   readonly isLow: boolean;
   readonly wantsGraph: boolean;
+  readonly rule: OpenRule;
+  readonly replays: Replays;
   readonly onTake: (line: string) => void;
   /** The button that adds a run. */
   readonly children: ReactNode;
@@ -39,6 +46,8 @@ export function Pictures({
   moves,
   isLow,
   wantsGraph,
+  rule,
+  replays,
   onTake,
   children,
 }: PicturesProps) {
@@ -56,22 +65,52 @@ export function Pictures({
     hasDigits: one === play,
     onTake,
   });
-  if (comparison === undefined || other === undefined) {
+  // Two levels show the rule of the chosen one.
+  if (comparison === undefined || other === undefined || rule.isOpen) {
+    const { timeline, head } = shown.ruledScene ?? leadScene ?? scene;
     const lead = leadScene?.timeline === scene.timeline ? leadScene.head : undefined;
     return (
       <LabPicture
         controls={controlsOf(play)}
         way={way}
         followed={followed}
-        head={leadScene?.head}
+        head={rule.isOpen ? head : leadScene?.head}
         form={isLow && !isNarrow ? 'strips' : 'wide'}
         isSmall={isNarrow}
         graph={
           dag.nodes.length > 1 ? (
-            <NodesAtStep key={run} dag={dag} lead={lead} scene={scene} moves={moves} />
+            <NodesAtStep
+              key={run}
+              dag={dag}
+              lead={lead}
+              scene={scene}
+              moves={moves}
+              isRuleOpen={rule.isOpen}
+              onSession={rule.openAt}
+            />
           ) : undefined
         }
         wantsGraph={wantsGraph}
+        session={
+          rule.isOpen && (
+            <SessionAtStep
+              {...{ timeline, head, followed }}
+              edge={rule.edge}
+              onFollow={moves.follow}
+            />
+          )
+        }
+        rule={
+          rule.isOpen
+            ? (caches) => (
+                <RuleAtStep
+                  {...{ timeline, head, caches }}
+                  onGo={moves.select}
+                  onClose={rule.toggle}
+                />
+              )
+            : undefined
+        }
       >
         {children}
       </LabPicture>
@@ -83,6 +122,10 @@ export function Pictures({
   const pictures = mapBoth<Pick<Played, 'play' | 'way'>, ReactNode>([other, played], (side, at) => {
     const { messages, carriedBytes } = side.play.costs;
     const actor = actingRun(side.play);
+    const result = sideResult(experiment, side.play, (at === 0 ? played : other).play);
+    const replay = replays[both[at]];
+    const status = side.play.isOver && replay?.ok ? replay.value.verdict.status : undefined;
+    const tone = status === 'broken' ? 'bad' : status === 'holds' ? 'good' : undefined;
     return (
       <LabPicture
         key={at}
@@ -100,6 +143,11 @@ export function Pictures({
         heading={
           <>
             <SideLevel both={both} side={at} />
+            {result !== undefined && (
+              <Ending tone={tone}>
+                {tone && <OutcomeMark tone={tone} />} {result}
+              </Ending>
+            )}
             <small className={styles['costs']}>
               {countText(messages, 'message')} · {bytesText(carriedBytes)} of metadata
             </small>

@@ -12,6 +12,7 @@ import { timelineOfRun } from '../play/play-timeline.ts';
 import { moveSentence } from '../play/tray-entries.ts';
 import { breachOf } from '../strip/level-outcomes.ts';
 import { indexOfRun, letterOf, nameOfCall, withLetter } from '../play/actors.ts';
+import { breachSentence, resultOf } from './order-result.ts';
 
 /** The run on whose track a step lies. Updates and faults belong to none. */
 export const runOfMove = (move: Move): string | undefined =>
@@ -91,7 +92,7 @@ export function stopOf(
 }
 
 /** The last step of the play. `described` is Step's sentence for its event. */
-export function headlineOf(
+function stepHeadline(
   experiment: Experiment,
   play: PlayResult,
   key: string | undefined,
@@ -117,9 +118,7 @@ export function headlineOf(
       ? [letter, name.slice(letter.letter.length)]
       : [name];
   const isBroken = verdict?.status === 'broken' && verdict.step === play.steps.length;
-  const breach = isBroken
-    ? ` This order ${breachOf(verdict)[0].replace(/^(?:a key|two reads)/u, 'is one in which $&')}.`
-    : undefined;
+  const breach = isBroken ? ` ${breachSentence(verdict)}` : undefined;
   if (isCommit && deed === undefined) {
     const waiting = play.choices.flatMap(({ move, sentAtStep }) =>
       move.kind === 'push' && sentAtStep === play.steps.length ? move.worker : [],
@@ -149,4 +148,35 @@ export function headlineOf(
     ? `, which is stale. The store has ${valueText(stored?.value)}.`.replace(/…\.$/u, '…')
     : '.';
   return [...who, ` ${said}`, ...where, isCommit ? ' and commits' : '', stale, breach ?? ''];
+}
+
+interface Judged {
+  readonly verdict: Verdict | undefined;
+  /** The same order at Serializable. */
+  readonly serial?: PlayResult | undefined;
+  /** The play has all steps of its order. */
+  readonly isAtEnd?: boolean;
+}
+
+/** The last step of the play, and once all runs have ended, what the order has come to. */
+export function headlineOf(
+  experiment: Experiment,
+  play: PlayResult,
+  key: string | undefined,
+  described: HeadlineSentence,
+  { verdict, serial, isAtEnd = false }: Judged,
+): HeadlineSentence {
+  const step = play.steps.at(-1);
+  const run = step && runOfMove(step.move);
+  const result = play.isOver ? resultOf(play, verdict, key, serial) : undefined;
+  if (step === undefined || result === undefined)
+    return stepHeadline(experiment, play, key, described, verdict);
+  const { deed, isCommit } = factsOf(play, step, key);
+  if (run !== undefined && isCommit && deed === undefined && play.runs.length > 1)
+    return [{ letter: letterOf(play, run), index: indexOfRun(play, run) }, ' commits. ', ...result];
+  const own = stepHeadline(experiment, play, key, described, verdict);
+  const isBroken = verdict?.status === 'broken';
+  const isTold = isBroken && headlineText(own).endsWith(breachSentence(verdict));
+  const isDue = run === undefined ? isAtEnd : isBroken && !isTold;
+  return isDue ? [...own, /[.…]$/u.test(headlineText(own)) ? ' ' : '. ', ...result] : own;
 }

@@ -9,12 +9,14 @@ import {
   actingRun,
   defaultRun,
   leadOfLastStep,
+  ruledOfLastStep,
   stepOfSeq,
   timelineOfRun,
 } from './play-timeline.ts';
 import { withLetter } from './actors.ts';
 import { moveSentence } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
+import { hasDecidingLine } from '../../../inspect/step/session/session-at.ts';
 
 /** The events, by `seq`, that the user has picked within a step or for a comparison. */
 export interface Selection {
@@ -102,6 +104,10 @@ export function playSceneOf(
   const actorTimeline = timelineOfRun(play, actor);
   const lead =
     momentAt(actorTimeline, selection.t) ?? leadOfLastStep(play, actorTimeline, followed);
+  const ruled =
+    lead && hasDecidingLine(actorTimeline, lead)
+      ? lead
+      : ruledOfLastStep(play, actorTimeline, followed);
   const described = lead && stepSentence(actorTimeline, lead, followed);
   return {
     run,
@@ -110,6 +116,8 @@ export function playSceneOf(
     scene,
     /** The event that the headline describes, within its own run. Absent if the step has no event. */
     leadScene: lead && sceneAt(actorTimeline, lead),
+    /** The event of the step that a line of the read rule has decided, if it has one. */
+    ruledScene: ruled && sceneAt(actorTimeline, ruled),
     sentence: pair === undefined ? lastStepSentence(play, described) : pairSentence(pair),
   };
 }

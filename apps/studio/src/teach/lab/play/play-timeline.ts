@@ -12,6 +12,7 @@ import {
 import { type LabStep, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { isConflict, isCrash } from '../../../inspect/step/scene.ts';
 import { letterOf } from './actors.ts';
+import { hasDecidingLine } from '../../../inspect/step/session/session-at.ts';
 
 const timelines = new WeakMap<PlayResult, Map<string, Timeline>>();
 /** The events that are shown of every run. */
@@ -103,4 +104,21 @@ export function leadOfLastStep(
     ({ record }) => record.kind === 'cache.write',
   ];
   return ranks.map((matches) => moments.find(matches)).find(Boolean) ?? moments[0];
+}
+
+/** The read of the last step, or its refused commit, for which the read rule is shown. */
+export function ruledOfLastStep(
+  play: PlayResult,
+  timeline: Timeline,
+  followed: string | undefined,
+): Moment | undefined {
+  const from = play.steps.at(-1)?.recordsFrom ?? 0;
+  const ruled = timeline.moments.filter(
+    (one) => one.isOwn && one.record.seq > from && hasDecidingLine(timeline, one),
+  );
+  return (
+    ruled.find(({ record }) => record.kind !== 'cache.read') ??
+    ruled.find(({ key }) => key === followed) ??
+    ruled[0]
+  );
 }

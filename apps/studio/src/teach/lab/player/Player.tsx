@@ -10,7 +10,7 @@ import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { gotText } from '../../../inspect/step/code/deeds.ts';
 import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
-import { focusReason, moveCommands } from '../../../inspect/step/move-commands.ts';
+import { focusReason, focusRule, moveCommands } from '../../../inspect/step/move-commands.ts';
 import { MovesBar } from '../../../inspect/step/MovesBar.tsx';
 import { Picker } from '../../../inspect/step/Picker.tsx';
 import { timeText } from '../../../inspect/step/step-sentence.ts';
@@ -48,6 +48,10 @@ import { PlayLanes } from './PlayLanes.tsx';
 import { useAutoPlay } from '../play/use-auto-play.ts';
 import type { Played } from '../play/use-played.ts';
 import { usePrefetch } from '../play/use-prefetch.ts';
+import { RuleButton } from '../../../inspect/step/session/RuleControls.tsx';
+import { isRuled } from '../../../inspect/step/session/session-at.ts';
+import { decidingLineOf } from '../../../base/step-picture/read-rule.ts';
+import { useOpenRule } from '../picture/use-open-rule.ts';
 import stepStyles from '../../../inspect/step/Step.module.css';
 import styles from '../Lab.module.css';
 
@@ -102,6 +106,18 @@ function PlayerView({ played }: { readonly played: Played }) {
   const [wantsGraph, setWantsGraph] = useState(false);
   const [isPickingKey, setPickingKey] = useState(false);
   const [isAddingRun, setAddingRun] = useState(false);
+  const openRule = useOpenRule(play);
+  // Beside the lanes the rule has no room.
+  const rule = { ...openRule, isOpen: openRule.isOpen && below === 'tracks' };
+  const hasLine = shown.ruledScene !== undefined;
+  const toggleRule = () => {
+    setBelow('tracks');
+    (rule.isOpen ? rule.toggle : rule.open)();
+  };
+  const toNeed = (direction: 1 | -1) => () => {
+    rule.open();
+    moves.toNeed(direction);
+  };
   const togglePlay = useStable(player.toggle);
   const pausing = (action: () => void) => () => {
     player.pause();
@@ -135,11 +151,17 @@ function PlayerView({ played }: { readonly played: Played }) {
     slower: () => player.changeSpeed(-1),
     follow: () => setPickingKey(shown.keys.length > 0),
     why: () => {
-      flushSync(() => setPanel('reason'));
-      focusReason();
+      const opensRule = hasLine && below === 'tracks';
+      flushSync(opensRule ? rule.open : () => setPanel('reason'));
+      (opensRule ? focusRule : focusReason)();
     },
-    leave: () =>
-      shownPanel === undefined && isPresenting ? changeQuery({ present: undefined }) : closePanel(),
+    'next-need': toNeed(1),
+    'previous-need': toNeed(-1),
+    leave: () => {
+      if (shownPanel !== undefined) closePanel();
+      else if (isPresenting) changeQuery({ present: undefined });
+      else if (rule.isOpen) rule.toggle();
+    },
     'toggle-table': () => setBelow(below === 'events' ? 'lanes' : 'events'),
     'toggle-panel': () => togglePanel('reason'),
     'toggle-code': () => setWantsGraph(!wantsGraph),
@@ -157,22 +179,27 @@ function PlayerView({ played }: { readonly played: Played }) {
     (breaking.headline && [breaking.headline]) ||
     (scene.pair === undefined
       ? ((comparison && differenceSentence(comparison, step)) ??
-        headlineOf(experiment, play, followed, shown.sentence, verdict))
+        headlineOf(experiment, play, followed, shown.sentence, {
+          verdict,
+          serial: replays.serializable?.ok ? replays.serializable.value.play : undefined,
+          isAtEnd: step === count,
+        }))
       : shown.sentence);
-  const record = leadScene?.head.record;
+  const record = shown.ruledScene?.head.record;
   const question =
     record?.kind === 'cache.read'
-      ? `Why did it get ${gotText(record)?.replace(/^an? /u, 'this ') ?? 'this'}?`
-      : play.isOver
-        ? 'Results'
-        : 'Details';
+      ? `Why did it get ${gotText(record) ?? 'this'}?`
+      : hasLine
+        ? 'Why?'
+        : undefined;
+  const more = play.isOver ? 'Results' : hasLine ? 'More' : 'Details';
   const link = (which: typeof panel, text: string) => (
     <span>
       <Button
         variant="link"
         aria-expanded={shownPanel === which}
         preventFocusOnPress
-        data-testid={which === 'reason' ? 'step-why' : 'search-link'}
+        data-testid={which === 'search' ? 'search-link' : hasLine ? 'step-more' : 'step-why'}
         onPress={() => togglePanel(which)}
       >
         {text}
@@ -215,7 +242,24 @@ function PlayerView({ played }: { readonly played: Played }) {
               )}
             </span>
             {breaking.link !== undefined && link('search', breaking.link)}
-            {link('reason', question)}
+            {hasLine && (
+              <span>
+                <Button
+                  variant="link"
+                  aria-expanded={rule.isOpen}
+                  preventFocusOnPress
+                  data-testid="step-why"
+                  onPress={toggleRule}
+                >
+                  {question}
+                </Button>
+                {rule.isOpen &&
+                  record &&
+                  isRuled(record) &&
+                  ` Line ${decidingLineOf(record)} decided.`}
+              </span>
+            )}
+            {(!hasLine || rule.isOpen || play.isOver) && link('reason', more)}
             {comparison?.differences.some((one) => one.step !== step) && (
               <span>
                 <Button variant="link" preventFocusOnPress onPress={nextDifference}>
@@ -250,6 +294,8 @@ function PlayerView({ played }: { readonly played: Played }) {
           moves={moves}
           isLow={below !== 'tracks'}
           wantsGraph={wantsGraph}
+          rule={rule}
+          replays={replays}
           onTake={take}
         >
           <AddRunMenu experiment={experiment} onAdd={addRun} />
@@ -285,6 +331,7 @@ function PlayerView({ played }: { readonly played: Played }) {
               followed={followed}
               verdict={verdict}
               onMove={(from, to) => move(to - from, from)}
+              onSession={rule.openAt}
             />
           </>
         ) : (
@@ -299,6 +346,7 @@ function PlayerView({ played }: { readonly played: Played }) {
           />
         )}
         <div className={styles['menus']}>
+          <RuleButton isOpen={rule.isOpen} onToggle={toggleRule} />
           <OrderMenu search={breaking.search} onFind={breaking.open} />
           <Button
             variant="plain"

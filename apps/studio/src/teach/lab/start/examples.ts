@@ -2,6 +2,7 @@
 import { experiment } from '@stormglass/contract/lab';
 import { openExperiment } from '../lab-store.ts';
 import { deposit } from './deposit.ts';
+import type { ConsistencyLevel } from '@stormglass/core';
 
 export interface LabExample {
   readonly title: string;
@@ -9,6 +10,8 @@ export interface LabExample {
   readonly load: () => Promise<{ readonly experiment: unknown }>;
   /** A schedule with which it opens at two levels. */
   readonly compared?: readonly string[];
+  /** At two levels, the one on the right, whose read rule can be opened. By default the example's own. */
+  readonly chosen?: ConsistencyLevel;
 }
 
 const examples: readonly LabExample[] = [
@@ -41,6 +44,7 @@ const examples: readonly LabExample[] = [
       'Ann asks and Ben answers. A reader sees the answer, then looks for its question on another worker.',
     load: () => import('./missing-question.ts'),
     compared: ['chat.ann@w1 call', 'chat.ben@w1 call', 'main.inbox@w1 call', 'main.thread@w2 call'],
+    chosen: 'causal',
   },
   {
     title: 'Likes',
@@ -75,11 +79,27 @@ export const labExamples = examples.flatMap(({ compared, ...example }): LabExamp
       ],
 );
 
-export async function loadExample({ load, compared }: LabExample): Promise<void> {
+/** Its name in an address, as in `#example=missing-question`. */
+export const idOfExample = ({ title }: LabExample): string =>
+  title.toLowerCase().replaceAll(/\W+/gu, '-');
+
+/** @param many opens *Many at once* with this many runs */
+export async function loadExample(
+  { load, compared, chosen }: LabExample,
+  many?: number,
+): Promise<void> {
   const loaded = experiment.parse((await load()).experiment);
-  const view = { ...loaded.view, mode: compared ? 'compare' : 'play' } as const;
+  const view = {
+    ...loaded.view,
+    mode: many ? 'concurrent' : compared ? 'compare' : 'play',
+  } as const;
   openExperiment(
-    { ...loaded, schedule: compared?.join('\n') ?? loaded.schedule, view },
-    { isTrusted: true },
+    {
+      ...loaded,
+      schedule: compared?.join('\n') ?? loaded.schedule,
+      view,
+      ...(compared && chosen && { level: chosen, view: { ...view, otherLevel: loaded.level } }),
+    },
+    { isTrusted: true, origin: { many } },
   );
 }

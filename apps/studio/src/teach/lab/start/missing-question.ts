@@ -8,7 +8,10 @@ const ANSWER = `export default async (text, after, cloud) => {
   if (questions.length > 0) await cloud.put('answers', [text]);
 };
 `;
-const SHOW = `export default async (key, page = {}, cloud) => ({ ...page, [key]: await cloud.get(key) });
+const SHOW = `export default async (key, page = {}, cloud) => {
+  const posts = await cloud.get(key);
+  return { ...page, [key]: posts };
+};
 `;
 
 export const experiment: ExperimentInput = {
@@ -44,7 +47,7 @@ export const experiment: ExperimentInput = {
     {
       name: 'chat',
       dag: 'chat',
-      arguments: { ann: { text: 'Is the ferry running?' }, ben: { text: 'Yes, at noon.' } },
+      arguments: { ann: { text: 'When?' }, ben: { text: 'Noon.' } },
       placement: { ann: 'w1', ben: 'w1' },
     },
   ],

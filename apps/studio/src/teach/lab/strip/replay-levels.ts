@@ -70,12 +70,12 @@ export function useReplays({ experiment, way }: Played): Replays {
 export function useEarlyBreach({ experiment, way }: Played): Verdict | undefined {
   const [judged, setJudged] = useState<{ readonly way: PlayResult; readonly verdict: Verdict }>();
   const judge = useEffectEvent((schedule: string) =>
-    experiment.rule === undefined ? undefined : simulator.judge({ ...experiment, schedule }),
+    simulator.judge({ ...experiment, schedule, rule: experiment.rule ?? NO_ANOMALY }),
   );
   useEffect(() => {
-    if (way.isOver || way.steps.length === 0) return undefined;
+    if (way.isOver || way.accesses.length === 0) return undefined;
     let isLeft = false;
-    void judge(linesOf(way).join('\n'))?.then((verdict) => {
+    void judge(linesOf(way).join('\n')).then((verdict) => {
       if (!isLeft && verdict.ok) setJudged({ way, verdict: verdict.value });
     });
     return () => {

@@ -25,6 +25,8 @@ import { EarlierQuestion } from './EarlierQuestion.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
 import { useNarration } from './use-narration.ts';
 import { useQuestion } from './use-question.ts';
+import { scriptOf } from '../stage/script.ts';
+import { showsRule } from '../stage/use-scene.ts';
 import styles from '../Player.module.css';
 
 const TRIES_BEFORE_SHOW_ME = 3;
@@ -69,7 +71,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
     navigate({ id }, to);
   };
   const turnTo = (target: number) => {
-    move({ step: target });
+    move({ step: target, why: place.why || undefined });
     // The focus stays on Next as long as there is nothing else to do.
     const isReadOnly = target < lesson.task.step && steps[target - 1]?.answers === undefined;
     if (!isReadOnly || !document.activeElement?.closest('footer')) heading.current?.focus();
@@ -93,6 +95,13 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
     'next-step': () => step !== undefined && !isGivingUp && next(),
     'previous-step': back,
     present: () => isPresenter && navigate({ id, view: 'present' }),
+    why: () =>
+      move({
+        ...place,
+        step: number,
+        why: !showsRule(scriptOf(lesson, number, isAnswerHidden), place),
+        show: undefined,
+      }),
   });
   useNarration(lesson, number, question);
   useLayoutEffect(() => {

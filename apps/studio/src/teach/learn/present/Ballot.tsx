@@ -1,5 +1,5 @@
-/** The answers beside the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
-import type { Answer } from '@stormglass/lessons';
+/** The answers below the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
+import { type Answer, plainText } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { isInClass, useClass } from '../../../base/class/class-store.ts';
@@ -14,23 +14,22 @@ interface BallotProps {
   readonly isCounting: boolean;
 }
 
+const talliesOf = (answers: readonly Answer[], vote: Vote) =>
+  answers.map((answer, index) => ({ ...answer, ...tallyOf(vote, index), number: numberOf(index) }));
+
 export function Ballot({ answers, vote, isCounting }: BallotProps) {
   const isShown = vote.status === 'shown';
-  const tallied = answers.map((answer, index) => ({
-    ...answer,
-    ...tallyOf(vote, index),
-    number: numberOf(index),
-  }));
+  const tallied = talliesOf(answers, vote);
   const total = tallied.reduce((sum, { count }) => sum + count, 0);
-  const [tempting] = tallied
-    .filter(({ isRight, count }) => !isRight && count > 0)
-    .toSorted((a, b) => b.count - a.count);
-  const explained = tempting ?? tallied.find(({ isRight }) => isRight);
   return (
     <section className={styles['ballot']} aria-label="Answers">
       <ol>
         {tallied.map(({ number, text, isRight, count, before }, index) => (
-          <li key={number} data-right={isShown && isRight}>
+          <li
+            key={number}
+            data-right={isShown && isRight}
+            style={{ flexGrow: Math.min(plainText(text).length, 40) + 12 }}
+          >
             <b>
               {isShown && isRight ? <Check role="img" aria-label={`${number}, right`} /> : number}
             </b>{' '}
@@ -50,18 +49,29 @@ export function Ballot({ answers, vote, isCounting }: BallotProps) {
           </li>
         ))}
       </ol>
-      {isShown && explained !== undefined && (
-        <div className={styles['why']}>
-          <h2>
-            {tempting
-              ? `Why so many chose answer ${explained.number}`
-              : `Why answer ${explained.number} is right`}
-          </h2>
-          <Phrase prose={explained.why} />
-        </div>
-      )}
       {!isShown && vote.status !== 'ready' && <Turnout vote={vote} />}
     </section>
+  );
+}
+
+/** After the reveal: the reason of the wrong answer that most have chosen, or else of the right one. */
+export function Explanation({ answers, vote }: Omit<BallotProps, 'isCounting'>) {
+  const tallied = talliesOf(answers, vote);
+  const [tempting] = tallied
+    .filter(({ isRight, count }) => !isRight && count > 0)
+    .toSorted((a, b) => b.count - a.count);
+  const explained = tempting ?? tallied.find(({ isRight }) => isRight);
+  return (
+    explained && (
+      <div className={styles['why']}>
+        <h2>
+          {tempting
+            ? `Why so many chose answer ${explained.number}`
+            : `Why answer ${explained.number} is right`}
+        </h2>
+        <Phrase prose={explained.why} />
+      </div>
+    )
   );
 }
 

@@ -10,6 +10,7 @@ const KEYS = [
   ['h', 'H', 'Count hands'],
   ['6', '1–7', 'Play this at that level'],
   ['l', 'L', 'Draw the causal cut'],
+  ['y', 'Y', 'Session and read rule'],
   ['w', 'W', 'Wall of solutions'],
   ['i', 'I', 'Invitation'],
   ['b', 'B', 'Blank'],

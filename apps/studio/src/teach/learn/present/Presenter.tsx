@@ -36,6 +36,7 @@ function useLead(lesson: Lesson, place: Place, script: Script): void {
   const {
     step,
     event,
+    why,
     level = script.level,
     against = isMasked ? undefined : script.against,
   } = place;
@@ -43,8 +44,9 @@ function useLead(lesson: Lesson, place: Place, script: Script): void {
   const show = isMasked ? 'question' : place.show === 'cut' ? 'cut' : revealed;
   useLayoutEffect(() => {
     const digest = digestOfLesson(lesson);
-    if (mayLead) lead({ lesson: { id: lesson.id, digest, step, event, level, against, show } });
-  }, [mayLead, lesson, step, event, level, against, show]);
+    if (mayLead)
+      lead({ lesson: { id: lesson.id, digest, step, event, level, against, show, why } });
+  }, [mayLead, lesson, step, event, level, against, show, why]);
   useEffect(() => stopLeading, []);
 }
 

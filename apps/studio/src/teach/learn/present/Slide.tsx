@@ -2,17 +2,17 @@
 import type { Lesson } from '@stormglass/lessons';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { useClass } from '../../../base/class/class-store.ts';
-import { levelWords } from '../../../base/text/levels.ts';
+
 import { Phrase } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
 import type { Script } from '../stage/script.ts';
-import { useScene } from '../stage/use-scene.ts';
+import { showsRule, useScene } from '../stage/use-scene.ts';
 import type { Place } from '../state/place-store.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
-import { Ballot } from './Ballot.tsx';
+import { Ballot, Explanation } from './Ballot.tsx';
 import { DueButtons, Footer } from './Footer.tsx';
 import { listButtons, nextStepWords, voteButtons, voteWords } from './next-words.ts';
-import { StorySlide } from './StorySlide.tsx';
+import { SlidePictures, Words } from './StorySlide.tsx';
 import { type Vote } from './votes.ts';
 import styles from './Presenter.module.css';
 
@@ -35,11 +35,12 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
   if (step === undefined) return null;
   const isMasked = script.maskIndex !== undefined;
   const question = step.answers && questionOf(step);
-  const showsCut = !isMasked && place.show === 'cut';
-  const isCompared = (scene?.stories.length ?? 1) > 1;
-  // Two levels need the whole width, unless they are the answer.
+  const hasRule = showsRule(script, place);
+  const showsCut = !isMasked && !hasRule && place.show === 'cut';
+  const isCompared = (scene?.stories.length ?? 1) > 1 && !hasRule;
+  // The rule, the cut and another level need the room of the answers, unless that level is the answer.
   const answers =
-    isCompared && (showsCut || script.against === undefined) ? undefined : step.answers;
+    hasRule || showsCut || (isCompared && script.against === undefined) ? undefined : step.answers;
   const coming = scene?.rows[scene.event]?.head;
   const lastNumber = numberOf((step.answers?.length ?? 1) - 1);
   const isAsking = isMasked && (coming === undefined || vote.status !== 'ready');
@@ -52,33 +53,39 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
     <>
       <main lang={lesson.language} aria-busy={scene?.script !== script}>
         <div className={styles['slide']}>
-          <h1>
-            {question !== undefined && question.length <= HEADING_LENGTH_MAX ? (
-              question
-            ) : (
-              <Phrase prose={step.title} />
+          <div className={styles['head']}>
+            <h1>
+              {question !== undefined && question.length <= HEADING_LENGTH_MAX ? (
+                question
+              ) : (
+                <Phrase prose={step.title} />
+              )}
+            </h1>
+            {/* The cut has its own sentence. */}
+            {scene && !showsCut && (
+              <div>
+                {answers && vote.status === 'shown' && coming === undefined ? (
+                  <Explanation answers={answers} vote={vote} />
+                ) : (
+                  <Words step={step} scene={scene} />
+                )}
+              </div>
             )}
-          </h1>
+          </div>
           {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
           {scene === undefined && failure === undefined && <p>Starting the simulator…</p>}
           {scene && (
-            <StorySlide
-              step={step}
+            <SlidePictures
               scene={scene}
               showsCut={showsCut}
+              hasRule={hasRule}
               anomalies={lesson.where.map(({ claim }) => claim)}
-              isNarrow={answers !== undefined}
             />
           )}
+          {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
         </div>
-        {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
       </main>
       <Footer sentence={footerWords()}>
-        {!isCompared && (
-          <span>
-            Level <b>{levelWords(scene?.stories[0]?.level ?? script.level)}</b>
-          </span>
-        )}
         <DueButtons buttons={voteButtons[isAsking ? vote.status : 'shown']} onPress={onPress} />
       </Footer>
     </>

@@ -1,11 +1,12 @@
-/** The picture of a step's story, and the words below it. */
+/** The picture of a step's story, and the words beside its title. */
 import type { Claim, Step } from '@stormglass/lessons';
 import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { EventTable } from '../stage/EventTable.tsx';
-import { isDifferent, reasonOf } from '../stage/rows.ts';
+import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import { StoryPicture } from '../stage/StoryPicture.tsx';
 import type { Scene } from '../stage/use-scene.ts';
+import { raceIn } from '../stage/race.ts';
 import styles from './Presenter.module.css';
 
 interface SlidePicturesProps {
@@ -13,16 +14,18 @@ interface SlidePicturesProps {
   readonly anomalies?: readonly Claim[];
   readonly showsCut?: boolean;
   /** Whether something else takes a part of the width. */
-  readonly isNarrow: boolean;
+  readonly isNarrow?: boolean;
+  readonly hasRule?: boolean;
 }
 
 export function SlidePictures({
   scene,
   anomalies = [],
   showsCut = false,
-  isNarrow,
+  isNarrow = false,
+  hasRule = false,
 }: SlidePicturesProps) {
-  const isCompared = scene.stories.length > 1;
+  const isCompared = scene.stories.length > 1 && !hasRule;
   const isSmall = isNarrow || isCompared;
   const isTiny = isNarrow && isCompared;
   const room = {
@@ -34,17 +37,21 @@ export function SlidePictures({
   };
   return (
     <div className={styles['picture']} data-compared={isCompared || undefined}>
-      {scene.stories.map((story, side) => (
-        <StoryPicture
-          key={side}
-          scene={scene}
-          story={story}
-          side={side}
-          anomalies={anomalies}
-          showsCut={showsCut}
-          room={room}
-        />
-      ))}
+      {scene.stories.map(
+        (story, side) =>
+          (!hasRule || side === scene.stories.length - 1) && (
+            <StoryPicture
+              rule={hasRule ? {} : undefined}
+              key={side}
+              scene={scene}
+              story={story}
+              side={side}
+              anomalies={anomalies}
+              showsCut={showsCut}
+              room={room}
+            />
+          ),
+      )}
       <div className="visually-hidden">
         <EventTable scene={scene} variant="plain" />
       </div>
@@ -52,22 +59,8 @@ export function SlidePictures({
   );
 }
 
-export function StorySlide({ step, ...pictures }: SlidePicturesProps & { readonly step: Step }) {
-  return (
-    <>
-      <SlidePictures {...pictures} />
-      {/* The cut has its own sentence. */}
-      {pictures.showsCut !== true && (
-        <div className={styles['sentence']}>
-          <Words step={step} scene={pictures.scene} />
-        </div>
-      )}
-    </>
-  );
-}
-
 /** The step's own text says how the story ends, so it waits for the last event. */
-function Words({
+export function Words({
   step,
   scene: { rows, event, stories, script },
 }: {
@@ -76,13 +69,21 @@ function Words({
 }) {
   const head = rows[event - 1]?.head;
   if (head !== undefined && event < rows.length) {
+    const [story] = stories;
+    const race = story && raceIn(story, eventsOf(rows.slice(0, event), 0));
+    const isTold =
+      race?.write === head.event &&
+      script.isBeforeQuestion !== true &&
+      script.maskIndex === undefined;
+    const verdict = isTold ? race?.verdict : undefined;
     return (
       <>
+        {' '}
         <b>
           {head.text}
-          {head.value && `: ${head.value}`}.
+          {head.value && `: ${head.value}`}.{verdict && ` ${verdict.title}.`}
         </b>{' '}
-        {head.event?.caption ?? reasonOf(head)}
+        {head.event?.caption ?? verdict?.sentences.join(' ') ?? reasonOf(head)}{' '}
       </>
     );
   }

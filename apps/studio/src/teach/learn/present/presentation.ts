@@ -4,7 +4,7 @@ import type { Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { levels } from '../../../base/text/levels.ts';
 import { scriptOf } from '../stage/script.ts';
-import { playScene, type Scene } from '../stage/use-scene.ts';
+import { playScene, type Scene, showsRule } from '../stage/use-scene.ts';
 import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
 import { addHand, setVoteStatus, type Subject, takeHandBack, voteAt } from './votes.ts';
 
@@ -122,7 +122,10 @@ export class Presentation {
   /** The digit of a level that is on the screen leaves the first level alone there. */
   #choosePicture(key: string): void {
     const place = placeStore.getState();
-    if (key === 'l') changePlace({ show: place.show === 'cut' ? undefined : 'cut' });
+    if (key === 'l')
+      changePlace({ show: place.show === 'cut' ? undefined : 'cut', why: undefined });
+    if (key === 'y')
+      changePlace({ why: !showsRule(scriptOf(this.#lesson, place.step, false), place) });
     const against = levels[Number(key) - 1]?.level;
     if (against === undefined) return;
     const own = place.level ?? scriptOf(this.#lesson, place.step, false).level;
@@ -151,7 +154,12 @@ export class Presentation {
     const [first] = await this.#stopsAt({ step });
     const isSameStory = this.#lesson.steps[step - 1]?.story.length === 0;
     this.#toggle('slide');
-    goTo({ step, event: first, show: isSameStory ? place.show : undefined });
+    goTo({
+      step,
+      event: first,
+      show: isSameStory ? place.show : undefined,
+      why: place.why || undefined,
+    });
   }
 
   async #back(): Promise<void> {

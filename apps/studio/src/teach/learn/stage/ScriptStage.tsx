@@ -7,6 +7,7 @@ import {
   ChevronDown,
   ChevronUp,
   Columns2,
+  ListOrdered,
   Pause,
   Play,
   Spline,
@@ -20,7 +21,7 @@ import { isReadLine, type Script } from './script.ts';
 import { StoryPicture } from './StoryPicture.tsx';
 import { StoryStrip } from './StoryStrip.tsx';
 import { StoryTracks } from './StoryTracks.tsx';
-import { levelsOf, type Scene, useScene, type View } from './use-scene.ts';
+import { levelsOf, type Scene, showsRule, useScene, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
 const EVENT_MS = 1_200;
@@ -45,13 +46,20 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
   const other = ([script.against, 'causal-cut', 'lww'] as const).find(
     (each) => each !== undefined && each !== level,
   );
-  const showsCut = view.show === 'cut';
+  const hasRule = showsRule(script, view);
+  const showsCut = view.show === 'cut' && !hasRule;
   return (
     <span className={styles['tools']}>
       <TouchButton
         variant="plain"
-        aria-pressed={against !== level}
-        onClick={() => onChange({ event: undefined, against: against === level ? other : level })}
+        aria-pressed={against !== level && !hasRule}
+        onClick={() =>
+          onChange({
+            event: undefined,
+            why: false,
+            against: against === level ? other : hasRule ? against : level,
+          })
+        }
       >
         <Columns2 size={15} aria-hidden />
         Two levels
@@ -59,10 +67,18 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
       <TouchButton
         variant="plain"
         aria-pressed={showsCut}
-        onClick={() => onChange({ show: showsCut ? 'caches' : 'cut' })}
+        onClick={() => onChange({ show: showsCut ? 'caches' : 'cut', why: false })}
       >
         <Spline size={15} aria-hidden />
         Draw the cut
+      </TouchButton>
+      <TouchButton
+        variant="plain"
+        title="Read rule (Y)"
+        aria-pressed={hasRule}
+        onClick={() => onChange({ why: !hasRule })}
+      >
+        <ListOrdered size={15} aria-hidden /> Read rule
       </TouchButton>
       {onLab && (
         <TouchButton variant="plain" onClick={() => onLab(level)}>
@@ -126,8 +142,12 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   if (scene === undefined || scene.rows.length === 0) return null;
   const { stories } = scene;
   const isMasked = scene.script.maskIndex !== undefined;
-  const isCompared = stories.length > 1;
-  const showsCut = !isMasked && view.show === 'cut';
+  const hasRule = showsRule(scene.script, view);
+  // Two levels show the rule of the chosen one.
+  const isCompared = stories.length > 1 && !hasRule;
+  const showsCut = !isMasked && !hasRule && view.show === 'cut';
+  const isShown = (side: number) =>
+    hasRule ? side === stories.length - 1 : !isNarrow || !isCompared || side === narrowSide;
   const onEvent = (event: number) => onChange({ event });
   // At two levels the strip changes the second. A click on one of the two leaves that alone.
   const choose = (level: ConsistencyLevel) =>
@@ -147,7 +167,7 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
     >
       {!isMasked && (
         <div>
-          <StoryStrip scene={scene} anomalies={anomalies} onChoose={choose} />
+          <StoryStrip isOneShown={hasRule} scene={scene} anomalies={anomalies} onChoose={choose} />
         </div>
       )}
       {isNarrow && isCompared && (
@@ -166,8 +186,9 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
       <div className={styles['pictures']}>
         {stories.map(
           (story, side) =>
-            (!isNarrow || !isCompared || side === narrowSide) && (
+            isShown(side) && (
               <StoryPicture
+                rule={hasRule ? { onClose: () => onChange({ why: false }) } : undefined}
                 key={side}
                 scene={scene}
                 story={story}
@@ -180,7 +201,11 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
         )}
       </div>
       <div className={styles['foot']}>
-        <StoryTracks scene={scene} onEvent={onEvent} />
+        <StoryTracks
+          scene={scene}
+          onEvent={onEvent}
+          onSession={(event) => onChange({ event, why: true })}
+        />
         <div>
           <Transport scene={scene} onEvent={onEvent} />
           <TouchButton variant="plain" aria-expanded={hasTable} onClick={() => setTable(!hasTable)}>

@@ -69,7 +69,10 @@ export function StageButtons(props: StageProps) {
 
 /** For the column of the text. */
 export function StageReasons(props: StageProps) {
-  const { script, view } = useControls(props);
+  const { script, view, onChange } = useControls(props);
   const { scene } = useScene(script, view);
-  return scene?.script === script && script.maskIndex === undefined && <Reasons scene={scene} />;
+  return (
+    scene?.script === script &&
+    script.maskIndex === undefined && <Reasons {...{ scene, view, onChange }} />
+  );
 }

@@ -29,7 +29,7 @@ export function StoryStage(props: StoryProps) {
   return (
     <ScriptStage {...controls} anomalies={[]}>
       <StageTools {...controls} />
-      {scene && <Reasons scene={scene} />}
+      {scene && <Reasons scene={scene} view={view} onChange={controls.onChange} />}
     </ScriptStage>
   );
 }

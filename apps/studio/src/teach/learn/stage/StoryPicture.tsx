@@ -17,6 +17,9 @@ import { eventsOf, MASKED_VALUE, valueText } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 import { versionsViewOf } from './versions-view.ts';
 import { Versions } from './Versions.tsx';
+import { raceIn } from './race.ts';
+import { factsOf } from './story-session.ts';
+import { StoryRule, StorySession } from './StoryRule.tsx';
 import styles from './Stage.module.css';
 
 /** How much the picture has room for. */
@@ -26,7 +29,7 @@ export interface Room {
   readonly caches: number;
   /** The keys in a cache's card. */
   readonly keys: number;
-  /** A slide leaves out the folded runs, and gives earlier versions the room of the caches. */
+  /** A slide is low, so its folded runs stand beside the others, and earlier versions take the caches' room. */
   readonly isSlide?: boolean;
 }
 
@@ -36,10 +39,12 @@ interface StoryPictureProps {
   readonly side: number;
   readonly anomalies: readonly Claim[];
   readonly showsCut: boolean;
+  /** Set while the session and the read rule are open. */
+  readonly rule?: { readonly onClose?: () => void } | undefined;
   readonly room: Room;
 }
 
-function Outcome({ scene, story, side, anomalies, room }: StoryPictureProps) {
+function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
   const past = scene.rows.slice(0, scene.event);
   const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
   // Siblings lose no write but settle nothing either, so a tick would pass them off as the repair.
@@ -54,10 +59,7 @@ function Outcome({ scene, story, side, anomalies, room }: StoryPictureProps) {
           <span className="visually-hidden">{tone === 'bad' ? 'Goes wrong: ' : 'Goes well: '}</span>
         </>
       )}
-      {/* A slide has one line for the heading, and the tags below it hold the same values. */}
-      <span className={room.isSlide ? 'visually-hidden' : undefined}>
-        {outcomeText(story, eventsOf(past, side))}
-      </span>
+      <span>{outcomeText(story, eventsOf(past, side))}</span>
     </Ending>
   );
 }
@@ -75,26 +77,31 @@ const firstOf = <Item,>(
 };
 
 export function StoryPicture(props: StoryPictureProps) {
-  const { scene, story, side, showsCut, room } = props;
+  const { scene, story, side, rule, room } = props;
+  const showsCut = props.showsCut && !rule;
   const { script } = scene;
   const [pick, setPick] = useState<{ readonly name: string; readonly event: number }>();
   const past = pastOf(scene, side);
   const now = past.at(-1);
   const events = eventsOf(scene.rows.slice(0, scene.event), side);
   const isMasked = script.maskIndex !== undefined;
-  const isCompared = scene.stories.length > 1;
+  const isCompared = scene.stories.length > 1 && !rule;
   const cut = showsCut ? cutOf(story, events) : undefined;
-  const versions = showsCut ? undefined : versionsViewOf(scene, side);
+  const versions = showsCut || rule ? undefined : versionsViewOf(scene, side);
   const hasHistory = (cut ?? versions) !== undefined;
 
-  const people = peopleOf(scene, story, side);
+  const people = peopleOf(scene, story, side, isCompared);
   const picked = people.find(({ name }) => pick?.event === scene.event && name === pick.name);
+  const race = rule || room.panes < 2 ? undefined : raceIn(story, events);
+  const racers = people.filter(({ name }) => race?.names.includes(name));
   const unfolded = firstOf(
     people,
-    [picked, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
-    room.panes,
+    [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
+    rule ? 1 : room.panes,
   );
-  const folded = room.isSlide ? [] : people.filter((one) => !unfolded.includes(one));
+  const folded = rule && room.isSlide ? [] : people.filter((one) => !unfolded.includes(one));
+  const event = now?.event;
+  const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
     linesAround(
       person,
@@ -107,11 +114,19 @@ export function StoryPicture(props: StoryPictureProps) {
     .flatMap((person) => linesOf(person).map(({ machine }) => machine))
     .toReversed();
   const holding = isCompared && used.length > 0 ? [] : copies.map(({ machine }) => machine);
-  const machines = firstOf(
-    story.machines.toSorted(),
-    [now?.machine, ...used, ...(isMasked ? [] : holding)],
-    room.caches,
-  );
+  // The cache that reads is the rule's card, and one other has room beside it.
+  const reader = rule && factsOf(event) ? now?.machine : undefined;
+  const machines = rule
+    ? firstOf(
+        story.machines.filter((one) => one !== reader),
+        [reader ? sender?.worker : now?.machine],
+        1,
+      )
+    : firstOf(
+        story.machines.toSorted(),
+        [...(race?.machines ?? []), now?.machine, ...used, ...(isMasked ? [] : holding)],
+        room.caches,
+      );
   const keys = firstOf(
     story.facts.keys.map(({ key }) => key),
     [...past.map(({ key }) => key).toReversed(), ...stored.map(({ key }) => key)],
@@ -141,7 +156,21 @@ export function StoryPicture(props: StoryPictureProps) {
           (key) => copies.find((one) => one.machine === machine && one.key === key) ?? [],
         );
   const stale = machines.flatMap(heldAt).find((copy) => copy.key === now?.key && isStale(copy));
-  const hasVerdict = stale !== undefined && !isCompared && !room.isSlide && machines.length <= 2;
+  const isTold = !isCompared && !rule;
+  // The verdict on two writes would answer a question about them.
+  const ofRace =
+    isTold && !isMasked && script.isBeforeQuestion !== true ? race?.verdict : undefined;
+  const verdict =
+    ofRace ??
+    (isTold && stale && machines.length <= 2
+      ? staleVerdict(stale.machine ?? '', 'the store')
+      : undefined);
+  const verdictAt = ofRace
+    ? Math.max(
+        0,
+        machines.findIndex((one) => race?.machines.includes(one)),
+      )
+    : 0;
   const hasDied = (machine: string) =>
     events.some((one) => one.kind === 'stage' && one.verb === 'crash' && one.machine === machine);
   const hasCaches = versions === undefined && !(room.isSlide && cut);
@@ -154,8 +183,20 @@ export function StoryPicture(props: StoryPictureProps) {
   const pipes: Pipe[] = [
     ...machines.map((machine) => ({
       from: `cache-${machine}`,
-      to: hasHistory || tiles.length > 1 ? 'floor' : 'store',
+      to: hasHistory || rule || tiles.length > 1 ? 'floor' : 'store',
     })),
+    ...(rule
+      ? [
+          { from: 'rule', to: 'floor' },
+          { from: 'sender', to: 'session', kind: 'now' as const },
+          { from: 'session', to: 'reader', kind: 'now' as const },
+          { from: 'sender', to: `cache-${sender?.worker}` },
+          { from: 'reader', to: `cache-${now?.machine}`, kind: 'now' as const },
+          ...(now?.mark === 'upstream'
+            ? [{ from: `cache-${machines[0]}`, to: 'rule', kind: 'now' as const, mark: now.mark }]
+            : []),
+        ]
+      : []),
     ...unfolded.flatMap((person) =>
       [...new Set(linesOf(person).map(({ machine }) => machine))].map((machine): Pipe => {
         const isNow = person.lastAt === past.length - 1 && machine === now?.machine;
@@ -167,6 +208,76 @@ export function StoryPicture(props: StoryPictureProps) {
       }),
     ),
   ];
+  const cards = machines.map((machine, at) => (
+    <Fragment key={machine}>
+      <CacheCard
+        worker={machine}
+        isCurrent={machine === now?.machine}
+        empty={hasDied(machine) ? 'gone' : 'empty'}
+        rows={heldAt(machine).map((copy) => ({
+          label: copy.key,
+          isKey: true,
+          isLead: true,
+          mark: isStale(copy) ? 'stale' : undefined,
+          ...shownOf(copy),
+        }))}
+      >
+        {heldAt(machine).some(isStale) && <StateTag text="stale" tone="warn" />}
+      </CacheCard>
+      {at === verdictAt && verdict && <Verdict words={verdict} />}
+    </Fragment>
+  ));
+  const foldedRuns = folded.length > 0 && (
+    <div data-folded>
+      {folded.map(({ name, index, deeds, lines }) => (
+        <FoldedRun
+          key={name}
+          badge={<RunBadge index={index} name={name} />}
+          detail={`on ${[...new Set(lines.map(({ machine }) => machine))].join(', ')}`}
+          onUnfold={rule ? undefined : () => setPick({ name, event: scene.event })}
+        >
+          {deeds.map((deed, at) => (
+            <DeedTag key={at} {...deed} />
+          ))}
+        </FoldedRun>
+      ))}
+    </div>
+  );
+  /** While the rule is open, the session stands between two functions of one run. */
+  const paneOf = (
+    person: (typeof people)[number],
+    node?: string,
+    anchor = `person-${person.index}`,
+  ) => {
+    const own = {
+      ...person,
+      lines: person.lines.filter((line) => node === undefined || line.node === node),
+    };
+    return (
+      <CodePane
+        key={anchor}
+        anchor={anchor}
+        badge={<RunBadge index={person.index} name={person.name} />}
+        name={person.name}
+        isNameHidden
+        detail={
+          node === undefined
+            ? room.isSlide && isCompared
+              ? undefined
+              : person.route
+            : `${node} on ${own.lines[0]?.machine}`
+        }
+        state={node === undefined ? person.state : undefined}
+        isCurrent={anchor !== 'sender' && person.lastAt >= 0 && person.lastAt === past.length - 1}
+        lines={
+          node === undefined
+            ? linesOf(person)
+            : linesAround(own, room.isSlide ? 1 : 2).map((line) => ({ ...line, gutter: undefined }))
+        }
+      />
+    );
+  };
+  const isBeside = room.isSlide === true && !isCompared;
   return (
     <Floors
       className={styles['picture']}
@@ -174,38 +285,18 @@ export function StoryPicture(props: StoryPictureProps) {
       label={`At ${levelWords(story.level)}`}
       pipes={pipes}
       heading={
-        room.isSlide && !isCompared ? undefined : (
-          <>
-            <b>{levelWords(story.level)}</b>
-            {!isMasked && <Outcome {...props} />}
-          </>
-        )
+        <>
+          <b>{levelWords(story.level)}</b>
+          {!isMasked && <Outcome {...props} />}
+        </>
       }
       caches={
-        !hasCaches ? undefined : machines.length === 0 ? (
+        rule ? (
+          <StoryRule story={story} event={event} caches={cards} onClose={rule.onClose} />
+        ) : !hasCaches ? undefined : machines.length === 0 ? (
           <Nothing>All caches are empty.</Nothing>
         ) : (
-          machines.map((machine, at) => (
-            <Fragment key={machine}>
-              <CacheCard
-                worker={machine}
-                isCurrent={machine === now?.machine}
-                empty={hasDied(machine) ? 'gone' : 'empty'}
-                rows={heldAt(machine).map((copy) => ({
-                  label: copy.key,
-                  isKey: true,
-                  isLead: true,
-                  mark: isStale(copy) ? 'stale' : undefined,
-                  ...shownOf(copy),
-                }))}
-              >
-                {heldAt(machine).some(isStale) && <StateTag text="stale" tone="warn" />}
-              </CacheCard>
-              {at === 0 && hasVerdict && (
-                <Verdict words={staleVerdict(stale.machine ?? '', 'the store')} />
-              )}
-            </Fragment>
-          ))
+          cards
         )
       }
       storeNote={
@@ -237,37 +328,21 @@ export function StoryPicture(props: StoryPictureProps) {
       }
     >
       <div className={styles['people']} data-history={hasHistory || undefined}>
-        {folded.length > 0 && (
-          <div>
-            {folded.map(({ name, index, deeds, lines }) => (
-              <FoldedRun
-                key={name}
-                badge={<RunBadge index={index} name={name} />}
-                detail={`on ${[...new Set(lines.map(({ machine }) => machine))].join(', ')}`}
-                onUnfold={() => setPick({ name, event: scene.event })}
-              >
-                {deeds.map((deed, at) => (
-                  <DeedTag key={at} {...deed} />
-                ))}
-              </FoldedRun>
-            ))}
-          </div>
-        )}
-        <div data-panes>
+        {!isBeside && foldedRuns}
+        <div data-panes data-session={rule ? true : undefined}>
           {people.length === 0 && <Nothing>{now?.text ?? 'Nobody has come yet'}.</Nothing>}
-          {unfolded.map((person) => (
-            <CodePane
-              key={person.name}
-              anchor={`person-${person.index}`}
-              badge={<RunBadge index={person.index} name={person.name} />}
-              name={person.name}
-              isNameHidden
-              detail={room.isSlide ? undefined : person.route}
-              state={person.state}
-              isCurrent={person.lastAt >= 0 && person.lastAt === past.length - 1}
-              lines={linesOf(person)}
-            />
-          ))}
+          {unfolded.map((person) =>
+            rule && now?.node !== undefined ? (
+              <Fragment key={person.name}>
+                {sender && paneOf(person, sender.from, 'sender')}
+                <StorySession story={story} event={event} />
+                {paneOf(person, now.node, 'reader')}
+              </Fragment>
+            ) : (
+              paneOf(person)
+            ),
+          )}
+          {isBeside && foldedRuns}
         </div>
       </div>
     </Floors>

@@ -10,10 +10,13 @@ import { playScene, type Scene } from './use-scene.ts';
 interface StoryStripProps {
   readonly scene: Scene;
   readonly anomalies: readonly Claim[];
+  /** Of two levels, the picture shows only the second. */
+  readonly isOneShown: boolean;
   readonly onChoose: (level: ConsistencyLevel) => void;
 }
 
-export function StoryStrip({ scene: { script, stories }, anomalies, onChoose }: StoryStripProps) {
+export function StoryStrip({ scene, anomalies, isOneShown, onChoose }: StoryStripProps) {
+  const { script, stories } = scene;
   const [played, setPlayed] = useState<{
     readonly script: Script;
     readonly scenes: readonly Scene[];
@@ -37,7 +40,10 @@ export function StoryStrip({ scene: { script, stories }, anomalies, onChoose }: 
   }, [script, isBlank]);
   return (
     <LevelStrip
-      chosen={stories.map(({ level }) => level).toReversed()}
+      chosen={stories
+        .map(({ level }) => level)
+        .toReversed()
+        .slice(0, isOneShown ? 1 : 2)}
       outcomes={played?.script === script ? outcomesOf(played.scenes, anomalies) : {}}
       onChoose={onChoose}
     />

@@ -6,6 +6,7 @@ import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
 import { deedText, peopleIn } from './people.ts';
 import { isDifferent, personOf, type Row } from './rows.ts';
 import type { Scene } from './use-scene.ts';
+import { handOverAfter } from './story-session.ts';
 
 /** Longer stories make dots of the reads that only lead to a write. */
 const WORDY_ROWS_MAX = 7;
@@ -13,9 +14,12 @@ const WORDY_ROWS_MAX = 7;
 interface StoryTracksProps {
   readonly scene: Scene;
   readonly onEvent: (event: number) => void;
+  /** Opens the session at the event to which it has come. */
+  readonly onSession: (event: number) => void;
 }
 
-export function StoryTracks({ scene: { rows, stories, event }, onEvent }: StoryTracksProps) {
+export function StoryTracks({ scene, onEvent, onSession }: StoryTracksProps) {
+  const { rows, stories, event, script } = scene;
   const [story] = stories;
   if (story === undefined) return null;
   const people = peopleIn(story);
@@ -39,6 +43,14 @@ export function StoryTracks({ scene: { rows, stories, event }, onEvent }: StoryT
       ...(side === 0 ? { label } : { forksAt: forkOf(lane) }),
     }));
   });
+  // Of two levels, the second is the one whose session the mark opens.
+  const handOverAt = (index: number) => {
+    const next =
+      script.maskIndex === undefined
+        ? handOverAfter(stories.at(-1) ?? story, rows[index]?.cells.at(-1)?.event)
+        : undefined;
+    return next && rows.find(({ cells }) => cells.at(-1)?.event === next);
+  };
   const stopsAt = (index: number): TrackStop[] => {
     const row = rows[index];
     if (row === undefined) return [];
@@ -61,6 +73,10 @@ export function StoryTracks({ scene: { rows, stories, event }, onEvent }: StoryT
         title: `${cell.text}${cell.value && `: ${cell.value}`}`,
         mark: isMinor ? undefined : cell.mark,
         tone: isRestart ? 'warn' : undefined,
+        sessionTo:
+          !isForked || side === stories.length - 1
+            ? handOverAt(index)?.cells.at(-1)?.machine
+            : undefined,
       };
     });
   };
@@ -71,6 +87,7 @@ export function StoryTracks({ scene: { rows, stories, event }, onEvent }: StoryT
       stopsAt={stopsAt}
       current={event - 1}
       onSelect={(index) => onEvent(index + 1)}
+      onSession={(index) => onSession(handOverAt(index)?.number ?? index + 1)}
     />
   );
 }

@@ -14,6 +14,7 @@ export interface Person {
   readonly route: string;
   readonly lines: readonly (CodeLine & {
     readonly machine: string;
+    readonly node: string;
     readonly asked: string | undefined;
   })[];
   readonly state: State;
@@ -75,9 +76,14 @@ function stateOf(
   return isDone ? { text: 'done' } : { text: 'running', tone: 'now' };
 }
 
-export function peopleOf(scene: Scene, story: PlayedStory, side: number): Person[] {
+export function peopleOf(
+  scene: Scene,
+  story: PlayedStory,
+  side: number,
+  isCompared = scene.stories.length > 1,
+): Person[] {
   const past = pastOf(scene, side);
-  const beside = scene.stories.length > 1 ? pastOf(scene, 1 - side) : [];
+  const beside = isCompared ? pastOf(scene, 1 - side) : [];
   return peopleIn(story).flatMap((name, index) => {
     const runs = story.runs.filter(({ person }) => person === name);
     const own = past.filter(({ run }) => runs.some((one) => one.name === run));
@@ -106,6 +112,7 @@ export function peopleOf(scene: Scene, story: PlayedStory, side: number): Person
       const machine = cell?.machine ?? node.machine;
       return {
         machine,
+        node: node.name,
         asked: cell?.key,
         gutter: machine,
         pieces: piecesOf(story.lines[lineIndex] ?? ''),

@@ -18,6 +18,7 @@ export interface Script {
   /** Whether the next step asks a question. */
   readonly isBeforeQuestion?: boolean;
   readonly versions?: VersionsBlock | undefined;
+  readonly opensRule?: boolean | undefined;
 }
 
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
@@ -56,6 +57,7 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     hasQuestion,
     maskIndex: hasQuestion && isAnswerHidden ? askedIndex : undefined,
     versions: lesson.steps[step - 1]?.versions,
+    opensRule: lesson.steps[step - 1]?.opensRule,
     isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

@@ -13,6 +13,8 @@ export interface View {
   /** Equal to the level for no comparison. */
   readonly against?: ConsistencyLevel | undefined;
   readonly show?: string | undefined;
+  /** Whether the session and the read rule are open. Absent: as the script says. */
+  readonly why?: boolean | undefined;
 }
 
 export interface Scene {
@@ -29,6 +31,11 @@ export function levelsOf(script: Script, view: View): [ConsistencyLevel, Consist
   const level = view.level ?? script.level;
   return [level, view.against ?? script.against ?? level];
 }
+
+/** An open question hides the rule, which would answer it. */
+export const showsRule = (script: Script, view: View): boolean =>
+  script.maskIndex === undefined &&
+  (view.why ?? (script.opensRule === true && view.show !== 'cut'));
 
 export async function playScene(script: Script, view: View): Promise<Scene> {
   const levels = [...new Set(levelsOf(script, view))];

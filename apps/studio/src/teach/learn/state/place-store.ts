@@ -13,6 +13,8 @@ export interface Place {
   readonly against?: ConsistencyLevel | undefined;
   /** The presenter's view, such as `question`. */
   readonly show?: string | undefined;
+  /** Whether the session and the read rule are open. Absent: as the step says. */
+  readonly why?: boolean | undefined;
 }
 
 export const placeStore = createStore<Place>(() => ({ step: 1 }));

@@ -26,25 +26,32 @@ const countOf = (value: unknown): number | undefined =>
 
 /** Reads the place from a query or a lead, and leaves out the fields that make no sense. */
 export function placeOf(fields: Record<string, string> | NonNullable<LeadPlace['lesson']>): Place {
-  const { step, event, level, against, show } = fields;
+  const { step, event, level, against, show, why } = fields;
   return {
     step: Math.max(countOf(step) ?? 1, 1),
     event: countOf(event),
     level: isConsistencyLevel(level) ? level : undefined,
     against: isConsistencyLevel(against) ? against : undefined,
     show,
+    why: why === '1' || why === true ? true : why === '0' || why === false ? false : undefined,
   };
 }
 
 export function addressOf(
   { id, view, isBuying, solution }: Route,
-  { step, event, level, against }: Place,
+  { step, event, level, against, why }: Place,
 ): string {
   if (isBuying === true) return withBase(`/learn?buy=1${view === 'present' ? '&present=1' : ''}`);
   if (id === undefined) return withBase('/learn');
   if (view === 'paper') return isPacked ? '?paper=1' : withBase(`/learn/${id}/paper`);
   const query = new URLSearchParams();
-  for (const [name, value] of Object.entries({ step, event, level, against })) {
+  for (const [name, value] of Object.entries({
+    step,
+    event,
+    level,
+    against,
+    why: why === undefined ? why : Number(why),
+  })) {
     if (value !== undefined) query.set(name, String(value));
   }
   if (view === 'present') query.set('present', '1');

@@ -1,0 +1,132 @@
+/** What a run's session holds at one point, from the sessions that came in and what followed. Pure. */
+import type { RecordOf, VersionVector, VersionVectors } from '@stormglass/contract';
+import {
+  type ConsistencyLevel,
+  covers,
+  joinClocks,
+  levelTraits,
+  type VectorClock,
+} from '@stormglass/core';
+import { asksForSame, type RuledRead } from './read-rule.ts';
+
+export type SessionPart = 'Read set' | 'Dependencies' | 'Writes';
+
+export interface SessionEntry {
+  readonly part: SessionPart;
+  readonly key: string;
+  readonly version: VersionVector;
+}
+
+export type CarriedSession = Pick<
+  RecordOf<'function.triggered'>,
+  'readSet' | 'dependencies' | 'writes'
+>;
+
+export interface SessionAccess {
+  readonly key: string;
+  readonly version: VersionVector;
+  /** Absent for a write. */
+  readonly read?: (RuledRead & { readonly raised?: VersionVectors | undefined }) | undefined;
+}
+
+const entriesIn = (part: SessionPart, versions: VersionVectors = {}): SessionEntry[] =>
+  Object.entries(versions).map(([key, version]) => ({ part, key, version }));
+
+const entriesBrought = ({ readSet, dependencies, writes }: CarriedSession) => [
+  ...Object.entries(readSet).map(([key, { version }]): SessionEntry => ({
+    part: 'Read set',
+    key,
+    version,
+  })),
+  ...entriesIn('Dependencies', dependencies),
+  ...entriesIn('Writes', writes),
+];
+
+/** The versions that a read has added to the read set: those of the caches, without the run's own write. */
+function versionsRead({ version, read }: SessionAccess): VersionVector[] {
+  const joined = read?.held.filter(({ verdict }) => verdict === 'joined') ?? [];
+  if (joined.every(({ source }) => source !== 'own-write')) return [version];
+  return joined.filter(({ source }) => source !== 'own-write').map((copy) => copy.version ?? {});
+}
+
+function entriesAdded(level: ConsistencyLevel, access: SessionAccess): SessionEntry[] {
+  const { key, version, read } = access;
+  if (read === undefined) return [{ part: 'Writes', key, version }];
+  if (read.rule === 'session/own-write' || !levelTraits[level].recordsReads) return [];
+  return [
+    ...versionsRead(access).map((one): SessionEntry => ({ part: 'Read set', key, version: one })),
+    ...entriesIn('Dependencies', read.raised),
+  ];
+}
+
+const clockOf = (version: VersionVector = {}): VectorClock => new Map(Object.entries(version));
+
+/** A version also depends on itself. Beside the read of it, that says nothing. */
+function withoutImplied(entries: readonly SessionEntry[]): SessionEntry[] {
+  const read = new Map(
+    entries.filter(({ part }) => part === 'Read set').map((one) => [one.key, one.version]),
+  );
+  return entries.filter(
+    ({ part, key, version }) =>
+      part !== 'Dependencies' || !covers(clockOf(read.get(key)), clockOf(version)),
+  );
+}
+
+export const entriesCarried = (session: CarriedSession): SessionEntry[] =>
+  withoutImplied(entriesBrought(session));
+
+/** @param accesses those of the function so far, in their order */
+export function sessionOf(
+  level: ConsistencyLevel,
+  incoming: readonly CarriedSession[],
+  accesses: readonly SessionAccess[],
+): SessionEntry[] {
+  const entries = new Map<string, SessionEntry>();
+  for (const entry of [
+    ...incoming.flatMap(entriesBrought),
+    ...accesses.flatMap((access) => entriesAdded(level, access)),
+  ]) {
+    const name = `${entry.part} ${entry.key}`;
+    const before = entries.get(name)?.version;
+    if (before !== undefined && entry.part === 'Read set' && asksForSame(level)) continue;
+    const version = Object.fromEntries(joinClocks(clockOf(before), clockOf(entry.version)));
+    entries.set(name, { ...entry, version });
+  }
+  return withoutImplied([...entries.values()]);
+}
+
+/**
+ * Adds what the read's need shows of the session. A trace names neither a session token, nor the versions that
+ * a new attempt begins with, nor all that a read has raised.
+ */
+export function withNeed(
+  entries: readonly SessionEntry[],
+  level: ConsistencyLevel,
+  key: string,
+  { required, rule }: RuledRead,
+): readonly SessionEntry[] {
+  if (required === undefined) return entries;
+  const known = bindingEntries(entries, level, key);
+  const joined = known.reduce((all, one) => joinClocks(all, clockOf(one.version)), clockOf());
+  if (known.length > 0 && covers(joined, clockOf(required))) return entries;
+  const isRepeat = asksForSame(level) || rule === 'causal-cut/same' || rule === 'causal-cut/lost';
+  const part = isRepeat ? 'Read set' : 'Dependencies';
+  return [
+    ...entries.filter((one) => one.key !== key || one.part !== part),
+    { part, key, version: required },
+  ];
+}
+
+/** The entries from which line 2 of the rule takes the need. */
+export function bindingEntries(
+  entries: readonly SessionEntry[],
+  level: ConsistencyLevel,
+  key: string | undefined,
+): SessionEntry[] {
+  const { repeatsReads, bindsLaterReads } = levelTraits[level];
+  return entries.filter(
+    ({ part, key: own }) =>
+      own === key &&
+      (part === 'Dependencies' || (part === 'Read set' && (repeatsReads || bindsLaterReads))),
+  );
+}

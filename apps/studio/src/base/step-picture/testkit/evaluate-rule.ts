@@ -1,0 +1,56 @@
+/** Reads the rule as a student does: line by line, with nothing but the words and vectors on the screen. */
+import type { VersionVector } from '@stormglass/contract';
+import type { SmallVectors } from '../../clock-glyph/small-vectors.ts';
+import type { RuleLine } from '../read-rule.ts';
+import type { SessionEntry } from '../session.ts';
+
+export interface ShownRule {
+  readonly lines: readonly RuleLine[];
+  readonly key: string;
+  readonly need: VersionVector | undefined;
+  readonly entries: readonly SessionEntry[];
+  readonly vectors: SmallVectors;
+}
+
+type Counts = readonly number[];
+
+const covers = (one: Counts, other: Counts) => other.every((count, at) => (one[at] ?? 0) >= count);
+const equals = (one: Counts, other: Counts) => covers(one, other) && covers(other, one);
+const join = (all: readonly Counts[]): Counts =>
+  all[0]!.map((_, at) => Math.max(...all.map((one) => one[at]!)));
+
+/** The need as line 2 computes it from the session's card; `undefined` if the line names no part of it. */
+export function needOnCard({ lines, key, entries, vectors }: ShownRule): Counts | undefined {
+  const { text } = lines.find(({ number }) => number === 2)!;
+  if (!text.includes('readSet[key]')) return undefined;
+  const parts = ['Read set', ...(text.includes('dependencies[key]') ? ['Dependencies'] : [])];
+  const own = entries.filter((one) => one.key === key && parts.includes(one.part));
+  return join([{}, ...own.map(({ version }) => version)].map((one) => vectors.countsOf(one)!));
+}
+
+/** The number of the first line whose condition holds. */
+export function evaluateRule({ lines, key, need, entries, vectors }: ShownRule): number {
+  const countsOf = (version: VersionVector) => vectors.countsOf(version)!;
+  const test = lines.find(({ number }) => number === 3)!.text;
+  const earlier = entries.find((one) => one.key === key && one.part === 'Read set')?.version;
+  const willDo = (copy: Counts): boolean => {
+    if (test.includes('exactly')) return need === undefined || equals(copy, countsOf(need));
+    if (test.includes('fits') && earlier && !equals(copy, countsOf(earlier))) return false;
+    return covers(copy, countsOf(need ?? {}));
+  };
+  if (lines[0]!.copies.some(({ verdict }) => verdict === 'served')) return 1;
+  const seen: Counts[] = [];
+  for (const { number, copies } of lines.filter((line) => line.number >= 3 && line.number <= 5)) {
+    const own = copies.filter(({ version, dependsOn }) => version && !dependsOn);
+    const joined = own
+      .filter(({ verdict }) => verdict === 'joined')
+      .map(({ version }) => countsOf(version!));
+    seen.push(...joined);
+    const offers = [
+      ...own.map(({ version }) => countsOf(version!)),
+      ...(joined.length > 0 ? [join(seen)] : []),
+    ];
+    if (offers.some(willDo)) return number;
+  }
+  return 6;
+}

@@ -1,0 +1,155 @@
+/** The session's card and the read rule for an event of a timeline, in Step and in the Lab. */
+import type { Moment, Timeline, VersionVector } from '@stormglass/contract';
+import { levelTraits } from '@stormglass/core';
+import { type ReactNode, useMemo } from 'react';
+import { vectorsInRun } from '../../../base/run/marks/access-versions.ts';
+import {
+  type KeyVersions,
+  NeedOrigin,
+  RuleCard,
+  RuleFloor,
+  ValuedVersion,
+} from '../../../base/step-picture/RuleCard.tsx';
+import type { SessionEntry } from '../../../base/step-picture/session.ts';
+import { SessionCard } from '../../../base/step-picture/SessionCard.tsx';
+import {
+  followsRefusal,
+  isRuled,
+  type RuledRecord,
+  sessionAt,
+  sessionBefore,
+  type SessionView,
+  sourceOf,
+  type Trigger,
+  valueIn,
+} from './session-at.ts';
+
+interface AtStep {
+  readonly timeline: Timeline;
+  readonly head: Moment;
+}
+
+/** The card and the rule number the versions alike, so that a reader can compare them. */
+function versionsAt(
+  { timeline, head: { record } }: AtStep,
+  key: string,
+  { entries }: SessionView,
+): KeyVersions {
+  const read = isRuled(record) && record.key === key ? record : undefined;
+  const shown: readonly (VersionVector | undefined)[] = [
+    read?.required,
+    read?.kind === 'cache.read' ? read.version : undefined,
+    ...(read?.held ?? []).map(({ version }) => version),
+    ...entries.filter((one) => one.key === key).map(({ version }) => version),
+  ];
+  return {
+    vectors: vectorsInRun(
+      timeline,
+      key,
+      shown.flatMap((version) => (version ? { version } : [])),
+    ),
+    valueOf: (version) => valueIn(timeline, key, version),
+  };
+}
+
+const nodeOf = ({ record }: Moment): string => ('node' in record && record.node) || 'the run';
+
+interface SessionAtStepProps extends AtStep {
+  readonly followed: string | undefined;
+  readonly edge?: Trigger | undefined;
+  readonly onFollow: (key: string) => void;
+}
+
+export function SessionAtStep({ timeline, head, followed, edge, onFollow }: SessionAtStepProps) {
+  const session = useMemo(() => sessionAt(timeline, head, edge), [timeline, head, edge]);
+  const key = isRuled(head.record) ? head.record.key : followed;
+  const show = (entry: SessionEntry): ReactNode => {
+    if (entry.key === key)
+      return (
+        <ValuedVersion version={entry.version} of={versionsAt({ timeline, head }, key, session)} />
+      );
+    const source = sourceOf(session.past, entry);
+    const deed = { 'Read set': 'read by', Dependencies: 'from a read of', Writes: 'written by' }[
+      entry.part
+    ];
+    return (
+      source && (
+        <small>
+          {deed} {nodeOf(source)}
+        </small>
+      )
+    );
+  };
+  const entries = session.entries.toSorted((a, b) => Number(b.key === key) - Number(a.key === key));
+  return <SessionCard {...session} entries={entries} show={show} onFollow={onFollow} />;
+}
+
+interface OriginProps {
+  readonly read: RuledRecord;
+  readonly session: SessionView;
+  readonly isRetry: boolean;
+  readonly onGo: (moment: Moment) => void;
+}
+
+function Origin({ read, session: { binding, past, level }, isRetry, onGo }: OriginProps) {
+  const sources = binding.flatMap((entry) => sourceOf(past, entry) ?? []);
+  const rest = isRetry
+    ? 'The last attempt was refused, and this one must not read as old a version.'
+    : 'It came with the session, and no read in this trace brought it. A session token, a checkpoint or a write of the run can do that. Older traces do not tell.';
+  return (
+    <NeedOrigin>
+      {sources.length === 0 && rest}
+      {sources.map((source, at) => (
+        <span key={at}>
+          <button type="button" onClick={() => onGo(source)}>
+            {nodeOf(source)} read {source.key === read.key ? 'this key' : <code>{source.key}</code>}
+          </button>
+          {source.key === read.key ? ' before. ' : ', which depends on a write of this key. '}
+        </span>
+      ))}
+      {sources.length > 0 &&
+        (levelTraits[level].repeatsReads && sources.every(({ key }) => key === read.key)
+          ? 'From then on, the run must get that very version.'
+          : 'From then on, every copy that the run reads must cover that version.')}
+    </NeedOrigin>
+  );
+}
+
+interface RuleAtStepProps extends AtStep {
+  /** The cards of the other caches. */
+  readonly caches: ReactNode;
+  readonly onGo: (moment: Moment) => void;
+  readonly onClose: (() => void) | undefined;
+  /** Stand below the lines. */
+  readonly children?: ReactNode;
+}
+
+export function RuleAtStep({ timeline, head, caches, onGo, onClose, children }: RuleAtStepProps) {
+  const session = useMemo(() => sessionBefore(timeline, head), [timeline, head]);
+  const { record } = head;
+  const read = head.isOwn && isRuled(record) ? record : undefined;
+  const isRetry = read !== undefined && followsRefusal(timeline, read, session);
+  const isCommit = record.kind === 'commit.refused' && levelTraits[session.level].validatesAll;
+  return (
+    <RuleFloor
+      beside={
+        <>
+          {read?.required && <Origin {...{ read, session, isRetry, onGo }} />}
+          {caches}
+        </>
+      }
+    >
+      <RuleCard
+        level={session.level}
+        read={read}
+        versions={versionsAt({ timeline, head }, read?.key ?? '', session)}
+        binding={session.binding}
+        followsRefusal={isRetry}
+        refusedKey={isCommit ? record.key : undefined}
+        onClose={onClose}
+      >
+        {children}
+      </RuleCard>
+    </RuleFloor>
+  );
+}

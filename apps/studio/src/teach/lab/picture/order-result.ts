@@ -1,0 +1,62 @@
+/** What a finished order has come to, as the end of a headline. Pure. */
+import type { PlayResult, Verdict } from '@stormglass/contract/lab';
+import type { Sentence } from '../../../base/text/event-sentence.ts';
+import { valueText } from '../play/cells.ts';
+import { isLostUpdate } from '../races/related-lesson.ts';
+import { anomalyOf, breachOf } from '../strip/level-outcomes.ts';
+
+export const breachSentence = (verdict: Verdict): string =>
+  `This order ${breachOf(verdict)[0].replace(/^(?:a key|two reads)/u, 'is one in which $&')}.`;
+
+const storedText = ({ keys }: PlayResult, key: string): string =>
+  valueText(keys.find((one) => one.key === key)?.value);
+
+/** Whether each run has put a larger number than it got. */
+function haveAdded({ accesses }: PlayResult, key: string): boolean {
+  const own = accesses.filter((one) => one.key === key);
+  return own
+    .filter(({ operation }) => operation === 'put')
+    .every(({ run, attempt, value }) => {
+      const got = own.find((one) => one.run === run && one.attempt === attempt)?.value;
+      return typeof value === 'number' && typeof got === 'number' && value > got;
+    });
+}
+
+function lossOf(play: PlayResult, key: string, serial: PlayResult | undefined): Sentence {
+  const [is, would] = [storedText(play, key), serial && storedText(serial, key)];
+  const who =
+    new Set(
+      play.accesses
+        .filter((one) => one.key === key && one.operation === 'put')
+        .map(({ run }) => run),
+    ).size > 2
+      ? 'All'
+      : 'Both';
+  const deed = haveAdded(play, key) ? 'added' : 'wrote';
+  const instead = would === undefined || would === is ? '' : `, and not ${would}`;
+  return [`An update is lost. ${who} ${deed}, but the `, { key }, ` is ${is}${instead}.`];
+}
+
+/**
+ * `undefined` if no rule is broken and no run has written the key.
+ * @param serial the same order at Serializable, whose runs act as if one came after the other
+ */
+export function resultOf(
+  play: PlayResult,
+  verdict: Verdict | undefined,
+  key: string | undefined,
+  serial: PlayResult | undefined,
+): Sentence | undefined {
+  if (verdict?.status === 'broken') {
+    const lost = verdict.witnesses.find(({ anomaly }) => anomaly === 'writeSkew')?.key;
+    const isLoss =
+      anomalyOf(verdict) === 'writeSkew' && isLostUpdate(verdict) && lost !== undefined;
+    return isLoss ? lossOf(play, lost, serial) : [breachSentence(verdict)];
+  }
+  const isWritten = play.accesses.some(
+    (one) => one.key === key && ['put', 'merge', 'delete'].includes(one.operation),
+  );
+  return key === undefined || !isWritten
+    ? undefined
+    : ['In the end, ', { key }, ` is ${storedText(play, key)}.`];
+}

@@ -1,0 +1,115 @@
+/** The session's card and the read rule at an event of a story. */
+import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
+import type { ReactNode } from 'react';
+import {
+  NeedOrigin,
+  RuleCard,
+  RuleFloor,
+  ValuedVersion,
+} from '../../../base/step-picture/RuleCard.tsx';
+import { SessionCard } from '../../../base/step-picture/SessionCard.tsx';
+import { StateTag } from '../../../base/step-picture/Tags.tsx';
+import { personOf, valueText } from './rows.ts';
+import { factsOf, sessionAt, versionsOf } from './story-session.ts';
+
+interface AtEvent {
+  readonly story: PlayedStory;
+  readonly event: StoryEvent | undefined;
+}
+
+/** The card and the rule number the versions alike, so that a reader can compare them. */
+function viewOf({ story, event }: AtEvent) {
+  const session =
+    event === undefined || event.kind === 'stage' ? undefined : sessionAt(story, event);
+  const facts = factsOf(event);
+  const of = (key: string) =>
+    versionsOf(story, key, [
+      ...(key === event?.key && facts
+        ? [facts.required, facts.version, ...facts.held.map(({ version }) => version)]
+        : []),
+      ...(session?.entries ?? []).map((one) => (one.key === key ? one.version : undefined)),
+    ]);
+  return { session, facts, of };
+}
+
+export function StorySession(props: AtEvent) {
+  const { session, of } = viewOf(props);
+  return (
+    session && (
+      <SessionCard
+        {...session}
+        show={({ key, version }) => <ValuedVersion version={version} of={of(key)} />}
+      />
+    )
+  );
+}
+
+interface StoryRuleProps extends AtEvent {
+  /** The card of another cache. */
+  readonly caches: ReactNode;
+  readonly onClose: (() => void) | undefined;
+}
+
+export function StoryRule({ story, event, caches, onClose }: StoryRuleProps) {
+  const { session, facts, of } = viewOf({ story, event });
+  const { key = '', machine: worker = '', copies = [] } = event ?? {};
+  const { source, binding = [] } = session ?? {};
+  const isRetry =
+    binding.length > 0 &&
+    source === undefined &&
+    event?.kind !== 'stage' &&
+    (event?.attempt ?? 1) > 1;
+  const own = copies.find((one) => one.machine === worker && one.key === key)?.value;
+  const isBehind =
+    event?.kind === 'read' &&
+    event.outcome === 'upstream' &&
+    own !== undefined &&
+    own !== event.value;
+  const origin = source ? (
+    source.key === key ? (
+      <>
+        {personOf(story, source.run)} has read it before, on {source.machine}.
+      </>
+    ) : (
+      <>
+        The <code>{source.key}</code> that {personOf(story, source.run)} read depends on this{' '}
+        <code>{key}</code>.
+      </>
+    )
+  ) : isRetry ? (
+    'The last attempt was refused.'
+  ) : (
+    'An earlier run has passed it on.'
+  );
+  return (
+    <RuleFloor
+      beside={
+        <>
+          {caches}
+          {binding.length > 0 && <NeedOrigin>{origin}</NeedOrigin>}
+        </>
+      }
+    >
+      <RuleCard
+        level={story.level}
+        read={facts && { ...facts, key, worker }}
+        versions={of(key)}
+        binding={binding}
+        followsRefusal={isRetry}
+        onClose={onClose}
+      >
+        {isBehind && (
+          <>
+            <span>
+              {worker} keeps <b>{valueText(event.value)}</b> for this run. Its own copy is still{' '}
+              <b>{valueText(own)}</b>.
+            </span>
+            {copies.some(
+              (one) => one.machine === undefined && one.key === key && one.value !== own,
+            ) && <StateTag text="stale" tone="warn" />}
+          </>
+        )}
+      </RuleCard>
+    </RuleFloor>
+  );
+}

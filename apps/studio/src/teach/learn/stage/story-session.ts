@@ -1,0 +1,110 @@
+/** The session and the read of a story's event. Pure. */
+import type { VersionVector } from '@stormglass/contract';
+import type { PlayedStory, StoryEvent, StoryRead, StoryTrigger } from '@stormglass/lessons';
+import { identityOf, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
+import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
+import {
+  bindingEntries,
+  entriesCarried,
+  type SessionAccess,
+  sessionOf,
+  withNeed,
+} from '../../../base/step-picture/session.ts';
+import { personOf, valueText } from './rows.ts';
+
+type RunEvent = Exclude<StoryEvent, { kind: 'stage' }>;
+
+export const factsOf = (event: StoryEvent | undefined): StoryRead | undefined =>
+  event?.kind === 'read' || event?.kind === 'conflict' ? event.facts : undefined;
+
+/** The events of the same attempt before this one. */
+const earlierOf = ({ events }: PlayedStory, event: RunEvent): RunEvent[] =>
+  events
+    .slice(0, events.indexOf(event))
+    .filter((one) => one.kind !== 'stage')
+    .filter(({ run, attempt }) => run === event.run && attempt === event.attempt);
+
+function accessOf({ versions }: PlayedStory, event: RunEvent): SessionAccess | [] {
+  const { key = '' } = event;
+  if (event.kind === 'read') return { key, version: event.facts.version ?? {}, read: event.facts };
+  const version = event.kind === 'write' ? versions[event.versions[0] ?? -1]?.vector : undefined;
+  return version === undefined ? [] : { key, version };
+}
+
+/** As a read finds it, and otherwise as the event leaves it. */
+export function sessionAt(story: PlayedStory, event: RunEvent) {
+  const { level } = story;
+  const { key = '', triggers } = event;
+  const facts = factsOf(event);
+  const earlier = earlierOf(story, event);
+  const own = [...earlier.filter(({ node }) => node === event.node), ...(facts ? [] : [event])];
+  const known = sessionOf(
+    level,
+    triggers,
+    own.flatMap((one) => accessOf(story, one)),
+  );
+  const entries = facts ? withNeed(known, level, key, facts) : known;
+  const binding = facts?.required ? bindingEntries(entries, level, key) : [];
+  const source =
+    earlier.findLast((one) => Object.hasOwn(factsOf(one)?.raised ?? {}, key)) ??
+    earlier.findLast((one) => one.kind === 'read' && one.key === key);
+  const isOnEdge = triggers.length > 0 && own.length === 0;
+  const person = personOf(story, event.run);
+  return {
+    title: isOnEdge ? 'Session' : `Session of ${person}`,
+    detail: isOnEdge
+      ? `from ${triggers.map(({ worker }) => worker).join(' and ')} to ${event.machine}, with the result`
+      : `on ${event.machine}`,
+    entries,
+    binding,
+    /** The read from which the need comes. */
+    source: binding.length > 0 ? source : undefined,
+  };
+}
+
+/** The first event of another worker to which this event's node hands a session that is not empty. */
+export function handOverAfter(
+  { events }: PlayedStory,
+  event: StoryEvent | undefined,
+): RunEvent | undefined {
+  if (event === undefined || event.kind === 'stage') return undefined;
+  const later = events
+    .slice(events.indexOf(event) + 1)
+    .filter((one) => one.kind !== 'stage')
+    .filter(({ run, attempt }) => run === event.run && attempt === event.attempt);
+  if (later.some(({ node }) => node === event.node)) return undefined;
+  const carries = (trigger: StoryTrigger) =>
+    trigger.from === event.node && entriesCarried(trigger).length > 0;
+  return later.find(({ machine, triggers }) => machine !== event.machine && triggers.some(carries));
+}
+
+export function versionsOf(
+  story: PlayedStory,
+  key: string,
+  shown: readonly (VersionVector | undefined)[],
+): KeyVersions {
+  const written = story.versions.filter((one) => one.key === key && one.eventIndex !== undefined);
+  const present = shown
+    .filter((one) => one !== undefined)
+    .filter((one) => Object.keys(one).length > 0);
+  const reads = story.events.filter((one) => one.kind === 'read').filter((one) => one.key === key);
+  const vectors = smallVectorsOf(
+    [
+      ...written.map(({ vector, eventIndex = -1 }) => ({
+        version: vector,
+        writer: story.events[eventIndex]?.machine,
+      })),
+      ...present.map((version) => ({ version })),
+    ],
+    present,
+  );
+  const valueOf = (version: VersionVector) => {
+    const isSame = (other: VersionVector = {}) => identityOf(other) === identityOf(version);
+    const value =
+      reads.find(({ facts }) => isSame(facts.version))?.value ??
+      written.find(({ vector }) => isSame(vector))?.value;
+    // The write of a counter has its amount, and not the total.
+    return value === undefined || value.startsWith('+') ? undefined : valueText(value);
+  };
+  return { vectors, valueOf };
+}
