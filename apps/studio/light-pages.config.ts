@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
 import { generateScopedName, precompressedTightly, treeshake } from './size.config.ts';
+import { measuredReads } from './measured-reads.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
@@ -54,7 +55,7 @@ const withoutJsonSchema: Plugin = {
 
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
-  plugins: [shippedLessons, precompressedTightly],
+  plugins: [shippedLessons, measuredReads, precompressedTightly],
   resolve: {
     alias: [
       { find: /^react(?:-dom)?$/u, replacement: preact('compat') },
@@ -112,6 +113,6 @@ const buildAndServe: Plugin = {
 };
 
 /** Adds both pages to the studio's build and to its development server. */
-export const lightPages = [shippedLessons, buildAndServe];
+export const lightPages = [shippedLessons, measuredReads, buildAndServe];
 
 export default defineConfig(({ mode }) => configOf(mode));

@@ -15,6 +15,8 @@ export type {
   Step,
   StoryLine,
   Task,
+  TimingBlock,
+  TimingRow,
   VersionsBlock,
 } from './format/lesson.ts';
 export { installationOf, installedName } from './format/installation.ts';
@@ -42,3 +44,11 @@ export { type SearchProgress, WAYS_MAX } from './story/search-result.ts';
 export { type Grade, isSolved } from './solution/grade.ts';
 export { fitsTheLab } from './format/fits-the-lab.ts';
 export { packLesson } from './pack/pack-lesson.ts';
+export {
+  type Dials,
+  PRICES,
+  type TimedPart,
+  type TimedRun,
+  timeRun,
+  timeText,
+} from './story/timing.ts';

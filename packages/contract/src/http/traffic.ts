@@ -235,6 +235,18 @@ export const dagTraffic = z.object({
   keys: z.array(trafficKey),
   /** One entry for each worker. */
   caches: z.array(trafficCache).optional(),
+  /**
+   * The trips to the store that hits have spared, and the medians of those hits and of the reads that went
+   * there. Own writes, validated reads and reads from other caches do not count. Absent without such a read.
+   */
+  spared: z
+    .object({
+      hits: z.number(),
+      misses: z.number(),
+      hitMs: z.number().optional(),
+      missMs: z.number().optional(),
+    })
+    .optional(),
   /** The three newest whole seconds, oldest first. */
   sample: z.array(sampledSecond).optional(),
   /** Machines that have not reported, and workers that were too busy to report their versions. */

@@ -87,6 +87,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     is dismissed by its `group`. The end of a failed run may say `mayLackRequests`.
  *     A DAG may have `respondWith`.
  *     `cache.refused`; a read names the requirements that it has `raised`.
+ *     `traffic` counts the trips that hits have `spared`.
  */
 export const CONTRACT_VERSION = 23;
 

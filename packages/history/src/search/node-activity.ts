@@ -79,6 +79,9 @@ const NOT_TAKEN = '"taken":false';
 const PUT = '"operation":"put"';
 const MERGE = '"operation":"merge"';
 const HIT = '"outcome":"hit"';
+const MISS = '"outcome":"miss"';
+const OWN_WRITE = '"rule":"session/own-write"';
+const VALIDATED = '"validated":true';
 
 function nodeOf({ nodes }: RunActivity, id: string): NodeActivity {
   const node = nodes.get(id) ?? {
@@ -191,6 +194,16 @@ export const callsOf = ({ nodes, starts }: RunActivity): readonly Start[] =>
   starts.filter(({ path }) => nodes.get(topNodeOf(path))?.starts.get(path) !== false);
 
 export const workerOf = ({ event }: RecordedRead): string => WORKER.exec(event.text)?.[1] ?? '';
+
+/** `undefined` unless the read went to the store, or would have without its cache. */
+export function tripOf({
+  event: { text },
+}: RecordedRead): { readonly isSpared: boolean; readonly durationUs: number } | undefined {
+  const isSpared = text.includes(HIT);
+  if (!(isSpared || text.includes(MISS)) || text.includes(OWN_WRITE) || text.includes(VALIDATED))
+    return undefined;
+  return { isSpared, durationUs: Number(DURATION.exec(text)?.[1] ?? 0) };
+}
 
 /** The kinds exclude each other. A read from another cache is a miss. */
 export type ReadKind = 'hit' | 'miss' | 'stale';

@@ -17,10 +17,18 @@ export class DurationHistogram {
       this.#addTo(index, count * weight, longestUs);
   }
 
-  /** The longest duration in the bucket of the 95th percentile; `undefined` without durations. */
+  get count(): number {
+    return this.#buckets.values().reduce((sum, { count }) => sum + count, 0);
+  }
+
   p95Ms(): number | undefined {
+    return this.percentileMs(95);
+  }
+
+  /** The longest duration in the bucket of the percentile; `undefined` without durations. */
+  percentileMs(percent: number): number | undefined {
     const buckets = [...this.#buckets].toSorted(([a], [b]) => a - b).map(([, bucket]) => bucket);
-    let rank = (buckets.reduce((sum, { count }) => sum + count, 0) * 95) / 100;
+    let rank = (this.count * percent) / 100;
     for (const { count, longestUs } of buckets) {
       rank -= count;
       if (rank <= 0) return longestUs / 1_000;

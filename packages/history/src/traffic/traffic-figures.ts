@@ -95,6 +95,14 @@ function nodeFigures(id: string, all?: TrafficTally, recent?: TrafficTally): Tra
   };
 }
 
+function sparedOf({ spared, trips }: TrafficTally): Pick<DagTraffic, 'spared'> {
+  const [hits, misses] = [Math.round(spared.count), Math.round(trips.count)];
+  if (hits + misses === 0) return {};
+  return {
+    spared: { hits, misses, hitMs: spared.percentileMs(50), missMs: trips.percentileMs(50) },
+  };
+}
+
 const keyOf = (keyText: string): Key => JSON.parse(keyText);
 
 type Updates = ReadonlyMap<string, UpdateFigures>;
@@ -233,6 +241,7 @@ export function* trafficFigures(
       })),
     })),
     caches: Array.from(all?.caches ?? [], ([worker, reads]) => ({ worker, ...readFigures(reads) })),
+    ...(all && sparedOf(all)),
     sample: sampleOf(store, window, updates),
     keys: Array.from(listed, (keyText) => ({
       key: keyOf(keyText),

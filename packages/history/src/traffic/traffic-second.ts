@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 import type { SampledRun } from '@stormglass/contract';
 import { isTrial } from '@stormglass/control';
-import { copyOfText, type InvocationId } from '@stormglass/core';
+import { copyOfText, type InvocationId, levelTraits } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, callsOf, type RunActivity } from '../search/node-activity.ts';
@@ -85,6 +85,8 @@ export class TrafficSecond {
   #awaited: readonly LocatedRun[];
   /** The runs that failed before their first attempt. They reached no node, and may have no event. */
   readonly #unstarted: ReadonlySet<string>;
+  /** The sampled runs at `serializable`. */
+  readonly #validated: ReadonlySet<string>;
   /** The judged runs, until their marks have settled. */
   #activities: readonly RunActivity[] = [];
   #judgedAtMs: number | undefined;
@@ -111,6 +113,11 @@ export class TrafficSecond {
     const sample = sampleOf(traced, sampleSize);
     this.#unstarted = new Set(
       sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
+    );
+    this.#validated = new Set(
+      sample.flatMap(({ run }) =>
+        levelTraits[run.consistency].validatesAll ? copyOfText(run.id) : [],
+      ),
     );
     this.#awaited = sample.map(located);
     this.#shown = sampleOf(sample, SHOWN_PER_SECOND_MAX).map(located);
@@ -154,7 +161,8 @@ export class TrafficSecond {
       ageMs >= EVENTS_AWAITED_MS ? [] : this.#awaited.filter(({ run }) => !ids.has(run.id));
     const isFinal = ageMs >= SETTLED_MS && this.#awaited.length === 0;
     if (found.length > 0) this.erringRuns = erringRunsOf(activities);
-    if (found.length > 0 || isFinal) this.tally = TrafficTally.of(store, activities);
+    if (found.length > 0 || isFinal)
+      this.tally = TrafficTally.of(store, activities, this.#validated);
     this.judged = activities.length;
     this.truncated = activities.filter(({ isTruncated }) => isTruncated).length;
     this.#activities = isFinal ? [] : activities;

@@ -9,6 +9,7 @@ import {
   judgeReads,
   type ReadKind,
   type RunActivity,
+  tripOf,
   workerOf,
 } from '../search/node-activity.ts';
 import { keyTextOf, SIBLINGS_FIELD } from '../store/stored-events.ts';
@@ -68,6 +69,9 @@ export class TrafficTally {
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
   /** Reads by the worker whose cache was asked. */
   readonly caches = new Map<string, ReadCounts>();
+  /** The hits that have spared a trip to the store, and the reads that have made one. */
+  readonly spared = new DurationHistogram();
+  readonly trips = new DurationHistogram();
   /** Calls and failed calls by the function's name. */
   readonly calls = new Map<string, number>();
   readonly errors = new Map<string, number>();
@@ -76,7 +80,12 @@ export class TrafficTally {
   /** The calls of `fetch`. */
   requests = 0;
 
-  static of(store: BlockStore, activities: readonly RunActivity[]): TrafficTally {
+  /** @param validated the runs whose commit checks every read at the store, so that no hit spares a trip */
+  static of(
+    store: BlockStore,
+    activities: readonly RunActivity[],
+    validated: ReadonlySet<string>,
+  ): TrafficTally {
     const tally = new TrafficTally();
     const nodes = activities.flatMap((activity) => [...activity.nodes]);
     const kindOf = judgeReads(
@@ -97,6 +106,12 @@ export class TrafficTally {
         increase(tally.keys, keyTextOf(read.event), 1);
       }
     }
+    for (const activity of activities.filter(({ run }) => !validated.has(run.id)))
+      for (const { reads } of activity.nodes.values())
+        for (const read of reads) {
+          const trip = tripOf(read);
+          if (trip !== undefined) (trip.isSpared ? tally.spared : tally.trips).add(trip.durationUs);
+        }
     for (const edge of activities.flatMap(({ edges, branches }) => [...edges, ...branches]))
       increase(tally.edges, edgeName(edge), 1);
     for (const call of activities.flatMap(callsOf)) {
@@ -129,6 +144,8 @@ export class TrafficTally {
     for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
     for (const [name, calls] of other.calls) increase(this.calls, name, calls * weight);
     for (const [name, errors] of other.errors) increase(this.errors, name, errors * weight);
+    this.spared.addAll(other.spared, weight);
+    this.trips.addAll(other.trips, weight);
     this.siblings += other.siblings * weight;
     this.requests += other.requests * weight;
   }

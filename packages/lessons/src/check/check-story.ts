@@ -1,5 +1,5 @@
 /**
- * Plays a story and compares it with its values, claims, and `again` and `versions` blocks.
+ * Plays a story and compares it with its values, claims, and `again`, `versions` and `timing` blocks.
  */
 import { isTrue } from '../format/claim.ts';
 import type { StatedClaim, StoryLine } from '../format/lesson.ts';
@@ -8,6 +8,7 @@ import { playStory } from '../play/play-story.ts';
 import type { PlayedStory } from '../story/played-story.ts';
 import { checkVersions } from './check-versions.ts';
 import type { Findings } from './findings.ts';
+import { checkTiming } from './check-timing.ts';
 
 export async function checkStory(story: Story, findings: Findings): Promise<void> {
   const texts = story.lines.map(({ line }) => line);
@@ -16,6 +17,7 @@ export async function checkStory(story: Story, findings: Findings): Promise<void
   for (const [index, line] of story.lines.entries()) checkValue(line, played, index, findings);
   checkClaims(story.claims, played, findings);
   for (const block of story.versions) checkVersions(block, played, findings);
+  for (const block of story.timings) checkTiming(block, played, findings);
   for (const again of story.again) {
     const soFar = texts.slice(0, again.lineCount);
     for (const level of again.levels) {

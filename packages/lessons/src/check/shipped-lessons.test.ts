@@ -2,9 +2,9 @@ import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { shipped } from '../testkit/shipped.ts';
 
-test('the fourteen lessons parse, in the order of their numbers', () => {
+test('the fifteen lessons parse, in the order of their numbers', () => {
   expect(shipped.map(({ lesson }) => lesson.number)).toEqual([
-    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
   ]);
 });
 

@@ -78,6 +78,25 @@ export interface VersionsBlock {
   readonly lineNumber: number;
 }
 
+export const timingKinds = ['no-cache', 'cold', 'warm'] as const;
+
+export interface TimingRow {
+  readonly kind: (typeof timingKinds)[number];
+  readonly run: string;
+  /** The time that the lesson states. */
+  readonly totalMs: number;
+  readonly lineNumber: number;
+}
+
+/** A `timing` block: runs of the story on one axis of time, at modelled prices. */
+export interface TimingBlock {
+  readonly rows: readonly TimingRow[];
+  /** The price of a trip to the store, and the reads of a run. Each brings a slider. */
+  readonly tripMs?: number;
+  readonly reads?: number;
+  readonly lineNumber: number;
+}
+
 export interface Answer {
   readonly text: Prose;
   readonly isRight: boolean;
@@ -93,6 +112,7 @@ export interface Step {
   readonly versions?: VersionsBlock;
   /** The step has a `read-rule` block, so it opens with the session and the read rule. */
   readonly opensRule?: true;
+  readonly timing?: TimingBlock;
   readonly answers?: readonly Answer[];
   readonly lineNumber: number;
 }

@@ -2,7 +2,15 @@
  * Joins the `schedule` blocks of a lesson's steps into whole stories.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { Again, Lesson, StatedClaim, Step, StoryLine, VersionsBlock } from './lesson.ts';
+import type {
+  Again,
+  Lesson,
+  StatedClaim,
+  Step,
+  StoryLine,
+  TimingBlock,
+  VersionsBlock,
+} from './lesson.ts';
 
 /** `step` counts the lesson's steps from 1. */
 export interface Story {
@@ -16,12 +24,13 @@ export interface Story {
     readonly answers: Step['answers'];
     readonly lineCount: number;
   })[];
+  readonly timings: TimingBlock[];
   readonly lineNumber: number;
 }
 
 export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
   const stories: Story[] = [];
-  for (const [index, { story: parts, again, versions, answers }] of steps.entries()) {
+  for (const [index, { story: parts, again, versions, timing, answers }] of steps.entries()) {
     const step = index + 1;
     for (const block of [...parts, ...again].toSorted((a, b) => a.lineNumber - b.lineNumber)) {
       const { lineNumber } = block;
@@ -32,6 +41,7 @@ export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
           claims: [],
           again: [],
           versions: [],
+          timings: [],
           lineNumber,
         });
       }
@@ -43,6 +53,7 @@ export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
       }
     }
     const story = stories.at(-1);
+    if (timing) story?.timings.push(timing);
     if (versions) story?.versions.push({ ...versions, answers, lineCount: story.lines.length });
   }
   return stories;

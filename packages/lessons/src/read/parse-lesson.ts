@@ -20,7 +20,7 @@ export type ParsedLesson =
 export const LESSON_LENGTH_MAX = 64_000;
 const PROBLEMS_MAX = 100;
 
-const stepBlocks = ['schedule', 'again', 'versions', 'read-rule', 'program', 'rule'];
+const stepBlocks = ['schedule', 'again', 'versions', 'read-rule', 'timing', 'program', 'rule'];
 /** The fixed headings, each with the kinds of block that it takes. */
 const headings = new Map<string, readonly string[]>([
   ['Tries', ['wrong', 'right']],
@@ -84,6 +84,9 @@ function readLesson(text: string, report: Report): Lesson | undefined {
   const early = steps.slice(0, (story?.lines[0]?.step ?? 1) - 1).find(({ versions }) => versions);
   if (early?.versions !== undefined)
     report(early.versions.lineNumber, 'No story has begun, so there are no versions to show.');
+  const unpriced = steps.slice(0, (story?.lines[0]?.step ?? 1) - 1).find(({ timing }) => timing);
+  if (unpriced?.timing !== undefined)
+    report(unpriced.timing.lineNumber, 'No story has begun, so there is no run to time.');
   const firstStory = story?.lines.map(({ line }) => line) ?? [];
   const parts = {
     ...readHead(outline.head, report),

@@ -8,17 +8,20 @@ import { readLevel, readStoryBlock } from './read-notation.ts';
 import type { Report } from '../format/text.ts';
 import { readQuestion } from './read-question.ts';
 import { readVersions } from './read-versions.ts';
+import { readTiming } from './read-timing.ts';
 
 export const STEP_NUMBER = /^\d+[.)] ?/u;
 
 export function readStep(section: Section, report: Report): Step {
   const versions = readVersions(section, report);
+  const timing = readTiming(section, report);
   return {
     title: paragraphOf(withoutNumber(section.heading)),
     ...readQuestion(section, report),
     story: blocksOf(section, 'schedule').map((block) => readSchedule(block, report)),
     again: blocksOf(section, 'again').map((block) => readAgain(block, report)),
     ...(versions && { versions }),
+    ...(timing && { timing }),
     ...(opensRule(section, report) && { opensRule: true }),
     lineNumber: section.lineNumber,
   };

@@ -95,11 +95,12 @@ export class LessonStore {
   }
 
   #readBuiltIn(): ReadonlyMap<string, Entry> {
+    // Lesson 0 came later, and released programs may count on the places of the others.
+    const isLast = ({ lesson }: LessonFile) => Number(lesson.number === 0);
     this.#builtIn ??= new Map(
-      builtInLessons().map((file) => [
-        file.lesson.id,
-        { ...file, digest: digestOf(file.text), isBuiltIn: true },
-      ]),
+      builtInLessons()
+        .toSorted((a, b) => isLast(a) - isLast(b))
+        .map((file) => [file.lesson.id, { ...file, digest: digestOf(file.text), isBuiltIn: true }]),
     );
     return this.#builtIn;
   }

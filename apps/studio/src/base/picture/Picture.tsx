@@ -33,6 +33,8 @@ interface PictureProps {
   /** Stand below the names of the lower floors. */
   readonly cachesTitle?: ReactNode;
   readonly storeTitle?: ReactNode;
+  /** One line on the caches' floor, below the cards. */
+  readonly cachesNote?: string | undefined;
   /** Stand where no key is shown. */
   readonly noCaches?: string | undefined;
   readonly noKeys?: string | undefined;
@@ -119,6 +121,11 @@ export function Picture(props: PictureProps) {
               />
             ))}
           </ul>
+        )}
+        {props.cachesNote !== undefined && (
+          <p className={styles['note']} data-testid="caches-note">
+            {props.cachesNote}
+          </p>
         )}
         {isFolded && caches.some(({ held = [] }) => held.length > 0) && (
           <span className={styles['fold']}>

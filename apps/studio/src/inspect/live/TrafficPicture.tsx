@@ -12,9 +12,10 @@ import { slowestOf } from '../../base/picture/slowest.ts';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { ReadBar } from '../../base/run/marks/ReadBar.tsx';
 import { FigureLink, HasLinks } from './FigureLink.tsx';
-import { rateText } from './figures.ts';
+import { isSampled, rateText } from './figures.ts';
 import { type CalledNode, callsAlong, nodeFiguresOf, suspendedOf } from './node-figures.ts';
 import { floorsOfTraffic } from './traffic-floors.tsx';
+import { sparedText } from './spared-text.ts';
 import styles from './Live.module.css';
 
 interface TrafficPictureProps {
@@ -144,6 +145,7 @@ export function TrafficPicture(props: TrafficPictureProps) {
             ? 'Only a traced run tells which keys it read.'
             : 'No counted run has read a key.')
         }
+        cachesNote={traffic && sparedText(traffic.spared, isSampled(traffic))}
         noKeys={traffic && 'The most read keys show here.'}
         corner={<Motion sample={traffic?.sample} />}
       >

@@ -7,6 +7,8 @@ import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import { StoryPicture } from '../stage/StoryPicture.tsx';
 import type { Scene } from '../stage/use-scene.ts';
 import { raceIn } from '../stage/race.ts';
+import { MeasuredBeside, Timing } from '../stage/Timing.tsx';
+import { TimingDials } from '../stage/TimingDials.tsx';
 import styles from './Presenter.module.css';
 
 interface SlidePicturesProps {
@@ -25,6 +27,19 @@ export function SlidePictures({
   isNarrow = false,
   hasRule = false,
 }: SlidePicturesProps) {
+  const [{ timing }, [first]] = [scene.script, scene.stories];
+  if (timing !== undefined && first !== undefined)
+    return (
+      <div className={styles['picture']} data-times>
+        <Timing block={timing} script={scene.script} story={first} />
+        {(timing.tripMs ?? timing.reads) !== undefined && (
+          <div data-dials>
+            <TimingDials block={timing} />
+            <MeasuredBeside block={timing} />
+          </div>
+        )}
+      </div>
+    );
   const isCompared = scene.stories.length > 1 && !hasRule;
   const isSmall = isNarrow || isCompared;
   const isTiny = isNarrow && isCompared;
@@ -68,7 +83,7 @@ export function Words({
   readonly scene: Scene;
 }) {
   const head = rows[event - 1]?.head;
-  if (head !== undefined && event < rows.length) {
+  if (head !== undefined && event < rows.length && script.timing === undefined) {
     const [story] = stories;
     const race = story && raceIn(story, eventsOf(rows.slice(0, event), 0));
     const isTold =

@@ -27,6 +27,7 @@ export const hasStory = (lesson: Lesson, step: number): boolean =>
 
 /** The events at which the step stops. The set-up of a story and the masked events appear together. */
 function stopsOf({ rows, script }: Scene): number[] {
+  if (script.timing !== undefined) return [rows.length];
   const isSetUp = (count: number) =>
     rows.slice(0, count).every(({ head }) => head.run === undefined);
   const stops = rows

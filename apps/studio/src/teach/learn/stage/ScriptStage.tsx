@@ -22,6 +22,8 @@ import { StoryPicture } from './StoryPicture.tsx';
 import { StoryStrip } from './StoryStrip.tsx';
 import { StoryTracks } from './StoryTracks.tsx';
 import { levelsOf, type Scene, showsRule, useScene, type View } from './use-scene.ts';
+import { MeasuredBeside, Timing } from './Timing.tsx';
+import { TimingDials } from './TimingDials.tsx';
 import styles from './Stage.module.css';
 
 const EVENT_MS = 1_200;
@@ -43,6 +45,12 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
   if (script.maskIndex !== undefined || !script.lines.slice(0, script.endIndex).some(isReadLine))
     return null;
   const [level, against] = levelsOf(script, view);
+  const toLab = onLab && (
+    <TouchButton variant="plain" onClick={() => onLab(level)}>
+      Open in the Lab
+    </TouchButton>
+  );
+  if (script.timing !== undefined) return <span className={styles['tools']}>{toLab}</span>;
   const other = ([script.against, 'causal-cut', 'lww'] as const).find(
     (each) => each !== undefined && each !== level,
   );
@@ -80,11 +88,7 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
       >
         <ListOrdered size={15} aria-hidden /> Read rule
       </TouchButton>
-      {onLab && (
-        <TouchButton variant="plain" onClick={() => onLab(level)}>
-          Open in the Lab
-        </TouchButton>
-      )}
+      {toLab}
     </span>
   );
 }
@@ -141,6 +145,15 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
   if (scene === undefined || scene.rows.length === 0) return null;
   const { stories } = scene;
+  const { timing } = scene.script;
+  if (timing !== undefined && stories[0] !== undefined)
+    return (
+      <div className={styles['stage']}>
+        {isNarrow && <TimingDials block={timing} />}
+        <Timing block={timing} script={scene.script} story={stories[0]} />
+        <MeasuredBeside block={timing} />
+      </div>
+    );
   const isMasked = scene.script.maskIndex !== undefined;
   const hasRule = showsRule(scene.script, view);
   // Two levels show the rule of the chosen one.

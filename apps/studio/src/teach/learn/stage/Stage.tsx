@@ -9,6 +9,8 @@ import { scriptOf } from './script.ts';
 import { Reasons } from './Reasons.tsx';
 import { ScriptStage, type StageControls, StageTools } from './ScriptStage.tsx';
 import { useScene, type View } from './use-scene.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
+import { TimingDials } from './TimingDials.tsx';
 
 export interface StagePlace extends View {
   /** Counts from 1. */
@@ -71,6 +73,8 @@ export function StageButtons(props: StageProps) {
 export function StageReasons(props: StageProps) {
   const { script, view, onChange } = useControls(props);
   const { scene } = useScene(script, view);
+  const isNarrow = useIsNarrow();
+  if (script.timing !== undefined) return !isNarrow && <TimingDials block={script.timing} />;
   return (
     scene?.script === script &&
     script.maskIndex === undefined && <Reasons {...{ scene, view, onChange }} />

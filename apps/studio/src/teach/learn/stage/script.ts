@@ -1,6 +1,12 @@
 /** The part of a story that one step of a lesson shows. Pure. */
 import type { ConsistencyLevel } from '@stormglass/core';
-import { type Lesson, type StoryLine, storiesOf, type VersionsBlock } from '@stormglass/lessons';
+import {
+  type Lesson,
+  type StoryLine,
+  storiesOf,
+  type TimingBlock,
+  type VersionsBlock,
+} from '@stormglass/lessons';
 
 /** Indexes count `lines` from 0. */
 export interface Script {
@@ -19,6 +25,8 @@ export interface Script {
   readonly isBeforeQuestion?: boolean;
   readonly versions?: VersionsBlock | undefined;
   readonly opensRule?: boolean | undefined;
+  /** The step shows the times of runs in place of the picture. */
+  readonly timing?: TimingBlock | undefined;
 }
 
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
@@ -58,6 +66,7 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     maskIndex: hasQuestion && isAnswerHidden ? askedIndex : undefined,
     versions: lesson.steps[step - 1]?.versions,
     opensRule: lesson.steps[step - 1]?.opensRule,
+    timing: lesson.steps[step - 1]?.timing,
     isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

@@ -26,8 +26,8 @@ export interface Scene {
 }
 
 export function levelsOf(script: Script, view: View): [ConsistencyLevel, ConsistencyLevel] {
-  // Another level could answer the question.
-  if (script.maskIndex !== undefined) return [script.level, script.level];
+  // Another level could answer the question, and stated times hold only at the story's own.
+  if (script.maskIndex !== undefined || script.timing) return [script.level, script.level];
   const level = view.level ?? script.level;
   return [level, view.against ?? script.against ?? level];
 }
@@ -35,6 +35,7 @@ export function levelsOf(script: Script, view: View): [ConsistencyLevel, Consist
 /** An open question hides the rule, which would answer it. */
 export const showsRule = (script: Script, view: View): boolean =>
   script.maskIndex === undefined &&
+  script.timing === undefined &&
   (view.why ?? (script.opensRule === true && view.show !== 'cut'));
 
 export async function playScene(script: Script, view: View): Promise<Scene> {
