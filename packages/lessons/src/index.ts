@@ -52,3 +52,13 @@ export {
   timeRun,
   timeText,
 } from './story/timing.ts';
+export {
+  isLectureText,
+  type Lecture,
+  type LectureItem,
+  type LectureLink,
+  type LecturePart,
+  type LessonLink,
+  minutesOf,
+  partsOf,
+} from './format/lecture.ts';

@@ -10,6 +10,7 @@ import { refusesUnknownParameters } from './unknown-input.ts';
 type JsonObject = Readonly<Record<string, unknown>>;
 
 const TEXT_TYPES = new Map([
+  ['/api/v1/lectures/{id}', 'text/markdown'],
   ['/api/v1/lessons/{id}', 'text/markdown'],
   ['/api/v1/lessons/{id}/solutions', 'text/plain'],
   ['/metrics', 'text/plain'],

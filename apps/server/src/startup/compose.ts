@@ -40,6 +40,7 @@ import type { Term } from '../api/forwarding/request-router.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { addEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { usageOfBodies } from '../http/receive-request.ts';
+import { LectureStore } from '../class/lessons/lecture-store.ts';
 import { LessonStore } from '../class/lessons/lesson-store.ts';
 import { Solutions } from '../class/lessons/solutions.ts';
 import { liveStream } from '../api/live/socket.ts';
@@ -80,6 +81,7 @@ import { keyLookupRoute } from '../api/routes/key-lookups.ts';
 import { keyReplicaRoutes } from '../api/routes/key-replicas.ts';
 import { keyRoutes } from '../api/routes/keys.ts';
 import { leadRoutes } from '../api/routes/lead.ts';
+import { lectureRoutes } from '../api/routes/lectures.ts';
 import { lessonRoutes } from '../api/routes/lessons.ts';
 import { meRoutes, personalLinkRoutes } from '../api/routes/me.ts';
 import { addOpenApi } from '../api/routes/openapi.ts';
@@ -249,6 +251,7 @@ function makeContext(
     signIns,
     classHooks,
     lessons: new LessonStore(cluster),
+    lectures: new LectureStore(cluster),
     solutions,
     metrics,
     nowMs,
@@ -402,6 +405,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...tokenRoutes(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),
+    ...lectureRoutes(context),
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...classRoutes(classroom, context.cluster),
@@ -451,7 +455,7 @@ const servicesOfMachine = (
 ];
 
 function servicesOfController(
-  { cluster, signIns, cipher, lessons, solutions, spaces, holds }: ServerContext,
+  { cluster, signIns, cipher, lessons, lectures, solutions, spaces, holds }: ServerContext,
   { classroom, telemetry, autoscaler, compactions }: Parts,
   startsOnHold = false,
 ): readonly Service[] {
@@ -462,9 +466,9 @@ function servicesOfController(
       start: (term) =>
         Promise.all([
           cipher.lead(term),
-          ...[signIns, lessons, solutions].map((tables) => tables.load(term)),
+          ...[signIns, lessons, lectures, solutions].map((tables) => tables.load(term)),
         ]),
-      stop: () => Promise.all([lessons.close(), solutions.close()]),
+      stop: () => Promise.all([lessons.close(), lectures.close(), solutions.close()]),
     },
     { start: (term) => classroom.load(term) },
     {

@@ -14,7 +14,7 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['\\w+ /sign-in', 'nothing'],
   ['\\w+ /me(/link)?$', 'follow'],
   [
-    'GET /(openapi.json|docs|events|lead|questions/x|lessons|lessons/x|spaces|spaces/class)$',
+    'GET /(openapi.json|docs|events|lead|questions/x|lessons|lessons/x|lectures|lectures/x|spaces|spaces/class)$',
     'follow',
   ],
   ['PUT /(questions|lessons)/x/mine$', 'follow'],
@@ -26,7 +26,7 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
   ['POST (/spaces/class)?/(key-lookups|key-summaries|query|count)$', 'follow'],
   [`\\w+ /${IN_SPACE}`, 'edit'],
-  ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons)', 'present'],
+  ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons|lectures)', 'present'],
   ['GET /class$', 'present'],
   ['GET /cluster/history$', 'follow'],
   ['POST /cluster/workers/x/kill$', 'present'],

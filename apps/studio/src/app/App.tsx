@@ -78,11 +78,17 @@ const FindingSections = lazyComponent(
 const WhyScreen = lazyComponent(async () => (await import('../teach/why/WhyScreen.tsx')).WhyScreen);
 const LabScreen = lazyComponent(async () => (await import('../teach/lab/LabScreen.tsx')).LabScreen);
 
+const LectureBand = lazyComponent(
+  async () => (await import('./lecture/LectureBand.tsx')).LectureBand,
+);
+
 /** The manual needs no sign-in, and nor does the Lab, unless it is about to load from the server. */
 export function App() {
   const [isLab] = useRoute('/lab');
   const [isManual, manual] = useRoute('/manual/*?');
   const [query] = useSearchParams();
+  const [isLive, live] = useRoute('/d/:name/live');
+  const lecture = isLab || isLive ? query.get('lecture') : null;
   const isFromServer = ['dag', 'function', 'run'].some((name) => query.has(name));
   return (
     <SignInGate isOpen={isManual || (isLab && !isFromServer)}>
@@ -95,6 +101,11 @@ export function App() {
           <ServerScreens />
           <BundleDrop />
         </>
+      )}
+      {lecture !== null && (
+        <Suspense>
+          <LectureBand id={lecture} item={Number(query.get('item')) || 1} dag={live?.name} />
+        </Suspense>
       )}
     </SignInGate>
   );

@@ -29,6 +29,8 @@ export const leadPlace = z.looseObject({
       show: text,
     }),
   ),
+  /** An item of a lecture that is neither a lesson nor a round. `item` and `slide` count from 1. */
+  lecture: optional(z.looseObject({ id: z.string(), item: index, slide: optional(index) })),
   /** An experiment of the Lab. `link` is the fragment of its link, from `#x=` on. */
   lab: optional(z.looseObject({ link: z.string() })),
   space: text,

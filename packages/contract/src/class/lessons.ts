@@ -35,6 +35,23 @@ export const lessonList = z.array(
   }),
 );
 
+export const lectureSummary = z.object({
+  id: z.string(),
+  title: z.string(),
+  goal: z.string().optional(),
+  minutes: z.number(),
+  parts: z.array(z.object({ title: z.string(), minutes: z.number() })),
+  /** False for an uploaded lecture, also where it replaces a built-in one. */
+  isBuiltIn: z.boolean(),
+});
+export type LectureSummary = z.infer<typeof lectureSummary>;
+export const lectureList = z.array(lectureSummary);
+export const lectureDetail = lectureSummary.extend({
+  ...lessonBody.shape,
+  /** The lecture as this server's player takes it. Its shape may change with any release. */
+  parsed: z.unknown().optional(),
+});
+
 /** `verdict` and `ways` are what the person's browser reports. The server does not check them. */
 export const solutionBody = z.strictObject({
   solution: z.string(),

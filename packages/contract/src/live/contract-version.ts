@@ -88,6 +88,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A DAG may have `respondWith`.
  *     `cache.refused`; a read names the requirements that it has `raised`.
  *     `traffic` counts the trips that hits have `spared`.
+ *     Lectures; a lead may be at an item of a `lecture`.
  */
 export const CONTRACT_VERSION = 23;
 

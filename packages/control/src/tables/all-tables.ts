@@ -29,6 +29,7 @@ import {
   questionRecord,
   roundRecord,
   signInRecord,
+  storedLecture,
   storedLesson,
   storedSolution,
 } from './class-records.ts';
@@ -96,6 +97,7 @@ export const TABLES = {
   questions: optimistic('class/question/', 'Questions', questionRecord, (one) => one.rank),
   rounds: optimistic('class/round/', 'Rounds', roundRecord, (one) => one.round),
   lessons: optimistic('lessons/', 'Lessons', storedLesson),
+  lectures: optimistic('lectures/', 'Lectures', storedLecture),
   solutions: optimistic('solutions/', 'Solutions', storedSolution),
 };
 

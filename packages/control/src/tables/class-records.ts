@@ -117,5 +117,7 @@ export type Round = z.infer<typeof roundRecord>;
 export const storedLesson = z.object({ text: z.string(), ways: z.number() });
 export type StoredLesson = z.infer<typeof storedLesson>;
 
+export const storedLecture = z.object({ text: z.string() });
+
 export const storedSolution = z.object({ lesson: z.string(), detail: solutionDetail });
 export type StoredSolution = z.infer<typeof storedSolution>;

@@ -6,8 +6,16 @@ import { analyzeFunction } from '@stormglass/functions/source';
 import { checkLesson } from '../check/check-lesson.ts';
 import type { CheckedTry } from '../check/check-task.ts';
 import type { SearchResult } from '../story/search-result.ts';
-import { builtInPaths } from './built-in.ts';
-import { filesAt, problemLines, readLessonText, userPath } from './files.ts';
+import { builtInLecturePaths, builtInPaths } from './built-in.ts';
+import {
+  checkedLecture,
+  filesAt,
+  lessonsBeside,
+  problemLines,
+  readLessonText,
+  userPath,
+} from './files.ts';
+import { isLectureText, minutesOf } from '../format/lecture.ts';
 
 function resultWords(result: SearchResult): string {
   const place = 'variant' in result ? ` in the variant "${result.variant}"` : '';
@@ -33,19 +41,41 @@ function tryLine({ title, isRight, result, brokenRuns }: CheckedTry, ordinaryRun
   return `  ${isRight ? 'right' : 'wrong'}  ${title}: ${resultWords(result)}${runs}`;
 }
 
-/** Returns the exit code. Without names it checks the built-in lessons. */
+/** Returns the number of problems. */
+function checkLectureFile(path: string, text: string, beside: readonly string[]): number {
+  const checked = checkedLecture(text, lessonsBeside(beside));
+  if (!checked.ok) {
+    console.log(problemLines(path, checked.problems));
+    return checked.problems.length;
+  }
+  const { title, items } = checked.lecture;
+  console.log(
+    `${path}: ${title}, a lecture of ${items.length} item${items.length === 1 ? '' : 's'} and ${minutesOf(items)} minutes`,
+  );
+  return 0;
+}
+
+/** Returns the exit code. Without names it checks the built-in lessons and lectures. */
 export async function checkCommand(
   names: readonly string[],
   ordinaryRuns: number,
 ): Promise<number> {
   const paths =
     names.length === 0
-      ? builtInPaths().map((path) => relative(userPath('.'), path))
+      ? [...builtInPaths(), ...builtInLecturePaths()].map((path) => relative(userPath('.'), path))
       : names.flatMap((name) => filesAt(name, '.md'));
   // All files are read first, so that a wrong name is reported before the long part.
   const files = paths.map((path) => ({ path, text: readLessonText(path) }));
   let count = 0;
   for (const { path, text } of files) {
+    if (isLectureText(text)) {
+      count += checkLectureFile(
+        path,
+        text,
+        files.map((file) => file.text),
+      );
+      continue;
+    }
     const { lesson, problems, warnings, tries, assumptions } = await checkLesson(text, {
       analyzeFunction,
       ordinaryRuns,

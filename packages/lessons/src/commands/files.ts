@@ -6,7 +6,9 @@ import { join, resolve } from 'node:path';
 import { decodeText } from '@stormglass/core';
 import type { LessonProblem } from '../format/lesson.ts';
 import { parseLesson } from '../read/parse-lesson.ts';
-import { builtInLessons, type LessonFile } from './built-in.ts';
+import { builtInLectures, builtInLessons, type LessonFile } from './built-in.ts';
+import { isLectureText } from '../format/lecture.ts';
+import { missingIn, type ParsedLecture, parseLecture } from '../read/parse-lecture.ts';
 
 /** A mistake of the user, which is printed without a stack and ends the command with code 2. */
 export class CommandError extends Error {}
@@ -61,7 +63,7 @@ export function readTextFile(path: string): TextFile {
   }
 }
 
-/** Reads the lesson file of that path, or else the built-in lesson of that id or number. */
+/** Reads the lesson file of that path, or else the built-in lesson or lecture of that id or number. */
 export function readLessonText(name: string): string {
   if (kindOf(name) === 'file' || /[./]/u.test(name)) {
     const file = readTextFile(name);
@@ -70,7 +72,8 @@ export function readLessonText(name: string): string {
   }
   const all = builtInLessons();
   const found = all.find(({ lesson }) => lesson.id === name || lesson.number === Number(name));
-  if (found !== undefined) return found.text;
+  const { text } = found ?? builtInLectures().find(({ lecture }) => lecture.id === name) ?? {};
+  if (text !== undefined) return text;
   const ids = all.map(({ lesson }) => lesson.id).join(', ');
   throw new CommandError(`There is no lesson "${name}". Name a file, or one of: ${ids}.`);
 }
@@ -83,4 +86,27 @@ export function readLesson(name: string, parse = parseLesson): LessonFile {
   const parsed = parse(text);
   if (parsed.ok) return { lesson: parsed.lesson, text };
   throw new CommandError(problemLines(name, parsed.problems));
+}
+
+/** The lessons that a lecture can link to: the built-in ones, and in their place those among these files. */
+export function lessonsBeside(texts: readonly string[]): ReadonlyMap<string, LessonFile> {
+  const own = texts
+    .filter((text) => !isLectureText(text))
+    .flatMap((text) => {
+      const parsed = parseLesson(text);
+      return parsed.ok ? { lesson: parsed.lesson, text } : [];
+    });
+  return new Map([...builtInLessons(), ...own].map((file) => [file.lesson.id, file]));
+}
+
+/** The lecture, or the problems of its file and of its links to lessons. */
+export function checkedLecture(
+  text: string,
+  lessons: ReadonlyMap<string, LessonFile>,
+): ParsedLecture {
+  const parsed = parseLecture(text);
+  const problems = parsed.ok
+    ? missingIn(parsed.lecture, (id) => lessons.get(id)?.lesson.steps.length)
+    : [];
+  return problems.length > 0 ? { ok: false, problems } : parsed;
 }

@@ -15,6 +15,7 @@ const USAGE = `Usage: ${isInstalled ? 'stormglass lesson' : 'npm run lesson --'}
   pack [--out PATH] LESSON…       writes ID.html, which plays the lesson from a disk, without a network
 
 LESSON is a file, or the id or number of a built-in lesson. A folder stands for its files.
+check and pack take lectures too. A lecture may link to the built-in lessons, and to those named with it.
 Exit code: 0 all is true or holds, 1 something is untrue or does not hold, 2 unreadable or not allowed.`;
 
 const options = {

@@ -3,6 +3,13 @@
  * map holds each as a data URL. The file's policy forbids every request.
  */
 import type { DeliveredLesson } from '../format/lesson.ts';
+import type { Lecture } from '../format/lecture.ts';
+
+/** One lesson, or a lecture with the lessons that it plays. */
+export interface PackedContent {
+  readonly lessons: readonly DeliveredLesson[];
+  readonly lecture?: Lecture;
+}
 
 type ReadAsset = (path: string) => Promise<string>;
 
@@ -49,7 +56,7 @@ async function importMap(entry: string, read: ReadAsset): Promise<Record<string,
 
 /** `page` is the built learn.html, or its head. Rejects if `read` fails for a part that lessons need. */
 export async function packLesson(
-  lesson: DeliveredLesson,
+  { lessons, lecture }: PackedContent,
   page: string,
   read: ReadAsset,
 ): Promise<string> {
@@ -70,7 +77,7 @@ export async function packLesson(
 <style>${style}</style>
 <div id="root"></div>
 <noscript>This lesson needs JavaScript. Open the file in a browser.</noscript>
-<script type="application/json" id="lessons">${embed([lesson])}</script>
+<script type="application/json" id="lessons">${embed(lessons)}</script>${lecture ? `\n<script type="application/json" id="lecture">${embed(lecture)}</script>` : ''}
 <script type="application/json" id="engine-source">${embed(engine)}</script>
 <script type="importmap">${embed({ imports })}</script>
 <script type="module">import "${entry}";</script>

@@ -43,27 +43,36 @@ export const widthOf = (lines: readonly Line[]): number =>
     ...lines.map(({ text }) => (/:\/\/|<!--|`/u.test(text) ? 0 : text.length)),
   );
 
+/**
+ * The file's lines, its head, and the Markdown below that. `undefined` without a head.
+ * @param fields those that the head must have, for the message
+ */
+export function splitHead(file: string, fields: string, report: Report) {
+  const lines = untrimmedLinesOf(file);
+  const start = lines.findIndex(({ text }) => text.trim() !== '');
+  const end = lines.findIndex(({ text }, at) => at > start && /^(?:\s*---|\.\.\.)\s*$/u.test(text));
+  if (lines[start]?.text.trim() === '---' && end !== -1)
+    return { lines, head: lines.slice(start + 1, end), nodes: parseMarkdown(lines.slice(end + 1)) };
+  report(
+    Math.max(start, 0) + 1,
+    `The head is missing or not closed. Begin with ${fields} between two lines "---".`,
+  );
+  return undefined;
+}
+
 /** Returns `undefined` after a mistake that makes the rest of the file unreadable. */
 export function outlineOf(
   file: string,
   isSectionTitle: (title: string) => boolean,
   report: Report,
 ): Outline | undefined {
-  const lines = untrimmedLinesOf(file);
-  const start = lines.findIndex(({ text }) => text.trim() !== '');
-  const end = lines.findIndex(({ text }, at) => at > start && /^(?:\s*---|\.\.\.)\s*$/u.test(text));
-  if (lines[start]?.text.trim() !== '---' || end === -1) {
-    report(
-      Math.max(start, 0) + 1,
-      'The head is missing or not closed. Begin with id, title, minutes and goal between two lines "---".',
-    );
-    return undefined;
-  }
-  const nodes = parseMarkdown(lines.slice(end + 1));
+  const split = splitHead(file, 'id, title, minutes and goal', report);
+  if (split === undefined) return undefined;
+  const { lines, head, nodes } = split;
   const sections = sectionsOf(nodes, lines, isSectionTitle, report);
   if (sections === undefined) return undefined;
   reportUnshown(nodes, report);
-  return { head: lines.slice(start + 1, end), sections };
+  return { head, sections };
 }
 
 function sectionsOf(

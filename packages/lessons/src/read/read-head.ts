@@ -1,10 +1,11 @@
 /**
- * Reads the YAML at the top of a lesson. Other names, such as `author`, are ignored.
+ * Reads the YAML at the top of a lesson or a lecture. Other names, such as `author`, are ignored.
  */
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import type { Lesson } from '../format/lesson.ts';
 import { type Line, quoted, type Report, singleSpaced } from '../format/text.ts';
 import { readPhrase } from './read-prose.ts';
+import type { Lecture } from '../format/lecture.ts';
 
 type Head = Pick<Lesson, 'id' | 'number' | 'title' | 'minutes' | 'goal' | 'people' | 'language'>;
 
@@ -13,6 +14,7 @@ export const isLessonId = (text: string): boolean => ID_PATTERN.test(text);
 
 const forms = new Map<string, readonly [RegExp, string]>([
   ['id', [ID_PATTERN, 'up to 64 small letters, digits and hyphens']],
+  ['lecture', [ID_PATTERN, 'up to 64 small letters, digits and hyphens']],
   ['lesson', [/^\d{1,4}$/u, 'a whole number, such as 3']],
   ['minutes', [/^[1-9]\d{0,2}$/u, 'a whole number, such as 8']],
   ['title', [/^.{1,200}$/u, 'up to 200 characters']],
@@ -20,7 +22,8 @@ const forms = new Map<string, readonly [RegExp, string]>([
 ]);
 
 const textFields = ['title', 'goal', 'people'];
-const knownFields = new Set([...forms.keys(), ...textFields]);
+const lessonFields = new Set(['id', 'lesson', 'minutes', 'language', ...textFields]);
+const lectureFields = new Set(['lecture', 'title', 'goal', 'language']);
 
 const FIELD = /^([\w-]+)\s*:\s*(.*)$/u;
 const isRemark = (text: string): boolean => /^\s*(?:$|#)/u.test(text);
@@ -78,7 +81,11 @@ function parseHead(texts: readonly string[]) {
 }
 
 /** Returns `undefined` if the head is no YAML. */
-function readFields(lines: readonly Line[], report: Report): Map<string, string> | undefined {
+function readFields(
+  lines: readonly Line[],
+  report: Report,
+  known: ReadonlySet<string>,
+): Map<string, string> | undefined {
   const texts = lines.map(({ text }) => text.replaceAll(/\s/gu, ' ').trimEnd());
   const { document, lineCounter } = parseHead(texts);
   const lineAt = (offset = 0): number =>
@@ -92,7 +99,7 @@ function readFields(lines: readonly Line[], report: Report): Map<string, string>
   const fields = new Map<string, string>();
   for (const { key, value: node } of isMap(document.contents) ? document.contents.items : []) {
     const name = textIn(key, '', document)?.toLowerCase() ?? '';
-    if (!knownFields.has(name)) continue;
+    if (!known.has(name)) continue;
     const value = textIn(node, name, document);
     const lineNumber = lineAt(isScalar(key) ? key.range?.[0] : 0);
     const [pattern, form] = forms.get(name) ?? [];
@@ -106,14 +113,34 @@ function readFields(lines: readonly Line[], report: Report): Map<string, string>
   return fields;
 }
 
-export function readHead(lines: readonly Line[], report: Report): Head {
-  const fields = readFields(lines, report);
-  const required = (name: string): string => {
-    const value = fields?.get(name) ?? '';
-    if (value === '' && fields !== undefined)
-      report(1, `The head has no ${name}. Add a line "${name}: …".`);
-    return value;
+function readRequired(
+  fields: ReadonlyMap<string, string> | undefined,
+  name: string,
+  report: Report,
+): string {
+  const value = fields?.get(name) ?? '';
+  if (value === '' && fields !== undefined)
+    report(1, `The head has no ${name}. Add a line "${name}: …".`);
+  return value;
+}
+
+export function readLectureHead(
+  lines: readonly Line[],
+  report: Report,
+): Pick<Lecture, 'id' | 'title' | 'goal' | 'language'> {
+  const fields = readFields(lines, report, lectureFields);
+  const [goal, language] = [fields?.get('goal'), fields?.get('language')];
+  return {
+    id: readRequired(fields, 'lecture', report),
+    title: readRequired(fields, 'title', report),
+    ...(goal !== undefined && { goal }),
+    ...(language !== undefined && { language }),
   };
+}
+
+export function readHead(lines: readonly Line[], report: Report): Head {
+  const fields = readFields(lines, report, lessonFields);
+  const required = (name: string): string => readRequired(fields, name, report);
   const [number, people, language] = ['lesson', 'people', 'language'].map((name) =>
     fields?.get(name),
   );

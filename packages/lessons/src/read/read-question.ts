@@ -55,7 +55,7 @@ function reportJoined(items: readonly MarkdownNode[], fileWidth: number, report:
 }
 
 export function readQuestion(
-  { nodes, width }: Section,
+  { nodes, width }: Pick<Section, 'nodes' | 'width'>,
   report: Report,
 ): Pick<Step, 'prose' | 'answers'> {
   const items = nodes.filter(isList).flatMap(({ children }) => children.filter(isAnswer));

@@ -12,7 +12,7 @@ import {
   uploadedLesson,
 } from '@stormglass/contract';
 import { shown } from '@stormglass/control';
-import { formatSolutionList, type LessonProblem } from '@stormglass/lessons';
+import { formatSolutionList, isLectureText, type LessonProblem } from '@stormglass/lessons';
 import { isLessonId, LESSON_LENGTH_MAX, parseLesson } from '@stormglass/lessons/read';
 import {
   answerResult,
@@ -40,14 +40,14 @@ const path = '/api/v1/lessons/{id}';
 /** The indent excludes every line end at which `^` matches, or a run of them would take quadratic time. */
 const ID_LINE = /^[^\S\r\n\u2028\u2029]*id\s*:.*/imu;
 
-const textAnswer = (type: string, text: string): HttpAnswer => ({
+export const textAnswer = (type: string, text: string): HttpAnswer => ({
   kind: 'text',
   status: 200,
   type: `${type}; charset=utf-8`,
   text,
 });
 
-function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
+export function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
   const [first, ...others] = problems;
   const more = others.length === 0 ? '' : ` (And ${others.length} more, see problems.)`;
   return refuse(
@@ -87,6 +87,10 @@ async function upload(
     const detail = `A lesson has at most ${LESSON_LENGTH_MAX} characters. Split this one.`;
     return refuse(problemFor('body-too-large', detail));
   }
+  if (isLectureText(text))
+    return refuseUntrue([
+      { line: 1, detail: 'The head has no id, and names a lecture. Send it to /api/v1/lectures.' },
+    ]);
   const result = await lessons.checker.check(text);
   if (!result.ok) return refuseFailure(result.failure);
   const checked = result.value;

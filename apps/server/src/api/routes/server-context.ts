@@ -3,6 +3,7 @@
  */
 import type { SignIns } from '../../class/access/sign-ins.ts';
 import type { ClassHooks } from '../../class/classroom/class-hooks.ts';
+import type { LectureStore } from '../../class/lessons/lecture-store.ts';
 import type { LessonStore } from '../../class/lessons/lesson-store.ts';
 import type { Solutions } from '../../class/lessons/solutions.ts';
 import type { Metrics } from '../../adapters/metrics/metrics.ts';
@@ -17,6 +18,7 @@ export interface ServerContext extends SpaceServices {
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
   readonly lessons: LessonStore;
+  readonly lectures: LectureStore;
   readonly solutions: Solutions;
   /** Calls `wake` after the delay. Returns a function that cancels the timer. */
   readonly after: (delayMs: number, wake: () => void) => () => void;

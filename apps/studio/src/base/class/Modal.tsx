@@ -1,6 +1,6 @@
 /** A modal dialog on the browser's own element, since the light pages have no room for React Aria. */
 import { X } from 'lucide-react';
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import styles from './Modal.module.css';
 
@@ -11,6 +11,8 @@ interface ModalProps {
   /** The codes of keys that close the dialog, besides Esc. */
   readonly closingKeys?: readonly string[];
   readonly onClose: () => void;
+  /** No key leaves the dialog, so whoever needs one gets it here. */
+  readonly onKey?: (event: KeyboardEvent) => void;
   readonly children: ReactNode;
 }
 
@@ -18,7 +20,7 @@ export function Modal(props: ModalProps) {
   return createPortal(<OpenDialog {...props} />, document.body);
 }
 
-function OpenDialog({ title, size = 'small', closingKeys, onClose, children }: ModalProps) {
+function OpenDialog({ title, size = 'small', closingKeys, onClose, onKey, children }: ModalProps) {
   const ref = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const dialog = ref.current;
@@ -40,6 +42,7 @@ function OpenDialog({ title, size = 'small', closingKeys, onClose, children }: M
       onKeyDown={(event) => {
         event.stopPropagation();
         if (closingKeys?.includes(event.code)) onClose();
+        else onKey?.(event);
       }}
     >
       {size === 'small' && <h2>{title}</h2>}

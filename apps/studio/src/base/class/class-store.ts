@@ -67,6 +67,7 @@ export function freeQuestionOf({ question, lead }: ClassState): QuestionState | 
   const isDone =
     question.status === 'shown' ||
     lead?.at?.lesson !== undefined ||
+    lead?.at?.lecture !== undefined ||
     lead?.at?.buy === true ||
     lead?.at?.isPaused === true;
   return isDone && isPassed ? undefined : question;

@@ -15,12 +15,14 @@ function address(
   return fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`;
 }
 
-/** `undefined` for a place that names no lesson, round, Lab, DAG or run. */
+/** `undefined` for a place that names no lesson, lecture, round, Lab, DAG or run. */
 export function leadAddress(at: LeadPlace): string | undefined {
   if (at.lesson !== undefined) {
     const { id, step, event, level, against } = at.lesson;
     return address(['learn', id], { step, event, level, against });
   }
+  if (at.lecture !== undefined)
+    return address(['learn', at.lecture.id], { item: at.lecture.item, step: at.lecture.slide });
   if (at.buy === true) return address(['learn'], { buy: 1 });
   // Only the fragment comes from the presenter, so a place cannot lead to another page.
   if (at.lab !== undefined) return `${LED_LAB_PATH}#${at.lab.link.replace(/^#/u, '')}`;

@@ -102,15 +102,29 @@ interface StacksProps {
   readonly stacks: readonly Stack[];
   readonly chosen: string | undefined;
   readonly onChoose: (id: string) => void;
-  /** Says what had no room. */
-  readonly rest?: string | undefined;
+  /** Those whose stacks had no room. They stand in one list, so that everybody finds their name. */
+  readonly rest?: Stack['members'] | undefined;
 }
 
 /** The names of a column. A larger stack gets wider. */
 const COLUMN_NAMES = 3;
 
+const Members = ({ members, isLow }: Pick<Stack, 'members'> & { readonly isLow: boolean }) =>
+  members.map(({ name, status }, at) => (
+    <li key={at} data-status={status}>
+      {status === 'counted' && <Mark kind="write" />}
+      {status === 'lost' && <Mark kind="lost" />}
+      <span className="ellipsis" title={name}>
+        {name}
+      </span>{' '}
+      <small className={status === 'counted' && !isLow ? undefined : 'visually-hidden'}>
+        {status}
+      </small>
+    </li>
+  ));
+
 /** For the store's floor. A stack's anchor is `stack-<id>`. */
-export function Stacks({ stacks, chosen, onChoose, rest }: StacksProps) {
+export function Stacks({ stacks, chosen, onChoose, rest = [] }: StacksProps) {
   const isLow = stacks.length > 6 && stacks.every(({ members }) => members.length === 1);
   return (
     <ol aria-label="Stacks" className={styles['stacks']} data-low={isLow || undefined}>
@@ -133,23 +147,18 @@ export function Stacks({ stacks, chosen, onChoose, rest }: StacksProps) {
               <b>{to}</b>
             </button>
             <ul style={{ gridTemplateColumns: `repeat(${columns}, auto)` }}>
-              {members.map(({ name, status }, at) => (
-                <li key={at} data-status={status}>
-                  {status === 'counted' && <Mark kind="write" />}
-                  {status === 'lost' && <Mark kind="lost" />}
-                  <span className="ellipsis" title={name}>
-                    {name}
-                  </span>{' '}
-                  <small className={status === 'counted' && !isLow ? undefined : 'visually-hidden'}>
-                    {status}
-                  </small>
-                </li>
-              ))}
+              <Members members={members} isLow={isLow} />
             </ul>
           </li>
         );
       })}
-      {rest !== undefined && <li data-rest>{rest}</li>}
+      {rest.length > 0 && (
+        <li data-rest>
+          <ul aria-label="In earlier stacks">
+            <Members members={rest} isLow />
+          </ul>
+        </li>
+      )}
     </ol>
   );
 }

@@ -8,7 +8,7 @@ import { Suspense } from '../../base/ui/Suspense.tsx';
 import { gotText } from './code/deeds.ts';
 import { shownValuesOf } from './panel/shown-values.ts';
 import { isConflict } from './scene.ts';
-import { lastOf, type Letter, type Stop } from './two-runs.ts';
+import { lastOf, type Stop } from './two-runs.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import type { TwoRuns } from './use-two-runs.ts';
 import { decidingLineOf } from '../../base/step-picture/read-rule.ts';
@@ -23,7 +23,7 @@ export function explainedOf(head: Moment, past: readonly Stop[]): Moment {
 interface HeadlineLinksProps {
   readonly timeline: Timeline;
   readonly explained: Moment;
-  readonly letter: Letter | undefined;
+  readonly letter: string | undefined;
   readonly isRuleOpen: boolean;
   readonly isPanelOpen: boolean;
   readonly onRule: () => void;

@@ -257,7 +257,7 @@ export function Stepper(props: StepperProps) {
           <HeadlineLinks
             timeline={timeline}
             explained={explained}
-            letter={walked?.now.side.letter}
+            letter={walked?.now.side.name}
             isRuleOpen={isRuleOpen}
             isPanelOpen={hasReason}
             onRule={toggleRule}
@@ -328,7 +328,13 @@ export function Stepper(props: StepperProps) {
           <>
             <Transport isPlaying={player.isPlaying} onPlay={togglePlay} />
             {two ? (
-              <TracksOfTwo stops={two.stops} current={two.at} lost={two.lost} onSelect={toStep} />
+              <TracksOfTwo
+                sides={two.sides}
+                stops={two.stops}
+                current={two.at}
+                lost={two.lost}
+                onSelect={toStep}
+              />
             ) : (
               <TracksOfOne
                 graph={run.graph}

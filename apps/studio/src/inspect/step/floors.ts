@@ -166,8 +166,8 @@ export function floorsOfTwo(
     ];
     const commit = lastOf(past, side, 'storage.merged', undefined);
     const isCommitted = write !== undefined && commit !== undefined && commit.index > write.index;
-    const written = write && writeOf(write, side.letter, isCommitted);
-    const got = read && heldOf(read, side.letter, `the copy that ${side.letter} got`);
+    const written = write && writeOf(write, side.name, isCommitted);
+    const got = read && heldOf(read, side.name, `the copy that ${side.name} got`);
     const first = side.timeline.byKey.get(key)?.find((one) => one.isOwn && workerOf(one) !== '');
     const worker = [write, read, first].flatMap((one) => (one ? workerOf(one) : []))[0];
     // Beside another run's commit, only the copy that missed it still matters.
@@ -205,7 +205,7 @@ export function floorsOfTwo(
   const [older, newer] = [stale?.[0]?.got, stale?.[1]?.written];
   const letterOf = ({ record }: Moment) =>
     sides.find(({ trace }) => 'invocation' in record && trace.invocation === record.invocation)
-      ?.letter ?? '';
+      ?.name ?? '';
   return {
     key,
     caches,

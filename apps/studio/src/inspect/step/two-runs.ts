@@ -10,10 +10,12 @@ import {
 import { whereText } from '../../base/text/query-text.ts';
 import { deedOf } from './code/deeds.ts';
 
-export type Letter = 'A' | 'B';
+type Letter = 'A' | 'B';
 
 export interface Side {
   readonly letter: Letter;
+  /** The letter, or the person whose run it is if a class's wall has opened the two. */
+  readonly name: string;
   readonly trace: InvocationTrace;
   readonly timeline: Timeline;
 }
@@ -97,9 +99,14 @@ export function stopText({ moment }: Stop, isLost: boolean): string {
 
 export type LetterSentence = readonly (
   | string
-  | { readonly letter: Letter }
+  | { readonly letter: string; readonly index: number }
   | { readonly key: string }
 )[];
+
+export const badgeOf = ({ letter, name }: Side) => ({
+  letter: name,
+  index: Number(letter === 'B'),
+});
 
 /** @param past the stops up to the one that the sentence is about */
 export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean): LetterSentence {
@@ -107,7 +114,7 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
   if (stop === undefined) return [];
   const { side, moment } = stop;
   const { record, key } = moment;
-  const [who, whom] = [{ letter: side.letter }, { letter: other.letter }];
+  const [who, whom] = [badgeOf(side), badgeOf(other)];
   if (record.kind === 'commit.refused') return ['The store refuses the commit of ', who, '.'];
   if (isScan(record)) {
     const where = record.kind === 'keys.queried' ? whereText(record.where) : '';

@@ -74,7 +74,12 @@ export function usePosition(): readonly [Position, (position: Position) => void]
           Math.max(written.current.dueMs, performance.now() - BURST * WRITE_INTERVAL_MS) +
           WRITE_INTERVAL_MS,
       };
-      history.replaceState(history.state, '', next);
+      // The fragment names two runs, so it goes with the second one.
+      history.replaceState(
+        history.state,
+        '',
+        next + (position.with === undefined ? '' : location.hash),
+      );
     };
     const timer = setTimeout(write, written.current.dueMs - performance.now());
     return () => clearTimeout(timer);

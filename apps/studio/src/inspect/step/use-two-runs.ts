@@ -51,9 +51,10 @@ export function useTwoRuns(run: SteppedRun, own: Timeline, position: Position) {
       { ...beside, beside: own },
       { ...own, beside },
     ];
+    const names = new URLSearchParams(location.hash.slice(1));
     return [
-      { letter: 'A', trace: other.trace, timeline: a },
-      { letter: 'B', trace: run.trace, timeline: b },
+      { letter: 'A', name: names.get('a') ?? 'A', trace: other.trace, timeline: a },
+      { letter: 'B', name: names.get('b') ?? 'B', trace: run.trace, timeline: b },
     ];
   }, [run, own, other]);
   const stops = useMemo(() => sides && stopsOf(sides, key), [sides, key]);

@@ -19,14 +19,14 @@ import type { Moves } from './moves.ts';
 import { NodesAtStep } from './NodesAtStep.tsx';
 import { isConflict, markOf, type Scene } from './scene.ts';
 import { stepSentence } from './step-sentence.ts';
-import { type Letter, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
+import { badgeOf, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
 import type { Graph, SteppedRun } from './use-stepped-run.ts';
 import { isBlockCall } from './code/block-lines.tsx';
 import { crosses, targetOf, type Trigger, triggersIn } from './session/session-at.ts';
 import styles from './Step.module.css';
 
-const RunLetter = ({ letter }: { readonly letter: Letter }) => (
-  <RunBadge index={Number(letter === 'B')} name={letter} />
+const RunLetter = ({ side }: { readonly side: Side }) => (
+  <RunBadge index={badgeOf(side).index} name={side.name} />
 );
 
 function functionOf({ nodes, functions }: Graph, call: CallView) {
@@ -174,6 +174,12 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
       badge={<RunLetter letter={side.letter} />}
       detail={detail}
       blocks={{ name: graph.name, program: graph, timeline: side.timeline, isPast, detail }}
+      badge={<RunLetter side={side} />}
+      detail={
+        <>
+          {whereText(call)} · {link}
+        </>
+      }
       detailTitle={`${versionText(functionOf(graph, call)) ?? ''} ${whereText(call)}`}
     >
       {!isBlockCall(graph, call.node) && <Outline dag={graph} node={call.node} />}
@@ -187,6 +193,7 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
 }
 
 interface TracksOfTwoProps {
+  readonly sides: readonly Side[];
   readonly stops: readonly Stop[];
   readonly current: number;
   /** The commit that loses an update. */
@@ -194,20 +201,20 @@ interface TracksOfTwoProps {
   readonly onSelect: (index: number) => void;
 }
 
-export function TracksOfTwo({ stops, current, lost, onSelect }: TracksOfTwoProps) {
+export function TracksOfTwo({ sides, stops, current, lost, onSelect }: TracksOfTwoProps) {
   const drawn = stops.map((stop) => {
     const text = stopText(stop, stop === lost);
     return {
       track: Number(stop.side.letter === 'B'),
       text,
-      title: `${stop.side.letter} ${text} ${stop.moment.key ?? ''}`,
+      title: `${stop.side.name} ${text} ${stop.moment.key ?? ''}`,
       mark: stop === lost ? ('lost' as const) : markOnTrack(stop.moment),
       tone: stop === lost ? ('bad' as const) : undefined,
     };
   });
   return (
     <Tracks
-      tracks={[{ label: <RunLetter letter="A" /> }, { label: <RunLetter letter="B" /> }]}
+      tracks={sides.map((side) => ({ label: <RunLetter side={side} /> }))}
       count={stops.length}
       stopsAt={(index) => drawn.slice(index, index + 1)}
       current={current}

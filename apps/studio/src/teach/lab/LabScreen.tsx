@@ -19,6 +19,7 @@ import { deposit } from './start/deposit.ts';
 import { useLabAddress } from './use-lab-address.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import styles from '../../inspect/step/Step.module.css';
 
 const LabInClass = lazyComponent(async () => (await import('./lead/LabInClass.tsx')).LabInClass);
@@ -28,7 +29,9 @@ export function LabScreen() {
   const address = useLabAddress(use(BackendContext) !== undefined);
   const isPresenting = usePresenting();
   const isLed = useClass(isWithPresenter);
-  const hasClass = useClass(isInClass);
+  // A lecture leads the class itself, and spares the phones the Lab.
+  const isInLecture = useAddressQuery()['lecture'] !== undefined;
+  const hasClass = useClass(isInClass) && !isInLecture;
   const title = open?.experiment.dag.name;
   const presented = open?.isTrusted === true && isPresenting ? open : undefined;
   usePageTitle(title === undefined ? 'Lab' : `${title}, Lab`);

@@ -45,6 +45,8 @@ const namesSubject = (): boolean =>
 
 const openDeposit = (): void => openExperiment(deposit, { isTrusted: true });
 
+/** They say how the Lab is shown, and not what it has open. */
+const KEPT_FIELDS = ['present', 'lecture', 'item'];
 const MANY_MAX = 40;
 
 /** Opens the example that the fragment names. Resolves to the reason if it cannot. */
@@ -107,8 +109,9 @@ function followAddress(hasServer: boolean, onState: (state: AddressState) => voi
     const hash = link.ok ? link.hash : '';
     if (!isCurrent(navigation)) return;
     const query = new URLSearchParams(location.search);
-    const address = `${pathname}${query.get('present') === '1' ? '?present=1' : ''}${hash}`;
-    query.delete('present');
+    const kept = new URLSearchParams([...query].filter(([name]) => KEPT_FIELDS.includes(name)));
+    const address = `${pathname}${kept.size > 0 ? `?${kept}` : ''}${hash}`;
+    for (const name of KEPT_FIELDS) query.delete(name);
     // The first example and each other experiment keep their own entry, so that Back returns to them.
     const isAtStart = query.size === 0 && location.hash === '' && history.state === null;
     const isAnother = (savedLab() ?? lab).id !== lab.id;

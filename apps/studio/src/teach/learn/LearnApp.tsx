@@ -1,20 +1,23 @@
-/** Chooses between the list, the player, the presenter's view, the hand-out and the class's rounds. */
+/** Chooses between the list, the player, the presenter's view, the hand-out, a lecture and the class's rounds. */
 import { useEffect, useState } from 'react';
-import { mayPresent, useClass } from '../../base/class/class-store.ts';
+import { classStore, isWithPresenter, mayPresent, useClass } from '../../base/class/class-store.ts';
 import { useFollowing } from '../../base/class/use-following.ts';
 import { TouchButton } from '../../base/ui/TouchButton.tsx';
 import { engineSource } from './engine/engine-source.ts';
-import { Frame, RouteLink } from './Frame.tsx';
+import { Frame, RouteLink, useMayPresent } from './Frame.tsx';
 import { LessonList } from './list/LessonList.tsx';
 import { Player } from './player/Player.tsx';
-import { digestOfLesson, refreshList } from './state/library.ts';
+import { digestOfLesson, libraryStore, refreshLectures, refreshList } from './state/library.ts';
 import { showNotice } from './state/notice.ts';
 import { navigate, placeOf, routeStore, useRoute } from './state/route.ts';
 import { useLesson } from './state/use-lesson.ts';
+import { LectureOnPhone } from './lecture/LectureOnPhone.tsx';
+import { useLecture } from './lecture/use-lecture.ts';
+import { packedLecture } from './page-parts.ts';
 import styles from './Frame.module.css';
 
 export function LearnApp() {
-  const { id, isBuying } = useRoute();
+  const { id, isBuying, item } = useRoute();
   const isSignedIn = useClass(({ me }) => me !== undefined);
   const isList = id === undefined;
   useEffect(() => {
@@ -29,14 +32,21 @@ export function LearnApp() {
       Promise.allSettled(isPresenter ? [loadPaper(), loadPresenter()] : [loadPaper()]),
     );
   }, [isPresenter]);
-  useFollowing(({ lesson, buy }) => {
+  useFollowing(({ lesson, lecture, buy }) => {
     if (routeStore.getState().view === 'present') return true;
     if (lesson !== undefined) navigate({ id: lesson.id }, placeOf(lesson));
+    else if (lecture !== undefined)
+      navigate({ id: lecture.id, item: lecture.item }, { step: lecture.slide ?? 1 });
     else if (buy === true) navigate({ isBuying: true });
-    return lesson !== undefined || buy === true;
+    return (lesson ?? lecture) !== undefined || buy === true;
   });
   if (isBuying === true) return <Buying />;
-  return isList ? <LessonList /> : <OpenLesson key={id} id={id} />;
+  if (isList) return <LessonList />;
+  return item === undefined ? (
+    <LessonOrLecture key={id} id={id} />
+  ) : (
+    <OpenLecture key={id} id={id} item={item} />
+  );
 }
 
 const loadPresenter = () => import('./present/Presenter.tsx');
@@ -44,6 +54,7 @@ const loadPaper = () => import('./paper/Paper.tsx');
 
 const loadPhone = () => import('./buy/BuyPhone.tsx');
 const loadWall = () => import('./buy/BuyWall.tsx');
+const loadLecturer = () => import('./lecture/LecturePresenter.tsx');
 
 const backToPlayer = (): void => navigate({ id: routeStore.getState().id });
 
@@ -67,6 +78,35 @@ function Buying() {
   return wall === undefined ? phone && <phone.BuyPhone /> : <wall.BuyWall onLeave={backToPlayer} />;
 }
 
+/** Where a lesson and a lecture have the same id, the address without an item is the lesson's. */
+function LessonOrLecture({ id }: { readonly id: string }) {
+  const [isLesson, setLesson] = useState(
+    () => libraryStore.getState().loaded.has(id) || isWithPresenter(classStore.getState()),
+  );
+  useEffect(() => {
+    if (isLesson) return;
+    void Promise.all([refreshList(), refreshLectures()]).then(() => {
+      const { list, lectures } = libraryStore.getState();
+      const isLecture = lectures.some((one) => one.id === id) && list.every((one) => one.id !== id);
+      return isLecture && routeStore.getState().id === id
+        ? navigate({ id, item: 1 }, { step: 0 })
+        : setLesson(true);
+    });
+  }, [id, isLesson]);
+  return isLesson ? <OpenLesson id={id} /> : <Missing failure={undefined} />;
+}
+
+function OpenLecture({ id, item }: { readonly id: string; readonly item: number }) {
+  const { lecture, failure } = useLecture(id, packedLecture);
+  // Which link of an item plays depends on whether there is a class.
+  const isKnown = useClass(({ status }) => status !== 'unknown');
+  const isPresenter = useMayPresent();
+  const lecturer = useView(isKnown && isPresenter, loadLecturer);
+  if (lecture === undefined) return <Missing noun="lecture" failure={failure} />;
+  if (!isPresenter) return <LectureOnPhone lecture={lecture} item={item} />;
+  return lecturer && <lecturer.LecturePresenter lecture={lecture} item={item} />;
+}
+
 function OpenLesson({ id }: { readonly id: string }) {
   const { lesson, failure } = useLesson(id);
   const { view } = useRoute();
@@ -78,11 +118,17 @@ function OpenLesson({ id }: { readonly id: string }) {
   return present && <present.Presenter lesson={lesson} onLeave={backToPlayer} />;
 }
 
-function Missing({ failure }: { readonly failure: string | undefined }) {
+function Missing({
+  failure,
+  noun = 'lesson',
+}: {
+  readonly failure: string | undefined;
+  readonly noun?: string;
+}) {
   return (
     <Frame>
       <main className={styles['missing']}>
-        <h1>{failure === undefined ? 'Loading the lesson…' : 'This lesson is not here'}</h1>
+        <h1>{failure === undefined ? `Loading the ${noun}…` : `This ${noun} is not here`}</h1>
         {failure !== undefined && (
           <>
             <p>{failure}</p>

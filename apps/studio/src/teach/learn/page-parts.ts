@@ -1,12 +1,12 @@
 /** The lessons and files that came with this page, from a server or inside a packed file. */
-import type { DeliveredLesson } from '@stormglass/lessons';
+import type { DeliveredLesson, Lecture } from '@stormglass/lessons';
 import { withBase } from '../../base/address/base-path.ts';
 
 const embedded = (id: string): string | undefined => document.getElementById(id)?.textContent;
 
 export const packedEngine = embedded('engine-source');
 
-/** Whether the page is one file with one lesson, and has no server. */
+/** Whether the page is one file with one lesson or lecture, and has no server. */
 export const isPacked = packedEngine !== undefined;
 
 /** Undoes `shortProse` of light-pages.config.ts. A packed lesson is whole, and stays as it is. */
@@ -25,6 +25,9 @@ export const embeddedLessons: readonly DeliveredLesson[] = JSON.parse(
   embedded('lessons') ?? '[]',
   wholeProse,
 );
+
+export const packedLecture: Lecture | undefined =
+  JSON.parse(embedded('lecture') ?? 'null') ?? undefined;
 
 /** Reads a file of the build, from the browser's cache if it is there. */
 export async function readAsset(path: string): Promise<string> {

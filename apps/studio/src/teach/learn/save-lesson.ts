@@ -9,7 +9,7 @@ import { readAsset } from './page-parts.ts';
 export async function saveLesson(lesson: Lesson): Promise<void> {
   try {
     const delivered = { digest: digestOfLesson(lesson), parsed: lesson };
-    const html = await packLesson(delivered, document.head.innerHTML, (path) =>
+    const html = await packLesson({ lessons: [delivered] }, document.head.innerHTML, (path) =>
       path === enginePath ? engineSource : readAsset(path),
     );
     saveFile(`${lesson.id}.html`, html, 'text/html');

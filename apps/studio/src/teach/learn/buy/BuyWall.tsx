@@ -1,7 +1,7 @@
 /** A round on the projector: whose update was lost, and why. The followers' phones show Buy meanwhile. */
 import type { RoundState, ShopRepairs } from '@stormglass/contract';
 import { QrCode, X } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { withBase } from '../../../base/address/base-path.ts';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
 import {
@@ -22,6 +22,9 @@ import { RoundPicture } from './RoundPicture.tsx';
 import { comparedIn, stacksOf } from './stack-layout.ts';
 import { useReplay } from './use-replay.ts';
 import { useRoundActions } from './use-round-actions.ts';
+import { useInLecture } from '../present/in-lecture.ts';
+import { LectureControls } from './LectureControls.tsx';
+import { nameOf } from './updates.ts';
 import frame from '../present/Presenter.module.css';
 import styles from './Buy.module.css';
 
@@ -36,6 +39,11 @@ const MOVES = new Map([
   ['ArrowLeft', -1],
   ['PageUp', -1],
 ]);
+/** A lecture needs those keys for going on. */
+const MOVES_IN_LECTURE = new Map([
+  ['ArrowDown', 1],
+  ['ArrowUp', -1],
+]);
 
 export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
   const { current, before } = useClass(({ rounds }) => rounds) ?? {};
@@ -44,18 +52,22 @@ export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
   const mayLead = useClass((state) => isInClass(state) && mayPresent(state));
   const [isInviting, setInviting] = useState(false);
   const invite = () => setInviting(true);
-  usePageTitle(TITLE);
-  useKeys(undefined, (key) => (key === 'i' ? invite() : key === 'Escape' && onLeave()));
+  const lecture = useInLecture();
+  const isAlone = lecture === undefined;
+  usePageTitle(lecture?.title ?? TITLE);
+  useKeys(lecture?.notes, (key) => (key === 'i' ? invite() : key === 'Escape' && onLeave()));
   useEffect(() => (isRefused ? onLeave() : undefined), [isRefused, onLeave]);
   useEffect(() => {
     if (mayLead) lead({ space: 'class', buy: true });
-    return stopLeading;
-  }, [mayLead]);
+    // A lecture leads on with its next item.
+    return isAlone ? stopLeading : undefined;
+  }, [mayLead, isAlone]);
   return (
     <div className={`${frame['presenter']} ${styles['wall']}`}>
       <header>
         <StormGlass size={32} />
-        <b>{TITLE}</b>
+        <b>{lecture?.title ?? TITLE}</b>
+        {lecture && <span className="ellipsis">Real runs. Only their timing is arranged</span>}
         <nav aria-label="Presenting">
           <button type="button" title="Invitation (I)" aria-label="Invitation (I)" onClick={invite}>
             <QrCode size="1.1em" aria-hidden />
@@ -86,7 +98,9 @@ export function BuyWall({ onLeave }: { readonly onLeave: () => void }) {
       ) : (
         <Round key={current.round} round={current} before={before} />
       )}
-      {mayLead ? (
+      {lecture ? (
+        <LectureControls lecture={lecture} round={current} />
+      ) : mayLead ? (
         <Controls round={current} />
       ) : (
         <footer>
@@ -135,25 +149,33 @@ function Round({ round, before }: RoundProps) {
     stacks.find(({ id }) => id === chosenId) ??
     stacks.findLast(({ kind }) => kind === 'read') ??
     stacks[0];
-  useKeys(undefined, (key) => {
+  const lecture = useInLecture();
+  const why = useRef<HTMLAnchorElement>(null);
+  useKeys(lecture?.notes, (key) => {
+    if (key === 'y') why.current?.click();
     const next =
-      stacks[stacks.findIndex((stack) => stack === chosen) + (MOVES.get(key) ?? Infinity)];
+      stacks[
+        stacks.findIndex((stack) => stack === chosen) +
+          ((lecture ? MOVES_IN_LECTURE : MOVES).get(key) ?? Infinity)
+      ];
     if (next !== undefined) choose(next.id);
   });
   const pair = chosen === undefined ? [] : comparedIn(stacks, chosen);
-  const [run, other] = (pair.length > 0 ? pair.toReversed() : (chosen?.taps.slice(0, 1) ?? [])).map(
-    ({ invocation }) => invocation,
-  );
+  const [own, other] = pair.length > 0 ? pair.toReversed() : (chosen?.taps.slice(0, 1) ?? []);
+  const run = own?.invocation;
+  // The names travel in the fragment, which no server and no log gets.
   const query =
-    other === undefined
+    own === undefined || other?.invocation === undefined
       ? ''
-      : `?${new URLSearchParams({ t: 'live', key: round.key, with: other })}`;
+      : `?${new URLSearchParams({ t: 'live', key: round.key, with: other.invocation })}#${new URLSearchParams({ a: nameOf(other), b: nameOf(own) })}`;
   return (
     <main>
       <Head headline={headlineOf(shown, before)}>
         {remarksOn(shown)}{' '}
         {run !== undefined && (
           <a
+            ref={why}
+            title="Why? (Y)"
             href={withBase(`/s/class/d/${encodeURIComponent(round.dag)}/r/${run}${query}`)}
             target="_blank"
             rel="noreferrer"

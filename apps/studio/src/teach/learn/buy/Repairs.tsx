@@ -22,12 +22,21 @@ interface RepairsProps {
   readonly isRepaired: boolean;
   readonly onChoose: (repair: Repair | undefined) => void;
   readonly onClose: () => void;
+  /** In a lecture, the key that goes on takes the first repair. */
+  readonly onNext?: () => void;
 }
 
-export function Repairs({ found, nextRound, isRepaired, onChoose, onClose }: RepairsProps) {
+export function Repairs({ found, nextRound, isRepaired, onChoose, onClose, onNext }: RepairsProps) {
   const { place, repairs } = found;
   return (
-    <Modal title="Repair it" size="wide" onClose={onClose}>
+    <Modal
+      title="Repair it"
+      size="wide"
+      onClose={onClose}
+      onKey={({ code, repeat }) =>
+        !repeat && ['ArrowRight', 'PageDown'].includes(code) && onNext?.()
+      }
+    >
       <div className={styles['repairs']}>
         <h2>Repair it</h2>
         <p>A repair is a draft for the next round. The published shop stays as it is.</p>

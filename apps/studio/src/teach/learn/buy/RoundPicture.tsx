@@ -106,11 +106,9 @@ export function RoundPicture({
                 }))}
                 chosen={chosen?.id}
                 onChoose={onChoose}
-                rest={
-                  left.length > 0
-                    ? `${left.flatMap((stack) => stack.taps).length} more people`
-                    : undefined
-                }
+                rest={left
+                  .flatMap((stack) => stack.taps)
+                  .map((tap) => ({ name: nameOf(tap), status: tap.status }))}
               />
             )}
           </div>

@@ -1,20 +1,25 @@
 /** The list of lessons, with minutes and a tick for those that are done. */
 import { Check, Coffee } from 'lucide-react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
 import { Frame, RouteLink } from '../Frame.tsx';
 import { Phrase } from '../prose/Prose.tsx';
-import { libraryStore, type ListedLesson } from '../state/library.ts';
+import { libraryStore, type ListedLesson, refreshLectures } from '../state/library.ts';
 import { progressOf } from '../state/progress.ts';
 import { AddLesson, RemoveLesson } from './OwnLessons.tsx';
+import { LectureCard } from '../lecture/LectureCard.tsx';
 import styles from './List.module.css';
 
 const isDoneWith = ({ id, digest, isDone }: ListedLesson): boolean =>
   isDone === true || progressOf(id, digest).isDone;
 
 export function LessonList() {
-  const { list } = useStore(libraryStore);
+  const { list, lectures } = useStore(libraryStore);
   const isTeacher = useClass(mayPresent);
+  useEffect(() => {
+    if (isTeacher) void refreshLectures();
+  }, [isTeacher]);
   const doneCount = list.filter(isDoneWith).length;
   return (
     <Frame>
@@ -27,6 +32,7 @@ export function LessonList() {
         <p className={styles['note']}>
           {doneCount} of {list.length} done. Your progress stays in this browser.
         </p>
+        {isTeacher && lectures.map((lecture) => <LectureCard key={lecture.id} lecture={lecture} />)}
         <BuyCard />
         <ol className={styles['cards']} aria-label="Lessons">
           {list.map((lesson) => (

@@ -1,13 +1,13 @@
 /** Adding and removing a teacher's own lessons. The server checks that a lesson is true. */
 import type { UploadedLesson } from '@stormglass/contract';
-import type { LessonProblem } from '@stormglass/lessons';
+import { isLectureText, type LessonProblem } from '@stormglass/lessons';
 import { Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { announce } from '../../../base/class/announce.ts';
 import { call } from '../../../base/class/api.ts';
 import { readTextFile } from '../../../base/ui/read-text-file.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
-import { type ListedLesson, loadLesson, refreshList } from '../state/library.ts';
+import { type ListedLesson, loadLesson, refreshLectures, refreshList } from '../state/library.ts';
 import { showNotice } from '../state/notice.ts';
 import styles from './List.module.css';
 
@@ -23,13 +23,19 @@ async function upload(file: File): Promise<Outcome> {
   if (!read.ok) return { text: `${file.name} ${read.reason}` };
   const refusal = `${file.name} was not added.`;
   const body = new Blob([read.text], { type: 'text/markdown' });
-  const response = await call<UploadedLesson>('POST', '/lessons', body, CHECK_TIMEOUT_MS);
+  const isLecture = isLectureText(read.text);
+  const response = await call<UploadedLesson>(
+    'POST',
+    isLecture ? '/lectures' : '/lessons',
+    body,
+    CHECK_TIMEOUT_MS,
+  );
   if (!response.ok) {
     const { problems, detail } = response.problem;
     return Array.isArray(problems) ? { text: refusal, problems } : { text: `${refusal} ${detail}` };
   }
   const { id, title, warnings } = response.value;
-  await Promise.all([loadLesson(id), refreshList()]);
+  await (isLecture ? refreshLectures() : Promise.all([loadLesson(id), refreshList()]));
   const text = `"${title}" is checked and in the list.`;
   return {
     text: warnings === undefined ? text : `${text} It could be better:`,
@@ -40,7 +46,7 @@ async function upload(file: File): Promise<Outcome> {
 export function AddLesson() {
   const input = useRef<HTMLInputElement>(null);
   const [outcome, setOutcome] = useState<Outcome>({
-    text: 'A lesson is one Markdown file. The server plays it, and accepts it if all that it says is true.',
+    text: 'A lesson or a lecture is one Markdown file. The server plays it, and accepts it if all that it says is true.',
   });
   const add = async (field: HTMLInputElement) => {
     const file = field.files?.[0];

@@ -2,14 +2,26 @@
 import { type ReactNode, useEffect } from 'react';
 import { announce } from '../../../base/class/announce.ts';
 import type { DueButton } from './next-words.ts';
+import { useInLecture } from './in-lecture.ts';
 
 interface FooterProps {
   readonly sentence: string;
+  /** In a lecture, for the notes' window: what the class must not see yet. */
+  readonly notes?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function Footer({ sentence, children }: FooterProps) {
+export function Footer({ sentence, notes, children }: FooterProps) {
   useEffect(() => announce(sentence), [sentence]);
+  const lecture = useInLecture();
+  if (lecture !== undefined)
+    return (
+      <footer>
+        {lecture.rail}
+        {children}
+        {lecture.notesWith(sentence, notes)}
+      </footer>
+    );
   return (
     <footer>
       <strong>Simulation</strong> <p>{sentence}</p> {children}

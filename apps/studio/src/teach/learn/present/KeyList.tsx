@@ -1,4 +1,5 @@
 /** The presenter's keys. Each is a button too, for a screen without a keyboard. */
+import { useInLecture } from './in-lecture.ts';
 import styles from './Notes.module.css';
 
 const KEYS = [
@@ -19,9 +20,11 @@ const KEYS = [
 ] as const;
 
 export function KeyList({ onPress }: { readonly onPress: (key: string) => void }) {
+  const keys = useInLecture() ? [...KEYS, ['u', 'U', 'Skip this item'] as const] : KEYS;
   return (
     <div className={styles['keys']}>
-      {KEYS.map(([key, label, title]) => (
+      {' '}
+      {keys.map(([key, label, title]) => (
         <button key={key} type="button" onClick={() => onPress(key)}>
           <kbd>{label}</kbd> {title}
         </button>

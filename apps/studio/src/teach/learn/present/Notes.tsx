@@ -1,6 +1,6 @@
 /** The presenter's own window: this step, the counts, the next step, who is aside, and the lesson's advice. */
 import type { PersonSummary } from '@stormglass/contract';
-import type { Lesson } from '@stormglass/lessons';
+import type { Answer, Lesson } from '@stormglass/lessons';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { countText } from '../../../base/text/format-amount.ts';
 import { Phrase, Prose } from '../prose/Prose.tsx';
@@ -21,7 +21,7 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
     ...lesson.steps,
     { title: 'Remember', prose: lesson.reveal, answers: undefined },
   ].slice(step - 1);
-  const hasCounts = vote.status === 'closed' || vote.status === 'shown';
+
   return (
     <main className={styles['notes']}>
       <div>
@@ -29,27 +29,7 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
           {step}. <Phrase prose={now?.title ?? ''} />
         </h1>
         <Prose prose={now?.prose ?? []} />
-        {now?.answers && (
-          <ol aria-label="Answers">
-            {now.answers.map(({ text, isRight, why }, index) => {
-              const { count, before } = tallyOf(vote, index);
-              return (
-                <li key={numberOf(index)} data-right={isRight}>
-                  <b>
-                    {numberOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
-                  </b>{' '}
-                  {hasCounts && (
-                    <data value={count}>
-                      {countText(count, 'vote')}
-                      {before !== undefined && `, was ${before}`}
-                    </data>
-                  )}
-                  <Prose prose={why} />
-                </li>
-              );
-            })}
-          </ol>
-        )}
+        {now?.answers && <AnswerNotes answers={now.answers} vote={vote} />}
         {next && (
           <>
             <h2>
@@ -69,7 +49,7 @@ export function Notes({ lesson, step, vote, onPress }: NotesProps) {
   );
 }
 
-function Aside() {
+export function Aside() {
   const aside = usePolled<PersonSummary>('/people')?.filter(({ status }) => status === 'aside');
   if (aside === undefined) return null;
   const names = aside.map(({ name, step }) =>
@@ -80,5 +60,36 @@ function Aside() {
       <h2>Aside: {aside.length}</h2>
       <p>{names.join(', ') || 'Everybody who is here is with you.'}</p>
     </>
+  );
+}
+
+export function AnswerNotes({
+  answers,
+  vote,
+}: {
+  readonly answers: readonly Answer[];
+  readonly vote: Vote;
+}) {
+  const hasCounts = vote.status === 'closed' || vote.status === 'shown';
+  return (
+    <ol aria-label="Answers">
+      {answers.map(({ text, isRight, why }, index) => {
+        const { count, before } = tallyOf(vote, index);
+        return (
+          <li key={numberOf(index)} data-right={isRight}>
+            <b>
+              {numberOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
+            </b>{' '}
+            {hasCounts && (
+              <data value={count}>
+                {countText(count, 'vote')}
+                {before !== undefined && `, was ${before}`}
+              </data>
+            )}
+            <Prose prose={why} />
+          </li>
+        );
+      })}
+    </ol>
   );
 }

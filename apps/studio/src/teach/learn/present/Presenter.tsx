@@ -1,14 +1,14 @@
 /** A lesson on a projector. In a class, the followers go where this screen goes. */
 import type { Lesson } from '@stormglass/lessons';
-import { ChevronLeft, ChevronRight, Keyboard, NotebookText, X } from 'lucide-react';
+
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
-import { classStore, isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
+import { classStore, mayPresent, useClass } from '../../../base/class/class-store.ts';
 import { ClassNotice } from '../../../base/class/ClassNotice.tsx';
 import { Invitation } from '../../../base/class/invite/Invitation.tsx';
-import { StormGlass } from '../../../base/ui/StormGlass.tsx';
+
 import { usePageTitle } from '../../../base/ui/use-page-title.ts';
 import { StepMarks, useMayPresent } from '../Frame.tsx';
 import { type Script, scriptOf } from '../stage/script.ts';
@@ -16,18 +16,24 @@ import { digestOfLesson } from '../state/library.ts';
 import { type Place, usePlace } from '../state/place-store.ts';
 import { KeyList } from './KeyList.tsx';
 import { Notes } from './Notes.tsx';
-import { hasStory, Presentation, stepOf } from './presentation.ts';
+import { type Excerpt, hasStory, Presentation, stepOf } from './presentation.ts';
 import { ListSlide, Slide } from './Slide.tsx';
 import { useKeys } from './use-keys.ts';
 import { useNotesWindow } from './use-notes-window.ts';
-import { useVote, watchVotes } from './votes.ts';
+import { TOLD, useVote, watchVotes } from './votes.ts';
 import { Wall } from './Wall.tsx';
+import { Header } from './Header.tsx';
+import { useInLecture } from './in-lecture.ts';
 import styles from './Presenter.module.css';
 
 interface PresenterProps {
   readonly lesson: Lesson;
   /** Must not change between renders. */
   readonly onLeave: () => void;
+  /** In a lecture. It must not change either. */
+  readonly excerpt?: Excerpt | undefined;
+  /** The lecture has come here from the item before, so the step begins at its first event. */
+  readonly isBegun?: boolean;
 }
 
 function useLead(lesson: Lesson, place: Place, script: Script): void {
@@ -47,16 +53,26 @@ function useLead(lesson: Lesson, place: Place, script: Script): void {
     if (mayLead)
       lead({ lesson: { id: lesson.id, digest, step, event, level, against, show, why } });
   }, [mayLead, lesson, step, event, level, against, show, why]);
-  useEffect(() => stopLeading, []);
+  // A lecture leads on with its next item.
+  const isAlone = useInLecture() === undefined;
+  useEffect(() => (isAlone ? stopLeading : undefined), [isAlone]);
 }
 
-export function Presenter({ lesson, onLeave }: PresenterProps) {
-  const presentation = useMemo(() => new Presentation(lesson, onLeave), [lesson, onLeave]);
+export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: PresenterProps) {
+  const lecture = useInLecture();
+  const presentation = useMemo(
+    () => new Presentation(lesson, onLeave, excerpt),
+    [lesson, onLeave, excerpt],
+  );
+  useLayoutEffect(() => {
+    if (isBegun) presentation.begin();
+  }, [presentation, isBegun]);
   const { mode, isBlank } = useStore(presentation.screen);
   const addressed = usePlace();
   const step = stepOf(lesson, addressed);
   const place = { ...addressed, step };
-  const vote = useVote({ lesson: lesson.id, step });
+  const voted = useVote({ lesson: lesson.id, step });
+  const vote = excerpt?.isTold ? TOLD : voted;
   const isHidden = vote.status !== 'shown';
   const script = useMemo(() => scriptOf(lesson, step, isHidden), [lesson, step, isHidden]);
   const [notes, openNotes] = useNotesWindow();
@@ -66,18 +82,39 @@ export function Presenter({ lesson, onLeave }: PresenterProps) {
   const press = (key: string, isHeld = false) => {
     if (key === 'i' && !hasServer)
       refuse('An invitation needs a server. Start one with npm run class.');
+    else if (lecture && (key === 'n' || key === 'u')) lecture.press(key);
     else if (key !== 'n') presentation.press(key, isHeld);
     else if (!openNotes())
       refuse('The browser has blocked the notes. Allow pop-up windows for this page.');
   };
   const showSlide = () => presentation.screen.setState({ mode: 'slide' });
-  usePageTitle(lesson.title);
-  useKeys(notes, press);
+  usePageTitle((lecture ?? lesson).title);
+  useKeys(lecture?.notes ?? notes, press);
   useLead(lesson, place, script);
   useEffect(() => (isAllowed ? watchVotes() : onLeave()), [isAllowed, onLeave]);
   return (
     <div className={styles['presenter']} data-blank={isBlank}>
-      <Header lesson={lesson} step={step} onPress={press} />
+      <Header
+        isQuiet={step > 1 || lecture !== undefined}
+        isSimulation={lecture !== undefined}
+        onPress={press}
+      >
+        {lecture ? (
+          <>
+            <b>{lecture.title}</b>
+            <span className="ellipsis">
+              {lesson.number !== undefined && `Lesson ${lesson.number}, `}
+              {lesson.title}
+            </span>
+          </>
+        ) : (
+          <>
+            <span>Lesson {lesson.number}</span>
+            <b className="ellipsis">{lesson.title}</b>
+            <StepMarks step={step} count={lesson.steps.length} />
+          </>
+        )}
+      </Header>
       {mode === 'keys' ? (
         <main>
           <div className={styles['slide']} data-keys>
@@ -99,6 +136,7 @@ export function Presenter({ lesson, onLeave }: PresenterProps) {
           script={script}
           vote={vote}
           isCounting={mode === 'hands'}
+          excerpt={excerpt}
           onPress={press}
         />
       ) : (
@@ -120,51 +158,5 @@ export function Presenter({ lesson, onLeave }: PresenterProps) {
         )}
       <ClassNotice />
     </div>
-  );
-}
-
-const TOOLS = [
-  ['ArrowLeft', 'Back (←)', ChevronLeft],
-  ['ArrowRight', 'Next (→)', ChevronRight],
-  ['n', 'Notes (N)', NotebookText],
-  ['?', 'Keys (?)', Keyboard],
-  ['Escape', 'Leave (Esc)', X],
-] as const;
-
-interface HeaderProps {
-  readonly lesson: Lesson;
-  readonly step: number;
-  readonly onPress: (key: string) => void;
-}
-
-function Header({ lesson, step, onPress }: HeaderProps) {
-  const here = useClass((state) => (isInClass(state) ? state.people?.here : undefined));
-  return (
-    <header>
-      <StormGlass size={32} />
-      <span>Lesson {lesson.number}</span>
-      <b className="ellipsis">{lesson.title}</b>
-      <StepMarks step={step} count={lesson.steps.length} />
-      <nav aria-label="Presenting" data-quiet={step > 1}>
-        {TOOLS.map(([key, label, Icon]) => (
-          <button
-            key={key}
-            type="button"
-            title={label}
-            aria-label={label}
-            // A click takes no focus, so that Space still means "next".
-            onMouseDown={(event) => event.preventDefault()}
-            onClick={() => onPress(key)}
-          >
-            <Icon size="1.1em" aria-hidden />
-          </button>
-        ))}
-      </nav>
-      {here !== undefined && (
-        <span>
-          <b>{here}</b> here
-        </span>
-      )}
-    </header>
   );
 }

@@ -1,5 +1,5 @@
 /** One step on the wall, with its question and its footer. */
-import type { Lesson } from '@stormglass/lessons';
+import { type Lesson, plainText } from '@stormglass/lessons';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { useClass } from '../../../base/class/class-store.ts';
 
@@ -14,6 +14,8 @@ import { DueButtons, Footer } from './Footer.tsx';
 import { listButtons, nextStepWords, voteButtons, voteWords } from './next-words.ts';
 import { SlidePictures, Words } from './StorySlide.tsx';
 import { type Vote } from './votes.ts';
+import { AnswerNotes } from './Notes.tsx';
+import type { Excerpt } from './presentation.ts';
 import styles from './Presenter.module.css';
 
 /** A longer question would take a second line from the picture; the text below has it too. */
@@ -25,10 +27,11 @@ interface SlideProps {
   readonly script: Script;
   readonly vote: Vote;
   readonly isCounting: boolean;
+  readonly excerpt: Excerpt | undefined;
   readonly onPress: (key: string) => void;
 }
 
-export function Slide({ lesson, place, script, vote, isCounting, onPress }: SlideProps) {
+export function Slide({ lesson, place, script, vote, isCounting, excerpt, onPress }: SlideProps) {
   const { scene, failure } = useScene(script, place);
   const here = useClass(({ people }) => people?.here ?? 0);
   const step = lesson.steps[place.step - 1];
@@ -41,13 +44,16 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
   // The rule, the cut and another level need the room of the answers, unless that level is the answer.
   const answers =
     hasRule || showsCut || (isCompared && script.against === undefined) ? undefined : step.answers;
-  const coming = scene?.rows[scene.event]?.head;
+  const coming = script.timing ? undefined : scene?.rows[scene.event]?.head;
   const lastNumber = numberOf((step.answers?.length ?? 1) - 1);
   const isAsking = isMasked && (coming === undefined || vote.status !== 'ready');
   const footerWords = () => {
     if (isCounting) return `1 to ${lastNumber} add a hand, Backspace takes one back. Esc ends.`;
     if (isAsking) return voteWords(vote, here);
-    return coming === undefined ? nextStepWords(lesson, place.step) : `Next: ${coming.text}`;
+    if (coming !== undefined) return `Next: ${coming.text}`;
+    if (excerpt === undefined) return nextStepWords(lesson, place.step);
+    const next = lesson.steps[(excerpt.steps.find((one) => one > place.step) ?? 0) - 1];
+    return next === undefined ? '' : `Next: ${plainText(next.title)}`;
   };
   return (
     <>
@@ -85,7 +91,10 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
           {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
         </div>
       </main>
-      <Footer sentence={footerWords()}>
+      <Footer
+        sentence={footerWords()}
+        notes={step.answers && <AnswerNotes answers={step.answers} vote={vote} />}
+      >
         <DueButtons buttons={voteButtons[isAsking ? vote.status : 'shown']} onPress={onPress} />
       </Footer>
     </>

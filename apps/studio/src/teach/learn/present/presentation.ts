@@ -1,12 +1,13 @@
 /** The presenter's keys and their effect on place, vote and screen. */
 import { oneAtATime } from '@stormglass/core';
-import type { Lesson } from '@stormglass/lessons';
+import type { Lesson, LessonLink } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { levels } from '../../../base/text/levels.ts';
 import { scriptOf } from '../stage/script.ts';
 import { playScene, type Scene, showsRule } from '../stage/use-scene.ts';
 import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
-import { addHand, setVoteStatus, type Subject, takeHandBack, voteAt } from './votes.ts';
+import { BACK_KEYS, NEXT_KEYS } from './use-keys.ts';
+import { countHand, pressVoteKey, type Subject, TOLD, type Vote, voteAt } from './votes.ts';
 
 export type Mode = 'slide' | 'hands' | 'wall' | 'invitation' | 'keys';
 
@@ -15,8 +16,15 @@ interface Screen {
   readonly isBlank: boolean;
 }
 
-const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
-const BACK_KEYS = ['ArrowLeft', 'PageUp'];
+/** The part of a lesson that a lecture plays. */
+export interface Excerpt extends Pick<LessonLink, 'isTold' | 'level' | 'against' | 'why'> {
+  readonly steps: readonly number[];
+  /** Leaves it at one of its ends. */
+  readonly go: (direction: 1 | -1) => void;
+}
+
+export const placeIn = ({ steps, level, against, why }: Omit<Excerpt, 'go'>, step: number): Place =>
+  step === steps.at(-1) ? { step, level, against, why } : { step, level };
 
 /** The slide after the last step has the things to remember. */
 export const stepOf = (lesson: Lesson, { step }: Place): number =>
@@ -44,9 +52,13 @@ export class Presentation {
   #moveOnWall: ((offset: number) => void) | undefined;
   readonly #lesson: Lesson;
   readonly #leave: () => void;
+  readonly #excerpt: Excerpt | undefined;
+  /** The lecture has gone on, so keys that still wait are not for this lesson. */
+  #isLeft = false;
   readonly #inTurn = oneAtATime();
 
-  constructor(lesson: Lesson, leave: () => void) {
+  constructor(lesson: Lesson, leave: () => void, excerpt?: Excerpt) {
+    this.#excerpt = excerpt;
     this.#lesson = lesson;
     this.#leave = leave;
   }
@@ -59,6 +71,35 @@ export class Presentation {
     this.#inTurn(() => this.#handle(key, isHeld)).catch(reportError);
   }
 
+  /** Goes to the first stop of its step, for a lecture that has just come to this lesson. */
+  begin(): void {
+    this.#inTurn(async () => {
+      const [event] = await this.#stopsAt(placeStore.getState());
+      changePlace({ event });
+    }).catch(reportError);
+  }
+
+  #voteAt(step: number): Vote {
+    return this.#excerpt?.isTold ? TOLD : voteAt({ lesson: this.#lesson.id, step });
+  }
+
+  /** The place of the step that is shown next to this one; `undefined` beyond the ends. */
+  #placeBeside(step: number, direction: 1 | -1): Place | undefined {
+    const excerpt = this.#excerpt;
+    if (excerpt === undefined) {
+      const beside = step + direction;
+      return beside >= 1 && beside <= this.#lesson.steps.length + 1 ? { step: beside } : undefined;
+    }
+    const beside =
+      direction > 0
+        ? excerpt.steps.find((one) => one > step)
+        : excerpt.steps.findLast((one) => one < step);
+    if (beside !== undefined) return placeIn(excerpt, beside);
+    this.#isLeft = true;
+    excerpt.go(direction);
+    return undefined;
+  }
+
   onWallMove(move: (offset: number) => void): void {
     this.#moveOnWall = move;
   }
@@ -68,6 +109,7 @@ export class Presentation {
   }
 
   get #answerCount(): number {
+    if (this.#excerpt?.isTold) return 0;
     return this.#lesson.steps[this.#subject.step - 1]?.answers?.length ?? 0;
   }
 
@@ -76,9 +118,10 @@ export class Presentation {
   }
 
   async #handle(key: string, isHeld: boolean): Promise<void> {
+    if (this.#isLeft) return;
     const { mode, isBlank } = this.screen.getState();
     if (isBlank) return this.screen.setState({ isBlank: false });
-    if (mode === 'hands' && this.#countHand(key)) return;
+    if (mode === 'hands' && countHand(this.#subject, key, this.#answerCount)) return;
     if (key === 'Escape') return mode === 'slide' ? this.#leave() : this.#toggle(mode);
     if (key === 'b') return this.screen.setState({ isBlank: true });
     if (key === 'i') return this.#toggle('invitation');
@@ -99,25 +142,12 @@ export class Presentation {
     this.screen.setState((screen) => ({ mode: screen.mode === mode ? 'slide' : mode }));
   }
 
-  /** Returns whether the key belongs to the counting. */
-  #countHand(key: string): boolean {
-    // The letters stand for the same answers as the digits.
-    const answer = key.length === 1 ? Math.max('1234567'.indexOf(key), 'abcdefg'.indexOf(key)) : -1;
-    if (key === 'Backspace') takeHandBack(this.#subject);
-    if (answer !== -1 && answer < this.#answerCount) addHand(this.#subject, answer);
-    return answer !== -1;
-  }
-
   #ask(key: string): void {
     if (!['q', 'r', 't', 'h'].includes(key)) return;
     const subject = this.#subject;
-    const { status } = voteAt(subject);
-    if (key === 'r') setVoteStatus(subject, 'shown');
-    else if (key !== 'h' && status === 'open') setVoteStatus(subject, 'closed');
-    else if (key !== 'h' || status === 'ready') setVoteStatus(subject, 'open');
-    if (key === 't') setVoteStatus(subject, 'open');
+    pressVoteKey(subject, key);
     this.#toggle(key === 'h' ? 'hands' : 'slide');
-    goTo({ step: subject.step });
+    goTo(this.#excerpt ? placeIn(this.#excerpt, subject.step) : { step: subject.step });
   }
 
   /** The digit of a level that is on the screen leaves the first level alone there. */
@@ -137,7 +167,7 @@ export class Presentation {
   async #stopsAt(place: Place): Promise<number[]> {
     const { step } = place;
     if (!hasStory(this.#lesson, step)) return [];
-    const isHidden = voteAt({ lesson: this.#lesson.id, step }).status !== 'shown';
+    const isHidden = this.#voteAt(step).status !== 'shown';
     return playScene(scriptOf(this.#lesson, step, isHidden), place).then(stopsOf, () => []);
   }
 
@@ -150,9 +180,10 @@ export class Presentation {
       if (!isHeld) this.#ask(voteAt(this.#subject).status === 'ready' ? 'q' : 'r');
       return;
     }
-    if (place.step > this.#lesson.steps.length) return;
-    const step = place.step + 1;
-    const [first] = await this.#stopsAt({ step });
+    const next = this.#placeBeside(this.#subject.step, 1);
+    if (next === undefined) return;
+    const { step } = next;
+    const [first] = await this.#stopsAt(next);
     const isSameStory = this.#lesson.steps[step - 1]?.story.length === 0;
     this.#toggle('slide');
     goTo({
@@ -169,8 +200,10 @@ export class Presentation {
     const event = stops.slice(0, -1).findLast((stop) => stop < (place.event ?? Infinity));
     if (event !== undefined) return changePlace({ event });
     const { step } = this.#subject;
-    if (step === 1 || voteAt(this.#subject).status === 'open') return;
+    if (this.#voteAt(step).status === 'open') return;
+    const before = this.#placeBeside(step, -1);
+    if (before === undefined) return;
     this.#toggle('slide');
-    goTo({ step: step - 1 });
+    goTo(before);
   }
 }

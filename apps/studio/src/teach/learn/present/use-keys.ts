@@ -13,10 +13,17 @@ function nameOf(event: KeyboardEvent): string {
   return key.length === 1 ? key.toLowerCase() : key;
 }
 
-/** Letters arrive in lower case, and Shift+P as `Escape`. Only the keys that move repeat when held. */
+export const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
+export const BACK_KEYS = ['ArrowLeft', 'PageUp'];
+
+/**
+ * Letters arrive in lower case, and Shift+P as `Escape`. Only the keys that move repeat when held.
+ * @param only takes these keys before the screen's own commands can, and leaves it the others
+ */
 export function useKeys(
   notes: Window | undefined,
   press: (key: string, isHeld: boolean) => void,
+  only?: readonly string[],
 ): void {
   const latest = useRef(press);
   useLayoutEffect(() => {
@@ -27,12 +34,16 @@ export function useKeys(
       const key = nameOf(event);
       if (event.ctrlKey || event.metaKey || event.altKey || !isForStep(event) || !TAKEN.test(key))
         return;
+      if (only?.includes(key) === false) return;
       event.preventDefault();
       if (!event.repeat || /^(?:Arrow|Page)/u.test(key)) latest.current(key, event.repeat);
     };
     const listeners = new AbortController();
     for (const each of [window, notes])
-      each?.addEventListener('keydown', listen, { signal: listeners.signal });
+      each?.addEventListener('keydown', listen, {
+        signal: listeners.signal,
+        capture: only !== undefined,
+      });
     return () => listeners.abort();
-  }, [notes]);
+  }, [notes, only]);
 }

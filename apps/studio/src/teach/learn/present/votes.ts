@@ -10,6 +10,8 @@ import { classStore, isSeekingClass, mayPresent } from '../../../base/class/clas
 export interface Subject {
   readonly lesson: string;
   readonly step: number;
+  /** A lecture's own question. It belongs to no lesson, so the phones get its words. */
+  readonly asked?: { readonly text: string; readonly answers: string[] } | undefined;
 }
 
 export interface Vote {
@@ -22,6 +24,12 @@ export interface Vote {
 }
 
 const READY: Vote = { status: 'ready', hands: [], handsBefore: [], isRepeat: false };
+
+/** A question that is told needs no vote. */
+export const TOLD: Vote = { ...READY, status: 'shown' };
+
+/** The lecture's own question that was last sent. */
+let lastAsked: Subject | undefined;
 
 const store = createStore<Readonly<Record<string, Vote>>>(() => ({}));
 const keyOf = ({ lesson, step }: Subject): string => `${lesson} ${step}`;
@@ -41,9 +49,15 @@ let isSending = false;
 /** Returns false if the server could not be reached. */
 async function send(subject: Subject, status: QuestionStatus): Promise<boolean> {
   const { question } = classStore.getState();
-  const isCurrent = question?.lesson === subject.lesson && question.step === subject.step;
+  const { lesson, step, asked } = subject;
+  const isCurrent = asked
+    ? lastAsked?.lesson === lesson && lastAsked.step === step && question?.text === asked.text
+    : question?.lesson === lesson && question.step === step;
+  if (asked) lastAsked = subject;
   if (!isCurrent && status !== 'open') return true;
-  const response = await (isCurrent ? setQuestionStatus(status) : openQuestion(subject));
+  const response = await (isCurrent
+    ? setQuestionStatus(status)
+    : openQuestion(asked ?? { lesson, step }));
   return response.ok || response.problem.status !== 0;
 }
 
@@ -55,9 +69,15 @@ async function synchronise(): Promise<void> {
     unsent.shift();
   isSending = false;
   const phones = classStore.getState().question;
-  if (unsent.length > 0 || phones?.lesson === undefined || phones.step === undefined) return;
-  const subject = { lesson: phones.lesson, step: phones.step };
-  if (voteAt(subject).phones === phones) return;
+  if (unsent.length > 0 || phones === undefined) return;
+  const { lesson, step, text } = phones;
+  const subject =
+    lesson !== undefined && step !== undefined
+      ? { lesson, step }
+      : text === lastAsked?.asked?.text
+        ? lastAsked
+        : undefined;
+  if (subject === undefined || voteAt(subject).phones === phones) return;
   change(subject, { phones, status: phones.status, isRepeat: phones.round > 1 });
 }
 
@@ -71,7 +91,7 @@ const hasVoteBefore = ({ handsBefore, phones }: Vote): boolean =>
   handsBefore.length > 0 || phones?.before?.some((count) => count > 0) === true;
 
 /** Opening a closed or shown question starts its next round. */
-export function setVoteStatus(subject: Subject, status: QuestionStatus): void {
+function setVoteStatus(subject: Subject, status: QuestionStatus): void {
   const vote = voteAt(subject);
   const { status: before, hands, handsBefore } = vote;
   if (status === before) return;
@@ -88,10 +108,28 @@ export function setVoteStatus(subject: Subject, status: QuestionStatus): void {
   void synchronise();
 }
 
-export const addHand = (subject: Subject, answer: number): void =>
+/** `q` opens or closes the vote, `r` reveals, `t` begins a second vote, and `h` opens it for hands. */
+export function pressVoteKey(subject: Subject, key: string): void {
+  const { status } = voteAt(subject);
+  if (key === 'r') setVoteStatus(subject, 'shown');
+  else if (key !== 'h' && status === 'open') setVoteStatus(subject, 'closed');
+  else if (key !== 'h' || status === 'ready') setVoteStatus(subject, 'open');
+  if (key === 't') setVoteStatus(subject, 'open');
+}
+
+/** Returns whether the key belongs to the counting of hands. */
+export function countHand(subject: Subject, key: string, answerCount: number): boolean {
+  // The letters stand for the same answers as the digits.
+  const answer = key.length === 1 ? Math.max('1234567'.indexOf(key), 'abcdefg'.indexOf(key)) : -1;
+  if (key === 'Backspace') takeHandBack(subject);
+  if (answer !== -1 && answer < answerCount) addHand(subject, answer);
+  return answer !== -1;
+}
+
+const addHand = (subject: Subject, answer: number): void =>
   change(subject, { hands: [...voteAt(subject).hands, answer] });
 
-export const takeHandBack = (subject: Subject): void =>
+const takeHandBack = (subject: Subject): void =>
   change(subject, { hands: voteAt(subject).hands.slice(0, -1) });
 
 export const handsFor = (hands: readonly number[], answer: number): number =>

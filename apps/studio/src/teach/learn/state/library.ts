@@ -1,4 +1,5 @@
 /** The lessons that this page knows: those that came with it, and those that a teacher has added. */
+import type { LectureSummary } from '@stormglass/contract';
 import type { DeliveredLesson, Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { call } from '../../../base/class/api.ts';
@@ -14,6 +15,7 @@ export interface ListedLesson extends Pick<Lesson, 'id' | 'title' | 'minutes' | 
 interface Library {
   readonly list: readonly ListedLesson[];
   readonly loaded: ReadonlyMap<string, Lesson>;
+  readonly lectures: readonly LectureSummary[];
 }
 
 const digests = new WeakMap<Lesson, string>();
@@ -34,6 +36,7 @@ export const libraryStore = createStore<Library>(() => ({
     isBuiltIn: true,
   })),
   loaded: new Map(shippedLessons.map((lesson) => [lesson.id, lesson])),
+  lectures: [],
 }));
 
 /** Without an answer from the server, the list stays as it is. */
@@ -43,6 +46,11 @@ export async function refreshList(): Promise<void> {
   // The server lists its lesson 0 after lesson 14.
   const isFirst = ({ id }: ListedLesson) => Number(id === shippedLessons[0]?.id);
   libraryStore.setState({ list: response.value.toSorted((a, b) => isFirst(b) - isFirst(a)) });
+}
+
+export async function refreshLectures(): Promise<void> {
+  const response = await call<LectureSummary[]>('GET', '/lectures');
+  if (response.ok) libraryStore.setState({ lectures: response.value });
 }
 
 /** Fetches the server's version of a lesson. Resolves to the reason if that fails. */

@@ -3,7 +3,7 @@ import type { LeadPlace } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import { withBase, withoutBase } from '../../../base/address/base-path.ts';
 import { isConsistencyLevel } from '../../../base/text/levels.ts';
-import { isPacked } from '../page-parts.ts';
+import { isPacked, packedLecture } from '../page-parts.ts';
 import { shippedLessons } from './library.ts';
 import { goTo, type Place, placeStore } from './place-store.ts';
 
@@ -13,6 +13,8 @@ export interface Route {
   readonly view?: 'paper' | 'present' | undefined;
   /** In place of the list: the page on which the class buys. Its view `present` is the wall. */
   readonly isBuying?: boolean | undefined;
+  /** Makes `id` that of a lecture. It counts from 1, and the place is the one within the item. */
+  readonly item?: number | undefined;
   /** A solution that came in the link. */
   readonly solution?: string | undefined;
 }
@@ -28,7 +30,8 @@ const countOf = (value: unknown): number | undefined =>
 export function placeOf(fields: Record<string, string> | NonNullable<LeadPlace['lesson']>): Place {
   const { step, event, level, against, show, why } = fields;
   return {
-    step: Math.max(countOf(step) ?? 1, 1),
+    // A lecture's item without a step begins at its first one, whichever that is.
+    step: 'item' in fields ? (countOf(step) ?? 0) : Math.max(countOf(step) ?? 1, 1),
     event: countOf(event),
     level: isConsistencyLevel(level) ? level : undefined,
     against: isConsistencyLevel(against) ? against : undefined,
@@ -38,7 +41,7 @@ export function placeOf(fields: Record<string, string> | NonNullable<LeadPlace['
 }
 
 export function addressOf(
-  { id, view, isBuying, solution }: Route,
+  { id, view, isBuying, item, solution }: Route,
   { step, event, level, against, why }: Place,
 ): string {
   if (isBuying === true) return withBase(`/learn?buy=1${view === 'present' ? '&present=1' : ''}`);
@@ -46,6 +49,7 @@ export function addressOf(
   if (view === 'paper') return isPacked ? '?paper=1' : withBase(`/learn/${id}/paper`);
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries({
+    item,
     step,
     event,
     level,
@@ -64,7 +68,8 @@ function readAddress(): void {
   const [, id, part] = withoutBase(location.pathname).split('/').filter(Boolean);
   const isPaper = isPacked ? query['paper'] === '1' : part === 'paper';
   routeStore.setState({
-    id: isPacked ? shippedLessons[0]?.id : id,
+    id: isPacked ? (packedLecture ?? shippedLessons[0])?.id : id,
+    item: countOf(query['item']) ?? (packedLecture && 1),
     view: isPaper ? 'paper' : query['present'] === '1' ? 'present' : undefined,
     isBuying: !isPacked && id === undefined && query['buy'] === '1' ? true : undefined,
     solution: new URLSearchParams(location.hash.slice(1)).get('solution') ?? undefined,

@@ -1,0 +1,64 @@
+/** Which link of an item plays, and where the item stands in its lecture. Pure. */
+import {
+  type Lecture,
+  type LectureItem,
+  type LectureLink,
+  type Lesson,
+  type LessonLink,
+  minutesOf,
+} from '@stormglass/lessons';
+
+/** What this page has to play with. */
+export interface Means {
+  readonly hasServer: boolean;
+  readonly hasClass: boolean;
+}
+
+const canPlay = ({ kind }: LectureLink, { hasServer, hasClass }: Means): boolean =>
+  kind === 'lesson' || (kind === 'round' ? hasClass : hasServer);
+
+export const linkOf = ({ links }: LectureItem, means: Means): LectureLink | undefined =>
+  links.find((link) => canPlay(link, means));
+
+export const isPlayable = (item: LectureItem, means: Means): boolean =>
+  item.slides.length > 0 || linkOf(item, means) !== undefined;
+
+/** The number of the nearest item from `number` on that can play. Items count from 1. */
+export function playableFrom(
+  { items }: Lecture,
+  number: number,
+  direction: 1 | -1,
+  means: Means,
+): number | undefined {
+  for (let at = number; ; at += direction) {
+    const item = items[at - 1];
+    if (item === undefined) return undefined;
+    if (isPlayable(item, means)) return at;
+  }
+}
+
+/** A lesson may have lost steps since the lecture was checked. */
+export function stepsOf({ steps }: LessonLink, { steps: all, task }: Lesson): number[] {
+  const numbers = all.map((_, at) => at + 1);
+  return numbers.filter((number) => steps?.includes(number) ?? number < task.step);
+}
+
+export const startMinuteOf = ({ items }: Lecture, number: number): number =>
+  minutesOf(items.slice(0, number - 1));
+
+/** One word for the outline. */
+export function kindWordOf(item: LectureItem, means: Means): string {
+  const link = linkOf(item, means);
+  if (link !== undefined)
+    return { lesson: 'lesson', round: 'round', lab: 'Lab', live: 'Live' }[link.kind];
+  if (item.slides.length === 0) return 'skipped';
+  return item.slides.some(({ answers }) => answers) ? 'question' : 'text';
+}
+
+/** Half a minute either way is on time. */
+export function paceOf(lecture: Lecture, number: number, elapsedMinutes: number): string {
+  const [from, to] = [startMinuteOf(lecture, number), startMinuteOf(lecture, number + 1)];
+  if (to === from) return '';
+  if (elapsedMinutes > to + 0.5) return `${Math.round(elapsedMinutes - to)} min late`;
+  return elapsedMinutes < from - 0.5 ? `${Math.round(from - elapsedMinutes)} min early` : 'on time';
+}
