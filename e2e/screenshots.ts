@@ -112,6 +112,10 @@ async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   await page.getByRole('button', { name: 'Serializable starts again' }).waitFor();
   await takeInBothSchemes(page, 'lesson');
 
+  await page.goto('/learn/an-answer-without-a-question?step=6');
+  await page.getByTestId('read-rule').waitFor();
+  await takeInBothSchemes(page, 'session');
+
   await page.goto('/lab');
   for (const verb of ['get', 'put', 'commit'])
     await page.getByRole('button', { name: `Let A ${verb}` }).click();

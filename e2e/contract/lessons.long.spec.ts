@@ -11,6 +11,7 @@ const COMMAND = fileURLToPath(
 
 /** The result of each lesson's DAG after its other functions have run in one session. */
 const results = {
+  'why-a-cache': { size: 4, fare: 10 },
   'a-cache-hit': 9,
   'your-own-change': { change: { before: 10, now: 9 }, board: 9 },
   'one-trip-two-prices': { quoted: 12, charged: 12 },
@@ -27,7 +28,7 @@ const results = {
   'before-after-or-concurrent': ['north'],
 };
 
-test('every function and DAG of the fourteen lessons installs and runs', async ({
+test('every function and DAG of the fifteen lessons installs and runs', async ({
   server: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {

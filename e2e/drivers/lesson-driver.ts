@@ -20,7 +20,7 @@ export const lessonText = (number: number): string =>
   );
 
 /** In the order of the course. */
-export const lessonTexts = Array.from({ length: 14 }, (_, at) => lessonText(at + 1));
+export const lessonTexts = Array.from({ length: 15 }, (_, number) => lessonText(number));
 
 const plain = (markdown: string): string => markdown.replaceAll(/[*`]/gu, '');
 const first = (pattern: RegExp, text: string): string => plain(pattern.exec(text)![1]!);
@@ -46,6 +46,11 @@ export async function pressByKeyboard(target: Locator): Promise<void> {
 
 /** Every read for which the step states a value is a row with its key and that value. */
 async function expectStory(page: Page, step: string): Promise<void> {
+  const times = /^```timing\n([^`]*)/mu.exec(step)?.[1];
+  if (times !== undefined) {
+    const totals = Array.from(times.matchAll(/→ (.+)/gu), ([, total]) => total!);
+    return expect(page.getByTestId('timing').locator('strong')).toHaveText(totals);
+  }
   // The table has two levels, so it shows only the first `again`.
   const shown = step.split('```again').slice(0, 2).join('');
   const reads = [...shown.matchAll(/ (?:get|all) (\S+) +→ ([^|\s]+)/gu)];

@@ -71,7 +71,7 @@ export async function expectResults(
   page: Page,
   results: readonly (string | RegExp)[],
 ): Promise<void> {
-  const link = page.getByTestId('step-why');
+  const link = page.getByRole('button', { name: 'Results', exact: true });
   if ((await link.getAttribute('aria-expanded')) === 'false') await link.click();
   await expect(page.getByTestId('step-panel').locator('pre')).toHaveText([...results]);
 }

@@ -8,6 +8,9 @@ export const panel = (page: Page) => page.getByTestId('step-panel');
 
 export async function openReason(page: Page): Promise<void> {
   await page.getByTestId('step-why').click();
+  // At a read the link opens the read rule, and the panel is behind More.
+  await expect(panel(page).or(page.getByTestId('read-rule')).first()).toBeVisible();
+  if (await panel(page).isHidden()) await page.getByTestId('step-more').click();
   await expect(panel(page)).toBeVisible();
 }
 

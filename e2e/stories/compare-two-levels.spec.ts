@@ -31,6 +31,9 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
     await press(page, 'Let B get');
     await expect(headline(page)).toHaveText('B gets 100, which is stale. The store has 110.');
     await press(page, 'Let B put', 'Let B commit');
+    await expect(headline(page)).toContainText(
+      'An update is lost. Both added, but the balance is 120, and not 130.',
+    );
     await expect(levelCells(page)).toContainText([
       ...Array.from({ length: 6 }, () => 'loses an update'),
       'B starts again',

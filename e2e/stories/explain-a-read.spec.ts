@@ -42,6 +42,7 @@ test('a read is explained by its cache, and a merge by its counter', async ({
       await expect(row.getByTestId('version')).toHaveAccessibleName(version);
       if (outcome === 'miss') continue;
       await page.getByRole('link', { name: 'Show this read in Step' }).click();
+      await page.getByTestId('step-more').click();
       await expect(page.getByTestId('step-panel')).toContainText(because);
       await expect(
         page.getByTestId('picture').getByRole('img', { name: version }).first(),

@@ -32,7 +32,7 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await untilSearched(page);
 
     await expect(page.getByTestId('step-sentence')).toHaveText(
-      'B commits. This order loses an update.',
+      /^B commits\. An update is lost\. Both wrote, but the seats:LH42 is 0/u,
     );
     await expect(page.getByTestId('step-code')).toContainText([/got 1.*put 0/u, /got 1.*put 0/u]);
     await expect(page.getByTestId('step-tracks')).toContainText('commits: lost update');

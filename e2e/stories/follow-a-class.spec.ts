@@ -286,7 +286,7 @@ test('a class sees a conflict whole, and follows into the Lab', async ({ eva, ne
   await expect(eva.getByTestId('step-verdict')).toBeInViewport({ ratio: 1 });
   await expect(eva.getByTestId('step-tracks')).toBeInViewport({ ratio: 0.99 });
   await eva.keyboard.press('y');
-  await expect(phone.getByRole('heading', { name: 'Both values' })).toBeInViewport({ ratio: 1 });
+  await expect(phone.getByTestId('read-rule').locator('[aria-current]')).toBeVisible();
 
   // The address bar leaves no chance to pause the lead.
   await eva.goto('/lab');

@@ -11,14 +11,15 @@ import {
   open,
   shop,
 } from '../drivers/play-driver.ts';
-import { panel } from '../drivers/step-driver.ts';
+import { openReason, panel } from '../drivers/step-driver.ts';
 
 test('a held update breaks the rule, and a second order keeps it', async ({ page }) => {
   await open(page, shop);
   await expectAfter(page, '2 h Enter', 'A gets 100, which is stale. The store has 150.');
   await expect(page.getByRole('group', { name: 'price reaches w1' })).toContainText('held');
   await expect(page.getByTestId('step-code').locator('[aria-current]')).toContainText('gets 100');
-  await button(page, 'Why did it get 100?').click();
+  await expect(button(page, 'Why did it get 100?')).toBeVisible();
+  await openReason(page);
   await expect(panel(page)).toContainText('has had a newer one');
   await expect(panel(page).getByRole('link')).toHaveCount(0);
   await button(page, 'Compare with the write that it missed').click();

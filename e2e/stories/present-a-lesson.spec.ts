@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { lessonTexts, titleOf } from '../drivers/lesson-driver.ts';
+import { expectReadable } from '../drivers/projector.ts';
 import { callAs, joinClass, test as inRoom } from '../fixtures/room-fixture.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
@@ -23,29 +24,6 @@ const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const footer = (page: Page) => page.getByRole('contentinfo');
 const answers = (page: Page) => page.getByLabel('Answers').getByRole('listitem');
 const lastRead = (page: Page) => page.getByRole('row', { name: 'Cleo reads photo' }).last();
-
-/** The elements whose text is below 20 px as drawn, or is cut off. */
-const unreadable = (page: Page) =>
-  page.locator('#root *').evaluateAll((elements) =>
-    elements.flatMap((element) => {
-      if (element.getBoundingClientRect().width <= 1 || element.closest('.visually-hidden'))
-        return [];
-      const style = element.ownerDocument.defaultView!.getComputedStyle(element);
-      const scale =
-        'getScreenCTM' in element ? (element as SVGGraphicsElement).getScreenCTM()!.a : 1;
-      const hasText = [...element.childNodes].some(({ nodeValue }) => nodeValue?.trim());
-      const isSmall = hasText && Number.parseFloat(style.fontSize) * scale < 19.99;
-      const excess = Math.max(
-        element.scrollHeight - element.clientHeight,
-        element.scrollWidth - element.clientWidth,
-      );
-      return isSmall || (style.overflow !== 'visible' && excess > 1)
-        ? element.outerHTML.slice(0, 160)
-        : [];
-    }),
-  );
-
-const expectReadable = (page: Page) => expect.poll(() => unreadable(page)).toEqual([]);
 
 inRoom(
   'an hour in small: invite, lead, vote twice, reveal, wall',
@@ -227,7 +205,7 @@ test('a lesson is presented without phones', async ({ page }) => {
 test('every hand-out is one A4 page', async ({ page }) => {
   await page.goto('/learn/a-cache-hit/paper');
   for (const text of lessonTexts) {
-    // Moving within the page saves loading the simulator fourteen times.
+    // Moving within the page saves loading the simulator fifteen times.
     const path = `/learn/${/^id: (.+)/mu.exec(text)![1]}/paper`;
     await page.evaluate(
       `history.pushState(null, '', '${path}'); dispatchEvent(new Event('popstate'))`,

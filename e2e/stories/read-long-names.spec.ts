@@ -136,7 +136,7 @@ test('the start of the Lab and a lesson can be read', async ({ page }) => {
   await page.goto('/lab');
   for (const name of ['A get', 'B get', 'A put', 'B put', 'A commit', 'B commit'])
     await button(page, `Let ${name}`).click();
-  await expect(page.getByTestId('step-sentence')).toContainText('This order loses an update.');
+  await expect(page.getByTestId('step-sentence')).toContainText('An update is lost.');
   await inspect(page, 'the start of the Lab');
 
   await page.goto('/learn/an-answer-without-a-question?step=3');

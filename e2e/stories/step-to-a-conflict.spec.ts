@@ -31,10 +31,12 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
   for (const name of ['{w1: 1, w2: 0}', '{w1: 0, w2: 1}'])
     await expect(page.getByRole('img', { name }).first()).toBeInViewport({ ratio: 1 });
   await studio.press('y');
+  await expect(page.getByTestId('read-rule')).toBeFocused();
+  await page.getByTestId('step-more').click();
   await expect(panel(page)).toContainText(/store s\d.*older until step/u);
   await expect(
     page.getByText(/(?:phone and laptop|laptop and phone) wrote concurrently/u),
-  ).toBeFocused();
+  ).toBeVisible();
 
   await studio.press('k');
   await page

@@ -6,20 +6,14 @@ import { writeFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
-import {
-  lessonText,
-  lessonTexts,
-  pressByKeyboard,
-  takeLesson,
-  titleOf,
-} from '../drivers/lesson-driver.ts';
+import { lessonText, pressByKeyboard, takeLesson, titleOf } from '../drivers/lesson-driver.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const COMMAND = fileURLToPath(
   new URL('../../packages/lessons/src/commands/lesson-main.ts', import.meta.url),
 );
 const OWN_TITLE = 'Fähre </script><b>100%';
-const ownLesson = lessonTexts[3]!
+const ownLesson = lessonText(4)
   .replace(/^id: .+/mu, 'id: own')
   .replace(/^title: .+/mu, `title: ${OWN_TITLE}`);
 

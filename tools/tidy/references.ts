@@ -45,6 +45,8 @@ export function referenceProblems(
   // Every package may have a SPEC.md, so the bare name refers to no particular one.
   const isPage = (mention: string): boolean =>
     mention === 'SPEC.md' || ['.', folder, packageFolder].some((base) => resolves(mention, base));
+  // A lecture links to screens of the studio, and its own parser checks those.
+  const isPlayed = (target: string): boolean => path.includes('lectures') && target.startsWith('/');
   const isAdr = (number: string): boolean =>
     pages.keys().some((page) => page.startsWith(`docs/internals/adr/${number.padStart(4, '0')}-`));
 
@@ -52,7 +54,9 @@ export function referenceProblems(
     if (!pages.has(path) && !mayRefer.test(line)) return [];
     const all = (pattern: RegExp): string[] => line.match(pattern) ?? [];
     const missing = new Set([
-      ...(pages.has(path) ? all(link) : []).filter((each) => !resolves(each, folder)),
+      ...(pages.has(path) ? all(link) : []).filter(
+        (each) => !isPlayed(each) && !resolves(each, folder),
+      ),
       ...all(pageMention).filter((each) => !isPage(each)),
       ...all(quotedPath).filter((each) => !buildOutput.test(each) && !exists(each)),
       ...all(adrNumber)

@@ -51,7 +51,7 @@ export {
   type TimedRun,
   timeRun,
   timeText,
-} from './story/timing.ts';
+} from './format/timing.ts';
 export {
   isLectureText,
   type Lecture,

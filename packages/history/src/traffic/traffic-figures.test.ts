@@ -223,6 +223,17 @@ const mixed = () =>
     .second([{ outcome: 'miss' }, { puts: true }, { dag: 'other' }])
     .second([{ outcome: 'upstream' }, { reads: 1 }, { fails: true, durationMs: 40 }]);
 
+test('a hit has spared a trip, unless its commit checks it at the store', () => {
+  const history = new History().second([
+    ...times(3),
+    { outcome: 'miss' },
+    { outcome: 'upstream' },
+    { consistency: 'serializable' },
+  ]);
+  expect(history.traffic().spared).toEqual({ hits: 3, misses: 1, hitMs: 0.001, missMs: 0.001 });
+  expect(new History().second([{ outcome: 'upstream' }]).traffic().spared).toBeUndefined();
+});
+
 test('counts the runs of one DAG by node, edge, key and second', () => {
   const traffic = mixed().traffic();
   expect(traffic).toMatchObject({ runs: 5, failed: 1, p95Ms: 40, judged: 5, untraced: 0 });

@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 import type { SampledRun } from '@stormglass/contract';
 import { isTrial } from '@stormglass/control';
-import { copyOfText, type InvocationId, levelTraits } from '@stormglass/core';
+import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, callsOf, type RunActivity } from '../search/node-activity.ts';
@@ -115,9 +115,7 @@ export class TrafficSecond {
       sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
     );
     this.#validated = new Set(
-      sample.flatMap(({ run }) =>
-        levelTraits[run.consistency].validatesAll ? copyOfText(run.id) : [],
-      ),
+      sample.flatMap(({ run }) => (run.consistency === 'serializable' ? copyOfText(run.id) : [])),
     );
     this.#awaited = sample.map(located);
     this.#shown = sampleOf(sample, SHOWN_PER_SECOND_MAX).map(located);

@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest';
 import { storiesOf } from '../format/stories.ts';
 import { playStory } from '../play/play-story.ts';
 import { parseLesson } from '../read/parse-lesson.ts';
-import { timeRun } from '../story/timing.ts';
+import { timeRun } from '../format/timing.ts';
 import { shipped } from '../testkit/shipped.ts';
 import { checkStory } from './check-story.ts';
 import { Findings } from './findings.ts';

@@ -4,7 +4,7 @@
 import type { TimingBlock, TimingRow } from '../format/lesson.ts';
 import { quoted } from '../format/text.ts';
 import type { PlayedStory } from '../story/played-story.ts';
-import { timeRun, timeText } from '../story/timing.ts';
+import { timeRun, timeText } from '../format/timing.ts';
 import type { Findings } from './findings.ts';
 
 function problemOf(row: TimingRow, block: TimingBlock, story: PlayedStory): string | undefined {

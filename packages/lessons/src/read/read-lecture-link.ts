@@ -23,11 +23,28 @@ export const labExampleIds = [
   'composition',
 ];
 
-const urlOf = (href: string): URL | null => URL.parse(href, 'http://localhost');
+/** This package runs where there is no `URL`. `search` and `hash` keep their first character. */
+function partsOf(href: string) {
+  const [, path = '', search = '', hash = ''] =
+    /^(?:https?:\/\/[^/?#]*)?([^?#]*)([^#]*)(.*)$/su.exec(href) ?? [];
+  return { path, search, hash };
+}
+
+/** No field that a lecture reads needs an escape, but a browser may write its commas with one. */
+const fieldsOf = (part: string): ReadonlyMap<string, string> =>
+  new Map(
+    part
+      .slice(1)
+      .split('&')
+      .map((field) => {
+        const [name = '', value = ''] = field.split('=');
+        return [name, value.replaceAll(/%2C/giu, ',').replaceAll('%E2%80%93', '-')];
+      }),
+  );
 
 /** Whether the link is meant to be played. A link to another site is part of a slide's text. */
 export const isStudioLink = (href: string): boolean =>
-  href.startsWith('/') || SCREEN.test(urlOf(href)?.pathname ?? '');
+  href.startsWith('/') || SCREEN.test(partsOf(href).path);
 
 /** `2,3,5` or `1-6`. */
 function readSteps(list: string, refuse: Refuse): number[] {
@@ -44,10 +61,14 @@ function readSteps(list: string, refuse: Refuse): number[] {
   return steps;
 }
 
-function readLessonLink(id: string, query: URLSearchParams, refuse: Refuse): LessonLink {
+function readLessonLink(
+  id: string,
+  query: ReadonlyMap<string, string>,
+  refuse: Refuse,
+): LessonLink {
   const [level, against] = ['level', 'against'].map((field) => {
     const name = query.get(field);
-    if (name !== null && levelNamed(name) === undefined) refuse(unknownLevel(name));
+    if (name !== undefined && levelNamed(name) === undefined) refuse(unknownLevel(name));
     return levelNamed(name ?? '');
   });
   const steps = query.get('step');
@@ -55,35 +76,35 @@ function readLessonLink(id: string, query: URLSearchParams, refuse: Refuse): Les
     kind: 'lesson',
     id,
     isTold: query.get('told') === '1',
-    ...(steps !== null && { steps: readSteps(steps, refuse) }),
+    ...(steps !== undefined && { steps: readSteps(steps, refuse) }),
     ...(level && { level }),
     ...(against && { against }),
     ...(query.has('why') && { why: query.get('why') === '1' }),
   };
 }
 
-function readLabLink({ hash, search }: URL, refuse: Refuse): LectureLink {
-  const fields = new URLSearchParams(hash.slice(1));
+function readLabLink(search: string, hash: string, refuse: Refuse): LectureLink {
+  const fields = fieldsOf(hash);
   const [example, many] = [fields.get('example'), fields.get('many')];
   if (/[?&](?:dag|function|run)=/u.test(search))
     refuse(
       'A lecture takes an experiment by its own link. Open it in the Lab, and press "Copy link".',
     );
-  if (example !== null && !labExampleIds.includes(example))
+  if (example !== undefined && !labExampleIds.includes(example))
     refuse(`The Lab has no example ${quoted(example)}. Use one of ${labExampleIds.join(', ')}.`);
-  if (many !== null && (example === null || !/^(?:[2-9]|[1-3]\d|40)$/u.test(many)))
+  if (many !== undefined && (example === undefined || !/^(?:[2-9]|[1-3]\d|40)$/u.test(many)))
     refuse('"many" takes 2 to 40 runs of an example, as in "#example=deposit&many=12".');
   return { kind: 'lab', hash };
 }
 
 export function readLectureLink(href: string, refuse: Refuse): LectureLink | undefined {
-  const url = urlOf(href);
-  const [screen, lesson, lab, dag] = SCREEN.exec(url?.pathname ?? '') ?? [];
-  if (url !== null && screen !== undefined) {
-    if (lesson !== undefined) return readLessonLink(lesson, url.searchParams, refuse);
-    if (lab !== undefined) return readLabLink(url, refuse);
+  const { path, search, hash } = partsOf(href);
+  const [screen, lesson, lab, dag] = SCREEN.exec(path) ?? [];
+  if (screen !== undefined) {
+    if (lesson !== undefined) return readLessonLink(lesson, fieldsOf(search), refuse);
+    if (lab !== undefined) return readLabLink(search, hash, refuse);
     if (dag !== undefined) return { kind: 'live', dag };
-    if (url.searchParams.get('buy') === '1') return { kind: 'round' };
+    if (fieldsOf(search).get('buy') === '1') return { kind: 'round' };
   }
   refuse(`A lecture cannot play ${quoted(href)}. ${PLAYABLE}`);
   return undefined;

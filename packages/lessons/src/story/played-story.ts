@@ -117,7 +117,7 @@ export type StoryTrigger = Pick<
   'from' | 'worker' | 'readSet' | 'dependencies' | 'writes'
 >;
 
-/** What the cache compared for a read, as in its event. A refused read has no `version`. */
+/** The copies that the cache compared for a read, as in its event. A refused read has no `version`. */
 export interface StoryRead extends Pick<ReadFacts, 'rule' | 'required' | 'held'> {
   readonly version?: ReadFacts['version'] | undefined;
   readonly raised?: VersionVectors | undefined;

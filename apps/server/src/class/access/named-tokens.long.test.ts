@@ -23,7 +23,10 @@ const NEEDS: readonly (readonly [string, TokenRole | 'owner'])[] = [
   ['\\w+ /(healthz|readyz|sign-in)', 'read'],
   ['(GET|DELETE) /me$', 'read'],
   ['GET /invocations/x/(requests|responses)', 'operate'],
-  [`GET /(${IN_MAIN}|metrics|events|cluster|scaling|(lessons|lectures)(/x)?$|spaces(/main)?$)`, 'read'],
+  [
+    `GET /(${IN_MAIN}|metrics|events|cluster|scaling|(lessons|lectures)(/x)?$|spaces(/main)?$)`,
+    'read',
+  ],
   ['POST /(key-lookups|key-summaries|query|count)$', 'read'],
   [
     '\\w+ /(invocations|holds|(dags|functions)/x/(concurrent-)?invocations|dags/x/resume)',

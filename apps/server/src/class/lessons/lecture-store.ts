@@ -1,6 +1,6 @@
 /**
- * The server's lectures: the built-in one, and uploaded ones, which are durable and outlast a class. An uploaded
- * lecture hides a built-in one with the same id until it is deleted.
+ * The server's lectures: the built-in one, and uploaded ones, which are durable and outlast a class. An
+ * upload hides a built-in lecture with the same id until it is deleted.
  */
 import type { LectureSummary } from '@stormglass/contract';
 import { shown, Table, type TableCluster, TABLES } from '@stormglass/control';

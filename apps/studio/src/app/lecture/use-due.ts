@@ -1,4 +1,4 @@
-/** What a lecture's key does next in the Lab and in Live, before it goes on to the next item. */
+/** The steps that a lecture's key takes in the Lab and in Live, before it goes on to the next item. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';

@@ -154,7 +154,7 @@ export function Stacks({ stacks, chosen, onChoose, rest = [] }: StacksProps) {
       })}
       {rest.length > 0 && (
         <li data-rest>
-          <ul aria-label="In earlier stacks">
+          <ul aria-label="In other stacks">
             <Members members={rest} isLow />
           </ul>
         </li>

@@ -1,4 +1,4 @@
-/** The cache that reads, unfolded: the rule of its level, with the deciding line lit and the copies compared. */
+/** The cache that reads, unfolded: the rule of its level, with its copies, and the deciding line lit. */
 import type { VersionVector } from '@stormglass/contract';
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import { Check, X } from 'lucide-react';

@@ -1,4 +1,4 @@
-/** What a run's session holds at one point, from the sessions that came in and what followed. Pure. */
+/** A run's session at one point, from the sessions that came in and what followed. Pure. */
 import type { RecordOf, VersionVector, VersionVectors } from '@stormglass/contract';
 import {
   type ConsistencyLevel,
@@ -96,7 +96,7 @@ export function sessionOf(
 }
 
 /**
- * Adds what the read's need shows of the session. A trace names neither a session token, nor the versions that
+ * Adds what a read's need shows of the session. A trace names neither a session token, nor the versions that
  * a new attempt begins with, nor all that a read has raised.
  */
 export function withNeed(

@@ -41,7 +41,7 @@ import type { SteppedRun } from './use-stepped-run.ts';
 import { useTwoRuns } from './use-two-runs.ts';
 import { PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
-import { NeedJumps, RuleButton } from './session/RuleControls.tsx';
+import { NeedJumps, RuleButton } from './RuleControls.tsx';
 import {
   hasDecidingLine,
   hasRefusedCopy,

@@ -43,7 +43,7 @@ function sideOf(
     (event, at) => ({ ...event, invocation: letter, at: times[at], seq: times[at] }) as EventRecord,
   );
   const trace = { invocation: letter, events } as InvocationTrace;
-  return { letter, trace, timeline: timelineOf(trace) };
+  return { letter, name: letter, trace, timeline: timelineOf(trace) };
 }
 
 function told(sides: readonly [Side, Side], key: string): readonly string[] {
@@ -52,7 +52,7 @@ function told(sides: readonly [Side, Side], key: string): readonly string[] {
     const past = stops.slice(0, at + 1);
     const other = sides.find((side) => side !== stop.side)!;
     const words = stopSentence(past, other, false).map((part) =>
-      typeof part === 'string' ? part : Object.values(part),
+      typeof part === 'string' ? part : Object.values(part)[0],
     );
     return `${words.join('')} ${floorsOfTwo(sides, past, stop, key).contrast?.kind ?? ''}`.trim();
   });

@@ -1,4 +1,4 @@
-/** What the run of a step has returned at one of two levels, for the top of its picture. Pure. */
+/** The result of a step's run at one of two levels, for the top of its picture. Pure. */
 import type { Experiment, PlayResult } from '@stormglass/contract/lab';
 import { differenceOf } from '../../../base/step-picture/excerpt.ts';
 import { letterOf } from '../play/actors.ts';

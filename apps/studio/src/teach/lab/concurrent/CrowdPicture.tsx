@@ -82,22 +82,16 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
   const largest = groups
     .toSorted((a, b) => b.length - a.length)
     .slice(0, STACKS_MAX[isCompact ? 'compact' : 'wide']);
-  const stacks = groups.flatMap((group, at): Stack[] => {
-    const members = group.map(({ number, isLost }) => ({
+  const allStacks = groups.map((group, at): Stack => ({
+    id: `${at}`,
+    from: valueText(group[0]?.read.value),
+    to: valueText(group[0]?.put.value),
+    members: group.map(({ number, isLost }) => ({
       name: `#${number}`,
       status: isLost ? 'lost' : 'counted',
-    }));
-    return largest.includes(group)
-      ? [
-          {
-            id: `${at}`,
-            from: valueText(group[0]?.read.value),
-            to: valueText(group[0]?.put.value),
-            members,
-          },
-        ]
-      : [];
-  });
+    })),
+  }));
+  const stacks = allStacks.filter((_, at) => largest.some((group) => group === groups[at]));
   const chosen =
     stacks.find(({ id }) => id === chosenId) ??
     stacks.find(({ id }) => groups[Number(id)] === largest[0]);
@@ -177,9 +171,9 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
               stacks={stacks}
               chosen={chosen?.id}
               onChoose={choose}
-              rest={
-                groups.length > stacks.length ? `${groups.length - stacks.length} more` : undefined
-              }
+              rest={allStacks
+                .filter((one) => !stacks.includes(one))
+                .flatMap(({ members }) => members)}
             />
           )}
         </div>

@@ -1,4 +1,4 @@
-/** What a finished order has come to, as the end of a headline. Pure. */
+/** The result of a finished order, as the end of a headline. Pure. */
 import type { PlayResult, Verdict } from '@stormglass/contract/lab';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
 import { valueText } from '../play/cells.ts';

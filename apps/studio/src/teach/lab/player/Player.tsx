@@ -48,7 +48,7 @@ import { PlayLanes } from './PlayLanes.tsx';
 import { useAutoPlay } from '../play/use-auto-play.ts';
 import type { Played } from '../play/use-played.ts';
 import { usePrefetch } from '../play/use-prefetch.ts';
-import { RuleButton } from '../../../inspect/step/session/RuleControls.tsx';
+import { RuleButton } from '../../../inspect/step/RuleControls.tsx';
 import { isRuled } from '../../../inspect/step/session/session-at.ts';
 import { decidingLineOf } from '../../../base/step-picture/read-rule.ts';
 import { useOpenRule } from '../picture/use-open-rule.ts';

@@ -1,4 +1,4 @@
-/** The wall's footer in a lecture. One key opens a round, repairs it, opens the repaired round, and goes on. */
+/** The wall's footer in a lecture. One key opens a round, repairs it, opens another, and goes on. */
 import type { RoundState, ShopRepairs } from '@stormglass/contract';
 import { useState } from 'react';
 import { DueButtons, Footer } from '../present/Footer.tsx';

@@ -178,12 +178,15 @@ function ToLive({
       onLeave={onLeave}
     >
       <p lang="en">
-        Next come real runs of the DAG <code>{dag}</code> on this server, with their functions,
-        their caches and the store.
+        Next come real runs of the DAG <code>{dag}</code>, on this server. Watch three floors:
       </p>
+      <ul lang="en">
+        <li>the functions,</li>
+        <li>the cache of each worker,</li>
+        <li>and the store.</li>
+      </ul>
       <p lang="en">
-        The press installs it, if it is an example, and calls it until you go on. The calls write
-        real keys.
+        The next press installs the DAG, if it is an example. Its calls write real keys.
       </p>
       {isRefused && (
         <p role="alert">

@@ -4,7 +4,7 @@ import styles from './Lecture.module.css';
 
 interface RailProps {
   readonly parts: readonly LecturePart[];
-  /** The index of the current part, and the share of it that is reached. Without it, each part says its minutes. */
+  /** The current part's index, and the share of it that is reached. Absent: each part says its minutes. */
   readonly now?: readonly [part: number, share: number];
 }
 

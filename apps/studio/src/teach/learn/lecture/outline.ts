@@ -8,7 +8,7 @@ import {
   minutesOf,
 } from '@stormglass/lessons';
 
-/** What this page has to play with. */
+/** The means with which this page can play an item. */
 export interface Means {
   readonly hasServer: boolean;
   readonly hasClass: boolean;

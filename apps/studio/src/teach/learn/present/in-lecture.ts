@@ -1,4 +1,4 @@
-/** What a lesson or a round gets from the lecture that plays it. */
+/** The parts that a lesson or a round gets from the lecture that plays it. */
 import { createContext, type ReactNode, useContext } from 'react';
 
 export interface InLecture {

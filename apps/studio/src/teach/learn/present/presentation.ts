@@ -187,10 +187,10 @@ export class Presentation {
     const isSameStory = this.#lesson.steps[step - 1]?.story.length === 0;
     this.#toggle('slide');
     goTo({
-      step,
+      ...next,
       event: first,
       show: isSameStory ? place.show : undefined,
-      why: place.why || undefined,
+      why: next.why ?? (place.why || undefined),
     });
   }
 

@@ -29,7 +29,7 @@ export interface Room {
   readonly caches: number;
   /** The keys in a cache's card. */
   readonly keys: number;
-  /** A slide is low, so its folded runs stand beside the others, and earlier versions take the caches' room. */
+  /** A slide is low: its folded runs stand beside the others, and earlier versions take the caches' room. */
   readonly isSlide?: boolean;
 }
 
@@ -99,7 +99,10 @@ export function StoryPicture(props: StoryPictureProps) {
     [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
     rule ? 1 : room.panes,
   );
-  const folded = rule && room.isSlide ? [] : people.filter((one) => !unfolded.includes(one));
+  // A slide has room for the others beside one picture, and above two only where the levels differ.
+  const hasRoomFor = ({ deeds }: (typeof people)[number]) =>
+    !room.isSlide || (!rule && (!isCompared || deeds.some(({ tone }) => tone === 'differs')));
+  const folded = people.filter((one) => !unfolded.includes(one) && hasRoomFor(one));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
@@ -173,6 +176,10 @@ export function StoryPicture(props: StoryPictureProps) {
     : 0;
   const hasDied = (machine: string) =>
     events.some((one) => one.kind === 'stage' && one.verb === 'crash' && one.machine === machine);
+  const emptyTextOf = (machine: string) => {
+    if (copies.some((one) => one.machine === machine)) return 'other keys';
+    return hasDied(machine) ? 'gone' : 'empty';
+  };
   const hasCaches = versions === undefined && !(room.isSlide && cut);
 
   const replicated = replicas.filter(({ key }) => keys.includes(key));
@@ -213,7 +220,7 @@ export function StoryPicture(props: StoryPictureProps) {
       <CacheCard
         worker={machine}
         isCurrent={machine === now?.machine}
-        empty={hasDied(machine) ? 'gone' : 'empty'}
+        empty={emptyTextOf(machine)}
         rows={heldAt(machine).map((copy) => ({
           label: copy.key,
           isKey: true,

@@ -10,7 +10,7 @@ import { playScene, type Scene } from './use-scene.ts';
 interface StoryStripProps {
   readonly scene: Scene;
   readonly anomalies: readonly Claim[];
-  /** Of two levels, the picture shows only the second. */
+  /** The picture shows only the second of two levels. */
   readonly isOneShown: boolean;
   readonly onChoose: (level: ConsistencyLevel) => void;
 }

@@ -2,8 +2,8 @@
  * Prices a played run. The simulator says which reads hit and which miss, and this model says how long each
  * part takes (docs/teaching/lessons.md#times).
  */
-import type { TimingRow } from '../format/lesson.ts';
-import type { PlayedStory, StoryEvent } from './played-story.ts';
+import type { TimingRow } from './lesson.ts';
+import type { PlayedStory, StoryEvent } from '../story/played-story.ts';
 
 /** In milliseconds. A block may name another price for a trip. */
 export const PRICES = { trip: 1, hit: 0.02, work: 0.5, hop: 0.1 } as const;

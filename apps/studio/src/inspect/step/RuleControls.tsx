@@ -1,10 +1,10 @@
 /** The button that opens the read rule, and the way from one read with a need to the next. */
 import type { Moment } from '@stormglass/contract';
 import { ChevronLeft, ChevronRight, ListOrdered } from 'lucide-react';
-import { Button, IconButton } from '../../../base/ui/Button.tsx';
-import { countText } from '../../../base/text/format-amount.ts';
-import { pressing } from '../MovesBar.tsx';
-import styles from '../Step.module.css';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { pressing } from './MovesBar.tsx';
+import styles from './Step.module.css';
 
 export function RuleButton({
   isOpen,

@@ -1,0 +1,84 @@
+/**
+ * The session and the read rule explain a read in the same way in a lesson, in the Lab and in a real run.
+ */
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../drivers/accessibility.ts';
+import { panel, sentence } from '../drivers/step-driver.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+
+const rule = (page: Page) => page.getByTestId('read-rule');
+const litLine = (page: Page) => rule(page).locator('[data-rule-line][aria-current]');
+const binding = (page: Page) => page.getByTestId('session').locator('[data-binds]');
+
+test('a lesson opens the rule at the read that needs it, and each level has its own', async ({
+  page,
+}) => {
+  await page.goto('/learn/an-answer-without-a-question?step=6');
+  await expect(litLine(page)).toContainText('else if a cache upstream does');
+  await expect(binding(page)).toContainText(/Dependencies\s+question/u);
+  await expectAccessible(page, 'the read rule in a lesson');
+  await page.goto('/learn/an-answer-without-a-question?step=6&against=repeatable-read');
+  await expect(rule(page)).toContainText('need = readSet[key]');
+  await expect(litLine(page)).toHaveAttribute('data-rule-line', '3');
+  await page.getByRole('button', { name: 'Close the read rule' }).click();
+  await expect(rule(page)).toBeHidden();
+});
+
+test('in the Lab, the rule explains the first difference of two levels', async ({ page }) => {
+  await page.goto('/lab#example=missing-question-at-two-levels');
+  await expect(sentence(page)).toContainText('First difference');
+  await page.keyboard.press('y');
+  await expect(litLine(page)).toHaveAttribute('data-rule-line', '4');
+  await expect(binding(page)).toContainText(/Dependencies\s+questions/u);
+  await expectAccessible(page, 'the read rule in the Lab');
+});
+
+test('in a real run, a refused read is a step, and the next attempt has a need', async ({
+  api,
+  page,
+}) => {
+  await api.putFunction(
+    'look',
+    `export default async (cloud) => {
+  const audience = await cloud.get('audience');
+  while ((await cloud.list('photo')).length === 0) await new Promise((go) => setTimeout(go, 50));
+  return [audience, await cloud.get('photo')];
+}`,
+  );
+  await api.putFunction(
+    'share',
+    `export default async (cloud) => {
+  await cloud.put('audience', 'family');
+  await cloud.put('photo', 'baby');
+}`,
+  );
+  for (const name of ['look', 'share'])
+    await api.putDag(name, {
+      nodes: [{ id: name, function: name }],
+      edges: [],
+      consistency: 'causal-cut',
+    });
+  const run = await api.startDag('look');
+  await api.event(run, { kind: 'cache.read', key: 'audience' });
+  await api.invokeDag('share');
+  await api.settled(run);
+
+  const path = `/api/v1/invocations/${run}/trace`;
+  const refusalsWith = async (headers: Record<string, string>) => {
+    const { events } = await (await page.request.get(path, { headers })).json();
+    return events.filter(({ kind }: { kind: string }) => kind === 'cache.refused');
+  };
+  const refusals = await refusalsWith({ 'stormglass-contract': '20' });
+  expect(refusals).toMatchObject([{ key: 'photo', rule: 'causal-cut/too-new', line: 4 }]);
+  expect(await refusalsWith({}), 'an early client could not read it').toEqual([]);
+
+  await page.goto(`/d/look/r/${run}?t=${refusals[0].seq}&key=photo&why=1`);
+  await expect(litLine(page)).toContainText('else start the run again');
+  await expect(page.getByTestId('session')).toContainText(/Read set\s+audience/u);
+  await expectAccessible(page, 'a refused read');
+  await page.keyboard.press('j');
+  await expect(page.getByTestId('need-jumps')).toContainText('with a need');
+  await expect(litLine(page)).not.toContainText('start the run again');
+  await page.getByTestId('step-more').click();
+  await expect(panel(page)).toBeVisible();
+});
