@@ -33,7 +33,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   20: '19d27894',
   21: '10439fdc',
   22: '959b8887',
-  23: 'ea40c263',
+  23: 'e961ed69',
 };
 
 /** FNV-1a over UTF-16 code units. */

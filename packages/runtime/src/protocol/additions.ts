@@ -22,6 +22,7 @@ const ADDITIONS = {
   'shared-time': {
     protocol: 28,
     reason: 'An older machine does not know the message `machine.time`.',
+  },
   'session-events': {
     protocol: 28,
     reason:

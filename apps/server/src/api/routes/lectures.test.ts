@@ -41,3 +41,10 @@ test('a lecture that could not play is refused, and so is a follower’s', async
   expect((await follower.send('POST', '/lectures', lectureOf('own'))).statusCode).toBe(403);
   expect(await follower.json('GET', '/lectures')).toHaveLength(1);
 });
+
+test('the class can be led to an item of a lecture', async () => {
+  await using room = await makeTestClass();
+  const at = { lecture: { id: 'stateful-serverless', item: 1, slide: 2 } };
+  expect((await room.owner.send('PUT', '/lead', at)).statusCode).toBe(200);
+  expect(await (await room.join('follow')).json('GET', '/lead')).toMatchObject({ at });
+});

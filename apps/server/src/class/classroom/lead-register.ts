@@ -53,10 +53,10 @@ export class LeadRegister {
   }
 
   lead({ person, name }: PersonDetail, at: LeadPlace, tiedStream?: object): Result<LeadState> {
-    const subjects = [at.lesson, at.lab, at.space, at.dag, at.function, at.run];
+    const subjects = [at.lesson, at.lecture, at.lab, at.space, at.dag, at.function, at.run];
     if (subjects.every((part) => part === undefined)) {
       const detail =
-        'A place names a lesson, Lab, space, DAG, function or run: {"lesson": {"id": "a-cache-hit", "step": 1}}.';
+        'A place names a lesson, lecture, Lab, space, DAG, function or run: {"lesson": {"id": "a-cache-hit", "step": 1}}.';
       return fail({ type: 'invalid-request', detail });
     }
     // Unknown fields may nest too deeply to be written.

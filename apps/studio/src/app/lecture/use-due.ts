@@ -80,14 +80,14 @@ export function useLiveDue(dag: string | undefined): Due | undefined {
   const [problem, setProblem] = useState<string>();
   const send = useEffectEvent(async (name: string, left: AbortSignal) => {
     const plan = await loadPlan(backend, name, false);
-    if (left.aborted) return;
-    if (plan.ok) await sendTraffic(backend, name, { ...plan.value, ...TRAFFIC });
-    else setProblem(plan.problem.detail);
+    if (!plan.ok) return plan.problem.detail;
+    if (!left.aborted) await sendTraffic(backend, name, { ...plan.value, ...TRAFFIC });
+    return undefined;
   });
   useEffect(() => {
     if (dag === undefined || !isAsked) return undefined;
     const left = new AbortController();
-    void send(dag, left.signal);
+    void send(dag, left.signal).then(setProblem);
     return () => {
       left.abort();
       dismissTraffic(backend);

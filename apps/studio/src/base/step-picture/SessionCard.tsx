@@ -14,11 +14,18 @@ interface SessionCardProps {
   /** Those from which the current read takes its need. They come first. */
   readonly binding: readonly SessionEntry[];
   /** Stands at the end of an entry's row. */
-  readonly show: (entry: SessionEntry) => ReactNode;
+  readonly renderEnd: (entry: SessionEntry) => ReactNode;
   readonly onFollow?: ((key: string) => void) | undefined;
 }
 
-export function SessionCard({ title, detail, entries, binding, show, onFollow }: SessionCardProps) {
+export function SessionCard({
+  title,
+  detail,
+  entries,
+  binding,
+  renderEnd,
+  onFollow,
+}: SessionCardProps) {
   const [isWhole, setWhole] = useState(false);
   const parts = [...new Set([...binding.map(({ part }) => part), ...PARTS])].map((part) =>
     [...new Set([...binding, ...entries])].filter((one) => one.part === part),
@@ -65,7 +72,7 @@ export function SessionCard({ title, detail, entries, binding, show, onFollow }:
                     {entry.key}
                   </code>
                 )}{' '}
-                <span>{show(entry)}</span>
+                <span>{renderEnd(entry)}</span>
               </li>
             )),
         )}

@@ -18,7 +18,8 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 /** A value beside its rival. Of two objects it is the fields in which they differ. */
 export function differenceOf(value: unknown, rival: unknown): string {
-  const [own = 'nothing', other] = [JSON.stringify(value), JSON.stringify(rival)];
+  const own = value === undefined ? 'nothing' : JSON.stringify(value);
+  const other = JSON.stringify(rival);
   if (!isRecord(value) || !isRecord(rival) || own === other) return excerptOf(own, other);
   const [name, ...more] = Object.keys(value).filter(
     (field) => JSON.stringify(value[field]) !== JSON.stringify(rival[field]),

@@ -171,15 +171,9 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
       ran={functionOf(graph, call)}
       head={now.moment}
       isCurrent={side === now.side}
-      badge={<RunLetter letter={side.letter} />}
+      badge={<RunLetter side={side} />}
       detail={detail}
       blocks={{ name: graph.name, program: graph, timeline: side.timeline, isPast, detail }}
-      badge={<RunLetter side={side} />}
-      detail={
-        <>
-          {whereText(call)} · {link}
-        </>
-      }
       detailTitle={`${versionText(functionOf(graph, call)) ?? ''} ${whereText(call)}`}
     >
       {!isBlockCall(graph, call.node) && <Outline dag={graph} node={call.node} />}

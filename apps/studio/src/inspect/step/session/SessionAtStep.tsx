@@ -81,7 +81,7 @@ export function SessionAtStep({ timeline, head, followed, edge, onFollow }: Sess
     );
   };
   const entries = session.entries.toSorted((a, b) => Number(b.key === key) - Number(a.key === key));
-  return <SessionCard {...session} entries={entries} show={show} onFollow={onFollow} />;
+  return <SessionCard {...session} entries={entries} renderEnd={show} onFollow={onFollow} />;
 }
 
 interface OriginProps {

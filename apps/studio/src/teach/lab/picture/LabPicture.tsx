@@ -36,7 +36,7 @@ interface LabPictureProps {
   readonly wantsGraph?: boolean;
   /** While the rule is open: the session's card, and what makes the rule from the cards beside it. */
   readonly session?: ReactNode;
-  readonly rule?: ((caches: ReactNode) => ReactNode) | undefined;
+  readonly renderRule?: ((caches: ReactNode) => ReactNode) | undefined;
   /** Stands below the folded runs. */
   readonly children?: ReactNode;
 }
@@ -84,7 +84,18 @@ function shownCaches({ caches, verdict }: KeyFloors, unfolded: readonly Actor[],
 }
 
 export function LabPicture(props: LabPictureProps) {
-  const { controls, way, followed, head, form, isSmall, graph, wantsGraph, session, rule } = props;
+  const {
+    controls,
+    way,
+    followed,
+    head,
+    form,
+    isSmall,
+    graph,
+    wantsGraph,
+    session,
+    renderRule: rule,
+  } = props;
   const { experiment, play, next } = controls;
   const step = play.steps.length;
   const [pick, setPick] = useState<{ readonly id: string; readonly step: number }>();

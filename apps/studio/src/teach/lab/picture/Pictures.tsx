@@ -100,7 +100,7 @@ export function Pictures({
             />
           )
         }
-        rule={
+        renderRule={
           rule.isOpen
             ? (caches) => (
                 <RuleAtStep

@@ -7,7 +7,7 @@ import {
   type LessonLink,
   plainText,
 } from '@stormglass/lessons';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { call } from '../../../base/class/api.ts';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
 import { isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
@@ -108,16 +108,11 @@ function Excerpted({
   useLayoutEffect(() => {
     latest.current = around;
   });
-  const excerpt = useMemo(
-    () => ({
-      ...link,
-      steps: stepsOf(link, lesson),
-      go: (direction: 1 | -1) => latest.current.go(direction),
-    }),
-    [link, lesson],
-  );
+  const go = useCallback((direction: 1 | -1) => latest.current.go(direction), []);
+  const steps = useMemo(() => stepsOf(link, lesson), [link, lesson]);
+  const excerpt = useMemo(() => ({ ...link, steps, go }), [link, steps, go]);
   const { step } = usePlace();
-  const { steps } = excerpt;
+
   const [isBegun] = useState(step < (steps[0] ?? 1));
   const isPlaced = steps.includes(step);
   useLayoutEffect(() => {

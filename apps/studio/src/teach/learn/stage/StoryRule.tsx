@@ -38,7 +38,7 @@ export function StorySession(props: AtEvent) {
     session && (
       <SessionCard
         {...session}
-        show={({ key, version }) => <ValuedVersion version={version} of={of(key)} />}
+        renderEnd={({ key, version }) => <ValuedVersion version={version} of={of(key)} />}
       />
     )
   );
