@@ -17,10 +17,7 @@ export interface SessionEntry {
   readonly version: VersionVector;
 }
 
-export type CarriedSession = Pick<
-  RecordOf<'function.triggered'>,
-  'readSet' | 'dependencies' | 'writes'
->;
+type CarriedSession = Pick<RecordOf<'function.triggered'>, 'readSet' | 'dependencies' | 'writes'>;
 
 export interface SessionAccess {
   readonly key: string;

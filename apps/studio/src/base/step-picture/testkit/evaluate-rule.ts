@@ -4,7 +4,7 @@ import type { SmallVectors } from '../../clock-glyph/small-vectors.ts';
 import type { RuleLine } from '../read-rule.ts';
 import type { SessionEntry } from '../session.ts';
 
-export interface ShownRule {
+interface ShownRule {
   readonly lines: readonly RuleLine[];
   readonly key: string;
   readonly need: VersionVector | undefined;
