@@ -64,7 +64,7 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {
     await press('Open the block');
     await expect(page.getByRole('group', { name: 'The request' })).toContainText('"total": 30');
-    await press('Open the code');
+    await page.getByTestId('open-workbench').click();
     await page.getByTestId('run-alone').click();
     await expect(request).toContainText('Not sent. Got the recorded 503');
     await page.getByLabel('Value of body').fill('{"total": 31}');

@@ -35,7 +35,7 @@ export function columnOf(drawing: Drawing, room: number): Column | undefined {
   const { items, edges, labelOf } = drawing;
   if (items.length > NODES_MAX || items.some(({ text }) => text !== undefined)) return undefined;
   if (items.every(({ sentence }) => sentence === undefined)) return undefined;
-  const order = topologicalOrder({ nodes: items.map(({ id }) => ({ id })), edges });
+  const order = topologicalOrder({ nodes: items.map(({ id }) => ({ id, function: id })), edges });
   const spread = order.map((id, x) => ({ id, x: 2 * x, y: 0, width: 1, height: 1 }));
   const lines = wirePathsOf(spread, edges)
     .filter(({ edge }) => !isImplied(edge, drawing))
