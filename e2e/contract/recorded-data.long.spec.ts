@@ -20,6 +20,7 @@ import {
   testRecordedFolder,
   withFolder,
 } from './recorded-folders.ts';
+import { keepsItsNames } from './recorded-names.ts';
 import { SHOP_SETTINGS, shopGoesOn } from './recorded-shop.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
@@ -561,3 +562,6 @@ testRecordedEngine('format 16: the same in an engine', 16, shopGoesOn, SHOP_SETT
 
 testRecorded('format 17: a project keeps its edition', 17, keepsItsEdition);
 testRecordedEngine('format 17: the same in an engine', 17, keepsItsEdition);
+
+testRecorded('format 18: runs keep their names and their early values', 18, keepsItsNames);
+testRecordedEngine('format 18: the same in an engine', 18, keepsItsNames);
