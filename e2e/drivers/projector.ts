@@ -59,6 +59,8 @@ export async function playLecture(
     await expect
       .poll(async () => ((now = await settled(page)) ?? before) !== before, {
         intervals: [30],
+        // A press may install a DAG and load the whole studio.
+        timeout: 90_000,
         message: `the press at "${before}" has an effect`,
       })
       .toBe(true);
