@@ -100,15 +100,13 @@ export class NamedRuns {
     return run;
   }
 
-  /** Whether a resume repeats one that a run at this address has got before its end. */
+  /** Whether a resume repeats one that the newest run at this address has got before its end. */
   async wasResumed(address: RunAddress, node: string): Promise<boolean> {
     const { invocations, runs } = this.#deps;
-    for (const { id } of await this.#listed(address, ['succeeded', 'failed', 'cancelled'])) {
-      const ends = await invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
-      const isResumed = isResume(ends.at(-1));
-      if (isResumed && !takesEachValue((await runs.dagsOf(id)) ?? [], node)) return true;
-    }
-    return false;
+    const [run] = await this.#listed(address, ['succeeded', 'failed', 'cancelled']);
+    if (run === undefined) return false;
+    const ends = await invocations.accepted.store.ends.find(run.id, node, KEPT_DAYS);
+    return isResume(ends.at(-1)) && !takesEachValue((await runs.dagsOf(run.id)) ?? [], node);
   }
 
   /** With the synchronous calls under way, which have no entry in the index. */

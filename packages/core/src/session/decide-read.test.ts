@@ -104,6 +104,17 @@ test('[RR1] [SC1] [SC7] [SC8] [SES6] no input is served a version that the level
   }
 });
 
+test('a first repeatable read does not serve the version for which a commit was refused', () => {
+  const empty = startSession({ invocation: 'i', attempt: 2, level: 'repeatable-read' });
+  const readRequirements = new Map([['k', { clock: new Map([['b', 1]]), holders: [] }]]);
+  const kindFor = (local, storeAsked) =>
+    decideRead({ key: 'k', session: { ...empty, readRequirements }, self: 'self', local, storeAsked })
+      .kind;
+  expect(kindFor(version(1, 0), false)).toBe('fetch-store');
+  expect(kindFor(version(1, 0), true)).toBe('restart');
+  expect(kindFor(version(1, 1), false)).toBe('serve');
+});
+
 test('[SES8] whatever upstream and storage answer, asking again ends in serve or restart', () => {
   const answer = fc.constantFrom<CapsuleOrAbsent>('absent', ...versions);
   const upstream = fc.constantFrom<CapsuleOrAbsent | 'unreachable'>(

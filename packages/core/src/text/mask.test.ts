@@ -45,3 +45,29 @@ test('a failure is masked in the causes and the inner errors of its error', () =
   const mask = maskOf(VALUE);
   expect(maskFailure(failureWith(VALUE), (text) => mask.inText(text))).toEqual(failureWith('#'));
 });
+
+test('nothing is left of values that overlap, or of which one holds the other', () => {
+  const [first, second, inner] = ['aaaa1111bbbb2222', 'bbbb2222cccc3333', 'aaaa1111bbbb'];
+  const mask = new Mask([
+    [inner, '<inner>'],
+    [second, '<second>'],
+    [first, '<first>'],
+  ]);
+  expect(mask.inText(`x ${first}cccc3333 ${second} ${inner} y`)).toBe(
+    'x <first> <second> <inner> y',
+  );
+});
+
+test('a string that ends with a backslash or holds a quote does not hide the value after it', () => {
+  for (const before of ['C:\\', 'C:\\\\', 'a "', 'a \\"'])
+    expect(JSON.parse(maskOf(VALUE).inJson(JSON.stringify([before, VALUE])))).toEqual([
+      before,
+      '#',
+    ]);
+});
+
+test('each of many values is masked', () => {
+  const values = Array.from({ length: 20 }, (_, index) => `key${index}-9f8e7d6c5b4a`);
+  const mask = new Mask(values.map((value) => [value, '#']));
+  expect(values.map((value) => mask.inText(`a ${value} b`))).toEqual(values.map(() => 'a # b'));
+});

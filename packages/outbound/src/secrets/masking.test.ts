@@ -49,3 +49,48 @@ test.each(['secret', 'credential'])('a %s is masked in each text that is not har
   );
   expect(new Set(unmasked)).toEqual(new Set(HARMLESS));
 });
+
+const SIGNED = { credentials: [MARKED], bodies: false };
+const logLine = { kind: 'function.log', invocation: 'i1', text: `token ${MARKED}` };
+
+test('the late events of a run are masked for 30 seconds, and for as long as it goes on again', () => {
+  let nowMs = 0;
+  const masking = new Masking({ opened: () => [], placeholderOf: String }, () => nowMs);
+  const isMaskedAt = (atMs) => {
+    nowMs = atMs;
+    const hasRuns = masking.hasRuns();
+    expect(masking.inEvent(logEntry(1, logLine)).text().includes(MARKED)).toBe(!hasRuns);
+    return hasRuns;
+  };
+  masking.beginRun('i1', SIGNED);
+  masking.endRun('i1');
+  expect(isMaskedAt(29_999)).toBe(true);
+  masking.beginRun('i1', SIGNED);
+  expect(isMaskedAt(90_000)).toBe(true);
+  masking.endRun('i1');
+  expect([isMaskedAt(119_999), isMaskedAt(120_000)]).toEqual([true, false]);
+});
+
+test('unrecorded bodies are left out of events, arguments and answers, of their own run only', () => {
+  const masking = maskingOf('nothing');
+  masking.beginRun('i1', { credentials: [], bodies: true });
+  masking.beginRun('i2', { credentials: [], bodies: false });
+  const body = JSON.stringify(MARKED);
+  const args = new Map([['pay', new Map([['card', { value: body }]])]]);
+  const recordedOf = (invocation) => [
+    ...[
+      { kind: 'function.started', arguments: { card: body } },
+      { kind: 'function.finished', result: body },
+      { kind: 'invocation.finished', result: body },
+    ].map((event) => masking.inEvent(logEntry(1, { ...event, invocation })).text()),
+    masking.inArguments(invocation, args).get('pay').get('card').value,
+    masking.inAnswer({ invocation, results: new Map([['pay', body]]) }).results.get('pay'),
+  ];
+  for (const text of recordedOf('i1')) expect(text).not.toContain(MARKED);
+  for (const text of recordedOf('i2')) expect(text).toContain(MARKED);
+  expect(['i1', 'i2', 'i3'].map((id) => masking.dropsArguments(id, args))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

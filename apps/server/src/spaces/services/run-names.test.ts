@@ -137,6 +137,16 @@ test('a callback that comes after the time-out needs a person', async () => {
   expect(await hook(paying(1))).toMatchObject({ needsPerson: MISSED });
 });
 
+test('a late callback is no second delivery because an earlier run of the name was resumed', async () => {
+  const { order, pay, hook, advance, ended } = await start();
+  await order(1);
+  await pay(1);
+  const second = await order(1);
+  await advance(61_000);
+  await ended(second);
+  expect(await hook(paying(1))).toMatchObject({ needsPerson: MISSED });
+});
+
 test('a start before the signal counts, and one after it is spared', async () => {
   const { hook, sent, send } = await start();
   expect(await hook(starting(1), paying(1))).not.toHaveProperty('needsPerson');
