@@ -108,8 +108,13 @@ test('a first repeatable read does not serve the version for which a commit was 
   const empty = startSession({ invocation: 'i', attempt: 2, level: 'repeatable-read' });
   const readRequirements = new Map([['k', { clock: new Map([['b', 1]]), holders: [] }]]);
   const kindFor = (local, storeAsked) =>
-    decideRead({ key: 'k', session: { ...empty, readRequirements }, self: 'self', local, storeAsked })
-      .kind;
+    decideRead({
+      key: 'k',
+      session: { ...empty, readRequirements },
+      self: 'self',
+      local,
+      storeAsked,
+    }).kind;
   expect(kindFor(version(1, 0), false)).toBe('fetch-store');
   expect(kindFor(version(1, 0), true)).toBe('restart');
   expect(kindFor(version(1, 1), false)).toBe('serve');

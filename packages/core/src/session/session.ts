@@ -24,8 +24,6 @@ export interface SessionRead {
   readonly holders: readonly CacheId[];
   /** Pinned before the attempt began and not yet read by a function, so a put does not replace it. */
   readonly isAhead?: boolean | undefined;
-  /** Milliseconds since 1970. */
-  readonly sentAtMs?: number | undefined;
 }
 
 /** A requirement on later reads of a key, from the dependencies of what was read. */
@@ -46,6 +44,8 @@ export interface Start {
   readonly atMs?: number | undefined;
   /** `atMs` is so far ahead that the run begins a new chain of starts. */
   readonly isAhead?: boolean | undefined;
+  /** Milliseconds since 1970. */
+  readonly sentAtMs?: number | undefined;
 }
 
 /** A `cloud.resume` or `cloud.cancel` that waits for the session's commit. */
