@@ -60,6 +60,11 @@ async function callLessonRoutes(client: sdk.Client): Promise<void> {
   await sdk.putSolution(client, id, { solution: 'level causal', verdict: 'broken', ways: 1 });
   for (const route of [sdk.listSolutions, sdk.exportSolutions, sdk.deleteLesson])
     await route(client, id);
+  await sdk.listLectures(client);
+  const lecture = await sdk.unwrap(sdk.getLecture(client, 'stateful-serverless'));
+  await sdk.addLecture(client, lecture);
+  await sdk.putLecture(client, 'stateful-serverless', lecture);
+  await sdk.deleteLecture(client, 'stateful-serverless');
 }
 
 async function callEveryRoute(client: sdk.Client, secret: string): Promise<void> {

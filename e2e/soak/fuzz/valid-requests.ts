@@ -52,6 +52,8 @@ const SECRET = { value: 'open sesame', hosts: ['api.pay.example', '*.chat.exampl
 
 const LESSON_FILE = new URL('../../../lessons/04-the-lost-passenger.md', import.meta.url);
 
+const LECTURE = '---\nlecture: own\ntitle: Own\n---\n## A\n### B\nText';
+
 const CLASS_BODIES: Readonly<Record<string, object>> = {
   'POST /sign-in/preview': { secret: 'secret' },
   'POST /class/poll': { page: 'a', status: 'aside', step: 1 },
@@ -66,6 +68,8 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   // The parser refuses this text at once. Playing a lesson is slow, so each route gets a whole one only once.
   'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'POST /lessons': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
+  'PUT /lectures/{id}': { text: LECTURE },
+  'POST /lectures': { text: LECTURE },
   'PUT /lessons/{id}/mine': { solution: 'level causal', verdict: 'broken', ways: 1, hints: 0 },
   'POST /questions': { text: 'Which?', answers: ['a', 'b'] },
   'PATCH /questions/{id}': { status: 'shown' },
@@ -303,6 +307,9 @@ export class ValidRequests {
         return { id: 'none' };
       case 'lessons':
         return { id: 'a-cache-hit' };
+      case 'lectures':
+        await api.http.send('PUT', '/api/v1/lectures/own', { text: LECTURE });
+        return { id: 'own' };
       case 'examples':
         return { id: 'composition' };
       default:

@@ -251,6 +251,13 @@ export type {
   WorkerChanged,
 } from '@stormglass/contract';
 export {
+  addLecture,
+  deleteLecture,
+  getLecture,
+  listLectures,
+  putLecture,
+} from './routes/lectures.ts';
+export {
   addLesson,
   deleteLesson,
   exportSolutions,
