@@ -27,7 +27,7 @@ export type Trigger = RecordOf<'function.triggered'>;
 export const isRuled = (record: EventRecord): record is RuledRecord =>
   record.kind === 'cache.read' || record.kind === 'cache.refused';
 
-export const levelOf = ({ ownRecords }: Timeline): ConsistencyLevel =>
+const levelOf = ({ ownRecords }: Timeline): ConsistencyLevel =>
   ownRecords.find((record) => record.kind === 'invocation.started')?.consistency ?? 'lww';
 
 /** Whether a line of the rule has decided the event. */
