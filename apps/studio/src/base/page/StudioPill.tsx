@@ -44,6 +44,7 @@ function show(at: LeadPlace): boolean {
   if (screenOf(address) === screenOf()) return true;
   if (
     at.lesson !== undefined ||
+    at.lecture !== undefined ||
     at.buy === true ||
     !location.pathname.startsWith(withBase(`/s/${at.space ?? 'class'}/`))
   )
