@@ -7,7 +7,7 @@
 import { syncBuiltinESMExports } from 'node:module';
 import { basename } from 'node:path';
 import timerPromises from 'node:timers/promises';
-import { afterAll, beforeEach, expect } from 'vitest';
+import { afterAll, beforeEach, expect, vi } from 'vitest';
 import { isLongFile } from './stages.mjs';
 
 const READING_MS = 0.001;
@@ -64,6 +64,9 @@ function steadyClocks(): () => void {
   });
   syncBuiltinESMExports();
   return () => {
+    // Vitest does this after the file, where a spy would put back a clock of this file, which stands still.
+    vi.useRealTimers();
+    vi.restoreAllMocks();
     for (const undo of undos) undo();
     syncBuiltinESMExports();
   };
