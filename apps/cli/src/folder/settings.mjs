@@ -16,10 +16,10 @@ const FIELDS = ['project', 'edition', 'exclusive', 'functions', 'env', 'environm
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
   'edition',
+  'runName',
   'objective',
   'onFailure',
   'limits',
-  'runName',
   'onMismatch',
   'needs',
   'streamFetch',

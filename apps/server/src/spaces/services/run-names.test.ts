@@ -16,14 +16,14 @@ const ORDERS = {
   ],
 };
 
-async function start(dag: object = ORDERS) {
+async function start(definition: object = ORDERS) {
   const shop = await startShop();
   await shop.define('take', '(order) => order');
   await shop.define(
     'ship',
     "async (order, payment) => { if (payment == 'bad') throw new Error('no'); await post(`${order.id}/${payment}`) }",
   );
-  await shop.put('dags/orders', dag);
+  await shop.put('dags/orders', definition);
   await shop.define(
     'hook',
     `async (steps, cloud) => { for (const [member, ...values] of steps) await cloud[member](...values) }`,
