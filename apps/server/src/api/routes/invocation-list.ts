@@ -169,7 +169,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     ) => {
       const targets = await targetFilters(context, { dag, function: ofFunction });
       // Whoever asks for a name knows every status and level.
-      const readable = <T extends string>(field: 'status' | 'consistency', values: readonly T[]) =>
+      const readable = (field: 'status' | 'consistency', values: readonly string[]) =>
         rest.name === undefined ? readableValues(headers, field, values) : undefined;
       const filter = {
         ...rest,

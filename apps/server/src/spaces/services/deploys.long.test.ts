@@ -237,6 +237,28 @@ test('a prune and a rollback keep to their project', async () => {
   });
 });
 
+test('a rollback does not count the runs whose code it brings back', async () => {
+  await using app = await makeTestApp();
+  const { json, deploy, rollBack } = apiOf(app);
+  const nodes = [
+    { id: 'ok', wait: {} },
+    { id: 'after', function: 'after' },
+  ];
+  const dags = [{ name: 'order', nodes, edges: [{ from: 'ok', to: 'after' }] }];
+  const start = async () => {
+    await json('POST', 'dags/order/invocations', {});
+    await app.settled();
+  };
+  await deploy({ functions: [giving('after', 1)], dags });
+  await start();
+  await start();
+  expect(await deploy({ functions: [giving('after', 2)] })).toMatchObject({
+    waitingRuns: [{ suspended: 2 }],
+  });
+  await start();
+  expect(await rollBack()).toMatchObject({ waitingRuns: [{ name: 'dags/order', suspended: 1 }] });
+});
+
 test('a prune spares what a function invokes, and a deploy counts the runs that wait', async () => {
   await using app = await makeTestApp();
   const { json, deploy, rollBack } = apiOf(app);
@@ -276,7 +298,8 @@ test('a prune spares what a function invokes, and a deploy counts the runs that 
   expect(await deploy({ functions: [helper(2), remind('who')] })).toMatchObject({
     waitingRuns: [order, { ...starts, starts: 2, unfitStarts: 1 }],
   });
-  expect(await rollBack()).toMatchObject({ waitingRuns: [{ ...starts, starts: 3 }] });
+  // The run has fixed no version of a function that it invokes by name.
+  expect(await rollBack()).toMatchObject({ waitingRuns: [order, { ...starts, starts: 3 }] });
   expect(await deploy({ prune: true })).toMatchObject({
     waitingRuns: [order, { ...starts, starts: 0, unfitStarts: 3 }],
   });
