@@ -27,7 +27,11 @@ async function walk(url: string, space: string, name: string, id: string, method
   for (const { method, path } of operations) {
     if (!path.includes('{space}/') || !methods.test(method)) continue;
     const patch = path.includes('{id}') ? { pinned: true } : { name: 'renamed' };
-    const posts = { lookups: { keys: [{ key: name }] }, resume: { node: 'wait' } };
+    const posts = {
+      lookups: { keys: [{ key: name }] },
+      '{id}/resume': { node: 'wait' },
+      '{name}/resume': { name, node: 'wait' },
+    };
     const post = Object.entries(posts).find(([end]) => path.endsWith(end))?.[1] ?? {};
     const body = { PATCH: patch, POST: post }[method];
     const response = await fetch(
