@@ -99,8 +99,10 @@ export function StoryPicture(props: StoryPictureProps) {
     [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
     rule ? 1 : room.panes,
   );
-  // On a slide, an open rule takes the room of the others.
-  const folded = room.isSlide && rule ? [] : people.filter((one) => !unfolded.includes(one));
+  // A slide has room for the others beside one picture, and above two only where the levels differ.
+  const hasRoomFor = ({ deeds }: (typeof people)[number]) =>
+    !room.isSlide || (!rule && (!isCompared || deeds.some(({ tone }) => tone === 'differs')));
+  const folded = people.filter((one) => !unfolded.includes(one) && hasRoomFor(one));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
