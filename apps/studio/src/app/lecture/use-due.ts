@@ -54,8 +54,9 @@ export function useLabDue(isLab: boolean): Due | undefined {
     return { label: `Try it at ${levelWords(stage.level)}`, take };
   }
   if (stage.status === 'found') return { label: 'Trying the levels…' };
+  // An impatient press must not end the search. The Lab's own button does.
   if (stage.status === 'searching' && search?.status === 'searching')
-    return { label: 'Stop', take: stopSearch };
+    return { label: 'Searching…' };
   if (stage.status !== 'new' || mode !== 'play') return undefined;
   const onOpened = async () => {
     setStage({ status: 'found' });
