@@ -206,7 +206,8 @@ test('a forgotten customer is in no answer, no later backup and no file', async 
     const taken = await sdk.unwrap(sdk.takeBackup(sdk.createClient({ url: server.url, token })));
     const backup = Buffer.from(await new Response(taken).bytes());
     expect(whoseIn([gunzipSync(backup.subarray(backup.indexOf('\n') + 1))])).toEqual(['bob']);
-    expect(whoseIn(filesIn(server.dataDir))).toEqual(['ann', 'bob']);
+    // The backup's copies are still being removed.
+    await expect(() => expect(whoseIn(filesIn(server.dataDir))).toEqual(['ann', 'bob'])).toPass();
     await server.stop();
     expect(whoseIn(filesIn(server.dataDir))).toEqual(['bob']);
     await server.start();
