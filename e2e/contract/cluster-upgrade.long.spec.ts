@@ -214,6 +214,15 @@ test('machines of the last release are replaced one by one, and refused once the
   const inEdition = { source: COUNT, edition: 2027 };
   const { http: ofNewer } = cluster.api(cluster.machines.indexOf(second!));
   expect((await ofNewer.send('PUT', '/api/v1/functions/released', inEdition)).status).toBe(201);
+  const nodes = [{ id: 'a', function: 'limited' }];
+  for (const [path, body] of [
+    ['functions/new', { source: COUNT, idempotencyKeys: 'own' }],
+    ['dags/new', { nodes: [{ id: 'w', wait: {} }], runName: 'w.question' }],
+    ['dags/new', { nodes, respondWith: ['a'] }],
+  ] as const) {
+    const { status } = await ofNewer.send('PUT', `/api/v1/${path}`, body);
+    expect(status, JSON.stringify(body)).toBe(503);
+  }
   await cluster.api().putFunction('commits', 'export default (cloud) => cloud.commit()');
   const commitAt = async (machine: typeof first) => {
     const { http } = cluster.api(cluster.machines.indexOf(machine));
