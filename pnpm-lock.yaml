@@ -482,6 +482,9 @@ importers:
       '@stormglass/history':
         specifier: workspace:*
         version: link:../../packages/history
+      '@stormglass/lab':
+        specifier: workspace:*
+        version: link:../../packages/lab
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
@@ -966,9 +969,9 @@ importers:
       '@stormglass/simulator':
         specifier: workspace:*
         version: link:../simulator
-      vite:
+      rolldown:
         specifier: 'catalog:'
-        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
+        version: 1.2.19
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

@@ -9,6 +9,8 @@ import { sourcesBelow, whenChanged } from './when-changed.mjs';
 
 export const BUILT_SERVER = 'apps/server/dist/main.js';
 export const BUILT_STUDIO = 'apps/studio/dist/index.html';
+/** The Lab's engine as one module, for the isolates of `stormglass races`. */
+export const BUILT_LAB = 'packages/lab/dist/isolated-lab.js';
 /** The test kit as this checkout's sources give it. The one in git is that of the last release. */
 export const BUILT_KIT = 'apps/cli/.cache/kit/testing.mjs';
 
@@ -54,6 +56,15 @@ export function buildCommand(app) {
   };
   return [pnpmPath, ['--filter', `@stormglass/${app}`, 'build'], env];
 }
+
+/** @returns {Command} */
+export const labBuildCommand = () => [
+  join(projectRoot, NODE_BINARY),
+  ['packages/lab/src/commands/bundle-lab-main.ts', BUILT_LAB].map((path) =>
+    join(projectRoot, path),
+  ),
+  toolchainEnvironment(),
+];
 
 /** pnpm's options for what the server needs to run. */
 export const FOR_THE_SERVER = ['--prod', '--filter', '@stormglass/server...'];
@@ -166,6 +177,19 @@ export async function ensureKitBuilt() {
         env: { ...toolchainEnvironment(), NODE_ENV: 'production' },
       },
     );
+    return true;
+  });
+}
+
+/** Builds the bundle of the Lab in a checkout that is installed. Returns false anywhere else. */
+export async function ensureLabBuilt() {
+  const needed = [pnpmPath, join(projectRoot, 'apps/server/node_modules/@stormglass/lab')];
+  if (!needed.every((path) => existsSync(path))) return false;
+  const buildStep = { ...builtApp('server', BUILT_LAB), stampFile: `${BUILT_LAB}.stamp` };
+  return whenChanged(buildStep, async () => {
+    const [command, args, env] = labBuildCommand();
+    // No progress is shown, since the output is that of the command that needs the bundle.
+    await promisify(execFile)(command, args, { env });
     return true;
   });
 }

@@ -4,8 +4,7 @@ import { withFigures } from './limit-figures.ts';
 import { fileText, isTest, repositoryFiles } from './repository.ts';
 
 const PAGE = 'docs/reference/all-limits.md';
-const PRODUCT =
-  /^(?:packages\/(?!simulator|checker|lab)|apps\/(?:server|cli)\/src\/).*\.(?:ts|mjs)$/u;
+const PRODUCT = /^(?:packages\/(?!simulator|checker)|apps\/(?:server|cli)\/src\/).*\.(?:ts|mjs)$/u;
 const FORK_SERVER = '../../packages/functions/src/python/stormglass/fork_server.py';
 
 test('the page of limits has the values of the constants; --update writes them', async () => {

@@ -9,6 +9,7 @@ import {
   FOR_A_START,
   FOR_THE_SERVER,
   installCommand,
+  labBuildCommand,
   manifests,
 } from '../workspace.mjs';
 
@@ -18,6 +19,7 @@ await step('Installing the dependencies', ...installCommand(...FOR_A_START));
 await Promise.all([
   step('Building the studio', ...buildCommand('studio')),
   step('Building the server', ...buildCommand('server')),
+  step('Building the Lab', ...labBuildCommand()),
 ]);
 for (const path of manifests.filter((each) => basename(each) === 'package.json')) {
   rmSync(join(projectRoot, dirname(path), 'node_modules'), { recursive: true, force: true });

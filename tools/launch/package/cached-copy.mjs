@@ -8,7 +8,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { endingSignal, exitCode, startProcess } from '../child-process.mjs';
 import { NODE_BINARY, pnpmPath, projectRoot } from '../toolchain.mjs';
 import { digest } from '../when-changed.mjs';
-import { BUILT_SERVER, BUILT_STUDIO } from '../workspace.mjs';
+import { BUILT_LAB, BUILT_SERVER, BUILT_STUDIO } from '../workspace.mjs';
 import { manifest, packageFiles } from './package-files.mjs';
 import { discard, keepInUse, removeUnused, UNFINISHED_PREFIX } from './unused-copies.mjs';
 
@@ -24,7 +24,7 @@ export function cacheFolder() {
  * @param {string} copy
  */
 function isComplete(copy) {
-  const parts = [NODE_BINARY, BUILT_SERVER, BUILT_STUDIO, 'node_modules/.pnpm'];
+  const parts = [NODE_BINARY, BUILT_SERVER, BUILT_STUDIO, BUILT_LAB, 'node_modules/.pnpm'];
   return parts.every((path) => existsSync(join(copy, path)));
 }
 

@@ -20,6 +20,7 @@ An option overrides the environment variable beside it; docs/reference/settings.
 export const USAGE = `Usage: stormglass [class] [options]
        stormglass new|init|deploy|invoke|resume|logs|get|put|query|export|import …
        stormglass index|secret|host|api-key|move|hold|unhold|holds …
+       stormglass races NAME [JSON] | FILE.json…
        stormglass backup|restore FILE [--data-dir FOLDER] [--hold]
        stormglass cluster local|import|export …
        stormglass lesson check|grade|pack …
@@ -32,7 +33,7 @@ With \`--hold\` the restored data runs and sends nothing until \`stormglass unho
 ${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.
 
-These work with a running server, install nothing, and each have a --help:
+Each of these has a --help. Most work with a running server, and only \`races\` installs anything:
 
 ${COMMAND_LIST}`;
 

@@ -169,6 +169,19 @@ test('a solution is graded, with nothing but JSON on stdout', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ solution: 'tern.txt', verdict: 'holds' });
 });
 
+test('a race in an import is found, with nothing but JSON on stdout', async () => {
+  for (const name of ['functions', 'lib']) mkdirSync(join(folder, name));
+  const count = `export async function count(cloud) {
+    await cloud.put('visits', (await cloud.get('visits')) + 1);
+  }`;
+  const visit = `import { count } from '../lib/count.js'; export default (cloud) => count(cloud);`;
+  writeFileSync(join(folder, 'lib/count.js'), count);
+  writeFileSync(join(folder, 'functions/visit.js'), visit);
+  const found = run(command, ['races', 'visit', '--key', 'visits=1', '--json']);
+  const stdout = expect.stringMatching(/^\{"verdict":"race".*\(lib\/count\.js:2\).*\}\n$/u);
+  await expect(found).rejects.toMatchObject({ code: 1, stdout });
+});
+
 test('a port in use is answered with the option, not with npm start', async () => {
   const { port } = new URL(await start().url());
   const refused = run(command, ['--port', port, '--data-dir', 'second']);

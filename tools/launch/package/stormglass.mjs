@@ -1,13 +1,17 @@
 #!/usr/bin/env node
 // `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
-// user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy.
+// user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy,
+// except `races`.
+import { join } from 'node:path';
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
 import { runClusterCommand } from '../cluster-command.mjs';
 import { launchServer } from '../launch-server.mjs';
 import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
-import { BUILT_SERVER, ensureKitBuilt } from '../workspace.mjs';
+import { runRaceSearch } from '../races-command.mjs';
+import { projectRoot } from '../toolchain.mjs';
+import { BUILT_SERVER, ensureKitBuilt, ensureLabBuilt } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
 import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
 import {
@@ -27,6 +31,21 @@ async function lesson(args) {
   return runLessonCommand(await ensureCopy(process.stderr).catch(endIfUnwritable), args, env);
 }
 
+/** @param {string} request */
+async function searchRaces(request) {
+  // An installation that fails exits with 1, which for this command would mean a race.
+  const endAsUnplayable = () => void (process.exitCode === 1 && (process.exitCode = 2));
+  process.on('exit', endAsUnplayable);
+  requirePlatform();
+  endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
+  // A checkout would need a new copy after each change.
+  const root = (await ensureLabBuilt())
+    ? projectRoot
+    : await ensureCopy(process.stderr).catch(endIfUnwritable);
+  process.off('exit', endAsUnplayable);
+  return runRaceSearch(root, join(cacheFolder(), 'packages'), request);
+}
+
 /** @param {string[]} args */
 function read(args) {
   if (args[0] === 'cluster') {
@@ -43,7 +62,7 @@ async function main() {
   if (found !== undefined) {
     if (found.name === 'init' || found.name === 'new') await ensureKitBuilt();
     const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
-    return runCommand(found.name, found.args);
+    return runCommand(found.name, found.args, searchRaces);
   }
   if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));
   const { command, usage } = read(process.argv.slice(2));

@@ -71,7 +71,7 @@ export function endWithReader() {
   process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ error) => {
     const isClosed = error.code === 'EPIPE' || error.code === 'ECONNRESET';
     if (!isClosed) console.error(`Standard output takes no more: ${error.message}`);
-    process.exit(isClosed ? 0 : 1);
+    process.exit(isClosed ? (process.exitCode ?? 0) : 1);
   });
   process.stderr.on('error', () => undefined);
 }

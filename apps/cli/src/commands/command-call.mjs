@@ -1,4 +1,5 @@
-// The commands that work with a running server: their arguments, their help, and reading a command line.
+// The commands that work with a folder or a running server: their arguments, their help, and reading a
+// command line.
 import { parseArgs } from 'node:util';
 import { wrongUsage } from '../base/command-failure.mjs';
 import { Server, URL_DEFAULT } from '../base/server.mjs';
@@ -46,6 +47,12 @@ const OPTIONS = /** @type {const} */ ({
   send: { type: 'boolean' },
   harmless: { type: 'boolean' },
   function: { type: 'string', multiple: true },
+  with: { type: 'string', multiple: true },
+  level: { type: 'string' },
+  rule: { type: 'string' },
+  responses: { type: 'string' },
+  allow: { type: 'string', multiple: true },
+  save: { type: 'string' },
 });
 
 /**
@@ -61,6 +68,7 @@ const OPTIONS = /** @type {const} */ ({
  * @property {string} summary
  * @property {string} details
  * @property {Record<string, string>} [options] the help of each, by its usage
+ * @property {string} [exitCodes] only for a command that asks no server, and so takes no options for one
  */
 
 const COMMON_OPTIONS = {
@@ -85,6 +93,27 @@ const COMMANDS = {
     details: `Writes what \`new\` writes and the folder lacks, but no edition. It overwrites only
 stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
+  },
+  races: {
+    operands: 'NAME [JSON]',
+    summary: 'search every order of two runs for a race, without a server',
+    details: `Plays a function or DAG of the current folder beside a second run of itself. NAME and JSON are
+as for \`invoke\`. With FILE.json… in their place, it searches saved tests with today's code.
+
+  stormglass races buy '{"item": "tea"}' --key 'stock:tea=1' --save test/buy.race.json
+  stormglass races test/*.race.json`,
+    options: {
+      '--key KEY=JSON': 'a value in the store at the start; may be repeated',
+      '--with NAME=JSON': 'a rival in place of the second run; may be repeated',
+      '--level LEVEL': "such as lww; by default the DAG's own, or else causal",
+      '--rule FILE': 'a rule of the Lab, in place of the search for anomalies',
+      '--responses FILE': 'the responses to fetch, as a JSON list',
+      '--allow NAMES': 'blind spots to accept, such as fetch,start',
+      '--save FILE': 'write the find as a test, which the Lab opens',
+      '--env NAME': 'take the variables of this environment in stormglass.json',
+      '--json': 'print the verdict or problem as one line of JSON',
+    },
+    exitCodes: '0 every order holds, 1 a race, 2 wrong usage or cannot be played, 4 no verdict',
   },
   deploy: {
     operands: '[FOLDER]',
@@ -399,10 +428,19 @@ const listOfCommands = (isListed) =>
 export const COMMAND_LIST = listOfCommands(() => true);
 
 /** @param {CommandName} name */
-const optionsOf = (name) => ({
-  .../** @type {Command} */ (COMMANDS[name]).options,
-  ...COMMON_OPTIONS,
-});
+function optionsOf(name) {
+  const { options, exitCodes } = /** @type {Command} */ (COMMANDS[name]);
+  return { ...options, ...(exitCodes === undefined ? COMMON_OPTIONS : { '-h, --help': '' }) };
+}
+
+/** @param {CommandName} name */
+function endOfHelp(name) {
+  const { exitCodes } = /** @type {Command} */ (COMMANDS[name]);
+  return exitCodes === undefined
+    ? `The variable STORMGLASS_TOKEN has the server's token, if it needs one.
+Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers.`
+    : `Exit codes: ${exitCodes}.`;
+}
 
 /** @param {CommandName} name */
 export const usageOf = (name) =>
@@ -430,8 +468,7 @@ ${COMMANDS[name].details}
 
 ${table(Object.entries(optionsOf(name)))}
 
-The variable STORMGLASS_TOKEN has the server's token, if it needs one.
-Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers.`;
+${endOfHelp(name)}`;
 
 /**
  * The command that a command line names, and its other arguments. Common options may stand before it.
@@ -495,7 +532,8 @@ export function readCall(name, args, env) {
   }
   const operands = parsed.positionals.map(unshielded);
   const expected = COMMANDS[name].operands.split(' ').filter(Boolean);
-  const [extra] = expected.at(-1)?.includes('…') ? [] : operands.slice(expected.length);
+  const takesMore = expected.at(-1)?.includes('…') === true || name === 'races';
+  const [extra] = takesMore ? [] : operands.slice(expected.length);
   if (extra !== undefined && name === 'secret set')
     throw wrongUsage('The value comes from standard input, and is no argument.');
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
@@ -505,6 +543,8 @@ export function readCall(name, args, env) {
       throw wrongUsage(`${operand.replace('…', '')} is missing.`);
   }
   const options = parsed.values;
+  // Whatever the variables say of a server must not stop a command that asks none.
+  if ('exitCodes' in COMMANDS[name]) return { server: new Server({}, {}), operands, options };
   const folder = (expected[0] === '[FOLDER]' && operands[0]) || '.';
   const environment = options.env === undefined ? undefined : findEnvironment(options.env, folder);
   const server = new Server({ ...options, url: options.url ?? environment?.url }, env);

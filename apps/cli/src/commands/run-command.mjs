@@ -1,4 +1,5 @@
-// Runs one of the commands of docs/reference/cli.md. They only speak HTTP, and need nothing installed.
+// Runs one of the commands of docs/reference/cli.md. They only speak HTTP, and need nothing installed, except
+// `races`, whose search the launcher runs.
 import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
 import { exportSpace, importBundle } from './bundles.mjs';
 import { cancel, retry } from './change-runs.mjs';
@@ -15,6 +16,7 @@ import { logs } from './logs.mjs';
 import { move } from './move.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { deleteIndex, listIndexes, query } from './queries.mjs';
+import { races } from './races.mjs';
 import { resume } from './resume.mjs';
 import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
@@ -26,6 +28,7 @@ const RUNNERS = {
   deploy,
   rollback,
   invoke,
+  races,
   resume,
   runs,
   retry,
@@ -60,9 +63,10 @@ const RUNNERS = {
 /**
  * @param {string} name of a command, or of a group such as `secret`
  * @param {readonly string[]} args
+ * @param {import('./races.mjs').SearchRaces} searchRaces
  * @returns {Promise<number>} the exit code
  */
-export async function runCommand(name, args) {
+export async function runCommand(name, args, searchRaces) {
   endWithReader();
   if (!isCommand(name)) {
     const isAsked = args.includes('--help') || args.includes('-h');
@@ -71,7 +75,9 @@ export async function runCommand(name, args) {
   }
   try {
     const call = readCall(name, args, process.env);
-    const exitCode = await (call === 'help' ? print(helpOf(name)) : RUNNERS[name](call));
+    const exitCode = await (call === 'help'
+      ? print(helpOf(name))
+      : RUNNERS[name](call, searchRaces));
     return typeof exitCode === 'number' ? exitCode : 0;
   } catch (error) {
     const failure = failureOf(error);

@@ -23,6 +23,7 @@ export { isMessageMove, type MessageMove, type Move, type NodeMove, verbOf } fro
 export { formatMove, parseMove, scheduleLines } from './notation.ts';
 export {
   accessesAndLists,
+  blindSpot,
   type BlindSpot,
   isKeptAttempt,
   type LabAccess,
@@ -41,6 +42,7 @@ export { type AnomalyName, offeredRules, ruleAgainst } from './offered-rules.ts'
 export {
   type Conclusion,
   conclusionOf,
+  type Coverage,
   type FoundWay,
   judgedSchedule,
   type JudgedSchedule,
@@ -56,6 +58,7 @@ export {
 export { scopeLines, scopeOf, setupSentences } from './search-scope.ts';
 export {
   blindSpotsText,
+  coverageCaveats,
   grainText,
   levelText,
   oddsText,
@@ -66,3 +69,13 @@ export {
 } from './search-text.ts';
 export { type CallEvent, type Cue, isCallEvent, type WriteStamp } from './recording.ts';
 export { whyUnplayable } from './unplayable.ts';
+export {
+  allRuns,
+  dagOfRun,
+  playedRuns,
+  type RunTarget,
+  secondRun,
+  targetName,
+  targetTitle,
+  unusedRunName,
+} from './run-dag.ts';

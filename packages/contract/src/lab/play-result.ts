@@ -95,8 +95,8 @@ const labList = labAccess.extend({
 export type LabList = z.infer<typeof labList>;
 
 /**
- * A way in which runs can affect each other, and in which the offered rules find no anomaly. The last three
- * are runs that the Lab does not play, so no rule sees them.
+ * A way in which runs can affect each other, and in which the offered rules find no anomaly. The last four
+ * are runs, or parts of runs, that the Lab does not play, so no rule sees them.
  */
 export const blindSpot = z.enum([
   'mail',
@@ -106,6 +106,7 @@ export const blindSpot = z.enum([
   'signal',
   'start',
   'handler',
+  'resume',
 ]);
 export type BlindSpot = z.infer<typeof blindSpot>;
 
@@ -167,9 +168,13 @@ const observation = z.object({
   runs: z.array(labRunState),
   /** In order, over all runs and attempts. */
   accesses: z.array(labAccess),
-  /** Both are absent while there are none. */
+  /** These four are absent while there are none. */
   lists: z.array(labList).optional(),
   blindSpots: z.array(blindSpot).optional(),
+  /** The names in a `cloud.invoke` or `cloud.start` that the experiment does not have. */
+  missingCallees: z.array(z.string()).optional(),
+  /** The method and the URL of each request for which the experiment has no response. */
+  missingResponses: z.array(z.string()).optional(),
   /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
   /** Whether every run has ended, and no outside write or signal is left. Updates may still be under way. */

@@ -96,6 +96,21 @@ const searchScope = z.object({
 });
 export type SearchScope = z.infer<typeof searchScope>;
 
+/** The reach of the runs, over all ways. Where they have stopped early, a rule holds for no good reason. */
+const coverage = z.object({
+  /** The keys of the experiment's `data` that no run has read, listed or merged into. */
+  unreadKeys: z.array(z.string()),
+  /** The keys and prefixes under which runs have looked and never found a value. */
+  absentKeys: z.array(z.string()),
+  /** The keys that a run or a client has written. */
+  writtenKeys: z.array(z.string()),
+  /** The runs that have failed in every way, each with its first reason. */
+  failedRuns: z.array(z.object({ target: z.string(), reason: z.string() })),
+  missingCallees: z.array(z.string()),
+  missingResponses: z.array(z.string()),
+});
+export type Coverage = z.infer<typeof coverage>;
+
 export const searchResult = z.object({
   /**
    * `complete`: all ways were tried; after a find, all from its setup. `sampled`: there are too many.
@@ -125,6 +140,7 @@ export const searchResult = z.object({
   /** Whether two steps could ever come in either order. If not, finding nothing proves nothing. */
   isConcurrent: z.boolean(),
   scope: searchScope,
+  coverage: coverage.optional(),
   smallest: foundWay.optional(),
   failure: judgedWay.optional(),
 });

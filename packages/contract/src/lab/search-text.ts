@@ -1,5 +1,5 @@
 /**
- * The sentences about a search, shared by the Lab and `npm run simulate`.
+ * The sentences about a search, shared by the Lab, `npm run simulate` and `stormglass races`.
  */
 import type { Grain } from './experiment.ts';
 import type { BlindSpot } from './play-result.ts';
@@ -112,12 +112,35 @@ const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   expiry: 'a value that expires between two steps',
   'discarded-flush': 'what an attempt flushed before it was discarded',
   signal: 'what cloud.resume and cloud.cancel do to a run outside the experiment',
-  start: 'the runs that cloud.start starts',
+  start: 'the runs that cloud.start or a key trigger starts',
   handler: 'an onFailure whose handler the experiment lacks',
+  resume: 'what follows a wait that has neither declared answers nor a value in the experiment',
 };
 
 export const blindSpotsText = (spots: readonly BlindSpot[]): string =>
   `Not judged: ${spots.map((spot) => blindSpotTexts[spot]).join('; ')}.`;
+
+/** The causes that kept the runs of a search from doing their work. */
+export function coverageCaveats({ coverage }: SearchResult) {
+  const { missingResponses = [], missingCallees = [], failedRuns = [] } = coverage ?? {};
+  const lacks = [
+    ...missingResponses.map((request) => ({
+      cause: 'missing-response' as const,
+      text: `The Lab sends nothing, and has no response for ${request}.`,
+    })),
+    ...missingCallees.map((name) => ({
+      cause: 'missing-callee' as const,
+      text: `The code calls ${name}, but no function or DAG of that name is at hand.`,
+    })),
+  ];
+  const failures = failedRuns.map(
+    ({ target, reason }) => `Every run of ${target} failed: ${reason}`,
+  );
+  // Such a lack is the reason for the failures.
+  return lacks.length > 0
+    ? lacks
+    : [...new Set(failures)].map((text) => ({ cause: 'failed-runs' as const, text }));
+}
 
 /** The reasons to trust a result less than its headline suggests. */
 export function searchCaveats(result: SearchResult): string[] {
@@ -127,6 +150,7 @@ export function searchCaveats(result: SearchResult): string[] {
     conclusionOf(result) === 'nothing-concurrent' &&
       'A race needs a second run, a parallel branch or a write from outside.',
     result.blindSpots !== undefined && result.broken === 0 && blindSpotsText(result.blindSpots),
+    ...coverageCaveats(result).map(({ cause, text }) => cause !== 'failed-runs' && text),
     result.missingKeys.length > 0 && missingKeysText(result),
     missing.length > 0 && `No order had ${missing.join(' or ')}. Check the spelling.`,
     unfinished > 0 &&

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { experimentOf } from '../testkit/lab-experiments.ts';
+import { bundleLab } from './bundle-lab.ts';
 import { callInIsolate } from './call-in-isolate.ts';
 
-const LAB = new URL('isolated-lab.ts', import.meta.url);
+const LAB = await bundleLab();
 
 test('a saved test finds no process, network or modules', async () => {
   const guest = `() => {
@@ -13,14 +14,18 @@ test('a saved test finds no process, network or modules', async () => {
     await Function('return import("node:fs")')().then(() => found.push('fs'), () => {});
     throw new Error('found [' + found + ']');
   }`;
-  expect(await callInIsolate(LAB, 'replay', experimentOf({ guest }))).toMatchObject({
+  expect(
+    await callInIsolate(LAB, { name: 'replay', experiment: experimentOf({ guest }) }),
+  ).toMatchObject({
     value: { unfinishedReason: expect.stringContaining('found [JSON]') },
   });
 });
 
 test('an endless loop in a saved test is stopped and named', async () => {
   const experiment = experimentOf({ spin: '() => { for (;;); }' });
-  expect(await callInIsolate(LAB, 'replay', experiment, 2_000)).toMatchObject({
+  expect(
+    await callInIsolate(LAB, { name: 'replay', experiment }, { sliceMs: 2_000 }),
+  ).toMatchObject({
     failure: { detail: expect.stringMatching(/^The function spin computed for 2 s/u) },
   });
 });

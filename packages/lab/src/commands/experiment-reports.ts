@@ -20,7 +20,9 @@ import {
   verdictText,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, printable } from '@stormglass/core';
+import { bundleLab } from './bundle-lab.ts';
 import { callInIsolate } from './call-in-isolate.ts';
+import type { LabCall } from './isolated/isolated-lab.ts';
 
 interface ReportOptions {
   /** Whether the experiment's ways are searched, instead of playing its schedule. */
@@ -46,8 +48,10 @@ const EXIT_CODES = {
 const print = (lines: readonly string[]) =>
   process.stdout.write(`${lines.map(printable).join('\n')}\n`);
 
-async function call(name: 'replay' | 'search', input: unknown): Promise<unknown> {
-  const answer = await callInIsolate(new URL('isolated-lab.ts', import.meta.url), name, input);
+let bundling: Promise<string> | undefined;
+
+async function call(labCall: LabCall): Promise<unknown> {
+  const answer = await callInIsolate(await (bundling ??= bundleLab()), labCall);
   if (!answer.ok) throw new Error(answer.failure.detail);
   return answer.value;
 }
@@ -62,7 +66,7 @@ const witnessLines = ({ witnesses }: Verdict): string[] =>
 
 async function replay(experiment: Experiment): Promise<number> {
   const { steps, unfinishedReason, verdict } = judgedSchedule.parse(
-    await call('replay', experiment),
+    await call({ name: 'replay', experiment }),
   );
   print([
     `At ${experiment.level}:`,
@@ -114,14 +118,18 @@ function searchLines(result: SearchResult): string[] {
 
 /** Like the Lab, searches the other levels briefly. They do not change the exit code. */
 async function search(experiment: Experiment, isAtAllLevels: boolean): Promise<number> {
-  const own = searchResult.parse(await call('search', [experiment, {}]));
+  const own = searchResult.parse(await call({ name: 'search', experiment, options: {} }));
   print([`At ${own.level}: ${levelText(own)}`, ...searchLines(own)]);
   const others =
     isAtAllLevels && own.status !== 'failed'
       ? allLevels.filter((level) => level !== own.level)
       : [];
   for (const level of others) {
-    const other = await call('search', [{ ...experiment, level }, { isBrief: true }]);
+    const other = await call({
+      name: 'search',
+      experiment: { ...experiment, level },
+      options: { isBrief: true },
+    });
     print([`At ${level}: ${levelText(searchResult.parse(other))}`]);
   }
   return EXIT_CODES[conclusionOf(own)];

@@ -70,7 +70,22 @@ export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path:
     path.includes('/') && nodeAtPath(plan.dag, path.slice(0, path.lastIndexOf('/')), dagOf);
   const { edges = [] } = (outer ? dagOf(outer.node.dag ?? '') : plan.dag) ?? {};
   const hasEdge = edges.some((edge) => edge.from === id && isTimeoutEdge(edge));
-  return { answer: wait?.answer, tellsTimeout: hasEdge || wait?.answer !== undefined };
+  const outgoing = edges.filter(({ from }) => from === id);
+  // The result of a sub-DAG's last node is that of the sub-DAG.
+  const isValueUsed =
+    outgoing.length === 0
+      ? path.includes('/')
+      : outgoing.some(({ parameter, when }) => (parameter ?? when) !== undefined);
+  return {
+    answer: wait?.answer,
+    tellsTimeout: hasEdge || wait?.answer !== undefined,
+    /** Whether the rest of the run depends on a value that nobody has named. */
+    lacksValue:
+      wait !== undefined &&
+      wait.answer === undefined &&
+      isValueUsed &&
+      !program.resumes.has(waitNameOf(path)),
+  };
 }
 
 /** The experiment's value, or else each declared answer and a time-out's `null`. */

@@ -24,9 +24,15 @@ export class LabResponses implements FetchService {
   readonly #counts = new Map<string, number>();
   readonly #unanswered = new Map<Unanswered, string>();
   readonly #askerOf: (run: string, path: string) => string;
+  readonly #onMissing: ((request: Unanswered) => void) | undefined;
 
   /** @param askerOf gives one name to the calls of a run that take turns at the responses */
-  constructor(responses: readonly LabResponse[], askerOf = (_run: string, path: string) => path) {
+  constructor(
+    responses: readonly LabResponse[],
+    askerOf = (_run: string, path: string) => path,
+    onMissing?: (request: Unanswered) => void,
+  ) {
+    this.#onMissing = onMissing;
     this.#askerOf = askerOf;
     this.#responses = responses;
   }
@@ -57,6 +63,7 @@ export class LabResponses implements FetchService {
       return { outcome: Promise.resolve(outcomeOfMock(response, url)), abort: () => undefined };
     const request = { node, method, url };
     this.#unanswered.set(request, invocation);
+    this.#onMissing?.(request);
     return { outcome: new Promise(() => undefined), abort: () => this.#unanswered.delete(request) };
   }
 }

@@ -112,7 +112,10 @@ function resume(stage: Stage, move: Extract<Move, { kind: 'resume' }>): MoveOutc
   const run = stage.run(move.run);
   if (run === undefined) return skipped(`There is no run ${move.run}.`);
   const missed = resumeWait(stage, run, { node: move.node, value: JSON.stringify(move.value) });
-  return missed === undefined ? PLAYED : skipped(missed);
+  if (missed !== undefined) return skipped(missed);
+  if (move.value === null && waitOf(stage, run, move.node).lacksValue)
+    stage.recorder.addBlindSpot('resume');
+  return PLAYED;
 }
 
 function signal(stage: Stage, move: SignalMove): MoveOutcome {

@@ -38,6 +38,8 @@ import { type GatedCall, isRead } from './gated-call.ts';
 import { listOfQuery } from './query-list.ts';
 import type { Run } from './run.ts';
 
+type Missing = 'missingCallees' | 'missingResponses';
+
 interface OpenRequest {
   readonly message: MessageOf<'cache.get' | 'cache.write'>;
   readonly operation: LabAccess['operation'];
@@ -88,7 +90,7 @@ export class Recorder {
   readonly records: EventRecord[] = [];
   readonly accesses: LabAccess[] = [];
   /** Replaced at each change, so that the observations of a way can share it. */
-  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots'> = {};
+  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots' | Missing> = {};
   readonly costs = { messages: 0, carriedBytes: 0 };
   readonly sink: EventSink;
   isTraced = false;
@@ -131,6 +133,11 @@ export class Recorder {
       // The trigger's event has counted its result too.
       this.costs.carriedBytes -= message.value?.length ?? 0;
     }
+    if (message.type === 'executor.resolved' || message.type === 'executor.start-checked') {
+      const { failure } = 'failure' in message.outcome ? message.outcome : {};
+      if (failure?.type === 'function-not-found' && failure.function !== undefined)
+        this.addMissing('missingCallees', failure.function);
+    }
     if (from !== to) this.costs.messages += 1;
     else if (message.type === 'cache.get-result' || message.type === 'cache.write-result')
       this.#onReply(to, message);
@@ -140,6 +147,12 @@ export class Recorder {
     const { blindSpots = [] } = this.besidesAccesses;
     if (!blindSpots.includes(spot))
       this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+  }
+
+  addMissing(list: Missing, name: string): void {
+    const known = this.besidesAccesses[list] ?? [];
+    if (!known.includes(name))
+      this.besidesAccesses = { ...this.besidesAccesses, [list]: [...known, name] };
   }
 
   /** Records the requests that no cache takes part in. */

@@ -77,7 +77,11 @@ export class Stage {
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
     this.gate = new MessageGate(this.cluster.network, program.hasLateNotices);
-    this.responses = new LabResponses(program.responses, (run, path) => this.#pollerOf(run, path));
+    this.responses = new LabResponses(
+      program.responses,
+      (run, path) => this.#pollerOf(run, path),
+      ({ method, url }) => this.recorder.addMissing('missingResponses', `${method} ${url}`),
+    );
     this.outside = new OutsideClient(this.cluster, this.time, program);
   }
 

@@ -18,7 +18,7 @@ import {
 const isKept = ({ error }: LabRunState): boolean =>
   error === undefined || error.type === 'function-failed';
 
-const UNPLAYED: ReadonlySet<BlindSpot> = new Set(['signal', 'start', 'handler']);
+const UNPLAYED: ReadonlySet<BlindSpot> = new Set(['signal', 'start', 'handler', 'resume']);
 
 export class PlayedWay {
   readonly experiment: Experiment;

@@ -16,6 +16,7 @@ import { seededRandom } from '@stormglass/simulator';
 import type { RuleCode } from '../rules/judge.ts';
 import type { PlayedWay } from '../rules/played-way.ts';
 import { same } from '../rules/same.ts';
+import { CoverageTally } from './coverage-tally.ts';
 import { ExperimentWalk, type GrainedExperiment, type WayOutcome } from './experiment-walk.ts';
 import { Exploration, type ExplorationLimits } from './exploration.ts';
 import { PLAIN_SETUP } from './setups.ts';
@@ -26,16 +27,21 @@ import type { Way } from './way-tree.ts';
 
 type Limits = ExplorationLimits & SearchLimits;
 
+const SEARCH_PLAYS_MAX = 6_000;
+const SEARCH_STEPS_MAX = 150_000;
+const BRIEF_PLAYS_MAX = 2_000;
+const BRIEF_STEPS_MAX = 50_000;
+
 const LIMITS: Limits = {
-  plays: 6_000,
-  steps: 150_000,
+  plays: SEARCH_PLAYS_MAX,
+  steps: SEARCH_STEPS_MAX,
   waysMax: 10_000,
   draws: 4_000,
   refinements: 2_000,
 };
 const BRIEF_LIMITS: Limits = {
-  plays: 2_000,
-  steps: 50_000,
+  plays: BRIEF_PLAYS_MAX,
+  steps: BRIEF_STEPS_MAX,
   waysMax: 1_000,
   draws: 1_000,
   refinements: 0,
@@ -78,6 +84,7 @@ class Search {
   readonly #onWay: OnWay | undefined;
   readonly #exploration: Exploration;
   readonly #missing = new MissingNames();
+  readonly #coverage = new CoverageTally();
 
   constructor(experiment: GrainedExperiment, code: RuleCode, limits: Limits, onWay?: OnWay) {
     this.#experiment = experiment;
@@ -103,6 +110,7 @@ class Search {
     for await (const { setup, lines, way, outcome, isDrawn } of ways) {
       if (outcome !== undefined) {
         this.#missing.add(way, outcome);
+        this.#coverage.add(way);
         all.add(outcome);
         if (!isDrawn) distinct.add(outcome);
         if (outcome.verdict.status === 'broken') return this.#refine({ setup, lines }, way);
@@ -133,6 +141,7 @@ class Search {
       ...this.#missing.summary,
       isConcurrent,
       scope: scopeOf(this.#experiment),
+      coverage: this.#coverage.summaryOf(this.#experiment),
     };
   }
 
@@ -165,7 +174,10 @@ class Search {
     };
     for await (const way of search.ways(limits, lines)) {
       const { status } = way.outcome.verdict;
-      if (walk !== undefined) this.#missing.add(walk.way, way.outcome);
+      if (walk !== undefined) {
+        this.#missing.add(walk.way, way.outcome);
+        this.#coverage.add(walk.way);
+      }
       counts.add(way.outcome);
       if (status === 'failed') return this.#failed(counts, { ...way, setup }, way.outcome);
       this.#onWay?.(() => resultOf('searching'), status === 'broken' && search.root.broken === 1);

@@ -1,6 +1,7 @@
 /** Shows Python's arrays, tables and pickles in a JSON text, which may be indented or cut. Pure. */
-import { type Marked, replaceMarked } from './marked-values.ts';
-import { columnsText, tableText } from './table-text.ts';
+import { type Marked, replaceMarked } from '@stormglass/contract/text/marked-values';
+import { listOf, shortTextOf } from '@stormglass/contract/text/short-arrays';
+import { tableText } from '@stormglass/contract/text/table-text';
 
 const ELEMENTS_MAX = 12;
 
@@ -21,17 +22,6 @@ const TYPES = new Map<
   ['bool', Uint8Array],
 ]);
 
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-
-/** `undefined` for an object that only has the mark. */
-function shortTextOf({ $table, $pickle, $ndarray, columns, shape }: Marked['fields']) {
-  if (typeof $pickle === 'string') return $pickle.replaceAll(/\s+/gu, ' ');
-  if (typeof $table === 'string') return `${$table}[${columnsText(listOf(columns))}]`;
-  return typeof $ndarray === 'string' && Array.isArray(shape)
-    ? `${$ndarray}[${shape.join(',')}]`
-    : undefined;
-}
-
 function readableTextOf(marked: Marked): string | undefined {
   const { $table, $pickle, $ndarray, shape, data } = marked.fields;
   const short = shortTextOf(marked.fields);
@@ -48,13 +38,6 @@ function readableTextOf(marked: Marked): string | undefined {
   const count = listOf(shape).reduce<number>((all, one) => all * Number(one), 1);
   return `${short} (${[...first, ...(first.length < count ? ['…'] : [])].join(', ')})`;
 }
-
-/** Each array as its type and shape, `float32[2,3]`, and each table with its columns. */
-export const withShortArrays = (json: string, quote = ''): string =>
-  replaceMarked(json, ({ fields }) => {
-    const text = shortTextOf(fields);
-    return text === undefined || quote === '' ? text : JSON.stringify(text);
-  });
 
 function firstElements(type: string, base64: string): readonly string[] {
   const Elements = TYPES.get(type);

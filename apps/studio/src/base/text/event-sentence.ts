@@ -5,9 +5,7 @@ import type { EventRecord, ReadRecord } from '@stormglass/contract';
 import { type Sentence, wordsOf } from './event-words.ts';
 
 export type { Sentence };
-
-export const sentenceText = (sentence: Sentence): string =>
-  sentence.map((part) => (typeof part === 'string' ? part : part.key)).join('');
+export { sentenceText } from '@stormglass/contract/text/phrases';
 
 /** A read that lacks a write which the store already had. */
 export const staleSentence = ({ node = 'The run', key }: ReadRecord): Sentence => [

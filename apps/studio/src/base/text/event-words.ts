@@ -9,6 +9,8 @@ import type {
   ReadRecord,
   RecordOf,
 } from '@stormglass/contract';
+import type { Sentence } from '@stormglass/contract/text/phrases';
+import { whereText } from '@stormglass/contract/text/query-text';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { messageText } from './causes-text.ts';
@@ -17,10 +19,8 @@ import { bytesText, countText, durationText, ttlText } from './format-amount.ts'
 import { levelWords } from './levels.ts';
 import { mergeText } from './merge-text.ts';
 import { capital, namesText, skipReason } from './phrases.ts';
-import { whereText } from './query-text.ts';
 
-/** Keys are separate parts, so that they can be rendered as code. */
-export type Sentence = readonly (string | { readonly key: string })[];
+export type { Sentence };
 
 /** A filter of the events table. */
 export type EventGroup = 'reads' | 'writes' | 'functions' | 'caches' | 'logs' | 'requests' | 'run';

@@ -49,5 +49,4 @@ export function ageText(ageMs: number): string {
 
 export const percentText = (share: number): string => `${Math.round(share * 100)} %`;
 
-export const countText = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+export { countText } from '@stormglass/contract/text/phrases';

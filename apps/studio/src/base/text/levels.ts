@@ -1,7 +1,10 @@
 /**
  * Descriptions of the consistency levels, which are not totally ordered (docs/reference/levels.md).
  */
+import { levelWords, lostUpdateRemedy } from '@stormglass/contract/text/level-words';
 import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+
+export { levelWords, lostUpdateRemedy };
 
 export interface LevelWords {
   readonly level: ConsistencyLevel;
@@ -25,43 +28,43 @@ export const levelQuestions = [
 export const levels: readonly LevelWords[] = [
   {
     level: 'lww',
-    words: 'Last writer wins',
+    words: levelWords('lww'),
     sentence: 'The write with the latest clock wins. Reads promise nothing to each other.',
     answers: ['no', 'no', 'no', 'no'],
   },
   {
     level: 'repeatable-read',
-    words: 'Repeatable read',
+    words: levelWords('repeatable-read'),
     sentence: 'One key at a time: every function of a run reads the same version of it.',
     answers: ['yes', 'no', 'no', 'no'],
   },
   {
     level: 'single-key-causal',
-    words: 'Single-key causal',
+    words: levelWords('single-key-causal'),
     sentence: 'One key at a time: no concurrent write is lost, both values are kept.',
     answers: ['no', 'yes', 'part', 'no'],
   },
   {
     level: 'multi-key-causal',
-    words: 'Multi-key causal',
+    words: levelWords('multi-key-causal'),
     sentence: 'One cache at a time: it never holds an effect without its cause.',
     answers: ['no', 'yes', 'part', 'no'],
   },
   {
     level: 'causal',
-    words: 'Causal',
+    words: levelWords('causal'),
     sentence: 'Along the whole run, on every worker: never an effect before its cause.',
     answers: ['no', 'yes', 'yes', 'no'],
   },
   {
     level: 'causal-cut',
-    words: 'Causal cut',
+    words: levelWords('causal-cut'),
     sentence: 'As Causal, and nothing read later reveals that an earlier read was already stale.',
     answers: ['yes', 'yes', 'yes', 'no'],
   },
   {
     level: 'serializable',
-    words: 'Serializable',
+    words: levelWords('serializable'),
     sentence:
       'Runs act as if one came after the other. A run whose reads are outdated starts again.',
     answers: ['yes', 'yes', 'yes', 'yes'],
@@ -72,18 +75,10 @@ export const levels: readonly LevelWords[] = [
 export const levelsOfTask = (): readonly LevelWords[] =>
   levels.filter(({ level }) => !levelTraits[level].validatesAll);
 
-/** The three ways to lose no update. */
-export const lostUpdateRemedy =
-  'To lose none, merge into a counter or set with cloud.merge, change the key with cloud.update, or run at Serializable.';
-
 /** Explains which values a put replaces at the levels that keep concurrent writes. */
 export const putRule =
   'Where concurrent writes are kept, a put replaces what its run has read of the key, else what its cache ' +
   'holds. Puts one after the other leave one value; only those made at the same time stand side by side.';
-
-const byLevel = new Map(levels.map((entry) => [entry.level, entry]));
-
-export const levelWords = (level: ConsistencyLevel): string => byLevel.get(level)?.words ?? level;
 
 export function isConsistencyLevel(text: unknown): text is ConsistencyLevel {
   return levels.some((entry) => entry.level === text);

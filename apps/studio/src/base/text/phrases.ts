@@ -1,16 +1,10 @@
 /** Parts of sentences that the canvas needs at once, and so without the sentences of all events. Pure. */
 import type { RecordOf, TriggerRecord } from '@stormglass/contract';
+import { namesText } from '@stormglass/contract/text/phrases';
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-const NAMES_MAX = 3;
-const conjunction = new Intl.ListFormat('en-GB');
-
-/** `a and b`, `a, b and 12 more` */
-export const namesText = (names: readonly string[]): string =>
-  conjunction.format(
-    names.length > NAMES_MAX ? [...names.slice(0, 2), `${names.length - 2} more`] : names,
-  );
+export { namesText };
 
 /** @param arrived the triggers into the node, if they are known */
 export function skipReason(

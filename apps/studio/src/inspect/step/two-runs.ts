@@ -7,7 +7,7 @@ import {
   prefixOfScan,
   type Timeline,
 } from '@stormglass/contract';
-import { whereText } from '../../base/text/query-text.ts';
+import { whereText } from '@stormglass/contract/text/query-text';
 import { deedOf } from './code/deeds.ts';
 
 type Letter = 'A' | 'B';

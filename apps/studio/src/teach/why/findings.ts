@@ -5,13 +5,12 @@ import {
   type InvocationTrace,
 } from '@stormglass/contract';
 import type { Witness } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import type { Key } from '@stormglass/core';
+import { anomalyTitle, raceStory, type RaceStory, remedyText } from '@stormglass/lab/races';
 import { type Recording, recordingOf, skewsBetween } from '@stormglass/lab/recorded';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { inputsOfRun } from '../lab/open/run-inputs.ts';
-import { raceStory, type RaceStory } from '../lab/races/race-story.ts';
-import { anomalyTitle, remedyText } from '../lab/races/race-text.ts';
-import { valueText } from '../lab/play/cells.ts';
 import type { Sentence } from '../../base/text/event-sentence.ts';
 
 export interface TracedRun {
@@ -55,7 +54,9 @@ function storyOf(
   return {
     name: anomalyTitle(race),
     remedy: remedyText(race),
-    story: raceStory({ ...experiment, runs: withInputs }, anomaly, witnesses, play, AFTERWARDS),
+    story: raceStory({ ...experiment, runs: withInputs }, anomaly, witnesses, play, {
+      endsWhen: AFTERWARDS,
+    }),
   };
 }
 

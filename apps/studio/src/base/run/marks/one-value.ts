@@ -1,6 +1,6 @@
 /** Chooses the one value of a result that a node shows. Pure. */
+import { withShortArrays } from '@stormglass/contract/text/short-arrays';
 import { type DagEdge, type DagNode, parseCondition } from '@stormglass/core';
-import { withShortArrays } from '../../text/array-text.ts';
 import { countText } from '../../text/format-amount.ts';
 import { valueWithin } from '../../text/short-value.ts';
 

@@ -1,9 +1,8 @@
 /** The result of a step's run at one of two levels, for the top of its picture. Pure. */
-import type { Experiment, PlayResult } from '@stormglass/contract/lab';
+import { dagOfRun, type Experiment, playedRuns, type PlayResult } from '@stormglass/contract/lab';
 import { differenceOf } from '../../../base/step-picture/excerpt.ts';
 import { letterOf } from '../play/actors.ts';
 import { defaultRun } from '../play/play-timeline.ts';
-import { dagOfRun, playedRuns } from '../run-dag.ts';
 
 /** The results of the run's last nodes; `undefined` until it has succeeded. */
 function returnedBy(

@@ -1,6 +1,7 @@
 /** The experiment, still without data, of a DAG or function with this browser's drafts, inputs and level. */
-import type { Experiment } from '@stormglass/contract/lab';
+import { type Experiment, secondRun } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
+import { programOf } from '@stormglass/lab/races';
 import type { Subject } from '../../../base/address/addresses.ts';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { calleesOf } from '../../../base/document/callees.ts';
@@ -12,9 +13,7 @@ import {
   typedTexts,
 } from '../../../base/run/form/invocation-form.ts';
 import { takeLastExperiment } from '../lab-store.ts';
-import { secondRun } from '../run-dag.ts';
 import { lastInputs, loadTarget, withTarget } from './load-target.ts';
-import { programOf } from './program.ts';
 import { lastResponses } from './recorded-responses.ts';
 import { checkedExperiment } from './sources.ts';
 

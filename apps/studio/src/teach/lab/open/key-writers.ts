@@ -1,8 +1,7 @@
 /** The history of an experiment's keys: who has written them, and what they held before. */
 import { type Client, getKeyHistory } from '@stormglass/client';
 import type { KeyHistory, KeyVersion } from '@stormglass/contract';
-import type { LabEntry } from '@stormglass/contract/lab';
-import { type RunTarget, targetTitle } from '../run-dag.ts';
+import { type LabEntry, type RunTarget, targetTitle } from '@stormglass/contract/lab';
 import { entryOfState, fetchStates } from './sources.ts';
 
 /** Each key costs a request. */

@@ -1,7 +1,8 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
 import { getFunction, getInvocation, previewFunction } from '@stormglass/client';
 import type { DagBody, InvocationStatus } from '@stormglass/contract';
-import type { Experiment } from '@stormglass/contract/lab';
+import type { Experiment, RunTarget } from '@stormglass/contract/lab';
+import { programOf } from '@stormglass/lab/races';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { findLastRun, listNewestRuns } from '../../../base/backend/last-run.ts';
 import { documentOf, documentStore } from '../../../base/document/document-store.ts';
@@ -10,9 +11,7 @@ import { functionStoreOf } from '../../../base/document/function-store.ts';
 import { fetchDag } from '../../../base/document/open-document.ts';
 import { hasChanges, readStored } from '../../../base/document/stored-document.ts';
 import { currentDocument } from '../../../base/document/undo-history.ts';
-import type { RunTarget } from '../run-dag.ts';
 import { type Callees, loadCallees } from './load-callees.ts';
-import { programOf } from './program.ts';
 import { inputsOfRun } from './run-inputs.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
 import { type RunnableFunction, withArtifact } from './with-artifact.ts';

@@ -13,9 +13,9 @@ import {
   MAIN_RUN,
   type PlayResult,
   ruleAgainst,
+  unusedRunName,
 } from '@stormglass/contract/lab';
 import type { InvocationId, Key } from '@stormglass/core';
-import { unusedRunName } from '../run-dag.ts';
 import { isRead } from '../play/cells.ts';
 import { isSameVersion, keyPastsOf, type TracedState } from './key-past.ts';
 import { loadResponses } from './recorded-responses.ts';

@@ -12,13 +12,13 @@ import {
 } from '@stormglass/contract';
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
 import { isNestedPath, wallMsOf } from '@stormglass/core';
+import { programOf } from '@stormglass/lab/races';
 import type { Comparison, ReplayReport } from '../replay-report.ts';
 import { compareReplay } from './compare-replay.ts';
 import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
 import { loadCallees } from './load-callees.ts';
 import { inputsOfRun } from './run-inputs.ts';
-import { programOf } from './program.ts';
 import { loadResponses } from './recorded-responses.ts';
 import { recordedSetup } from './recorded-setup.ts';
 import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';

@@ -1,5 +1,6 @@
 /** The buttons with which the user schedules. The filled one is the step that *Next* takes. */
 import type { Experiment, LabChoice, PlayResult } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import { MessageSquare, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button, Dialog, DialogTrigger, Popover } from 'react-aria-components';
@@ -9,7 +10,6 @@ import { linesOf } from '../play/play-actions.ts';
 import { ResponseForm } from './ResponseForm.tsx';
 import { ResumeForm } from './ResumeForm.tsx';
 import { DIGIT_MAX } from '../play/tray-entries.ts';
-import { valueText } from '../play/cells.ts';
 import { type Actor, goLabel, isAsked } from '../play/actors.ts';
 import menuStyles from '../../../base/ui/Menu.module.css';
 import styles from './Picture.module.css';

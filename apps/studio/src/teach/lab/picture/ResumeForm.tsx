@@ -1,11 +1,12 @@
 /** Asks for the value of a wait. The experiment keeps it, so that Search resumes with it too. */
 import type { OpenWait } from '@stormglass/contract';
 import { type Experiment, formatMove, waitNameOf } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import { useState } from 'react';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Field } from '../../../base/ui/Field.tsx';
 import { changeExperiment, openWay } from '../lab-store.ts';
-import { nodeName, valueText } from '../play/cells.ts';
+import { nodeName } from '../play/cells.ts';
 import { typedValue } from '../setup/typed-value.ts';
 import styles from '../play/Play.module.css';
 

@@ -1,13 +1,14 @@
 /** The Lab's top floor: the calls that show their code, and a card for each run with its other calls. */
 import { isKeptAttempt, type PlayResult } from '@stormglass/contract/lab';
 import type { Moment } from '@stormglass/contract';
+import { valueText } from '@stormglass/contract/text/short-value';
 import { Lock, RotateCcw } from 'lucide-react';
 import { FoldedRun } from '../../../base/step-picture/CodePane.tsx';
 import { DeedTag, RunBadge, type State, StateTag } from '../../../base/step-picture/Tags.tsx';
 import { type CallView, callViewOf } from '../../../inspect/step/code/call-view.ts';
 import { CallPane, tagOf } from '../../../inspect/step/code/CallPane.tsx';
 import { Outline } from '../../../inspect/step/code/Outline.tsx';
-import { isRead, valueText } from '../play/cells.ts';
+import { isRead } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
 import { type Actor, indexOfRun, isAsked, isWaiting, letterOf } from '../play/actors.ts';
 import { ActorButton, type Controls } from './Go.tsx';

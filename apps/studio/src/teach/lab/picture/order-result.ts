@@ -1,8 +1,8 @@
 /** The result of a finished order, as the end of a headline. Pure. */
 import type { PlayResult, Verdict } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
+import { isLostUpdate } from '@stormglass/lab/races';
 import type { Sentence } from '../../../base/text/event-sentence.ts';
-import { valueText } from '../play/cells.ts';
-import { isLostUpdate } from '../races/related-lesson.ts';
 import { anomalyOf, breachOf } from '../strip/level-outcomes.ts';
 
 export const breachSentence = (verdict: Verdict): string =>

@@ -1,13 +1,13 @@
 /** A step of the Lab as a stop on a track, and as the headline. Pure. */
 import type { Moment } from '@stormglass/contract';
 import type { Experiment, LabStep, Move, PlayResult, Verdict } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import type { TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { deedOf } from '../../../inspect/step/code/deeds.ts';
 import { type HeadlineSentence, headlineText } from '../../../inspect/step/HeadlineBand.tsx';
 import { markOnTrack } from '../../../inspect/step/views.tsx';
-import { valueText } from '../play/cells.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
 import { moveSentence } from '../play/tray-entries.ts';
 import { breachOf } from '../strip/level-outcomes.ts';

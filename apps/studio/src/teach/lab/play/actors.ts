@@ -1,17 +1,19 @@
 /** The calls of a play, each with its run's letter and with what it waits for. Pure. */
 import type { OpenWait } from '@stormglass/contract';
 import {
+  dagOfRun,
   type Experiment,
   isKeptAttempt,
   type LabChoice,
   type LabDag,
   type LabRunState,
   type Move,
+  playedRuns,
   type PlayResult,
 } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import { PAUSE } from '@stormglass/core';
-import { isRead, valueText } from './cells.ts';
-import { dagOfRun, playedRuns } from '../run-dag.ts';
+import { isRead } from './cells.ts';
 
 /** The runs in the order of their letters. */
 export interface Cast {

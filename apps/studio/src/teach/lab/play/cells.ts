@@ -8,10 +8,10 @@ import {
   type PlayResult,
   verbOf,
 } from '@stormglass/contract/lab';
+import { valueText } from '@stormglass/contract/text/short-value';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
 import { namesText } from '../../../base/text/phrases.ts';
-import { shortValue } from '../../../base/text/short-value.ts';
 
 const OUTSIDE_LANE = 'outside';
 
@@ -41,9 +41,6 @@ export const isRead = ({ operation }: LabAccess): boolean => verbOf(operation) =
 
 export const nodeName = ({ run, node }: Pick<NodeMove, 'run' | 'node'>): string =>
   run === MAIN_RUN || run === node ? node : `${run}.${node}`;
-
-export const valueText = (value: unknown): string =>
-  value === undefined ? 'nothing' : shortValue(JSON.stringify(value));
 
 function cellValue(access: LabAccess): string {
   const { operation, value, siblings } = access;

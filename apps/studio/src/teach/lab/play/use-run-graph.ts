@@ -1,9 +1,8 @@
 /** The graph of a run of an experiment, with a place for every node. */
-import { type Experiment, handlerRunsOf } from '@stormglass/contract/lab';
+import { dagOfRun, type Experiment, handlerRunsOf } from '@stormglass/contract/lab';
 import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import { useMemo } from 'react';
 import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
-import { dagOfRun } from '../run-dag.ts';
 
 export interface Graph {
   readonly nodes: readonly DagNode[];

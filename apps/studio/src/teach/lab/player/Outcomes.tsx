@@ -1,9 +1,8 @@
 /** The result or the failure of each run that has ended. */
-import { blindSpotsText } from '@stormglass/contract/lab';
+import { blindSpotsText, dagOfRun, playedRuns } from '@stormglass/contract/lab';
 import { Texts } from '../../../inspect/step/panel/Section.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { letterOf } from '../play/actors.ts';
-import { dagOfRun, playedRuns } from '../run-dag.ts';
 import type { Played } from '../play/use-played.ts';
 
 export function RunOutcomes({ played: { experiment, play } }: { readonly played: Played }) {

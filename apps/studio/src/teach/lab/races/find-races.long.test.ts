@@ -1,6 +1,14 @@
 /** Find races, from a real server's DAGs and history to the sentences of each card. */
 import { deleteKey, putIndex, unwrap } from '@stormglass/client';
 import { blindSpotsText } from '@stormglass/contract/lab';
+import {
+  anomalyTitle,
+  blindSpotsOf,
+  preventionText,
+  type RaceReport,
+  racesHeadline,
+  remedyText,
+} from '@stormglass/lab/races';
 import { expect, test } from 'vitest';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
 import { fakeBackend } from '../../../base/backend/testkit/fake-backend.ts';
@@ -9,14 +17,6 @@ import { changeForm } from '../../../base/document/run-form-store.ts';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { MissingInputs } from '../open/dag-experiment.ts';
 import { loadAddressed } from '../open/load-addressed.ts';
-import type { RaceReport } from './race-finder.ts';
-import {
-  anomalyTitle,
-  blindSpotsOf,
-  preventionText,
-  racesHeadline,
-  remedyText,
-} from './race-text.ts';
 import { startFinding } from './start-finding.ts';
 
 const { api } = await startRealServer();

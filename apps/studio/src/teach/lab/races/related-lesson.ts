@@ -1,6 +1,7 @@
 /** The shipped lesson that tells of a find. Pure. */
 import type { AnomalyName, Conclusion, Verdict } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { isLostUpdate } from '@stormglass/lab/races';
 
 export const lessonTitles = {
   'one-trip-two-prices': 'One trip, two prices',
@@ -33,18 +34,6 @@ const onLevel: Readonly<Partial<Record<ConsistencyLevel, LessonId>>> = {
   'causal-cut': 'a-causal-cut',
   serializable: 'nobody-at-the-light',
 };
-
-/**
- * Whether a write skew is a lost update: both runs replace the one key that both have read. Two merges
- * lose nothing, though each run has decided without the other's.
- */
-export function isLostUpdate({ witnesses }: Pick<Verdict, 'witnesses'>): boolean {
-  const own = witnesses.filter(({ anomaly }) => anomaly === 'writeSkew');
-  return (
-    new Set(own.map(({ key }) => key)).size === 1 &&
-    own.every(({ access }) => access?.operation !== 'merge' && access?.operation !== 'list')
-  );
-}
 
 /** For a find of an offered rule. */
 export function lessonOnAnomaly({ witnesses }: Pick<Verdict, 'witnesses'>): LessonId | undefined {

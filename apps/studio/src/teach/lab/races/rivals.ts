@@ -1,8 +1,23 @@
-/** The experiments that Find races searches: the DAG against one rival each. */
+/** The rivals of a DAG that the history of its space knows. */
 import { getInvocation } from '@stormglass/client';
 import type { KeyHistory } from '@stormglass/contract';
-import type { Experiment, LabEntry, LabRun } from '@stormglass/contract/lab';
+import {
+  type Experiment,
+  type LabEntry,
+  type LabRun,
+  secondRun,
+  targetName,
+  unusedRunName,
+} from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
+import {
+  alone,
+  inputsText,
+  ITSELF,
+  OTHER_INPUTS,
+  type Pairing,
+  type Rivals,
+} from '@stormglass/lab/races';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -17,49 +32,9 @@ import { loadTarget, recentInputs, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';
 import { answerOf, messageOf, type Sources } from '../open/sources.ts';
 import { touchedKeys, withServerData } from '../open/with-server-data.ts';
-import { secondRun, targetName, unusedRunName } from '../run-dag.ts';
-import { inputsText } from './race-story.ts';
 
 const WRITERS_MAX = 8;
 const INPUTS_MAX = 3;
-export const ITSELF = 'a second run of itself';
-export const OTHER_INPUTS = 'itself with other inputs';
-
-export interface Pairing {
-  /** Follows "against". Pairings of one rival differ in their inputs or data. */
-  readonly rival: string;
-  /** How its inputs, data or level differs from what a reader would assume. */
-  readonly remark?: string | undefined;
-  readonly experiment: Experiment;
-}
-
-export interface Rivals {
-  readonly pairings: readonly Pairing[];
-  /** Sentences about the rivals that were left out. */
-  readonly omissions: readonly string[];
-}
-
-const isOfOwnDag = ({ dag }: Experiment, run: Experiment['runs'][number]) => run.dag === dag.name;
-
-function rivalOf(experiment: Experiment): string {
-  const names = experiment.runs.map((run) =>
-    isOfOwnDag(experiment, run) ? ITSELF : targetName(run),
-  );
-  const writes = experiment.writes.length > 0 ? ['writes from outside'] : [];
-  return namesText([...new Set(names), ...writes]);
-}
-
-const alone = (experiment: Experiment): Experiment => ({ ...experiment, runs: [], writes: [] });
-
-/** The experiment's own runs and writes, and a second run of its DAG unless that is among them. */
-export function ownPairings(experiment: Experiment): Pairing[] {
-  const { runs, writes } = experiment;
-  const doubled = { ...alone(experiment), runs: [secondRun(experiment)] };
-  return [
-    ...(runs.length + writes.length > 0 ? [experiment] : []),
-    ...(runs.some((run) => isOfOwnDag(experiment, run)) ? [] : [doubled]),
-  ].map((one) => ({ rival: rivalOf(one), experiment: one }));
-}
 
 const joined = (...remarks: readonly (string | undefined)[]): string | undefined =>
   remarks.filter((one) => one !== undefined).join(', and ') || undefined;

@@ -1,10 +1,11 @@
 /** Starts the race finder with the page's simulator, and with the rivals of a space. */
 import type { Experiment, SearchResult } from '@stormglass/contract/lab';
+import { ownPairings, RaceFinder, type RaceReport, type RaceTools } from '@stormglass/lab/races';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import { playOrThrow, sourcesOf } from '../open/sources.ts';
-import { RaceFinder, type RaceTools } from './race-finder.ts';
-import { ownPairings, rivalsInHistory } from './rivals.ts';
+import { rivalsInHistory } from './rivals.ts';
 
 const toolsOf = (stopped: AbortSignal): RaceTools => ({
   play: (experiment) => playOrThrow(experiment, {}, stopped),
@@ -31,7 +32,8 @@ const toolsOf = (stopped: AbortSignal): RaceTools => ({
 
 export function startFinding(experiment: Experiment, space: Backend | undefined) {
   const stopped = new AbortController();
-  const finder = new RaceFinder(toolsOf(stopped.signal));
+  const finder = new RaceFinder(toolsOf(stopped.signal), (report) => store.setState(report));
+  const store: StoreApi<RaceReport> = createStore(() => finder.report);
   const start = { ...experiment, schedule: '', setup: undefined, view: {} };
   const others = space ? rivalsInHistory(space, sourcesOf(space, stopped.signal), start) : [];
   const done = finder.find(ownPairings(start), others);
@@ -39,5 +41,5 @@ export function startFinding(experiment: Experiment, space: Backend | undefined)
     finder.stop();
     stopped.abort();
   };
-  return { store: finder.store, stop, done };
+  return { store, stop, done };
 }

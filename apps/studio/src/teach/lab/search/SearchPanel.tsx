@@ -3,12 +3,14 @@ import {
   conclusionOf,
   type Experiment,
   levelText,
+  playedRuns,
   ruleAgainst,
   type SearchResult,
   setupSentences,
   triedText,
   withWay,
 } from '@stormglass/contract/lab';
+import { preventionText, type RaceReport, remedyText } from '@stormglass/lab/races';
 import { levels } from '../../../base/text/levels.ts';
 import { capital } from '../../../base/text/phrases.ts';
 import { Button } from '../../../base/ui/Button.tsx';
@@ -17,9 +19,6 @@ import { SentenceView } from '../../../inspect/step/SentenceView.tsx';
 import { changeExperiment, openWay, recast } from '../lab-store.ts';
 import { saveExperimentFile } from '../link/experiment-file.ts';
 import { AbsentKeys } from '../races/AbsentKeys.tsx';
-import type { RaceReport } from '../races/race-finder.ts';
-import { preventionText, remedyText } from '../races/race-text.ts';
-import { playedRuns } from '../run-dag.ts';
 import { ConclusionMark } from './ConclusionMark.tsx';
 import type { Find, LabSearch } from './lab-search.ts';
 import { LessonLink } from './LessonLink.tsx';

@@ -1,8 +1,7 @@
 /** The values that the rule looked at. Lines that not all of them share are bold. */
-import type { Experiment, Verdict, Witness } from '@stormglass/contract/lab';
+import { type Experiment, playedRuns, type Verdict, type Witness } from '@stormglass/contract/lab';
 import { Fragment } from 'react';
 import { indexOfRun, nameOfCall } from '../play/actors.ts';
-import { playedRuns } from '../run-dag.ts';
 import styles from './Search.module.css';
 
 const LINES_MAX = 5;

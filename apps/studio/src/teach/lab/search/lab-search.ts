@@ -7,9 +7,15 @@ import {
   type FoundWay,
   ruleAgainst,
   type SearchResult,
-  withWay,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import {
+  anomalyTitle,
+  inSingleAccesses,
+  type Race,
+  type RaceReport,
+  viewOfFind,
+} from '@stormglass/lab/races';
 import { createStore } from 'zustand/vanilla';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
@@ -18,8 +24,6 @@ import { findWay } from '../compare/find-way.ts';
 import { mainDifference } from '../compare/differences.ts';
 import { changeView, hasSameProgram, labStore, openWay, recast } from '../lab-store.ts';
 import { messageOf } from '../open/sources.ts';
-import type { Race, RaceReport } from '../races/race-finder.ts';
-import { anomalyTitle } from '../races/race-text.ts';
 import { startFinding } from '../races/start-finding.ts';
 
 export interface LabSearch {
@@ -85,35 +89,23 @@ export function findsOf(search: LabSearch | undefined): Find[] {
   return [...races, ...ofRule];
 }
 
-/** A search may take a call as one step. The picture plays it by accesses, if that ends alike. */
-async function inSingleAccesses({ experiment, way, race }: Find) {
-  const found = {
-    ...withWay(experiment, way),
-    rule: race ? ruleAgainst(race.anomaly) : experiment.rule,
-  };
-  const played = await simulator.play(found);
-  const lines = played.ok
-    ? played.value.steps.flatMap(({ line, parts }) => parts ?? line)
-    : way.lines;
-  const judged = await simulator.judge({ ...found, schedule: lines.join('\n') });
-  return judged.ok && judged.value.status === way.verdict.status
-    ? { lines, verdict: judged.value }
-    : way;
-}
+const player = {
+  play: (experiment: Experiment) =>
+    simulator.play(experiment).then((played) => (played.ok ? played.value : undefined)),
+  judge: (experiment: Experiment) =>
+    simulator.judge(experiment).then((judged) => (judged.ok ? judged.value : undefined)),
+};
 
 /** Makes the find the current order, at the step that breaks the rule. False if it came too late. */
 export async function openFind(find: Find): Promise<boolean> {
-  const { lines, verdict } = await inSingleAccesses(find);
+  const { experiment, way, race } = find;
+  const rule = race ? ruleAgainst(race.anomaly) : experiment.rule;
+  const { lines, verdict } = await inSingleAccesses(player, { ...experiment, rule }, way);
   const { search } = searchStore.getState();
   if (search === undefined || findsOf(search).every(({ id }) => id !== find.id)) return false;
   change({ opened: new Map(search.opened).set(lines.join('\n'), find.id) });
-  recast(find.experiment);
-  const key = verdict.witnesses.findLast((one) => one.key !== undefined)?.key;
-  openWay(
-    lines,
-    { step: verdict.step, ...(key !== undefined && { key }) },
-    { setup: find.way.setup },
-  );
+  recast(experiment);
+  openWay(lines, viewOfFind(verdict), { setup: way.setup });
   return true;
 }
 

@@ -1,7 +1,7 @@
 /** The headline and the warnings of a search. Pure. */
 import { blindSpotsText, searchCaveats, searchText } from '@stormglass/contract/lab';
+import { blindSpotsOf, racesHeadline } from '@stormglass/lab/races';
 import { countText } from '../../../base/text/format-amount.ts';
-import { blindSpotsOf, racesHeadline } from '../races/race-text.ts';
 import type { LabSearch } from './lab-search.ts';
 
 export function searchHeadline({

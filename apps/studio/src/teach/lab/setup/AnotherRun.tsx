@@ -1,5 +1,5 @@
 /** The dialog that adds a run of a DAG or function of the experiment, or of its space. */
-import { type Experiment, formatMove } from '@stormglass/contract/lab';
+import { dagOfRun, type Experiment, formatMove, unusedRunName } from '@stormglass/contract/lab';
 import { useEffect, useState } from 'react';
 import { ActionDialog } from '../../../base/ui/ActionDialog.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
@@ -9,7 +9,6 @@ import { useSpace } from '../open/use-space.ts';
 import { applyChange } from './apply-change.ts';
 import { inputFormOf, Inputs, type Texts } from './Inputs.tsx';
 import { ANY_WORKER, workerChoices } from './PlacementFields.tsx';
-import { dagOfRun, unusedRunName } from '../run-dag.ts';
 import { type PreparedRun, prepareRun, type RunOffer, runOffers } from './run-offers.ts';
 import styles from './Setup.module.css';
 

@@ -1,5 +1,12 @@
 /** The form for the runs of an experiment: inputs, placement, level, session and name. */
-import { type LabRun, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
+import {
+  allRuns,
+  dagOfRun,
+  type LabRun,
+  MAIN_RUN,
+  type PlayResult,
+  targetTitle,
+} from '@stormglass/contract/lab';
 import { typedText } from '../../../base/run/form/invocation-form.ts';
 import { isConsistencyLevel, levels } from '../../../base/text/levels.ts';
 import { Button } from '../../../base/ui/Button.tsx';
@@ -8,7 +15,6 @@ import { Select } from '../../../base/ui/Select.tsx';
 import { inputFormOf, Inputs, type Texts } from './Inputs.tsx';
 import { PlacementFields } from './PlacementFields.tsx';
 import { renameRuns } from './renames.ts';
-import { allRuns, dagOfRun, targetTitle } from '../run-dag.ts';
 import { requireValue } from './typed-value.ts';
 import { type PartProps, usePart } from './use-part.ts';
 import styles from './Setup.module.css';

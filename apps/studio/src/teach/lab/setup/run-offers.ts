@@ -1,6 +1,13 @@
 /** The DAGs and functions that can be added to an experiment as another run, and what each needs for it. */
 import { getInvocation, listDags, listFunctions } from '@stormglass/client';
-import type { Experiment, PlayResult } from '@stormglass/contract/lab';
+import {
+  allRuns,
+  type Experiment,
+  type PlayResult,
+  type RunTarget,
+  targetName,
+  targetTitle,
+} from '@stormglass/contract/lab';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { fetchHistories, type Writer, writersOf } from '../open/key-writers.ts';
@@ -8,7 +15,6 @@ import { lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';
 import { answerOf, playOrThrow, sourcesOf } from '../open/sources.ts';
 import { touchedKeys } from '../open/with-server-data.ts';
-import { allRuns, type RunTarget, targetName, targetTitle } from '../run-dag.ts';
 
 export interface RunOffer {
   readonly id: string;

@@ -7,10 +7,10 @@ import {
   type Verdict,
   verdictText,
 } from '@stormglass/contract/lab';
+import { isLostUpdate } from '@stormglass/lab/races';
 import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
 import { letterOf } from '../play/actors.ts';
 import { timelineOfRun } from '../play/play-timeline.ts';
-import { isLostUpdate } from '../races/related-lesson.ts';
 
 export interface Replay {
   readonly play: PlayResult;

@@ -6,6 +6,7 @@ import {
   type Verdict,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
+import { NO_ANOMALY } from '@stormglass/lab/races';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import type { LevelStrip } from '../../../base/step-picture/LevelStrip.tsx';
@@ -13,7 +14,6 @@ import { whileBusy } from '../../../base/ui/busy.ts';
 import { hasSameProgram } from '../lab-store.ts';
 import { linesOf } from '../play/play-actions.ts';
 import type { Played } from '../play/use-played.ts';
-import { NO_ANOMALY } from '../races/race-finder.ts';
 import { findsOf, type LabSearch } from '../search/lab-search.ts';
 import { anomalyOf, outcomeOf, type Replay } from './level-outcomes.ts';
 

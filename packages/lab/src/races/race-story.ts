@@ -2,21 +2,22 @@
 import {
   accessesAndLists,
   type AnomalyName,
+  dagOfRun,
   type Experiment,
   isKeptAttempt,
   type LabAccess,
   type LabList,
   type LabRun,
+  playedRuns,
   type PlayResult,
-  type Witness,
+  targetName,
   verbOf,
+  type Witness,
 } from '@stormglass/contract/lab';
+import { countText, type Sentence } from '@stormglass/contract/text/phrases';
+import { whereText } from '@stormglass/contract/text/query-text';
+import { valueText } from '@stormglass/contract/text/short-value';
 import { canonicalJson } from '@stormglass/core';
-import { countText } from '../../../base/text/format-amount.ts';
-import { whereText } from '../../../base/text/query-text.ts';
-import type { Sentence } from '../../../base/text/event-sentence.ts';
-import { valueText } from '../play/cells.ts';
-import { dagOfRun, playedRuns, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 
 const EVENTS_MAX = 12;
@@ -51,8 +52,18 @@ export interface RaceStory {
 }
 
 /** A read or write, by a node or by a client. */
-type Deed = Pick<LabAccess | LabList, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'> &
+export type Deed = Pick<
+  LabAccess | LabList,
+  'step' | 'run' | 'node' | 'operation' | 'key' | 'value'
+> &
   Pick<LabList, 'query'>;
+
+interface StoryOptions {
+  /** Begins the sentence about the store. */
+  readonly endsWhen?: string;
+  /** Such as `functions/buy.js:2`. */
+  readonly placeOf?: (deed: Deed) => string | undefined;
+}
 
 /** Fills a sentence, so that its text reads in one piece. */
 const say = (texts: TemplateStringsArray, ...parts: readonly (string | Sentence)[]): Sentence =>
@@ -100,13 +111,19 @@ interface Names {
   readonly program: (run: string) => string;
   /** Subjects for two deeds, apart and together. */
   readonly pair: (a: Deed, b: Deed) => readonly [one: string, other: string, both: string];
+  /** The places of the deeds in the source, in brackets after a blank; empty if none is known. */
+  readonly at: (...deeds: readonly Deed[]) => string;
 }
 
-function namesOf(experiment: Experiment): Names {
+function namesOf(experiment: Experiment, placeOf: StoryOptions['placeOf']): Names {
   const programs = new Map(playedRuns(experiment).map((run) => [run.name, targetName(run)]));
   const program = (run: string) => programs.get(run) ?? CLIENT;
   return {
     program,
+    at: (...deeds) => {
+      const places = new Set(deeds.flatMap((deed) => placeOf?.(deed) ?? []));
+      return places.size === 0 ? '' : ` (${[...places].join(', ')})`;
+    },
     pair: (a, b) => {
       const [one, other] = a.run === b.run ? [a.node, b.node] : [program(a.run), program(b.run)];
       return one === other
@@ -118,48 +135,50 @@ function namesOf(experiment: Experiment): Names {
 
 type Teller = (deeds: readonly Deed[], names: Names) => Sentence | undefined;
 
-const twoReads = (first: Deed, second: Deed, { program }: Names, adjective: string): Sentence =>
-  say`In one run of ${program(second.run)}, ${first.node} ${deedOf(first)}, and then ${
+const twoReads = (first: Deed, second: Deed, { program, at }: Names, adjective: string): Sentence =>
+  say`In one run of ${program(second.run)}, ${first.node} ${deedOf(first)}${at(first)}, and then ${
     first.node === second.node ? 'it' : second.node
-  } ${second.operation === 'list' ? deedOf(second) : say`reads ${adjective}${stateOf(second)}`}.`;
+  } ${second.operation === 'list' ? deedOf(second) : say`reads ${adjective}${stateOf(second)}`}${at(second)}.`;
 
 /** Each takes the witnesses in the order in which the simulator's rules list them. */
 const tellers: Readonly<Record<AnomalyName, Teller>> = {
-  writeSkew: ([read, write, otherRead, otherWrite], { pair }) => {
+  writeSkew: ([read, write, otherRead, otherWrite], { pair, at }) => {
     if (!read || !write || !otherRead || !otherWrite) return undefined;
     const [one, other, both] = pair(write, otherWrite);
+    const does = (deed: Deed) => say`${deedOf(deed)}${at(deed)}`;
     if (!areAlike(read, otherRead))
-      return say`${one} ${deedOf(read)} and ${deedOf(write)}, while ${other} ${deedOf(otherRead)} and ${deedOf(otherWrite)}. Neither sees the other’s write.`;
+      return say`${one} ${does(read)} and ${does(write)}, while ${other} ${does(otherRead)} and ${does(otherWrite)}. Neither sees the other’s write.`;
+    const reading = say`${both} both ${deedOf(read, true)}${at(read, otherRead)}`;
     return areAlike(write, otherWrite)
-      ? say`${both} both ${deedOf(read, true)}, and both ${deedOf(write, true)}.`
-      : say`${both} both ${deedOf(read, true)}. One ${deedOf(write)}, the other ${deedOf(otherWrite)}.`;
+      ? say`${reading}, and both ${deedOf(write, true)}${at(write, otherWrite)}.`
+      : say`${reading}. One ${does(write)}, the other ${does(otherWrite)}.`;
   },
-  lostWrite: ([lost, winner], { pair, program }) => {
+  lostWrite: ([lost, winner], { pair, program, at }) => {
     if (lost === undefined) return undefined;
     if (winner === undefined)
-      return say`${program(lost.run)} ${deedOf(lost)}, and that write is lost.`;
+      return say`${program(lost.run)} ${deedOf(lost)}${at(lost)}, and that write is lost.`;
     const [one, other, both] = pair(lost, winner);
     return areAlike(lost, winner)
-      ? say`${both} both ${deedOf(lost, true)} at once, and only one write is kept.`
-      : say`${one} ${deedOf(lost)} while ${other} ${deedOf(winner)}, and ${code(valueText(lost.value))} is lost.`;
+      ? say`${both} both ${deedOf(lost, true)}${at(lost, winner)} at once, and only one write is kept.`
+      : say`${one} ${deedOf(lost)}${at(lost)} while ${other} ${deedOf(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
   },
   olderRead: ([first, second], names) =>
     first && second && twoReads(first, second, names, 'the older '),
   unequalRead: ([first, second], names) => first && second && twoReads(first, second, names, ''),
   unequalReread: ([first, second], names) => first && second && twoReads(first, second, names, ''),
-  missedCause: (deeds, { program }) => {
+  missedCause: (deeds, { program, at }) => {
     const [read, effect, cause] = deeds.toReversed();
     if (!read || !effect) return undefined;
     const reason =
       cause === undefined
         ? say`${code(effect.key)} depends on a newer one`
-        : say`${stateOf(cause)} came before ${code(effect.key)} was written`;
-    return say`${program(read.run)} ${deedOf(effect)} and then the stale ${stateOf(read)}, although ${reason}.`;
+        : say`${stateOf(cause)}${at(cause)} came before ${code(effect.key)} was written`;
+    return say`${program(read.run)} ${deedOf(effect)}${at(effect)} and then the stale ${stateOf(read)}${at(read)}, although ${reason}.`;
   },
-  readSkew: ([seen, , seeing, missing], { pair }) => {
+  readSkew: ([seen, , seeing, missing], { pair, at }) => {
     if (!seen || !seeing || !missing) return undefined;
     const [reader, writer] = pair(seeing, seen);
-    return say`${reader} sees only part of what ${writer} commits: ${seenOf(seeing)} from after it, but ${seenOf(missing)} from before.`;
+    return say`${reader} sees only part of what ${writer} commits: ${seenOf(seeing)}${at(seeing)} from after it, but ${seenOf(missing)}${at(missing)} from before.`;
   },
 };
 
@@ -195,7 +214,12 @@ function accessText(access: LabAccess | LabList): Sentence {
 }
 
 /** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
-function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly string[]): StoryEvent[] {
+function eventsOf(
+  play: PlayResult,
+  deeds: readonly Deed[],
+  keys: readonly string[],
+  names: Names,
+): StoryEvent[] {
   const accesses = accessesAndLists(play).filter(
     ({ run, segment, attempt, key, operation }) =>
       keys.some((one) => (operation === 'list' ? one.startsWith(key) : one === key)) &&
@@ -228,7 +252,7 @@ function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly strin
         .map((access) => ({
           step,
           run: access.run,
-          sentence: say`${access.node} ${accessText(access)}`,
+          sentence: say`${access.node} ${accessText(access)}${names.at(access)}`,
           source: sourceOf(play, access),
           isWitness: isWitness(access),
         })),
@@ -273,18 +297,28 @@ function outcomeOf(experiment: Experiment, run: LabRun, { runs }: PlayResult): S
   return values.length === 0 ? [] : say`returns ${code(values.join(', '))}`;
 }
 
-/** @param whole the whole way of the find, whose verdict has the witnesses */
+/** The keys that a rule of one's own has looked at, or else all that the runs have touched. */
+function keysOfRule(witnesses: readonly Witness[], { accesses }: PlayResult): string[] {
+  const seen = witnesses.flatMap(({ key }) => key ?? []);
+  return [...new Set(seen.length > 0 ? seen : accesses.map(({ key }) => key))];
+}
+
+/**
+ * @param anomaly absent if the way breaks a rule that asks for none
+ * @param whole the whole way of the find, whose verdict has the witnesses
+ */
 export function raceStory(
   experiment: Experiment,
-  anomaly: AnomalyName,
+  anomaly: AnomalyName | undefined,
   witnesses: readonly Witness[],
   whole: PlayResult,
-  endsWhen = 'In the end',
+  { endsWhen = 'In the end', placeOf }: StoryOptions = {},
 ): RaceStory {
   const [play, shown] = withTellingParts(whole, witnesses);
   const deeds = deedsOf(shown.filter((witness) => witness.anomaly === anomaly));
-  const keys = keysOf(deeds);
-  const all = eventsOf(play, deeds, keys);
+  const keys = anomaly === undefined ? keysOfRule(shown, play) : keysOf(deeds);
+  const names = namesOf(experiment, placeOf);
+  const all = eventsOf(play, deeds, keys, names);
   // Writes and commits explain more than reads do, and early events more than late ones.
   const others = all
     .filter(({ isWitness }) => !isWitness)
@@ -301,7 +335,7 @@ export function raceStory(
     { name: CLIENT, title: CLIENT, inputs: '', outcome: [] },
   ];
   return {
-    title: tellers[anomaly](deeds, namesOf(experiment)) ?? ['This order breaks the rule.'],
+    title: (anomaly && tellers[anomaly](deeds, names)) ?? ['This order breaks the rule.'],
     keys,
     runs: runs.filter(({ name }) => events.some(({ run }) => run === name)),
     events,

@@ -1,6 +1,6 @@
 /** A table of pandas as aligned lines of text. Pure. */
-import { countText } from './format-amount.ts';
 import type { Marked } from './marked-values.ts';
+import { countText } from './phrases.ts';
 
 const ROWS_MAX = 50;
 const CELL_LENGTH_MAX = 32;

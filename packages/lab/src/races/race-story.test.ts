@@ -1,6 +1,6 @@
 import { experiment } from '@stormglass/contract/lab';
+import { sentenceText } from '@stormglass/contract/text/phrases';
 import { expect, test } from 'vitest';
-import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { raceStory } from './race-story.ts';
 
 const shop = experiment.parse({

@@ -1,11 +1,27 @@
 /** The graph and code of an experiment, without the fields that would only lengthen its link. */
-import type { DagBody } from '@stormglass/contract';
+import type { DagBody, FunctionArtifact, FunctionDetail } from '@stormglass/contract';
 import type { ExperimentInput } from '@stormglass/contract/lab';
-import type { Callees } from './load-callees.ts';
 
+type Field = 'name' | 'source' | 'language' | 'timeoutMs' | 'files' | 'env' | 'parameters';
+type Setting = 'onFailure' | 'edition' | 'export' | 'form' | 'runsAs';
+
+/** A function as the Lab needs it. The Lab cannot build, so one that imports brings its artifact. */
+export type BuiltFunction = Pick<FunctionDetail, Field | Setting> & {
+  readonly artifact?: FunctionArtifact | undefined;
+};
+
+interface Callees {
+  readonly functions: readonly BuiltFunction[];
+  readonly subDags: ReadonlyMap<string, DagBody>;
+}
+
+/**
+ * The Lab chooses the level of every run, except that of a handler whose DAG has its own. `consistency` also
+ * tells a saved test whether the DAG has got another level since.
+ */
 const labDagOf = (
   name: string,
-  { nodes, edges, layout, timeoutMs, onFailure, edition }: DagBody,
+  { nodes, edges, layout, timeoutMs, onFailure, edition, consistency }: DagBody,
 ) => ({
   name,
   nodes,
@@ -14,18 +30,8 @@ const labDagOf = (
   timeoutMs,
   ...(onFailure && { onFailure }),
   ...(edition && { edition }),
+  ...(consistency && { consistency }),
 });
-
-/** The Lab chooses the level of every run, except that of a handler whose DAG has its own. */
-function otherDagsOf(graph: DagBody, { functions, subDags }: Callees) {
-  const handlers = [graph, ...subDags.values(), ...functions].map(
-    ({ onFailure }) => onFailure?.dag,
-  );
-  return Array.from(subDags, ([name, body]) => ({
-    ...labDagOf(name, body),
-    ...(handlers.includes(name) && { consistency: body.consistency }),
-  }));
-}
 
 export const programOf = (
   dagName: string,
@@ -34,7 +40,9 @@ export const programOf = (
 ): ExperimentInput => ({
   stormglass: 1,
   dag: labDagOf(dagName, graph),
-  dags: otherDagsOf(graph, { functions, subDags }).filter(({ name }) => name !== dagName),
+  dags: Array.from(subDags, ([name, body]) => labDagOf(name, body)).filter(
+    ({ name }) => name !== dagName,
+  ),
   functions: functions.map(
     ({ name, source, language, timeoutMs, files, env, artifact, ...how }) => ({
       name,

@@ -2,7 +2,16 @@ import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { preventionText, racesHeadline } from './race-text.ts';
 
-const holds = { status: 'complete', broken: 0, unjudged: 0, unfinished: 0, isConcurrent: true };
+const holds = {
+  status: 'complete',
+  tried: 2,
+  broken: 0,
+  unjudged: 0,
+  unfinished: 0,
+  isConcurrent: true,
+  missing: [],
+  missingKeys: [],
+};
 const broken = { ...holds, broken: 1 };
 const sampled = { ...holds, status: 'sampled' };
 const levelsWith = (others) => ({
@@ -31,6 +40,14 @@ test.each([
   [[holds, undefined], 'No verdict: some orders could not be judged.'],
   [[holds, { ...holds, blindSpots: ['fetch'] }], 'No race found, but not all was judged.'],
   [[{ ...holds, unfinished: 2 }], 'No race found, but runs failed.'],
+  [
+    [{ ...holds, coverage: { writtenKeys: [], absentKeys: ['k'] } }],
+    'No verdict: the runs find no data, and write nothing.',
+  ],
+  [
+    [{ ...holds, coverage: { writtenKeys: ['k'], missingCallees: ['f'] } }],
+    'No race found, but not all was judged.',
+  ],
 ])('without a find, the headline claims no more than was shown: %#', (results, text) => {
   const trials = results.map((result) => ({ result }));
   expect(racesHeadline({ status: 'done', races: [], omissions: [], trials })).toBe(text);

@@ -9,13 +9,12 @@ import {
   type PlayResult,
   ruleAgainst,
   type SearchResult,
+  type Verdict,
   withWay,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, must } from '@stormglass/core';
-import { createStore } from 'zustand/vanilla';
-import { messageOf } from '../open/sources.ts';
+import { atLevel, ITSELF, OTHER_INPUTS, type Pairing, type Rivals } from './pairings.ts';
 import { type RaceStory, raceStory } from './race-story.ts';
-import { ITSELF, OTHER_INPUTS, type Pairing, type Rivals } from './rivals.ts';
 
 /** Where one way has several, the first tells it best. */
 const ANOMALIES: readonly AnomalyName[] = [
@@ -51,7 +50,6 @@ export interface RaceReport {
   readonly trials: readonly Trial[];
   readonly races: readonly Race[];
   readonly omissions: readonly string[];
-  readonly firstFindMs?: number | undefined;
 }
 
 /** Both reject with a sentence for the user, also once the finder is stopped. */
@@ -64,7 +62,14 @@ export interface RaceTools {
   ) => Promise<SearchResult>;
 }
 
-const hasFind = ({ smallest }: SearchResult): boolean => smallest !== undefined;
+export const messageOf = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
+
+export const hasFind = ({ smallest }: SearchResult): boolean => smallest !== undefined;
+
+/** The first anomaly that a broken rule has asked for and got. */
+export const anomalyOf = ({ witnesses }: Verdict): AnomalyName | undefined =>
+  witnesses.flatMap(({ anomaly }) => ANOMALIES.filter((name) => name === anomaly))[0];
 
 /** Without destructuring, the rule stops at the first anomaly, and only that one has witnesses. */
 const ruleAgainstAll = (anomalies: readonly AnomalyName[]) => ({
@@ -91,19 +96,19 @@ function retells(race: Race, other: Race): boolean {
 }
 
 export class RaceFinder {
-  readonly store = createStore<RaceReport>(() => ({
-    status: 'searching',
-    trials: [],
-    races: [],
-    omissions: [],
-  }));
+  #report: RaceReport = { status: 'searching', trials: [], races: [], omissions: [] };
   readonly #tools: RaceTools;
-  readonly #startedMs = performance.now();
+  readonly #onChange: (report: RaceReport) => void;
   /** Includes the finds that only retell another. */
   readonly #found = new Map<Pairing, AnomalyName[]>();
 
-  constructor(tools: RaceTools) {
+  constructor(tools: RaceTools, onChange: (report: RaceReport) => void) {
     this.#tools = tools;
+    this.#onChange = onChange;
+  }
+
+  get report(): RaceReport {
+    return this.#report;
   }
 
   /** The tools must reject from now on. */
@@ -123,7 +128,7 @@ export class RaceFinder {
       await this.#meet({ pairings: [], omissions: [omission] });
     }
     await this.#tryLevels();
-    for (const { pairing, result } of this.store.getState().trials) {
+    for (const { pairing, result } of this.#report.trials) {
       if (result?.status !== 'searching') continue;
       await this.#search(pairing, Infinity);
       await this.#tryLevels();
@@ -132,13 +137,15 @@ export class RaceFinder {
   }
 
   #change(change: (report: RaceReport) => Partial<RaceReport>): void {
-    if (this.store.getState().status === 'searching') this.store.setState(change);
+    if (this.#report.status !== 'searching') return;
+    this.#report = { ...this.#report, ...change(this.#report) };
+    this.#onChange(this.#report);
   }
 
   async #meet({ pairings, omissions }: Rivals): Promise<void> {
     this.#change((report) => ({ omissions: [...report.omissions, ...omissions] }));
     for (const pairing of pairings) {
-      const { trials } = this.store.getState();
+      const { trials } = this.#report;
       const isKnown = trials.some(
         (trial) =>
           trial.pairing.rival === pairing.rival && (trial.find ?? trial.problem) !== undefined,
@@ -179,24 +186,21 @@ export class RaceFinder {
 
   async #tell(pairing: Pairing, result: SearchResult, way: FoundWay): Promise<void> {
     const { witnesses } = way.verdict;
-    const anomaly = must(
-      ANOMALIES.find((name) => name === witnesses[0]?.anomaly),
-      'the anomaly of a find',
-    );
+    const anomaly = must(anomalyOf(way.verdict), 'the anomaly of a find');
     this.#found.set(pairing, [...(this.#found.get(pairing) ?? []), anomaly]);
     const play = await this.#tools.play(withWay(pairing.experiment, way));
     const story = raceStory(pairing.experiment, anomaly, witnesses, play);
-    const race = { anomaly, pairing, way, story, levels: { [result.level]: result } };
-    this.#change(({ races, firstFindMs = performance.now() - this.#startedMs }) => ({
-      firstFindMs,
+    const levels = pairing.changesAllLevels === true ? {} : { [result.level]: result };
+    const race = { anomaly, pairing, way, story, levels };
+    this.#change(({ races }) => ({
       races: [...races, race].filter((one, _, all) => !all.some((other) => retells(one, other))),
     }));
   }
 
   async #tryLevels(): Promise<void> {
-    for (const { way, anomaly, pairing, levels } of this.store.getState().races) {
+    for (const { way, anomaly, pairing, levels } of this.#report.races) {
       for (const level of allLevels.filter((one) => levels[one] === undefined)) {
-        const experiment = { ...pairing.experiment, level, rule: ruleAgainst(anomaly) };
+        const experiment = { ...atLevel(pairing, level), rule: ruleAgainst(anomaly) };
         // A level that cannot be searched stays without a result, and is shown as not tried.
         const searched = await this.#tools.search(experiment, hasFind).catch(() => undefined);
         // The rules have seen this race, so their blind spots cannot hide it at another level.

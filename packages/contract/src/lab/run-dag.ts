@@ -1,11 +1,6 @@
 /** The runs of an experiment and their DAGs. A function alone is one node with the function's name. Pure. */
-import {
-  type Experiment,
-  handlerRunsOf,
-  type LabDag,
-  type LabRun,
-  MAIN_RUN,
-} from '@stormglass/contract/lab';
+import { type Experiment, type LabDag, type LabRun, MAIN_RUN } from './experiment.ts';
+import { handlerRunsOf } from './handler-runs.ts';
 
 export type RunTarget = Pick<LabRun, 'dag' | 'function'>;
 

@@ -2,21 +2,32 @@
 import {
   type AnomalyName,
   type BlindSpot,
-  conclusionOf,
   type Conclusion,
+  conclusionOf,
+  type Verdict,
   type Witness,
 } from '@stormglass/contract/lab';
+import { levelWords, lostUpdateRemedy } from '@stormglass/contract/text/level-words';
+import { countText, listText } from '@stormglass/contract/text/phrases';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
-import { countText } from '../../../base/text/format-amount.ts';
-import { levelWords, lostUpdateRemedy } from '../../../base/text/levels.ts';
-import { isLostUpdate } from './related-lesson.ts';
+import { doubtsOf } from './doubts.ts';
 import type { Race, RaceReport } from './race-finder.ts';
-
-const all = new Intl.ListFormat('en-GB');
 
 interface Find {
   readonly anomaly: AnomalyName;
   readonly witnesses: Witness[];
+}
+
+/**
+ * Whether a write skew is a lost update: both runs replace the one key that both have read. Two merges
+ * lose nothing, though each run has decided without the other's.
+ */
+export function isLostUpdate({ witnesses }: Pick<Verdict, 'witnesses'>): boolean {
+  const own = witnesses.filter(({ anomaly }) => anomaly === 'writeSkew');
+  return (
+    new Set(own.map(({ key }) => key)).size === 1 &&
+    own.every(({ access }) => access?.operation !== 'merge' && access?.operation !== 'list')
+  );
 }
 
 export function anomalyTitle({ anomaly, witnesses }: Find): string {
@@ -54,10 +65,12 @@ export function remedyText({ anomaly, witnesses }: Find): string {
   return isLostUpdate({ witnesses }) ? lostUpdateRemedy : remedies.writeSkew;
 }
 
+export const levelsThat = (wanted: Conclusion, levels: Race['levels']): ConsistencyLevel[] =>
+  allLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
+
 /** Only a complete search says that a level prevents a race. */
 export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: boolean): string {
-  const at = (wanted: Conclusion): ConsistencyLevel[] =>
-    allLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
+  const at = (wanted: Conclusion) => levelsThat(wanted, levels);
   const [holding, sampled, broken] = [at('holds'), at('not-found'), at('broken')];
   if (broken.length === allLevels.length) return 'No level prevents it.';
   // A run that flushes fails at `serializable`, in every way.
@@ -66,8 +79,7 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
   if (isRefused && broken.length === allLevels.length - 1)
     return 'No level prevents it. At Serializable, its runs fail.';
   const isOpen = holding.length + sampled.length + broken.length < allLevels.length;
-  const names = (some: readonly ConsistencyLevel[]) =>
-    all.format(some.map((one) => levelWords(one)));
+  const names = (some: readonly ConsistencyLevel[]) => listText(some.map((one) => levelWords(one)));
   return [
     holding.length > 0 && `${names(holding)} ${holding.length === 1 ? 'prevents' : 'prevent'} it.`,
     sampled.length > 0 && `A sample of orders did not show it at ${names(sampled)}.`,
@@ -95,7 +107,12 @@ export function racesHeadline(report: RaceReport): string {
     return 'No verdict: some orders could not be judged.';
   if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
     return 'No race found, but runs failed.';
-  if (blindSpotsOf(report).length > 0) return 'No race found, but not all was judged.';
+  const causes = new Set(
+    trials.flatMap(({ result }) => (result ? doubtsOf(result) : [])).map(({ cause }) => cause),
+  );
+  if (causes.has('blind-spot') || causes.has('missing-callee') || causes.has('missing-response'))
+    return 'No race found, but not all was judged.';
+  if (causes.has('no-data')) return 'No verdict: the runs find no data, and write nothing.';
   return conclusions.every((one) => isSure(one)) && omissions.length === 0
     ? 'No race with these rivals, inputs and data.'
     : 'No race in the orders that were tried.';

@@ -1,0 +1,254 @@
+/**
+ * The part of `stormglass races` that runs users' code, inside the isolate. It searches each pairing as the
+ * page does, and tells each find with the places in the source.
+ */
+import {
+  type Experiment,
+  type FoundWay,
+  ruleAgainst,
+  type SearchResult,
+  verdictText,
+  withWay,
+} from '@stormglass/contract/lab';
+import { levelWords } from '@stormglass/contract/text/level-words';
+import { countText, sentenceText } from '@stormglass/contract/text/phrases';
+import { valueText } from '@stormglass/contract/text/short-value';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { playExperiment } from '../../play/play-experiment.ts';
+import { atLevel, type Pairing } from '../../races/pairings.ts';
+import {
+  anomalyOf,
+  hasFind,
+  messageOf,
+  type Race,
+  RaceFinder,
+  type RaceTools,
+} from '../../races/race-finder.ts';
+import { raceStory } from '../../races/race-story.ts';
+import { anomalyTitle, levelsThat, preventionText, remedyText } from '../../races/race-text.ts';
+import { inSingleAccesses, viewOfFind } from '../../races/single-accesses.ts';
+import { judgeSchedule } from '../../rules/judge-schedule.ts';
+import type { RuleCode } from '../../rules/judge.ts';
+import { searchExperiment } from '../../search/search-experiment.ts';
+import { placesOf, type SourcePaths } from './call-places.ts';
+
+const PROGRESS_INTERVAL_MS = 100;
+/** The first find has decided. The other levels and further races must not hold it back for long. */
+const AFTER_FIND_MS_MAX = 60_000;
+
+export interface RaceSearch {
+  readonly pairings: readonly Pairing[];
+  /** By default every anomaly is a race. */
+  readonly rule: Experiment['rule'];
+  readonly paths: SourcePaths;
+  /** The functions and DAGs that could be added to the experiments. */
+  readonly spareCallees: readonly string[];
+  /** After this time each search is cut off. */
+  readonly limitMs: number;
+}
+
+export interface ToldRace {
+  /** The index of its pairing. */
+  readonly pairing: number;
+  readonly title: string;
+  readonly anomaly?: string | undefined;
+  readonly keys: readonly string[];
+  readonly sentences: readonly string[];
+  readonly preventedBy: readonly ConsistencyLevel[];
+  /** With these, the pairing's experiment opens at the find. */
+  readonly order: Pick<Experiment, 'schedule' | 'setup' | 'view'>;
+}
+
+interface Trial {
+  readonly result?: SearchResult | undefined;
+  readonly problem?: string | undefined;
+}
+
+export type RaceFindings =
+  /** The search has met calls of these, and has to begin again with them. */
+  | { readonly kind: 'needs'; readonly callees: readonly string[] }
+  | {
+      readonly kind: 'searched';
+      readonly trials: readonly (Trial & { readonly pairing: number })[];
+      readonly races: readonly ToldRace[];
+    };
+
+type Find = Pick<Race, 'pairing' | 'way' | 'levels'> & { readonly rule: Experiment['rule'] };
+
+interface Searched {
+  readonly trials: readonly (Trial & { readonly pairing: Pairing })[];
+  readonly finds: readonly Find[];
+}
+
+/** Ends a search from within. */
+class Enough extends Error {
+  readonly result: SearchResult;
+
+  constructor(result: SearchResult) {
+    super('The search has gone far enough.');
+    this.result = result;
+  }
+}
+
+class Searcher {
+  readonly neededCallees = new Set<string>();
+  readonly #search: RaceSearch;
+  readonly #code: RuleCode;
+  readonly #onProgress: (text: string) => void;
+  #untilMs: number;
+  #toldAtMs = 0;
+  #hasFind = false;
+
+  constructor(search: RaceSearch, code: RuleCode, onProgress: (text: string) => void) {
+    this.#search = search;
+    this.#code = code;
+    this.#onProgress = onProgress;
+    this.#untilMs = Date.now() + search.limitMs;
+  }
+
+  async search(
+    experiment: Experiment,
+    isEnough: (progress: SearchResult) => boolean,
+    isBrief = true,
+  ): Promise<SearchResult> {
+    const onWay = (resultOf: () => SearchResult): void => {
+      const result = this.#noted(resultOf());
+      if (isEnough(result) || Date.now() > this.#untilMs) throw new Enough(result);
+    };
+    this.#checkCallees();
+    try {
+      return this.#noted(await searchExperiment(experiment, this.#code, { isBrief }, onWay));
+    } catch (error) {
+      if (error instanceof Enough) return error.result;
+      throw error;
+    }
+  }
+
+  #noted(result: SearchResult): SearchResult {
+    for (const name of result.coverage?.missingCallees ?? [])
+      if (this.#search.spareCallees.includes(name)) this.neededCallees.add(name);
+    this.#checkCallees();
+    if (hasFind(result)) {
+      this.#hasFind = true;
+      this.#untilMs = Math.min(this.#untilMs, Date.now() + AFTER_FIND_MS_MAX);
+    }
+    if (Date.now() - this.#toldAtMs < PROGRESS_INTERVAL_MS) return result;
+    this.#toldAtMs = Date.now();
+    const tried = `${countText(result.tried, 'order')} tried at ${levelWords(result.level)}`;
+    this.#onProgress(this.#hasFind ? `Found a race. ${tried}` : tried);
+    return result;
+  }
+
+  #checkCallees(): void {
+    if (this.neededCallees.size > 0) throw new Error('The experiment lacks a callee.');
+  }
+}
+
+async function searchAnomalies(pairings: readonly Pairing[], tools: RaceTools): Promise<Searched> {
+  const finder = new RaceFinder(tools, () => undefined);
+  await finder.find(pairings, []);
+  const { trials, races } = finder.report;
+  return { trials, finds: races.map((race) => ({ ...race, rule: ruleAgainst(race.anomaly) })) };
+}
+
+/** Like the page, searches the experiment's own level in full, and the others briefly. */
+async function searchRule(
+  pairings: readonly Pairing[],
+  rule: Experiment['rule'],
+  searcher: Searcher,
+): Promise<Searched> {
+  const trials: Searched['trials'][number][] = [];
+  const finds: Find[] = [];
+  for (const pairing of pairings) {
+    try {
+      const result = await searcher.search({ ...pairing.experiment, rule }, hasFind, false);
+      const { smallest: way, failure, level: own } = result;
+      trials.push({
+        pairing,
+        ...(failure ? { problem: verdictText(failure.verdict) } : { result }),
+      });
+      if (way === undefined) continue;
+      const levels: Find['levels'] = pairing.changesAllLevels === true ? {} : { [own]: result };
+      for (const level of allLevels)
+        levels[level] ??= await searcher.search({ ...atLevel(pairing, level), rule }, hasFind);
+      finds.push({ pairing, way, levels, rule });
+    } catch (error) {
+      trials.push({ pairing, problem: messageOf(error) });
+    }
+  }
+  return { trials, finds };
+}
+
+const seenTexts = ({ witnesses }: FoundWay['verdict']): string[] =>
+  witnesses.map(
+    ({ label, key, value }) => `${label}${key === undefined ? '' : ` ${key}`}: ${valueText(value)}`,
+  );
+
+async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<ToldRace> {
+  const { pairing, rule, levels } = find;
+  const player = {
+    play: (experiment: Experiment) => playExperiment(experiment, code),
+    judge: async (experiment: Experiment) => (await judgeSchedule(experiment, code)).verdict,
+  };
+  const way = await inSingleAccesses(player, { ...pairing.experiment, rule }, find.way);
+  const found = withWay(pairing.experiment, way);
+  const { witnesses } = way.verdict;
+  const anomaly = anomalyOf(way.verdict);
+  const placeOf = await placesOf(found, code, search.paths);
+  const story = raceStory(found, anomaly, witnesses, await player.play(found), { placeOf });
+  const prevention = preventionText(find, false);
+  const sentences =
+    anomaly === undefined
+      ? [
+          ...story.events.map(({ run, sentence }) => `  ${run}: ${sentenceText(sentence)}`),
+          `The rule sees ${seenTexts(way.verdict).join('; ') || 'no value'}.`,
+          prevention,
+        ]
+      : [
+          sentenceText(story.title),
+          sentenceText(story.ending),
+          prevention,
+          remedyText({ anomaly, witnesses }),
+        ];
+  return {
+    pairing: search.pairings.indexOf(pairing),
+    title: anomaly ? anomalyTitle({ anomaly, witnesses }) : `The rule “${rule?.title}” breaks`,
+    anomaly,
+    keys: story.keys,
+    sentences,
+    preventedBy: levelsThat('holds', levels),
+    order: {
+      schedule: found.schedule,
+      setup: found.setup,
+      view: { mode: 'play', ...viewOfFind(way.verdict) },
+    },
+  };
+}
+
+export async function findRaces(
+  search: RaceSearch,
+  code: RuleCode,
+  onProgress: (text: string) => void,
+): Promise<RaceFindings> {
+  const { pairings, rule } = search;
+  const searcher = new Searcher(search, code, onProgress);
+  const { trials, finds } = await (rule === undefined
+    ? searchAnomalies(pairings, {
+        play: (experiment) => playExperiment(experiment, code),
+        search: (experiment, isEnough) => searcher.search(experiment, isEnough),
+      })
+    : searchRule(pairings, rule, searcher));
+  if (searcher.neededCallees.size > 0)
+    return { kind: 'needs', callees: [...searcher.neededCallees] };
+  const races: ToldRace[] = [];
+  for (const find of finds) races.push(await tell(find, search, code));
+  return {
+    kind: 'searched',
+    trials: trials.map(({ pairing, result, problem }) => ({
+      pairing: pairings.indexOf(pairing),
+      result,
+      problem,
+    })),
+    races,
+  };
+}

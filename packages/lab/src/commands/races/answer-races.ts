@@ -1,0 +1,120 @@
+/**
+ * Answers the questions of `stormglass races` about a folder (docs/reference/cli.md#races).
+ */
+import { mockResponse } from '@stormglass/contract';
+import { blindSpot, type BlindSpot } from '@stormglass/contract/lab';
+import { allLevels, isKey } from '@stormglass/core';
+import { callInIsolate } from '../call-in-isolate.ts';
+import type { RaceFindings } from '../isolated/find-races.ts';
+import { type BuildFunction, Folder, type FolderBundle } from './folder-program.ts';
+import { type Overrides, pairingsOf, planOf } from './race-plan.ts';
+import {
+  type Question,
+  type RaceOptions,
+  type RaceProblem,
+  type RaceRequest,
+  Refusal,
+  unplayable,
+  unreadable,
+  wrongUsage,
+} from './race-request.ts';
+import { type RaceVerdict, verdictOf } from './race-verdict.ts';
+
+export type { BuildFunction, RaceRequest };
+
+/** For each rival. Most searches reach their limit of orders long before. */
+const RACE_SEARCH_MS_MAX = 300_000;
+
+interface RacePorts {
+  /** The bundle of the Lab's engine. */
+  readonly lab: string;
+  readonly build: BuildFunction;
+  readonly onProgress: (text: string) => void;
+}
+
+type Refused = { readonly problem: RaceProblem };
+
+/** An answer for each question, or the refusal of all. */
+type RaceAnswer = { readonly answers: readonly (RaceVerdict | Refused)[] } | Refused;
+
+function responsesOf({ responses }: RaceOptions): Overrides['responses'] {
+  if (responses === undefined) return undefined;
+  const parsed = mockResponse.array().safeParse(responses.list);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  const place = issue?.path.length === 0 ? '' : ` at ${issue?.path.join('.')}`;
+  throw unreadable(
+    `${responses.file} is no list like [{"url": "https://…", "body": …}]${place}: ${issue?.message}.`,
+  );
+}
+
+function overridesOf(options: RaceOptions): Overrides {
+  const { data, rule } = options;
+  const level = allLevels.find((one) => one === options.level);
+  if (level === undefined && options.level !== undefined)
+    throw wrongUsage(`--level takes one of ${allLevels.join(', ')}, not '${options.level}'.`);
+  if (data.some(({ key }) => !isKey(key))) throw wrongUsage('A key of --key is too long.');
+  return { data: [...data], level, rule, responses: responsesOf(options) };
+}
+
+const allowedOf = ({ allow }: RaceOptions): BlindSpot[] =>
+  allow.map((name) => {
+    const spot = blindSpot.options.find((one) => one === name);
+    if (spot !== undefined) return spot;
+    throw wrongUsage(`--allow takes some of ${blindSpot.options.join(', ')}, not '${name}'.`);
+  });
+
+async function answer(
+  folder: Folder,
+  question: Question,
+  options: RaceOptions,
+  { lab, onProgress }: RacePorts,
+): Promise<RaceVerdict> {
+  const plan = planOf(folder, question, overridesOf(options));
+  const subject = question.kind === 'file' ? question.file : question.main.name;
+  // Only a run shows which names the code calls. Each round adds some of the folder's, so the rounds end.
+  for (;;) {
+    onProgress(`${subject}: building`);
+    const pairings = await pairingsOf(folder, plan);
+    const limitMs = RACE_SEARCH_MS_MAX * pairings.length;
+    const { spareCallees, functions } = plan.program;
+    const paths = folder.pathsOf([...functions.values()]);
+    const called = await callInIsolate<RaceFindings>(
+      lab,
+      { name: 'races', search: { pairings, rule: plan.rule, paths, spareCallees, limitMs } },
+      { timeoutMs: 2 * limitMs, onProgress: (text) => onProgress(`${subject}: ${text}`) },
+    );
+    if (!called.ok) throw unplayable(called.failure.detail);
+    const findings = called.value;
+    if (findings.kind === 'searched') {
+      const givenKeys = options.data.map(({ key }) => key);
+      const [allowed, { keyTriggers }] = [allowedOf(options), folder];
+      return verdictOf({ plan, pairings, findings, givenKeys, allowed, keyTriggers });
+    }
+    for (const name of findings.callees) plan.program.addCallee(name);
+  }
+}
+
+function refusedBy(error: unknown): Refused {
+  if (error instanceof Refusal) return { problem: error.problem };
+  throw error;
+}
+
+export async function answerRaces(
+  request: RaceRequest,
+  bundle: FolderBundle,
+  ports: RacePorts,
+): Promise<RaceAnswer> {
+  try {
+    // A wrong option is refused before any search.
+    overridesOf(request);
+    allowedOf(request);
+  } catch (error) {
+    return refusedBy(error);
+  }
+  const folder = new Folder(bundle, request.entries, ports.build);
+  const answers: (RaceVerdict | Refused)[] = [];
+  for (const question of request.questions)
+    answers.push(await answer(folder, question, request, ports).catch(refusedBy));
+  return { answers };
+}

@@ -1,0 +1,118 @@
+/**
+ * A folder's definitions, and those that one search needs. Each function is built when a search first needs
+ * it, so that neither a slow build nor a Python function elsewhere in the folder is in the way.
+ */
+import { posix } from 'node:path';
+import type { bundleBody, DagBody } from '@stormglass/contract';
+import { type RunTarget, whyUnplayable } from '@stormglass/contract/lab';
+import { dagsCalledBy, functionsCalledBy, type Result } from '@stormglass/core';
+import type { BuiltFunction } from '../../races/experiment-program.ts';
+import type { SourcePaths } from '../isolated/call-places.ts';
+import { Refusal, unplayable, unreadable } from './race-request.ts';
+
+export type FolderBundle = ReturnType<typeof bundleBody.parse>;
+export type BundledFunction = NonNullable<FolderBundle['functions']>[number];
+export type BuildFunction = (body: BundledFunction) => Promise<Result<BuiltFunction>>;
+
+export interface KeyTrigger {
+  readonly name: string;
+  readonly prefix: string;
+}
+
+export class Folder {
+  readonly functions: ReadonlyMap<string, BundledFunction>;
+  readonly dags: ReadonlyMap<string, DagBody>;
+  readonly indexes: NonNullable<FolderBundle['indexes']>;
+  readonly keyTriggers: readonly KeyTrigger[];
+  readonly #entries: ReadonlyMap<string, string>;
+  readonly #build: BuildFunction;
+  readonly #built = new Map<string, Promise<Result<BuiltFunction>>>();
+
+  constructor(bundle: FolderBundle, entries: Record<string, string>, build: BuildFunction) {
+    this.functions = new Map(bundle.functions?.map((one) => [one.name, one]));
+    this.dags = new Map(bundle.dags?.map((one) => [one.name, one]));
+    this.indexes = bundle.indexes ?? [];
+    this.keyTriggers = (bundle.triggers ?? []).flatMap(({ name, key, enabled }) =>
+      key === undefined || enabled === false ? [] : { name, prefix: key.prefix },
+    );
+    this.#entries = new Map(Object.entries(entries));
+    this.#build = build;
+  }
+
+  async built(body: BundledFunction): Promise<BuiltFunction> {
+    const building = this.#built.get(body.name) ?? this.#build(body);
+    this.#built.set(body.name, building);
+    const built = await building;
+    if (built.ok) return built.value;
+    throw new Refusal({ ...built.failure, function: body.name });
+  }
+
+  pathsOf(functions: readonly Pick<BundledFunction, 'name' | 'files'>[]): SourcePaths {
+    return Object.fromEntries(
+      functions.map(({ name, files = {} }) => {
+        const entry = this.#entries.get(name) ?? name;
+        const imported = Object.keys(files).map((file) => [file, posix.join(entry, '..', file)]);
+        return [name, Object.fromEntries([['', entry], ...imported])];
+      }),
+    );
+  }
+}
+
+export class FolderProgram {
+  readonly functions = new Map<string, BundledFunction>();
+  readonly dags = new Map<string, DagBody>();
+  readonly #folder: Folder;
+  readonly #savedDags: ReadonlyMap<string, DagBody>;
+
+  /** @param savedDags those of a saved test. The Lab can draw a DAG that the folder does not have */
+  constructor(folder: Folder, savedDags: ReadonlyMap<string, DagBody> = new Map()) {
+    this.#folder = folder;
+    this.#savedDags = savedDags;
+  }
+
+  /** The names that `cloud.invoke` and `cloud.start` could mean, and that are not added yet. */
+  get spareCallees(): string[] {
+    const { functions, dags } = this.#folder;
+    return [...functions.keys(), ...dags.keys(), ...this.#savedDags.keys()].filter((name) =>
+      functions.has(name) ? !this.functions.has(name) : !this.dags.has(name),
+    );
+  }
+
+  /** Adds the target with its nodes' functions, its sub-DAGs and its handlers, at any depth. */
+  add({ dag, function: name = '' }: RunTarget): void {
+    if (dag === undefined) this.#addFunction(name);
+    else this.#addDag(dag);
+  }
+
+  addCallee(name: string): void {
+    this.add(this.#folder.functions.has(name) ? { function: name } : { dag: name });
+  }
+
+  build(): Promise<BuiltFunction[]> {
+    const bodies = [...this.functions.values()];
+    const refusal = whyUnplayable(bodies, [...this.dags.values()]);
+    if (refusal !== undefined) throw unplayable(refusal);
+    return Promise.all(bodies.map((body) => this.#folder.built(body)));
+  }
+
+  #addFunction(name: string): void {
+    if (this.functions.has(name)) return;
+    const body = this.#folder.functions.get(name);
+    if (body === undefined) throw unreadable(`The folder has no function ${name}.`);
+    this.functions.set(name, body);
+    if (body.onFailure !== undefined) this.add(body.onFailure);
+  }
+
+  #addDag(name: string): void {
+    if (this.dags.has(name)) return;
+    const body = this.#folder.dags.get(name) ?? this.#savedDags.get(name);
+    if (body === undefined) throw unreadable(`The folder has no DAG ${name}.`);
+    this.dags.set(name, body);
+    for (const one of functionsCalledBy(body)) this.#addFunction(one);
+    for (const one of dagsCalledBy(body)) this.#addDag(one);
+    if (body.onFailure !== undefined) this.add(body.onFailure);
+    // A call of this name means the function, which the DAG must not hide.
+    const namesake = this.#folder.functions.get(name);
+    if (namesake !== undefined && namesake.language !== 'python') this.#addFunction(name);
+  }
+}

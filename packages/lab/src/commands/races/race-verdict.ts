@@ -1,0 +1,192 @@
+/**
+ * Decides what a search of `stormglass races` has shown, and words it for a terminal. Pure.
+ */
+import {
+  type BlindSpot,
+  blindSpotsText,
+  type Experiment,
+  type SearchResult,
+  triedText,
+} from '@stormglass/contract/lab';
+import { levelWords } from '@stormglass/contract/text/level-words';
+import { namesText } from '@stormglass/contract/text/phrases';
+import { type ConsistencyLevel, must } from '@stormglass/core';
+import { type Doubt, doubtsOf } from '../../races/doubts.ts';
+import type { Pairing } from '../../races/pairings.ts';
+import { NO_ANOMALY } from '../../races/race-finder.ts';
+import type { RaceFindings, ToldRace } from '../isolated/find-races.ts';
+import type { KeyTrigger } from './folder-program.ts';
+import type { RacePlan } from './race-plan.ts';
+import { unplayable } from './race-request.ts';
+
+export interface RaceVerdict {
+  readonly verdict: 'holds' | 'race' | 'no-verdict';
+  readonly level: ConsistencyLevel;
+  readonly races: readonly (Omit<ToldRace, 'pairing' | 'order'> & { readonly rival: string })[];
+  readonly causes: readonly (Doubt & { readonly rival: string })[];
+  readonly remarks: readonly string[];
+  /** All of it, for a person. */
+  readonly lines: readonly string[];
+  /** The Lab's file, at the first find. */
+  readonly test: Experiment;
+}
+
+interface Judged {
+  readonly plan: RacePlan;
+  readonly pairings: readonly Pairing[];
+  readonly findings: Extract<RaceFindings, { kind: 'searched' }>;
+  /** The keys of `--key`. */
+  readonly givenKeys: readonly string[];
+  readonly allowed: readonly BlindSpot[];
+  readonly keyTriggers: readonly KeyTrigger[];
+}
+
+const advice: Readonly<Partial<Record<Doubt['cause'], string>>> = {
+  'cut-off': 'Search a part of it, or give it fewer items and keys.',
+  'nothing-concurrent': 'A race needs two runs that use the store. --with names another rival.',
+  'missing-response': '--responses FILE gives it one.',
+  'no-data': '--key KEY=JSON gives the store a value.',
+  'unread-key': 'Check its spelling, and the arguments.',
+  'missing-name': 'Check the spelling.',
+};
+
+function against({ rival, experiment: { level, runs } }: Pairing): string {
+  const other = runs.find((run) => run.level !== undefined)?.level;
+  const levels = `${levelWords(level)}${other === undefined ? '' : ` and ${levelWords(other)}`}`;
+  return `${rival === '' ? '' : ` against ${rival}`}, at ${levels}`;
+}
+
+/**
+ * Each key of `--key` must matter. A saved test may have keys that its mended code only writes, or no longer
+ * needs, but not only those of other code.
+ */
+function unreadKeysOf({ pairings, givenKeys }: Judged, results: readonly SearchResult[]): string[] {
+  const keys = pairings[0]?.experiment.data.map(({ key }) => key) ?? [];
+  const unread = keys.filter((key) =>
+    results.every(({ coverage }) => coverage?.unreadKeys.includes(key) === true),
+  );
+  const isWritten = (key: string): boolean =>
+    results.some(({ coverage }) => coverage?.writtenKeys.includes(key) === true);
+  const isAllUnused = unread.length === keys.length && !keys.some((key) => isWritten(key));
+  return isAllUnused ? unread : unread.filter((key) => givenKeys.includes(key));
+}
+
+/** The Lab knows no triggers. Their runs are a blind spot, like those of `cloud.start`. */
+function withTriggers(result: SearchResult, { keyTriggers }: Judged) {
+  const { coverage, blindSpots = [] } = result;
+  const names = keyTriggers
+    .filter(({ prefix }) => coverage?.writtenKeys.some((key) => key.startsWith(prefix)) === true)
+    .map(({ name }) => `triggers/${name}`);
+  if (names.length === 0) return { result, remarks: [] };
+  return {
+    result: { ...result, blindSpots: [...new Set([...blindSpots, 'start' as const])] },
+    remarks: [`The writes start ${namesText(names)}, whose runs are not played.`],
+  };
+}
+
+/** The remarks on a search in which every order holds. */
+function remarksOn(result: SearchResult): string[] {
+  const { tried, unfinished, unfinishedReason, blindSpots, coverage } = result;
+  const { absentKeys = [], writtenKeys = [] } = coverage ?? {};
+  return [
+    unfinished > 0 && `A run fails in ${unfinished} of ${tried} orders: ${unfinishedReason}`,
+    writtenKeys.length === 0 && 'No run writes a key. With other data or another rival, one may.',
+    absentKeys.length > 0 &&
+      `No run finds ${namesText(absentKeys)}. If the code needs a value to go on, give one with --key.`,
+    blindSpots !== undefined && blindSpotsText(blindSpots),
+  ].filter((text) => text !== false);
+}
+
+function limitRemarks({ plan: { program, main, others } }: Judged): string[] {
+  return [main, ...others].flatMap(({ target: { dag, function: name = '' } }) => {
+    const { limits = [] } = (dag ? program.dags.get(dag) : program.functions.get(name)) ?? {};
+    return limits.length === 0
+      ? []
+      : `${dag ?? name} has limits, which the Lab does not play. They may keep these runs apart.`;
+  });
+}
+
+function withRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
+  const { plan, pairings, findings } = judged;
+  const pairingAt = (index: number) => must(pairings[index], 'the pairing of a find');
+  const remarks = [
+    ...new Set([
+      ...limitRemarks(judged),
+      ...findings.trials.flatMap(({ problem }) => problem ?? []),
+      ...plan.remarks,
+    ]),
+  ];
+  return {
+    verdict: 'race',
+    races: findings.races.map(({ pairing, order: _order, ...race }) => ({
+      ...race,
+      rival: pairingAt(pairing).rival,
+    })),
+    causes: [],
+    remarks,
+    lines: [
+      ...findings.races.flatMap(({ title, pairing, sentences }, index) => [
+        ...(index === 0 ? [] : ['']),
+        `${title}${against(pairingAt(pairing))}:`,
+        ...sentences,
+      ]),
+      ...remarks,
+    ],
+  };
+}
+
+function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
+  const { plan, pairings, findings, allowed } = judged;
+  const problem = findings.trials.find((trial) => trial.problem !== undefined)?.problem;
+  if (problem !== undefined) throw unplayable(problem);
+  const trials = pairings.map((pairing, index) => {
+    const found = findings.trials.find((trial) => trial.pairing === index)?.result;
+    const { result, remarks } = withTriggers(must(found, 'the result of each pairing'), judged);
+    return { pairing, result, remarks, doubts: doubtsOf(result, allowed) };
+  });
+  const unread = unreadKeysOf(
+    judged,
+    trials.map(({ result }) => result),
+  );
+  if (unread.length > 0)
+    for (const { doubts } of trials)
+      doubts.push({ cause: 'unread-key', text: `No run ever reads ${namesText(unread)}.` });
+  const causes = trials.flatMap(({ pairing: { rival }, doubts }) =>
+    doubts.map((doubt) => ({ ...doubt, rival })),
+  );
+  const holding = trials.filter(({ doubts }) => doubts.length === 0);
+  const remarks = [
+    ...new Set(trials.flatMap((trial) => trial.remarks)),
+    ...new Set(holding.flatMap(({ result }) => remarksOn(result))),
+    ...(plan.hasDefaultLevel && causes.length === 0
+      ? ['A call that names no level runs at Last writer wins. --level lww searches that.']
+      : []),
+    ...plan.remarks,
+  ];
+  const holds = plan.rule === undefined ? 'No race' : `The rule “${plan.rule.title}” holds`;
+  const lines = trials.flatMap(({ pairing, result, doubts }) => {
+    if (doubts.length === 0) return `${holds}${against(pairing)}. ${triedText(result)}.`;
+    const spots = result.blindSpots?.filter((spot) => !allowed.includes(spot)).join(',');
+    const adviceOn = ({ cause }: Doubt) =>
+      cause === 'blind-spot' ? `--allow ${spots} accepts that.` : advice[cause];
+    return [
+      `No verdict${against(pairing)}:`,
+      ...doubts.map((doubt) => [doubt.text, adviceOn(doubt) ?? []].flat().join(' ')),
+    ];
+  });
+  const verdict = causes.length === 0 ? 'holds' : 'no-verdict';
+  return { verdict, races: [], causes, remarks, lines: [...lines, ...remarks] };
+}
+
+/** Throws a refusal if nothing was found, and a pairing could not be played. */
+export function verdictOf(judged: Judged): RaceVerdict {
+  const { plan, pairings, findings } = judged;
+  const [first] = findings.races;
+  const { experiment } = must(pairings[first?.pairing ?? 0], 'a pairing');
+  return {
+    ...(first === undefined ? withoutRaces(judged) : withRaces(judged)),
+    level: experiment.level,
+    // A repair that only turns the race into another anomaly must not pass.
+    test: { ...experiment, ...first?.order, rule: plan.rule ?? NO_ANOMALY },
+  };
+}

@@ -1,0 +1,338 @@
+/** `stormglass races` as its users call it: the real command, in folders of their own. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { conclusionOf, experiment, type Experiment } from '@stormglass/contract/lab';
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import { judgeSchedule, playExperiment, searchExperiment } from '../../index.ts';
+import { ownPairings, RaceFinder, racesHeadline, type RaceTools } from '../../races/index.ts';
+import { code } from '../../testkit/lab-experiments.ts';
+
+const COMMAND = fileURLToPath(
+  new URL('../../../../../tools/launch/package/stormglass.mjs', import.meta.url),
+);
+const home = mkdtempSync(join(tmpdir(), 'races '));
+afterAll(() => rmSync(home, { recursive: true }));
+
+type Files = Readonly<Record<string, string | object>>;
+
+function folderOf(first: Files) {
+  const cwd = mkdtempSync(join(home, 'shop-'));
+  const write = (files: Files): void => {
+    for (const [path, content] of Object.entries(files)) {
+      mkdirSync(dirname(join(cwd, path)), { recursive: true });
+      const written = typeof content === 'string' ? content : JSON.stringify(content);
+      writeFileSync(join(cwd, path), written);
+    }
+  };
+  const env = { ...process.env, XDG_CACHE_HOME: home, STORMGLASS_URL: 'no address' };
+  const start = (...args: string[]) =>
+    spawn(process.execPath, [COMMAND, 'races', ...args], { cwd, env });
+  const races = async (...args: string[]) => {
+    const child = start(...args);
+    const [[status], stdout, stderr] = await Promise.all([
+      once(child, 'close'),
+      text(child.stdout),
+      text(child.stderr),
+    ]);
+    return [status, stdout + stderr] as const;
+  };
+  write(first);
+  return { write, start, races, read: (path: string) => readFileSync(join(cwd, path), 'utf8') };
+}
+
+const says = (status: number, part: string | RegExp) => [
+  status,
+  typeof part === 'string' ? expect.stringContaining(part) : expect.stringMatching(part),
+];
+const fn = (body: string) => `export default async (cloud) => {\n${body}\n};`;
+
+const BUY = `export default async function buy(item, cloud) {
+  const stock = await cloud.get('stock:' + item);
+  if (!(stock > 0)) return 'sold out';
+  await cloud.put('stock:' + item, stock - 1);
+}`;
+const MENDED_BUY = `export default (item, cloud) =>
+  cloud.update('stock:' + item, (stock) => {
+    if (stock < 1) throw new Error('sold out');
+    return stock - 1;
+  });`;
+const TEA = ['buy', '{"item": "tea"}', '--key', 'stock:tea=1'];
+const LOSES = `await cloud.put('n', ((await cloud.get('n')) ?? 0) + 1);`;
+const COUNTS = `await cloud.update('n', (n = 0) => n + 1);`;
+
+describe('a find', () => {
+  test('is saved as a test, which fails until the code is mended', async () => {
+    const shop = folderOf({ 'functions/buy.js': BUY, 'functions/other.py': 'def main(): pass' });
+    expect(await shop.races(...TEA, '--save', 'test/buy.json')).toEqual(
+      says(
+        1,
+        /= 1 \(functions\/buy.js:2\), and both write .* 0 \(functions\/buy.js:4\)[^]*\nSerializable prev/u,
+      ),
+    );
+    const saved = experiment.parse(JSON.parse(shop.read('test/buy.json')));
+    const { steps, verdict } = await judgeSchedule(saved, code);
+    expect(verdict).toMatchObject({ status: 'broken', step: saved.view.step });
+    expect(steps.map(({ status }) => status)).not.toContain('skipped');
+    expect(await shop.races('test/buy.json')).toEqual(says(1, 'functions/buy.js:4'));
+
+    shop.write({ 'functions/buy.js': MENDED_BUY });
+    expect(await shop.races('test/buy.json')).toEqual(says(0, /^No race[^]*sold out/u));
+    shop.write({ 'functions/buy.js': MENDED_BUY.replace('stock:', 'left:') });
+    expect(await shop.races('test/buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
+  });
+
+  test('names the lines of imported TypeScript, also behind an alias of cloud', async () => {
+    const shop = folderOf({
+      'functions/buy.ts': `import { take } from '../lib/stock.ts';
+export default (item: string, cloud: any) => take({ store: cloud }, item);`,
+      'lib/stock.ts': `enum Unit { One = 1 }
+
+export async function take(deps: { store: any }, item: string) {
+  const key = new URL('https://shop.example/stock:' + item).pathname.slice(1);
+  const stock: number = await deps.store.get(key);
+  return deps.store.put(key, stock - Unit.One);
+}`,
+      'tsconfig.json': {},
+    });
+    expect(await shop.races(...TEA)).toEqual(says(1, /\(lib\/stock.ts:5\).*\(lib\/stock.ts:6\)/u));
+  });
+
+  test('is made against each rival in turn, where an update meets a plain put', async () => {
+    const shop = folderOf({
+      'functions/buy.js': MENDED_BUY,
+      'functions/refill.js': `export default async (by, cloud) => {
+  const stock = await cloud.get('stock:tea');
+  await cloud.put('stock:tea', stock + by);
+};`,
+    });
+    const rivals = ['--with', 'buy={"item": "tea"}', '--with', 'refill={"by": 5}', '--json'];
+    const [status, output] = await shop.races(...TEA, ...rivals);
+    expect([status, JSON.parse(output)]).toMatchObject([
+      1,
+      {
+        verdict: 'race',
+        searches: [{ races: [{ rival: 'refill with by: 5', keys: ['stock:tea'] }] }],
+      },
+    ]);
+    expect(output).toMatch(/stock:tea = 0 \(functions\/buy.js:2\)/u);
+    expect(output).toMatch(/stock:tea = 6 \(functions\/refill.js:3\)/u);
+  });
+
+  test('through an index is mended by the level of its DAG, and tells of its limits', async () => {
+    const dag = { nodes: [{ id: 'book', function: 'book' }], limits: [{ concurrent: 1 }] };
+    const shop = folderOf({
+      'indexes/slots.json': { prefix: 'slot:', fields: ['day'] },
+      'dags/book.json': dag,
+      'functions/book.js': `export default async (who, cloud) => {
+  const taken = await cloud.count({ index: 'slots', where: { day: 'mon' } });
+  if (taken < 2) await cloud.put('slot:' + who, { day: 'mon' });
+};`,
+    });
+    const call = ['dags/book', '{"book": {"who": "ann"}}', '--key', 'slot:a=b={"day": "mon"}'];
+    const rival = ['--with', 'dags/book={"book": {"who": "ben"}}'];
+    expect(await shop.races(...call, ...rival, '--save', 'book.json')).toEqual(
+      says(
+        1,
+        /both count 1 key under slot: where day = "mon" \(functions\/book.js:2\)[^]*has limits/u,
+      ),
+    );
+    shop.write({ 'dags/book.json': { ...dag, consistency: 'serializable' } });
+    expect(await shop.races('book.json')).toEqual(says(0, 'at Serializable'));
+    // The function alone has no such level.
+    expect(await shop.races(...call, '--with', 'book={"who": "ben"}')).toEqual(
+      says(1, /at Serializable and Causal:[^]*\nSerializable prevents it/u),
+    );
+  });
+
+  test('is made in a callee whose name is computed, though its caller would catch its absence', async () => {
+    const shop = folderOf({
+      'functions/outer.js': fn(`await cloud.merge('m', cloud.lattice.counter(1));
+await cloud.invoke(['in', 'ner'].join('')).catch(() => {});`),
+      'functions/inner.js': fn(LOSES),
+    });
+    expect(await shop.races('outer')).toEqual(says(1, '(functions/inner.js:2)'));
+  });
+
+  test('breaks a rule of one’s own', async () => {
+    const shop = folderOf({
+      'functions/buy.js': BUY.replace('stock - 1', "(await cloud.get('stock:tea')) - 1"),
+      'rule.js': `export default ({ keys }) => keys['stock:tea'] >= 0`,
+      'typo.js': `export default ({ keys }) => !(keys['stok:tea'] < 0)`,
+    });
+    expect(await shop.races(...TEA, '--rule', 'rule.js')).toEqual(
+      says(1, /writes stock:tea = -1 \(functions\/buy.js:4\)[^]*the store stock:tea: -1/u),
+    );
+    expect(await shop.races(...TEA, '--rule', 'typo.js')).toEqual(says(4, 'a key stok:tea'));
+  });
+
+  test('keeps its exit code if nobody reads the output', async () => {
+    const child = folderOf({ 'functions/buy.js': BUY }).start(...TEA);
+    child.stdout.destroy();
+    expect(await once(child, 'exit')).toEqual([1, null]);
+  });
+});
+
+/** The Lab's examples live in the studio and the server, which are no dependencies of this package. */
+async function labExamples() {
+  const load = (path: string) =>
+    import(new URL(`../../../../../apps/${path}`, import.meta.url).href);
+  const { experiments } = await load('server/src/spaces/examples/lab-examples.ts');
+  const examples = [
+    (await load('studio/src/teach/lab/start/deposit.ts')).deposit,
+    (await load('studio/src/teach/lab/start/missing-question.ts')).experiment,
+    ...(await Promise.all(Object.values<() => unknown>(experiments).map((make) => make()))),
+  ];
+  return examples.map((one) => experiment.parse(one)).map((one) => [one.dag.name, one] as const);
+}
+
+/** As *Try to break it* decides: by the experiment's rule, or else by all anomalies. */
+async function exitCodeOfPage(example: Experiment): Promise<number> {
+  const search: RaceTools['search'] = (one, isEnough) =>
+    new Promise((resolve, reject) => {
+      searchExperiment(one, code, { isBrief: example.rule === undefined }, (resultOf) => {
+        if (!isEnough(resultOf())) return;
+        resolve(resultOf());
+        throw new Error('enough');
+      }).then(resolve, reject);
+    });
+  if (example.rule !== undefined) {
+    const conclusion = conclusionOf(await search(example, ({ broken }) => broken > 0));
+    return conclusion === 'holds' ? 0 : conclusion === 'broken' ? 1 : 4;
+  }
+  const finder: RaceFinder = new RaceFinder(
+    {
+      play: (one) => playExperiment(one, code),
+      search: (one, isEnough) =>
+        finder.report.races.length > 0 ? Promise.reject(new Error('found')) : search(one, isEnough),
+    },
+    () => undefined,
+  );
+  await finder.find(ownPairings(example), []);
+  if (finder.report.races.length > 0) return 1;
+  return racesHeadline(finder.report).startsWith('No race with') ? 0 : 4;
+}
+
+test.for(await labExamples())('the example %s has the verdict of the page', async ([, example]) => {
+  const sources = example.functions.map(({ name, source }) => [`functions/${name}.js`, source]);
+  const shop = folderOf({ ...Object.fromEntries(sources), 'example.json': example });
+  const [[status, output], ofPage] = await Promise.all([
+    shop.races('example.json'),
+    exitCodeOfPage(example),
+  ]);
+  expect(status, output).toBe(ofPage);
+});
+
+describe('no verdict', () => {
+  const wait = {
+    nodes: [
+      { id: 'ask', wait: {} },
+      { id: 'f', function: 'f' },
+    ],
+    edges: [{ from: 'ask', to: 'f', when: 'result.ok' }],
+  };
+
+  test.for<readonly [string, Files, string[], string]>([
+    ['nothing-concurrent', { 'functions/f.js': fn('return 1;') }, ['f'], 'side by side'],
+    ['unread-key', { 'functions/f.js': fn(COUNTS) }, ['f', '--key', 'm=1'], 'ever reads m'],
+    ['no-data', { 'functions/buy.js': BUY }, TEA.slice(0, 2), 'none finds stock:tea'],
+    ['failed-runs', { 'functions/f.js': fn(`${LOSES} null.x;`) }, ['f'], 'Every run of f failed'],
+    [
+      'failed-runs',
+      { 'functions/f.js': fn(COUNTS), 'functions/g.js': fn(`${LOSES} null.x;`) },
+      ['f', '--with', 'g'],
+      'Every run of g failed',
+    ],
+    [
+      'missing-callee',
+      { 'functions/f.js': fn(`${COUNTS} await cloud.invoke('gone').catch(() => {});`) },
+      ['f'],
+      'calls gone',
+    ],
+    [
+      'blind-spot',
+      { 'functions/f.js': fn(LOSES), 'dags/d.json': wait },
+      ['d'],
+      'what follows a wait',
+    ],
+    [
+      'blind-spot',
+      {
+        'functions/f.js': fn(COUNTS),
+        'functions/g.js': 'export default () => {}',
+        'triggers/watch.json': { function: 'g', key: { prefix: 'n' } },
+      },
+      ['f'],
+      'Not judged: the runs',
+    ],
+  ])('for %s: %$', async ([cause, files, args, part]) => {
+    const [status, output] = await folderOf(files).races(...args, '--json');
+    expect([status, JSON.parse(output).verdict]).toEqual([4, 'no-verdict']);
+    const causes: { cause: string; text: string }[] = JSON.parse(output).searches[0].causes;
+    expect(causes.find((one) => one.cause === cause)?.text).toContain(part);
+  });
+
+  test('until requests have responses, and the blind spots are accepted by name', async () => {
+    const shop = folderOf({
+      'functions/f.js': fn(`await fetch('https://pay.example/rates');
+${COUNTS} await cloud.start('g');`),
+      'functions/g.js': fn(LOSES),
+      'responses.json': [{ url: 'https://pay.example/*', body: {} }],
+    });
+    const mocked = ['f', '--responses', 'responses.json'];
+    expect(await shop.races('f', '--allow', 'fetch,start')).toEqual(
+      says(4, 'no response for GET https://pay.example/rates'),
+    );
+    expect(await shop.races(...mocked, '--allow', 'fetch')).toEqual(says(4, '--allow start'));
+    expect(await shop.races(...mocked, '--allow', 'fetch,start')).toEqual(says(0, 'Not judged'));
+  });
+
+  test('for a search that is cut off', async () => {
+    const merges = `for (const key of 'abcdefgh') {
+  await cloud.merge(key, cloud.lattice.counter(1));
+  await cloud.flush();
+}`;
+    expect(await folderOf({ 'functions/f.js': fn(merges) }).races('f')).toEqual(says(4, 'cut off'));
+  });
+});
+
+test('Ctrl-C ends the command with its search', async () => {
+  const { start } = folderOf({ 'functions/spin.js': fn('for (;;);') });
+  const child = start('spin');
+  // The search is a process of its own, and shares the command's standard error.
+  await vi.waitUntil(
+    () => spawnSync('pgrep', ['-P', String(child.pid), '-f', 'races-main']).status === 0,
+  );
+  child.kill('SIGINT');
+  expect(await once(child, 'close')).toEqual([130, null]);
+});
+
+describe('a refusal', () => {
+  const shop = folderOf({
+    'functions/buy.js': BUY,
+    'functions/broken.js': 'export default () => {\n  return (;\n}',
+    'functions/train.py': 'def main(): pass',
+    'functions/spin.js': fn('for (;;);'),
+    'dags/order.json': { nodes: [{ id: 'take', function: 'buy' }] },
+  });
+
+  test.for<readonly [string[], string]>([
+    [['train'], 'train is a Python function'],
+    [['broken'], 'functions/broken.js:2:'],
+    [['spin'], 'The function spin computed for 10 s'],
+    [['buy'], 'buy needs a value for item'],
+    [['bye'], 'no function or DAG bye'],
+    [['order', '{"item": "tea"}'], 'by node'],
+    [['dags/order.json'], 'say dags/order'],
+    [[...TEA, '--level', 'strict'], 'takes one of lww'],
+    [[...TEA, '--allow', 'all'], 'takes some of'],
+    [[...TEA, '--key', 'name=Ada'], 'A text needs quotes'],
+    [[...TEA, '--save', 'dags/order.json'], 'replaces only a saved test'],
+  ])('of %j', async ([args, part]) => {
+    expect(await shop.races(...args)).toEqual(says(2, part));
+  });
+});
