@@ -40,15 +40,22 @@ const shippedLessons: Plugin = {
   },
 };
 
-/** Every zod schema brings along its conversion to JSON Schema, which the lessons' engine never asks for. */
-const withoutJsonSchema: Plugin = {
-  name: 'without-json-schema',
+/**
+ * Every zod schema brings along its conversion to JSON Schema, its messages in English, and a guard against
+ * data that refers to itself. The lessons' engine parses only its own JSON, and needs none of them.
+ */
+const leanZod: Plugin = {
+  name: 'lean-zod',
   transform: {
-    filter: { id: /\/zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js$/u },
+    filter: {
+      id: /\/zod\/v4\/(?:core\/(?:to-json-schema|json-schema-processors|memoizer)|locales\/en)\.js$/u,
+    },
     handler: (code) =>
       Array.from(
-        code.matchAll(/^export (?:const|function|\{ \w+ as) (\w+)/gmu),
-        ([, name]) => `export function ${name}() {}`,
+        code.matchAll(
+          /^export (?:default function|(?:const|function|class|\{ \w+ as) ([\w$]+))/gmu,
+        ),
+        ([, name]) => `export ${name === undefined ? 'default function' : `function ${name}`}() {}`,
       ).join('\n'),
   },
 };
@@ -65,8 +72,13 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     ],
   },
   css: { modules: { generateScopedName } },
+  experimental: {
+    // A part that loads late finds its styles beside the script, also below a proxy's path.
+    renderBuiltUrl: (file, { hostType }) =>
+      hostType === 'js' && file.endsWith('.css') ? { relative: true } : undefined,
+  },
   worker: {
-    plugins: () => [withoutJsonSchema],
+    plugins: () => [leanZod],
     rolldownOptions: {
       // Making a schema has no effect, so those of messages that the engine never parses can go.
       treeshake: { ...treeshake, propertyReadSideEffects: false, manualPureFunctions: ['z'] },
@@ -82,8 +94,6 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     emptyOutDir: false,
     assetsDir: `assets/${page}`,
     assetsInlineLimit: 0,
-    // A packed lesson has one style sheet, and no address to preload from.
-    cssCodeSplit: false,
     modulePreload: false,
     reportCompressedSize: false,
     rolldownOptions: {

@@ -15,7 +15,7 @@ const isOnSlide = (page: Page): boolean => new URL(page.url()).pathname.startsWi
 const present = (page: Page, title: string) =>
   page.getByRole('region', { name: title }).getByRole('link', { name: 'Present' }).click();
 
-const [LIVE, ROUND, QUESTION, LAB] = [3, 5, 11, 12];
+const [LIVE, ROUND, TWO_LEVELS, QUESTION, LAB] = [3, 5, 10, 11, 12];
 
 coldTest(
   'without a class, one key plays the whole lecture, and every slide can be read',
@@ -42,6 +42,9 @@ coldTest(
           shown.add(`${item}: line ${text}`);
         for (const text of await page.getByTestId('step-verdict').locator('b').allTextContents())
           shown.add(`${item}: ${text}`);
+        const folded = page.locator('[data-compared]').getByTestId('folded-run');
+        if (item === TWO_LEVELS)
+          shown.add((await folded.allInnerTexts()).join().replaceAll(/\s+/gu, ' '));
       } else if (item === LIVE)
         await expect(page.getByTestId('caches-note')).toContainText(
           /hits spared a trip to the store/u,
@@ -56,6 +59,7 @@ coldTest(
     expect([...shown]).toEqual(
       expect.arrayContaining(['6: Lost update', '8: Concurrent', '9: line 4', '10: line 4']),
     );
+    expect([...shown]).toContain('Ann put where,Ben put here,Ann put where,Ben put here');
 
     await outline.getByRole('button', { name: 'The lost passenger' }).click();
     await expect(heading(page)).toContainText('One steps in at the front');

@@ -189,13 +189,13 @@ export {
   budgetNamed,
   BUDGETS,
   type BudgetStatus,
-  fullestOf,
   type Readings,
   type Usage,
   WORK,
   workNamed,
   type WorkStatus,
 } from './http/budgets.ts';
+export { fullestOf } from './http/fullest.ts';
 export {
   type ClusterChange,
   clusterChange,

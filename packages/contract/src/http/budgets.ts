@@ -206,10 +206,3 @@ const work: ReadonlyMap<string, Work> = new Map(Object.entries(WORK));
 /** `undefined` for a name of a later release. */
 export const budgetNamed = (name: string): Budget | undefined => budgets.get(name);
 export const workNamed = (name: string): Work | undefined => work.get(name);
-
-/** The one that has used the largest share; of equal ones the first. */
-export const fullestOf = <T extends Usage>(all: Iterable<T>): T | undefined =>
-  [...all].reduce<T | undefined>(
-    (most, one) => (most && most.used / most.limit >= one.used / one.limit ? most : one),
-    undefined,
-  );

@@ -17,6 +17,10 @@ const ASSETS = '/assets/learn/';
 /** A module's reference to another one of the same build. */
 const SPECIFIER = /["'`]\.\/([\w.-]+\.js)["'`]/gu;
 
+/** The style sheet of a part that loads late, and the list by which Vite's import of the part asks for it. */
+const LATE_STYLE = /["'`]\.\/([\w.-]+\.css)["'`]/gu;
+const PRELOADS = /__vite__mapDeps\(\[[\d,]*\]\)/gu;
+
 const POLICY = [
   "default-src 'none'",
   "script-src 'unsafe-inline' data:",
@@ -36,22 +40,25 @@ function assetName(source: string, pattern: string): string {
   return name;
 }
 
-async function importMap(entry: string, read: ReadAsset): Promise<Record<string, string>> {
+async function modulesOf(entry: string, read: ReadAsset) {
+  const lateStyles = new Set<string>();
   const urls = new Map<string, string>();
   const names = new Set([entry]);
   // The loop also visits the names that it adds.
   for (const name of names) {
-    // Without a network the lazy parts (presenter, hand-out) may be missing. The lesson needs none.
+    // Without a network the lazy parts may be missing. Each says so when it is opened.
     const reading = read(ASSETS + name);
     const source = await (name === entry ? reading : reading.catch(() => undefined));
     if (source === undefined) continue;
     for (const [, imported = ''] of source.matchAll(SPECIFIER)) names.add(imported);
+    for (const [, style = ''] of source.matchAll(LATE_STYLE)) lateStyles.add(style);
     const code = source
+      .replaceAll(PRELOADS, '[]')
       .replaceAll(SPECIFIER, '"$1"')
       .replaceAll(/[%#?\t\r\n]/gu, encodeURIComponent);
     urls.set(name, `data:text/javascript;charset=utf-8,${code}`);
   }
-  return Object.fromEntries(urls);
+  return { imports: Object.fromEntries(urls), lateStyles };
 }
 
 /** `page` is the built learn.html, or its head. Rejects if `read` fails for a part that lessons need. */
@@ -61,10 +68,11 @@ export async function packLesson(
   read: ReadAsset,
 ): Promise<string> {
   const entry = assetName(page, String.raw`learn-[\w-]+\.js`);
-  const imports = await importMap(entry, read);
-  const [style, engine] = await Promise.all([
+  const { imports, lateStyles } = await modulesOf(entry, read);
+  const [style, engine, ...late] = await Promise.all([
     read(ASSETS + assetName(page, String.raw`[\w-]+\.css`)),
     read(ASSETS + assetName(imports[entry] ?? '', String.raw`engine\.worker-[\w-]+\.js`)),
+    ...Array.from(lateStyles, (name) => read(ASSETS + name).catch(() => '')),
   ]);
   return `<!doctype html>
 <html lang="en">
@@ -74,7 +82,7 @@ export async function packLesson(
 <meta name="color-scheme" content="light dark">
 <title>A Stormglass lesson</title>
 <link rel="icon" href="data:,">
-<style>${style}</style>
+<style>${[style, ...late].join('\n')}</style>
 <div id="root"></div>
 <noscript>This lesson needs JavaScript. Open the file in a browser.</noscript>
 <script type="application/json" id="lessons">${embed(lessons)}</script>${lecture ? `\n<script type="application/json" id="lecture">${embed(lecture)}</script>` : ''}

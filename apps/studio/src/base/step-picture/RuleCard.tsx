@@ -19,7 +19,7 @@ import {
   type RuleLine,
   ruleLinesOf,
 } from './read-rule.ts';
-import type { SessionEntry } from './session.ts';
+import type { SessionEntry } from './session-entries.ts';
 import styles from './Session.module.css';
 
 const VALUE_LENGTH_MAX = 12;

@@ -1,6 +1,6 @@
 /** A run's session as a card: its read set, its dependencies and its writes. */
 import { type ReactNode, useState } from 'react';
-import type { SessionEntry, SessionPart } from './session.ts';
+import type { SessionEntry, SessionPart } from './session-entries.ts';
 import { SessionMark } from './SessionMark.tsx';
 import styles from './Session.module.css';
 

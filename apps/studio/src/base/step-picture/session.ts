@@ -1,23 +1,15 @@
 /** A run's session at one point, from the sessions that came in and what followed. Pure. */
-import type { RecordOf, VersionVector, VersionVectors } from '@stormglass/contract';
-import {
-  type ConsistencyLevel,
-  covers,
-  joinClocks,
-  levelTraits,
-  type VectorClock,
-} from '@stormglass/core';
+import type { VersionVector, VersionVectors } from '@stormglass/contract';
+import { type ConsistencyLevel, covers, joinClocks, levelTraits } from '@stormglass/core';
 import { asksForSame, type RuledRead } from './read-rule.ts';
-
-export type SessionPart = 'Read set' | 'Dependencies' | 'Writes';
-
-export interface SessionEntry {
-  readonly part: SessionPart;
-  readonly key: string;
-  readonly version: VersionVector;
-}
-
-type CarriedSession = Pick<RecordOf<'function.triggered'>, 'readSet' | 'dependencies' | 'writes'>;
+import {
+  type CarriedSession,
+  clockOf,
+  entriesBrought,
+  entriesIn,
+  type SessionEntry,
+  withoutImplied,
+} from './session-entries.ts';
 
 export interface SessionAccess {
   readonly key: string;
@@ -25,19 +17,6 @@ export interface SessionAccess {
   /** Absent for a write. */
   readonly read?: (RuledRead & { readonly raised?: VersionVectors | undefined }) | undefined;
 }
-
-const entriesIn = (part: SessionPart, versions: VersionVectors = {}): SessionEntry[] =>
-  Object.entries(versions).map(([key, version]) => ({ part, key, version }));
-
-const entriesBrought = ({ readSet, dependencies, writes }: CarriedSession) => [
-  ...Object.entries(readSet).map(([key, { version }]): SessionEntry => ({
-    part: 'Read set',
-    key,
-    version,
-  })),
-  ...entriesIn('Dependencies', dependencies),
-  ...entriesIn('Writes', writes),
-];
 
 /** The versions that a read has added to the read set: those of the caches, without the run's own write. */
 function versionsRead({ version, read }: SessionAccess): VersionVector[] {
@@ -55,22 +34,6 @@ function entriesAdded(level: ConsistencyLevel, access: SessionAccess): SessionEn
     ...entriesIn('Dependencies', read.raised),
   ];
 }
-
-const clockOf = (version: VersionVector = {}): VectorClock => new Map(Object.entries(version));
-
-/** A version also depends on itself. Beside the read of it, that says nothing. */
-function withoutImplied(entries: readonly SessionEntry[]): SessionEntry[] {
-  const read = new Map(
-    entries.filter(({ part }) => part === 'Read set').map((one) => [one.key, one.version]),
-  );
-  return entries.filter(
-    ({ part, key, version }) =>
-      part !== 'Dependencies' || !covers(clockOf(read.get(key)), clockOf(version)),
-  );
-}
-
-export const entriesCarried = (session: CarriedSession): SessionEntry[] =>
-  withoutImplied(entriesBrought(session));
 
 /** @param accesses those of the function so far, in their order */
 export function sessionOf(

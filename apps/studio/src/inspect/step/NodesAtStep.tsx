@@ -15,7 +15,7 @@ import { deedOf } from './code/deeds.ts';
 import type { Moves } from './moves.ts';
 import { lastAccessesOf, nodeStateOf, remarkOn } from './node-states.ts';
 import { lettersOf, markOf, type Scene } from './scene.ts';
-import { entriesCarried } from '../../base/step-picture/session.ts';
+import { entriesCarried } from '../../base/step-picture/session-entries.ts';
 import { SessionMark } from '../../base/step-picture/SessionMark.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { crosses, type Trigger } from './session/session-at.ts';

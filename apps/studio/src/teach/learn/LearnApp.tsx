@@ -7,6 +7,7 @@ import { engineSource } from './engine/engine-source.ts';
 import { Frame, RouteLink, useMayPresent } from './Frame.tsx';
 import { LessonList } from './list/LessonList.tsx';
 import { Player } from './player/Player.tsx';
+import { loadLateParts } from './stage/late-parts.tsx';
 import { digestOfLesson, libraryStore, refreshLectures, refreshList } from './state/library.ts';
 import { showNotice } from './state/notice.ts';
 import { navigate, placeOf, routeStore, useRoute } from './state/route.ts';
@@ -29,7 +30,9 @@ export function LearnApp() {
   // The other views load behind the engine, so that they are there when the network is not.
   useEffect(() => {
     void engineSource.then(() =>
-      Promise.allSettled(isPresenter ? [loadPaper(), loadPresenter()] : [loadPaper()]),
+      Promise.allSettled(
+        isPresenter ? [loadPaper(), loadPresenter(), loadLateParts()] : [loadPaper()],
+      ),
     );
   }, [isPresenter]);
   useFollowing(({ lesson, lecture, buy }) => {

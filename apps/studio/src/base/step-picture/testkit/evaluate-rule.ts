@@ -2,7 +2,7 @@
 import type { VersionVector } from '@stormglass/contract';
 import type { SmallVectors } from '../../clock-glyph/small-vectors.ts';
 import type { RuleLine } from '../read-rule.ts';
-import type { SessionEntry } from '../session.ts';
+import type { SessionEntry } from '../session-entries.ts';
 
 interface ShownRule {
   readonly lines: readonly RuleLine[];

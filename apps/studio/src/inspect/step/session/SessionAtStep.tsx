@@ -1,16 +1,14 @@
 /** The session's card and the read rule for an event of a timeline, in Step and in the Lab. */
-import type { Moment, Timeline, VersionVector } from '@stormglass/contract';
+import type { Moment, Timeline } from '@stormglass/contract';
 import { levelTraits } from '@stormglass/core';
 import { type ReactNode, useMemo } from 'react';
-import { vectorsInRun } from '../../../base/run/marks/access-versions.ts';
 import {
-  type KeyVersions,
   NeedOrigin,
   RuleCard,
   RuleFloor,
   ValuedVersion,
 } from '../../../base/step-picture/RuleCard.tsx';
-import type { SessionEntry } from '../../../base/step-picture/session.ts';
+import type { SessionEntry } from '../../../base/step-picture/session-entries.ts';
 import { SessionCard } from '../../../base/step-picture/SessionCard.tsx';
 import {
   followsRefusal,
@@ -21,35 +19,12 @@ import {
   type SessionView,
   sourceOf,
   type Trigger,
-  valueIn,
+  versionsAt,
 } from './session-at.ts';
 
 interface AtStep {
   readonly timeline: Timeline;
   readonly head: Moment;
-}
-
-/** The card and the rule number the versions alike, so that a reader can compare them. */
-function versionsAt(
-  { timeline, head: { record } }: AtStep,
-  key: string,
-  { entries }: SessionView,
-): KeyVersions {
-  const read = isRuled(record) && record.key === key ? record : undefined;
-  const shown: readonly (VersionVector | undefined)[] = [
-    read?.required,
-    read?.kind === 'cache.read' ? read.version : undefined,
-    ...(read?.held ?? []).map(({ version }) => version),
-    ...entries.filter((one) => one.key === key).map(({ version }) => version),
-  ];
-  return {
-    vectors: vectorsInRun(
-      timeline,
-      key,
-      shown.flatMap((version) => (version ? { version } : [])),
-    ),
-    valueOf: (version) => valueIn(timeline, key, version),
-  };
 }
 
 const nodeOf = ({ record }: Moment): string => ('node' in record && record.node) || 'the run';
@@ -66,7 +41,7 @@ export function SessionAtStep({ timeline, head, followed, edge, onFollow }: Sess
   const show = (entry: SessionEntry): ReactNode => {
     if (entry.key === key)
       return (
-        <ValuedVersion version={entry.version} of={versionsAt({ timeline, head }, key, session)} />
+        <ValuedVersion version={entry.version} of={versionsAt(timeline, head, key, session)} />
       );
     const source = sourceOf(session.past, entry);
     const deed = { 'Read set': 'read by', Dependencies: 'from a read of', Writes: 'written by' }[
@@ -142,7 +117,7 @@ export function RuleAtStep({ timeline, head, caches, onGo, onClose, children }: 
       <RuleCard
         level={session.level}
         read={read}
-        versions={versionsAt({ timeline, head }, read?.key ?? '', session)}
+        versions={versionsAt(timeline, head, read?.key ?? '', session)}
         binding={session.binding}
         followsRefusal={isRetry}
         refusedKey={isCommit ? record.key : undefined}

@@ -9,11 +9,12 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { type ConsistencyLevel, levelTraits, topNodeOf } from '@stormglass/core';
+import { vectorsInRun } from '../../../base/run/marks/access-versions.ts';
+import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
+import { entriesCarried, type SessionEntry } from '../../../base/step-picture/session-entries.ts';
 import {
   bindingEntries,
-  entriesCarried,
   type SessionAccess,
-  type SessionEntry,
   sessionOf,
   withNeed,
 } from '../../../base/step-picture/session.ts';
@@ -188,11 +189,7 @@ export function followsRefusal(
 }
 
 /** The value of exactly this version, if a read or a write in the trace shows it. */
-export function valueIn(
-  { byKey }: Timeline,
-  key: string,
-  version: VersionVector,
-): string | undefined {
+function valueIn({ byKey }: Timeline, key: string, version: VersionVector): string | undefined {
   const shown = (byKey.get(key) ?? []).flatMap(({ record }) => {
     const isWhole =
       (record.kind === 'cache.read' && record.siblings === 1) ||
@@ -202,4 +199,28 @@ export function valueIn(
       : [];
   });
   return shown[0] && shortValue(shown[0]);
+}
+
+/** The card and the rule number the versions alike, so that a reader can compare them. */
+export function versionsAt(
+  timeline: Timeline,
+  { record }: Moment,
+  key: string,
+  { entries }: SessionView,
+): KeyVersions {
+  const read = isRuled(record) && record.key === key ? record : undefined;
+  const shown: readonly (VersionVector | undefined)[] = [
+    read?.required,
+    read?.kind === 'cache.read' ? read.version : undefined,
+    ...(read?.held ?? []).map(({ version }) => version),
+    ...entries.filter((one) => one.key === key).map(({ version }) => version),
+  ];
+  return {
+    vectors: vectorsInRun(
+      timeline,
+      key,
+      shown.flatMap((version) => (version ? { version } : [])),
+    ),
+    valueOf: (version) => valueIn(timeline, key, version),
+  };
 }

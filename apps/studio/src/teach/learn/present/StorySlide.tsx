@@ -7,8 +7,7 @@ import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import { StoryPicture } from '../stage/StoryPicture.tsx';
 import type { Scene } from '../stage/use-scene.ts';
 import { raceIn } from '../stage/race.ts';
-import { MeasuredBeside, Timing } from '../stage/Timing.tsx';
-import { TimingDials } from '../stage/TimingDials.tsx';
+import { MeasuredBeside, Timing, TimingDials } from '../stage/late-parts.tsx';
 import styles from './Presenter.module.css';
 
 interface SlidePicturesProps {

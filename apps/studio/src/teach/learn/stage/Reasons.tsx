@@ -1,9 +1,9 @@
 /** Why the selected read gave its value, or why two levels first differ. */
 import { Fragment } from 'react';
-import { decidingLineOf } from '../../../base/step-picture/read-rule.ts';
 import { levelWords } from '../../../base/text/levels.ts';
+import { DecidingLine } from './late-parts.tsx';
 import { isDifferent, reasonOf } from './rows.ts';
-import { factsOf } from './story-session.ts';
+import { factsOf } from './story-events.ts';
 import { type Scene, showsRule, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
@@ -61,7 +61,7 @@ export function Reasons({ scene: { rows, event, stories, script }, view, onChang
             <p key={level} data-reason>
               <b>
                 {hasRule ? (
-                  `Why?${facts ? ` Line ${decidingLineOf(facts)} decided.` : ''}`
+                  <>Why?{facts && <DecidingLine read={facts} />}</>
                 ) : (
                   <button type="button" title="Show the read rule (Y)" onClick={open}>
                     {isCompared ? `Why, at ${levelWords(level)}?` : 'Why?'}

@@ -17,13 +17,12 @@ import { levelWords } from '../../../base/text/levels.ts';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
 import { EventTable } from './EventTable.tsx';
+import { MeasuredBeside, Timing, TimingDials } from './late-parts.tsx';
 import { isReadLine, type Script } from './script.ts';
 import { StoryPicture } from './StoryPicture.tsx';
 import { StoryStrip } from './StoryStrip.tsx';
 import { StoryTracks } from './StoryTracks.tsx';
 import { levelsOf, type Scene, showsRule, useScene, type View } from './use-scene.ts';
-import { MeasuredBeside, Timing } from './Timing.tsx';
-import { TimingDials } from './TimingDials.tsx';
 import styles from './Stage.module.css';
 
 const EVENT_MS = 1_200;

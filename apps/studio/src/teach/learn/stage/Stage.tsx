@@ -10,7 +10,7 @@ import { Reasons } from './Reasons.tsx';
 import { ScriptStage, type StageControls, StageTools } from './ScriptStage.tsx';
 import { useScene, type View } from './use-scene.ts';
 import { useIsNarrow } from '../use-is-narrow.ts';
-import { TimingDials } from './TimingDials.tsx';
+import { TimingDials } from './late-parts.tsx';
 
 export interface StagePlace extends View {
   /** Counts from 1. */

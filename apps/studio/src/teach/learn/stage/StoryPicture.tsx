@@ -18,8 +18,8 @@ import type { Scene } from './use-scene.ts';
 import { versionsViewOf } from './versions-view.ts';
 import { Versions } from './Versions.tsx';
 import { raceIn } from './race.ts';
-import { factsOf } from './story-session.ts';
-import { StoryRule, StorySession } from './StoryRule.tsx';
+import { factsOf } from './story-events.ts';
+import { StoryRule, StorySession } from './late-parts.tsx';
 import styles from './Stage.module.css';
 
 /** How much the picture has room for. */
@@ -29,7 +29,7 @@ export interface Room {
   readonly caches: number;
   /** The keys in a cache's card. */
   readonly keys: number;
-  /** A slide is low: its folded runs stand beside the others, and earlier versions take the caches' room. */
+  /** A slide is low: its folded runs take no row, and earlier versions take the caches' room. */
   readonly isSlide?: boolean;
 }
 
@@ -99,10 +99,8 @@ export function StoryPicture(props: StoryPictureProps) {
     [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
     rule ? 1 : room.panes,
   );
-  // A slide has room for the others beside one picture, and above two only where the levels differ.
-  const hasRoomFor = ({ deeds }: (typeof people)[number]) =>
-    !room.isSlide || (!rule && (!isCompared || deeds.some(({ tone }) => tone === 'differs')));
-  const folded = people.filter((one) => !unfolded.includes(one) && hasRoomFor(one));
+  // On a slide the open rule takes the room of the other runs.
+  const folded = room.isSlide && rule ? [] : people.filter((one) => !unfolded.includes(one));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
@@ -234,11 +232,14 @@ export function StoryPicture(props: StoryPictureProps) {
       {at === verdictAt && verdict && <Verdict words={verdict} />}
     </Fragment>
   ));
+  // Two levels leave a slide no height for more cards, so its folded runs stand in the heading.
+  const isInHeading = room.isSlide === true && isCompared;
   const foldedRuns = folded.length > 0 && (
-    <div data-folded>
+    <div data-folded className={isInHeading ? styles['brief'] : undefined}>
       {folded.map(({ name, index, deeds, lines }) => (
         <FoldedRun
           key={name}
+          isBrief={isInHeading}
           badge={<RunBadge index={index} name={name} />}
           detail={`on ${[...new Set(lines.map(({ machine }) => machine))].join(', ')}`}
           onUnfold={rule ? undefined : () => setPick({ name, event: scene.event })}
@@ -294,6 +295,7 @@ export function StoryPicture(props: StoryPictureProps) {
       heading={
         <>
           <b>{levelWords(story.level)}</b>
+          {isInHeading && foldedRuns}
           {!isMasked && <Outcome {...props} />}
         </>
       }
@@ -335,7 +337,7 @@ export function StoryPicture(props: StoryPictureProps) {
       }
     >
       <div className={styles['people']} data-history={hasHistory || undefined}>
-        {!isBeside && foldedRuns}
+        {!room.isSlide && foldedRuns}
         <div data-panes data-session={rule ? true : undefined}>
           {people.length === 0 && <Nothing>{now?.text ?? 'Nobody has come yet'}.</Nothing>}
           {unfolded.map((person) =>

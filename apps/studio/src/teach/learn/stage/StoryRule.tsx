@@ -1,6 +1,7 @@
 /** The session's card and the read rule at an event of a story. */
 import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
+import { decidingLineOf, type RuledRead } from '../../../base/step-picture/read-rule.ts';
 import {
   NeedOrigin,
   RuleCard,
@@ -10,7 +11,8 @@ import {
 import { SessionCard } from '../../../base/step-picture/SessionCard.tsx';
 import { StateTag } from '../../../base/step-picture/Tags.tsx';
 import { personOf, valueText } from './rows.ts';
-import { factsOf, sessionAt, versionsOf } from './story-session.ts';
+import { factsOf } from './story-events.ts';
+import { sessionAt, versionsOf } from './story-session.ts';
 
 interface AtEvent {
   readonly story: PlayedStory;
@@ -43,6 +45,9 @@ export function StorySession(props: AtEvent) {
     )
   );
 }
+
+export const DecidingLine = ({ read }: { readonly read: RuledRead }) =>
+  ` Line ${decidingLineOf(read)} decided.`;
 
 interface StoryRuleProps extends AtEvent {
   /** The card of another cache. */

@@ -6,7 +6,7 @@ import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
 import { deedText, peopleIn } from './people.ts';
 import { isDifferent, personOf, type Row } from './rows.ts';
 import type { Scene } from './use-scene.ts';
-import { handOverAfter } from './story-session.ts';
+import { handOverAfter } from './story-events.ts';
 
 /** Longer stories make dots of the reads that only lead to a write. */
 const WORDY_ROWS_MAX = 7;

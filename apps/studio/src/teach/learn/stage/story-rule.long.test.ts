@@ -5,7 +5,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decidingLineOf, ruleLinesOf } from '../../../base/step-picture/read-rule.ts';
 import { evaluateRule, needOnCard } from '../../../base/step-picture/testkit/evaluate-rule.ts';
-import { factsOf, sessionAt, versionsOf } from './story-session.ts';
+import { factsOf } from './story-events.ts';
+import { sessionAt, versionsOf } from './story-session.ts';
 
 const key = fc.constantFrom('x', 'y');
 const worker = fc.constantFrom('A', 'B', 'C');

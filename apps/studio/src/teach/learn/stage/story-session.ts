@@ -1,21 +1,16 @@
 /** The session and the read of a story's event. Pure. */
 import type { VersionVector } from '@stormglass/contract';
-import type { PlayedStory, StoryEvent, StoryRead, StoryTrigger } from '@stormglass/lessons';
+import type { PlayedStory } from '@stormglass/lessons';
 import { identityOf, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
 import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
 import {
   bindingEntries,
-  entriesCarried,
   type SessionAccess,
   sessionOf,
   withNeed,
 } from '../../../base/step-picture/session.ts';
 import { personOf, valueText } from './rows.ts';
-
-type RunEvent = Exclude<StoryEvent, { kind: 'stage' }>;
-
-export const factsOf = (event: StoryEvent | undefined): StoryRead | undefined =>
-  event?.kind === 'read' || event?.kind === 'conflict' ? event.facts : undefined;
+import { factsOf, type RunEvent } from './story-events.ts';
 
 /** The events of the same attempt before this one. */
 const earlierOf = ({ events }: PlayedStory, event: RunEvent): RunEvent[] =>
@@ -60,22 +55,6 @@ export function sessionAt(story: PlayedStory, event: RunEvent) {
     /** The read from which the need comes. */
     source: binding.length > 0 ? source : undefined,
   };
-}
-
-/** The first event of another worker to which this event's node hands a session that is not empty. */
-export function handOverAfter(
-  { events }: PlayedStory,
-  event: StoryEvent | undefined,
-): RunEvent | undefined {
-  if (event === undefined || event.kind === 'stage') return undefined;
-  const later = events
-    .slice(events.indexOf(event) + 1)
-    .filter((one) => one.kind !== 'stage')
-    .filter(({ run, attempt }) => run === event.run && attempt === event.attempt);
-  if (later.some(({ node }) => node === event.node)) return undefined;
-  const carries = (trigger: StoryTrigger) =>
-    trigger.from === event.node && entriesCarried(trigger).length > 0;
-  return later.find(({ machine, triggers }) => machine !== event.machine && triggers.some(carries));
 }
 
 export function versionsOf(
