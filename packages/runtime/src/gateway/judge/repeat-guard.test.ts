@@ -1,5 +1,5 @@
 // A failed run and its retry, whose requests go to one URL.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { RepeatGuard } from './repeat-guard.ts';
 import { RequestAccount } from './request-account.ts';
@@ -88,4 +88,111 @@ test.each([
   failed.post('first', { hasCallKey, body: 'at=1', status: 503 });
   const { failure } = runAfter(failed.textOfFailure()).post(key, { hasCallKey, body });
   expect(failure.detail).toContain(words);
+});
+
+describe('two calls side by side', () => {
+  /** The failed run has sent `ann` under `k0`, which is still under way, or has had a redirect. */
+  function start(onMismatch = 'stop', status?: number) {
+    const timers = new Set<() => void>();
+    const after = (_ms: number, due: () => void) => (timers.add(due), () => timers.delete(due));
+    const judge = new RepeatGuard({ onMismatch }, [], { after });
+    const requestOf = (text: string, body: string, key = {}, more = {}) =>
+      judge.describe({
+        request: { method: 'POST', url: `${url}?${body}`, body, headers: [], ...more },
+        key: { text, hasCallKey: true, inContent: [], call: text, ...key },
+        host: 'pay.example',
+        digestOf: (one) => `${one.url} ${one.body}`,
+      });
+    const first = requestOf('k0', 'ann');
+    judge.requests.noteSending(1, judge.tagOf(1), first);
+    if (status !== undefined) judge.requests.noteOutcome(1, { type: 'response', status });
+    const pass = () => [...timers].forEach((due) => (timers.delete(due), due()));
+    const stateOf = (waiting?: Promise<void>) =>
+      Promise.race([
+        waiting?.then(() => 'settled'),
+        Promise.resolve()
+          .then()
+          .then(() => 'waits'),
+      ]);
+    return { judge, first, requestOf, timers, pass, stateOf };
+  }
+
+  test('a request that would stop the run waits until the one that it collides with has come', async () => {
+    const { judge, first, requestOf, timers, stateOf } = start('stop', 303);
+    const waiting = judge.whenSettled(requestOf('k1', 'ann'), 2, () => false);
+    judge.lookAgain();
+    expect(await stateOf(waiting)).toBe('waits');
+    judge.decideReplay(1, first, 2);
+    judge.lookAgain();
+    expect([await stateOf(waiting), timers.size]).toEqual(['settled', 0]);
+  });
+
+  test('it waits only for a time, unless that one is still under way', async () => {
+    for (const [status, body, key, state] of [
+      [303, 'ann', 'k1', 'settled'],
+      [undefined, 'ben', 'k0', 'settled'],
+      [undefined, 'ann', 'k1', 'waits'],
+    ]) {
+      const { judge, requestOf, pass, stateOf } = start('stop', status);
+      const waiting = judge.whenSettled(requestOf(key, body), 2, () => false);
+      pass();
+      expect([status, body, await stateOf(waiting)]).toEqual([status, body, state]);
+    }
+  });
+
+  test('it does not wait once its call is gone, for a response that it can reuse, or with "send"', async () => {
+    const { judge, requestOf, stateOf } = start();
+    const waiting = judge.whenSettled(requestOf('k1', 'ann'), 2, () => true);
+    judge.lookAgain();
+    expect(await stateOf(waiting)).toBe('settled');
+    for (const other of [start('stop', 201), start('send')])
+      expect(other.judge.whenSettled(requestOf('k1', 'ann'), 2, () => false)).toBeUndefined();
+  });
+
+  test('the first stop of an attempt is the one that is told', () => {
+    const { judge, requestOf } = start();
+    for (const key of ['k1', 'k2']) judge.decide(requestOf(key, 'ann'), 2);
+    expect(judge.stoppedIn(2).request.idempotencyKey).toBe('k1');
+  });
+
+  test('a call that comes to the recorded outcome of a reused request restarts the attempt', () => {
+    const { judge, first, requestOf } = start('stop', 201);
+    expect(judge.decide(requestOf('k1', 'ann'), 2).type).toBe('reuse');
+    expect([judge.decideReplay(1, first, 2).type, judge.decideReplay(9, first, 2).type]).toEqual([
+      'restart',
+      'replay',
+    ]);
+  });
+
+  test('a key inside the content is left out of its digest, and only a run that may stop keeps a text body', () => {
+    const [{ requestOf }, sending] = [start(), start('send')];
+    const [a, b, other] = [
+      ['k1', 'ann k1'],
+      ['k2', 'ann k2'],
+      ['k3', 'ben k3'],
+    ].map(([key, body]) => requestOf(key, body, { inContent: [key] }));
+    expect([
+      a.digest === b.digest,
+      a.digest === other.digest,
+      a.exactDigest === b.exactDigest,
+    ]).toEqual([true, false, false]);
+    const bytes = requestOf('k1', 'YW5u', {}, { isBase64Encoded: true });
+    expect([a.body, bytes.body, sending.first.body, sending.first.keepsResponse]).toEqual([
+      'ann k1',
+      undefined,
+      undefined,
+      undefined,
+    ]);
+  });
+
+  test('two own keys of one call have their own recorded responses, and two drawn ones do not', () => {
+    const { judge, requestOf } = start();
+    const placesOf = (idempotencyKeys: string) =>
+      new Set(
+        ['a', 'b'].map((key) =>
+          judge.placeOf('pay', requestOf(key, 'ann', { hasCallKey: false, idempotencyKeys })),
+        ),
+      );
+    expect([placesOf('own').size, placesOf('drawn').size]).toEqual([2, 1]);
+  });
 });

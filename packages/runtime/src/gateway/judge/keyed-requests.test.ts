@@ -1,0 +1,190 @@
+// The judge's state, as sendings and saved records make it.
+import { describe, expect, test } from 'vitest';
+import { textOfKeyedRequests } from '../../protocol/values/keyed-requests.ts';
+import { idOfRequest, isInDoubt } from './earlier-request.ts';
+import { KeyedRequests } from './keyed-requests.ts';
+import { LaterTries } from './later-tries.ts';
+import { PrecedingLookups } from './preceding-lookups.ts';
+import { RequestAccount } from './request-account.ts';
+
+const requestOf = (key: string, more = {}) => ({
+  ...{ call: 'pay', method: 'POST', url: 'https://pay.example/', host: 'pay.example' },
+  ...{ key, idempotencyKey: key, digest: key, hasCallKey: false, ...more },
+});
+const answer = (status: number, more = {}) => ({
+  type: 'response',
+  status,
+  url: '',
+  statusText: '',
+  headers: [],
+  body: '',
+  bytes: 0,
+  isBase64Encoded: false,
+  isRedirected: false,
+  ...more,
+});
+const LOST = { type: 'error', code: 'fetch-failed', detail: '', delivery: 'unknown' };
+const ANN = requestOf('ann');
+const ID = idOfRequest(ANN);
+
+function sent(...outcomes: object[]) {
+  const requests = new KeyedRequests(undefined);
+  for (const [at, outcome] of outcomes.entries()) {
+    requests.noteSending(at + 1, '1', ANN);
+    requests.noteOutcome(at + 1, outcome);
+  }
+  return requests;
+}
+
+test('saved records give the same state in any order, and a request without a response stays unknown', () => {
+  const intent = (ordinal: number, request: object) => ({
+    ordinal,
+    intent: { keyed: { attempt: '1', request } },
+  });
+  const records = [
+    ...[
+      intent(1, ANN),
+      { ordinal: 1, outcome: answer(503) },
+      intent(2, ANN),
+      { ordinal: 2, outcome: answer(201) },
+    ],
+    intent(3, requestOf('ben')),
+    { ordinal: 0, claim: { attempt: '2', of: ID, call: 'pay', how: 'repeated' } },
+  ];
+  for (const order of [records, records.toReversed()]) {
+    const requests = new KeyedRequests(undefined);
+    requests.noteSaved(order);
+    expect(requests.all).toMatchObject([
+      { key: 'ann', outcome: 'acted', status: 201, lastOrdinal: 2 },
+      { key: 'ben', outcome: 'unknown', isUnderWay: false },
+    ]);
+    expect(requests.all.map((one) => requests.statusOf(one, '2'))).toEqual(['repeated', 'open']);
+  }
+});
+
+test('of two stored entries of one request, the one on which the service has acted counts', () => {
+  const entries = [
+    { ...ANN, outcome: 'refused', status: 402 },
+    { ...ANN, outcome: 'acted', status: 201 },
+  ];
+  for (const requests of [entries, entries.toReversed()])
+    expect(new KeyedRequests(textOfKeyedRequests({ requests })).all).toMatchObject([
+      { outcome: 'acted', status: 201 },
+    ]);
+});
+
+test('a dry run passes on only what it has sent itself', () => {
+  const requests = new KeyedRequests(
+    textOfKeyedRequests({ requests: [{ ...requestOf('ben'), outcome: 'acted' }] }),
+  );
+  requests.noteSending(1, '1', ANN);
+  expect(new KeyedRequests(requests.textOfSent({})).all).toMatchObject([{ key: 'ann' }]);
+});
+
+test('a later answer takes back neither a success nor its status, also of requests side by side', () => {
+  expect(sent(answer(201), answer(429)).get(ID)).toMatchObject({ outcome: 'acted', status: 201 });
+  const requests = sent();
+  for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
+  requests.noteOutcome(2, answer(201));
+  requests.noteOutcome(1, LOST);
+  expect(requests.get(ID)).toMatchObject({ outcome: 'acted', status: 201 });
+});
+
+test.each([
+  [true, answer(201), true],
+  [true, answer(201, { isStreamed: true }), false],
+  [undefined, answer(201), false],
+])('with keepsResponse %s, %j is kept for reuse: %s', (keepsResponse, outcome, isKept) => {
+  const requests = sent();
+  requests.noteSending(1, '1', { ...ANN, keepsResponse });
+  requests.noteOutcome(1, outcome);
+  expect(requests.get(ID).response !== undefined).toBe(isKept);
+});
+
+describe('a request is in doubt', () => {
+  test('if its call has ended while it was under way', () => {
+    const requests = sent(answer(201));
+    expect([1, 9].map((ordinal) => requests.noteCallEnded(ordinal))).toEqual([false, false]);
+    expect(isInDoubt(requests.get(ID))).toBe(false);
+    const { entry } = requests.noteSending(2, '1', requestOf('ben'));
+    expect([isInDoubt(entry), requests.noteCallEnded(2), isInDoubt(entry)]).toEqual([
+      false,
+      true,
+      true,
+    ]);
+  });
+
+  test.each([
+    [201, true],
+    [402, false],
+  ])('if the answer %i comes after that: %s', (status, expected) => {
+    const requests = sent();
+    const { entry } = requests.noteSending(1, '1', ANN);
+    requests.noteOutcome(1, answer(status), true);
+    expect(isInDoubt(entry)).toBe(expected);
+  });
+});
+
+test('a claim is news, and so is saved, only once', () => {
+  const requests = sent(answer(201));
+  const claim = { attempt: '2', of: ID, call: 'pay', how: 'repeated' };
+  const claims = [
+    claim,
+    { ...claim, how: 'lent' },
+    { ...claim, otherKey: 'x' },
+    { ...claim, how: 'asked' },
+  ];
+  expect(claims.flatMap((one) => [requests.noteClaim(one), requests.noteClaim(one)])).toEqual(
+    claims.flatMap(() => [true, false]),
+  );
+  expect(requests.noteClaim({ ...claim, of: 'none' })).toBe(false);
+  expect(requests.otherKeyOf(requests.get(ID), '2')).toBe('x');
+  requests.noteClaim({ ...claim, of: idOfRequest(ANN), call: 'pay~1', attempt: '2' });
+  expect(requests.otherKeyOf(requests.get(ID), '2')).toBeUndefined();
+});
+
+test('a retry replaces the calls inside its own node, and no others', () => {
+  const tries = new LaterTries();
+  for (const name of ['order~2/pay', 'order~1/pay', 'ship/label~1']) tries.note(name);
+  const names = ['order/pay', 'order~1/pay', 'order~2/pay', 'ship/label', 'back/label', 'ship/pay'];
+  expect(names.filter((name) => tries.hasReplaced(name))).toEqual([
+    'order/pay',
+    'order~1/pay',
+    'ship/label',
+  ]);
+});
+
+test('the lookup before a request is the last of its own call to that host, or else of any call', () => {
+  const lookups = new PrecedingLookups();
+  for (const [node, url] of [
+    ['a', 'pay.example/1'],
+    ['a', 'pay.example/2'],
+    ['b', 'pay.example/3'],
+    ['a', 'mail.example/4'],
+  ])
+    lookups.note(node, `https://${url}`);
+  expect(['a', 'b', 'c'].map((node) => lookups.before(node, 'pay.example')?.at(-1))).toEqual([
+    '2',
+    '3',
+    '3',
+  ]);
+  expect(lookups.before('a', 'other.example')).toBeUndefined();
+});
+
+test.each([
+  ['has asked and succeeded', true, false, []],
+  ['has asked and failed', true, true, ['unanswered']],
+  ['has not asked', false, false, ['open']],
+])(
+  'without receipts, as on a worker of 1.2.0, a retry that %s',
+  (_, hasAsked, hasFailed, kinds) => {
+    const requests = sent(LOST);
+    if (hasAsked) requests.noteClaim({ attempt: '2', of: ID, call: '', how: 'asked' });
+    const { unaccounted } = new RequestAccount(
+      requests,
+      { attempt: '2', hasFailed },
+      () => false,
+    ).findings();
+    expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);
