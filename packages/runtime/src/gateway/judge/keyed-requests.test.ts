@@ -188,3 +188,58 @@ test.each([
     expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
   },
 );
+
+test('a mismatch stays with its request when that is sent again, and is told once for each host', () => {
+  const requests = sent();
+  const mismatch = { kind: 'unknown' };
+  const all = [requestOf('a'), requestOf('b'), requestOf('c', { host: 'mail.example' })];
+  for (const [at, request] of all.entries())
+    requests.noteSending(at + 1, '1', { ...request, mismatch });
+  requests.noteSending(4, '1', all[2]);
+  for (const ordinal of [1, 2, 3, 4]) requests.noteOutcome(ordinal, answer(201));
+  const end = { attempt: '1', hasFailed: false, checkpoint: new Map() };
+  const next = new KeyedRequests(new RequestAccount(requests, end, () => false).textAfter());
+  expect(new RequestAccount(next, end, () => false).findings().mismatches).toMatchObject([
+    { key: 'a', isTold: true },
+    { key: 'c', isTold: true },
+  ]);
+});
+
+test('a lookup speaks only for the requests that were sent before it, and that are still open', () => {
+  const requests = sent();
+  for (const [ordinal, key] of [
+    [2, 'ann'],
+    [5, 'ben'],
+  ])
+    requests.noteSending(ordinal, key === 'ann' ? '1' : '2', requestOf(key, { question: 'list' }));
+  expect([1, 3, 6].map((ordinal) => requests.lastSendingAfter('list', ordinal))).toEqual([
+    undefined,
+    2,
+    5,
+  ]);
+  expect(requests.openAfter('list', '2')).toMatchObject([{ key: 'ann' }]);
+  expect(requests.onlyOneAfter('other')).toBeUndefined();
+});
+
+test.each([
+  ['repeated', []],
+  [undefined, ['open']],
+])('a request that 1.2.0 has stored with committed: %s is marked as %j', (committed, kinds) => {
+  const requests = new KeyedRequests(
+    textOfKeyedRequests({ requests: [{ ...ANN, outcome: 'acted', committed }] }),
+  );
+  const { unaccounted } = new RequestAccount(
+    requests,
+    { attempt: '1', hasFailed: false, receipts: [] },
+    () => false,
+  ).findings();
+  expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test('a final rejection of a repeat holds, whatever the earlier sending gets afterwards', () => {
+  const requests = sent();
+  for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
+  requests.noteOutcome(2, answer(402));
+  requests.noteOutcome(1, LOST);
+  expect(requests.get(ID).denial).toBe('rejected');
+});
