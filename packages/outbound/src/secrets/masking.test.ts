@@ -94,3 +94,58 @@ test('unrecorded bodies are left out of events, arguments and answers, of their 
     false,
   ]);
 });
+
+const argumentsOf = (value) => new Map([['node', new Map([['port', { value }]])]]);
+const plainMasking = (...secrets) =>
+  new Masking(
+    { opened: () => secrets, placeholderOf: (text) => `ph-${text.length}`.padEnd(40, '0') },
+    () => 0,
+  );
+
+test('a body that is too long to search for the credentials is left out', () => {
+  const masking = plainMasking();
+  masking.beginRun('i1', {
+    credentials: Array.from({ length: 64 }, (_, at) => MARKED + at),
+    bodies: false,
+  });
+  const bodies = [2 ** 20 - 2, 2 ** 20].map((length) => argumentsOf(`"${'x'.repeat(length)}"`));
+  expect(bodies.map((args) => masking.dropsArguments('i1', args))).toEqual([false, true]);
+  expect(masking.inArguments('i1', bodies[1])).toEqual(argumentsOf('"[not kept]"'));
+});
+
+test('a text that is cut inside a credential does not show its start, in any segment', () => {
+  const masking = plainMasking();
+  masking.beginRun('i1', SIGNED);
+  const cut = `token ${MARKED.slice(0, 12)}…`;
+  const { failure } = masking.inAnswer({
+    invocation: 'i1',
+    results: new Map(),
+    failure: { detail: cut },
+  });
+  expect([masking.inText('i1~2', cut), failure.detail]).toEqual([
+    'token [masked]…',
+    'token [masked]…',
+  ]);
+});
+
+test('functions get only the readable secrets, and only those are sealed and come back', () => {
+  const HIDDEN = 'hidden1a2b3c4d5e6f';
+  const masking = plainMasking(
+    { name: 'OPEN', value: { ok: true, value: `${MARKED}$&` }, readable: true },
+    { name: 'SHUT', value: { ok: true, value: HIDDEN } },
+    { name: 'LOST', value: { ok: false }, readable: true },
+  );
+  expect([masking.readable, plainMasking().readable]).toEqual([
+    new Map([['OPEN', `${MARKED}$&`]]),
+    undefined,
+  ]);
+  const text = JSON.stringify([`${MARKED}$&`, HIDDEN]);
+  const given = masking.withPlaceholders(argumentsOf(text)).get('node').get('port').value;
+  expect(
+    [masking.seal(text), given].map((one) => [one.includes(MARKED), one.includes(HIDDEN)]),
+  ).toEqual([
+    [false, true],
+    [true, false],
+  ]);
+  expect(masking.unseal(masking.seal(text))).toBe(text);
+});
