@@ -241,3 +241,35 @@ test('[SES2] when the key holds another kind, the session sees its own share', (
   });
   expect(servedValue(decideRead(inputWith({ session, local: register })))).toBe('1');
 });
+
+const requiring = (session: object, required: Capsule) => ({
+  ...session,
+  readRequirements: new Map([['k', { clock: versionOf(required), holders: [] }]]),
+});
+
+test('at repeatable read, a retry is not served a version older than the one that its commit has lost to', () => {
+  const session = requiring(
+    startSession({ invocation: 'i', attempt: 2, level: 'repeatable-read' }),
+    version(2, 0),
+  );
+  const kinds = [false, true].map(
+    (storeAsked) => decideRead(inputWith({ session, local: version(1, 0), storeAsked })).kind,
+  );
+  expect(kinds).toEqual(['fetch-store', 'restart']);
+});
+
+test('in a causal cut, a key is not read again at a version that another read has outdated', () => {
+  const begun = startSession({ invocation: 'i', attempt: 1, level: 'causal-cut' });
+  const read = recordRead(begun, {
+    key: 'k',
+    capsule: version(1, 0),
+    self: 'w2',
+    closure: NO_DEPENDENCIES,
+  });
+  expect(
+    decideRead(inputWith({ session: requiring(read, version(2, 0)), local: version(1, 0) })),
+  ).toMatchObject({
+    kind: 'restart',
+    minimumVersions: new Map([['k', versionOf(version(2, 0))]]),
+  });
+});

@@ -100,3 +100,31 @@ test('a stream holds back only what may begin a value', () => {
   expect(redactor.push('a sk%2')).toBe('a ');
   expect(redactor.push('D12345.')).toBe('(0).');
 });
+
+test.each(['k e\\y"&<é/z', 'k\\\\nz', 'k€🔑z'])(
+  '%j is found in each of those encodings',
+  (value) => {
+    for (const encode of [
+      ...ENCODINGS,
+      (text) => text.replaceAll(/[^\\\w]/gu, (sign) => `&#${sign.codePointAt(0)};`),
+    ])
+      expect(hide(`<${encode(value)}>`, { A: value })).toBe('<(A)>');
+  },
+);
+
+const markOf = (value: string, isWord = false) => ({
+  finder: new ValueFinder(value),
+  placeholder: () => '#',
+  isWord,
+});
+
+test('a simple value is hidden only as a whole word, also across the parts of a stream', () => {
+  const stream = new StreamRedactor([markOf('tea', true)], 100);
+  const passed = ['s', 'tea', ' te', 'a', ' tea', 'm'].map((part) => stream.push(part));
+  expect([...passed, stream.end()].join('')).toBe('stea # team');
+});
+
+test('no part of a stream ends inside a value that overlaps one which may still begin', () => {
+  const stream = new StreamRedactor([markOf('abcdef'), markOf('efghij')], 100);
+  expect([stream.push('1 abcdefg'), stream.push('2'), stream.end()].join('')).toBe('1 #g2');
+});
