@@ -14,7 +14,7 @@ import { personOf, valueText } from './rows.ts';
 import { factsOf } from './story-events.ts';
 import { sessionAt, versionsOf } from './story-session.ts';
 
-interface AtEvent {
+export interface AtEvent {
   readonly story: PlayedStory;
   readonly event: StoryEvent | undefined;
 }
@@ -49,7 +49,7 @@ export function StorySession(props: AtEvent) {
 export const DecidingLine = ({ read }: { readonly read: RuledRead }) =>
   ` Line ${decidingLineOf(read)} decided.`;
 
-interface StoryRuleProps extends AtEvent {
+export interface StoryRuleProps extends AtEvent {
   /** The card of another cache. */
   readonly caches: ReactNode;
   readonly onClose: (() => void) | undefined;

@@ -136,7 +136,7 @@ function ticksOf(longestMs: number): number[] {
   return Array.from({ length: Math.floor(longestMs / tick - 0.2) + 1 }, (_, at) => at * tick);
 }
 
-interface TimingProps {
+export interface TimingProps {
   readonly block: TimingBlock;
   readonly script: Script;
   readonly story: PlayedStory;
