@@ -62,7 +62,8 @@ test('notes in a layout are kept by versions and bundles, within their limits', 
   const name = unique('noted');
   const path = `/api/v1/dags/${name}`;
   const [nodes, place] = [[{ id: 'a', function: double }], { x: 8, y: 16 }];
-  const layout = { a: place, '#1 Runs <b>hourly</b>.\nAsk Zoë.': place };
+  const frame = { '#2 Ship': place, '#2:corner': { x: 480, y: 320 } };
+  const layout = { a: place, '#1 Runs <b>hourly</b>.\nAsk Zoë.': place, ...frame };
   const first = await api.http.putDag(name, { nodes, layout: { ...layout, gone: place } });
   expect(first.body.layout).toEqual(layout);
 

@@ -2,7 +2,14 @@
  * Bodies of `/api/v1/dags` (docs/reference/http.md).
  */
 import * as z from 'zod';
-import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
+import {
+  allLevels,
+  type DagNode,
+  isCornerName,
+  isNoteName,
+  NOTE_LENGTH_MAX,
+  NOTES_MAX,
+} from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
 import { dagSettings, shownDagSettings } from './settings.ts';
 
@@ -10,6 +17,7 @@ function hasNotesWithinLimits(layout: object): boolean {
   const notes = Object.keys(layout).filter((name) => isNoteName(name));
   return (
     notes.length <= NOTES_MAX &&
+    Object.keys(layout).filter((name) => isCornerName(name)).length <= NOTES_MAX &&
     notes.every((name) => name.length - name.indexOf(' ') - 1 <= NOTE_LENGTH_MAX)
   );
 }

@@ -85,7 +85,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A request's event has its `delivery`, and its effects `deliveries`. A host may be `harmless`, and a
  *     function have `idempotencyKeys`. Groups `with=concerns`; an entry of `needsPerson` has its `host`, and
  *     is dismissed by its `group`. The end of a failed run may say `mayLackRequests`.
- *     A DAG may have `respondWith`.
+ *     A DAG may have `respondWith`, and its layout the corners of frames.
  *     `cache.refused`; a read names the requirements that it has `raised`.
  *     `traffic` counts the trips that hits have `spared`.
  *     Lectures; a lead may be at an item of a `lecture`.

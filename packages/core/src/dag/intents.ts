@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { NodePlace } from './dag.ts';
-import { isNoteName } from './notes.ts';
+import { isCornerName, isNoteName } from './notes.ts';
 
 export interface Intent {
   readonly kind: string;
@@ -29,6 +29,6 @@ export function intentOf(name: string): Intent | undefined {
   return subject === undefined ? undefined : { kind, node, subject };
 }
 
-/** Whether a layout keeps this entry: a note, or the place or an intent of one of these nodes. */
+/** Whether a layout keeps this entry: a note or a frame, or the place or an intent of one of these nodes. */
 export const belongsToLayout = (name: string, nodes: ReadonlySet<NodeId>): boolean =>
-  isNoteName(name) || nodes.has(intentOf(name)?.node ?? name);
+  isNoteName(name) || isCornerName(name) || nodes.has(intentOf(name)?.node ?? name);

@@ -1,6 +1,7 @@
 /**
  * Notes on a DAG's canvas. A note is an entry of the layout whose name is `#`, a number, a space and the text.
  * No node can have such a name, and whatever copies a layout keeps the notes, also in earlier releases.
+ * A frame is a note with a second entry, `#`, its number and `:corner`. An earlier release shows it as a note.
  */
 import type { NodePlace } from './dag.ts';
 
@@ -11,26 +12,35 @@ export interface Note extends NodePlace {
   /** Tells notes with the same text apart. */
   readonly id: number;
   readonly text: string;
+  /** The lower right corner of a frame. */
+  readonly corner?: NodePlace | undefined;
 }
 
 const NOTE_NAME = /^#(0|[1-9]\d{0,8}) (.*)$/su;
 
 export const isNoteName = (name: string): boolean => NOTE_NAME.test(name);
 
-export const noteEntry = ({ id, text, x, y }: Note): [string, NodePlace] => [
-  `#${id} ${text}`,
-  { x, y },
+export const isCornerName = (name: string): boolean => /^#(0|[1-9]\d{0,8}):corner$/u.test(name);
+
+const cornerName = (id: number): string => `#${id}:corner`;
+
+export const noteEntries = ({ id, text, x, y, corner }: Note): [string, NodePlace][] => [
+  [`#${id} ${text}`, { x, y }],
+  ...(corner === undefined ? [] : [[cornerName(id), corner] satisfies [string, NodePlace]]),
 ];
 
 /** The notes among a layout's entries. Of those with the same number, the later ones get a free one. */
 export function notesIn(layout: Iterable<readonly [string, NodePlace]>): Note[] {
   const notes = new Map<number, Note>();
-  for (const [name, { x, y }] of layout) {
+  const entries = new Map(layout);
+  for (const [name, { x, y }] of entries) {
     const [, number, text] = NOTE_NAME.exec(name) ?? [];
     if (text === undefined) continue;
     let id = Number(number);
+    const corner = notes.has(id) ? undefined : entries.get(cornerName(id));
     if (notes.has(id)) id = freeNoteId([...notes.values()]);
-    notes.set(id, { id, text, x, y });
+    const isFrame = corner !== undefined && corner.x > x && corner.y > y;
+    notes.set(id, { id, text, x, y, ...(isFrame && { corner }) });
   }
   return [...notes.values()];
 }

@@ -8,6 +8,7 @@ import {
   type DagNode,
   type FunctionName,
   intentOf,
+  isCornerName,
   isNoteName,
   settingLinesOf,
 } from '@stormglass/core';
@@ -95,7 +96,7 @@ export function dagText(dag: DagDetail): string {
     Object.entries(layout).map(([id, { x, y }]) =>
       intentOf(id) !== undefined
         ? `intended ${id.slice(1)}`
-        : `${isNoteName(id) ? `note ${JSON.stringify(id)}` : `place ${id}`} at ${x}, ${y}`,
+        : `${isNoteName(id) || isCornerName(id) ? `note ${JSON.stringify(id)}` : `place ${id}`} at ${x}, ${y}`,
     ),
   ]
     .flatMap((lines) => lines.toSorted(compareTexts))

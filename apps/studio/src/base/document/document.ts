@@ -14,7 +14,7 @@ import {
   type NodeId,
   type NodePlace,
   type Note,
-  noteEntry,
+  noteEntries,
   notesIn,
   settingsOf,
   sinksOf,
@@ -131,7 +131,7 @@ export function toDagBody(document: DagDocument): DagBody {
     ),
     layout: Object.fromEntries([
       ...document.places,
-      ...(document.notes ?? []).map(noteEntry),
+      ...(document.notes ?? []).flatMap(noteEntries),
       ...(document.intents ?? []).map(intentEntry),
     ]),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),

@@ -29,3 +29,14 @@ test('a note in a draft survives a reload', () => {
   const stored = parseStored(printStored({ history, saved: undefined }));
   expect(currentDocument(stored!.history).notes).toMatchObject([{ text: note.text }]);
 });
+
+test('a frame has its far corner in the layout, and is a note without it', () => {
+  const frame = { id: 1, text: 'Ship', ...place, corner: { x: 480, y: 320 } };
+  const body = toDagBody(setNote(plain, { ...frame, type: 'set-note' }));
+  expect(body.layout).toEqual({ a: place, '#1 Ship': place, '#1:corner': frame.corner });
+  expect(fromDagBody(body).notes).toEqual([frame]);
+  const upsideDown = { '#1 Ship': place, '#1:corner': { x: 0, y: 0 }, '#2:corner': place };
+  expect(fromDagBody({ nodes, layout: upsideDown }).notes).toEqual([
+    { id: 1, text: 'Ship', ...place },
+  ]);
+});

@@ -1,5 +1,5 @@
 /**
- * Adding, changing, moving and deleting a note.
+ * Adding, changing, moving and deleting a note or a frame.
  */
 import type { Note } from '@stormglass/core';
 import type { DagDocument } from '../document.ts';
@@ -9,13 +9,20 @@ export interface SetNote extends Note {
 }
 
 /** An empty text deletes the note. */
-export function setNote(document: DagDocument, { id, text, x, y }: SetNote): DagDocument {
+export function setNote(document: DagDocument, command: SetNote): DagDocument {
+  const { id, text, x, y, corner } = command;
   const { notes = [] } = document;
   const before = notes.find((note) => note.id === id);
   const isSame =
-    before === undefined ? text === '' : before.text === text && before.x === x && before.y === y;
+    before === undefined
+      ? text === ''
+      : before.text === text &&
+        before.x === x &&
+        before.y === y &&
+        before.corner?.x === corner?.x &&
+        before.corner?.y === corner?.y;
   if (isSame) return document;
-  const after = text === '' ? [] : [{ id, text, x, y }];
+  const after = text === '' ? [] : [{ id, text, x, y, ...(corner && { corner }) }];
   return {
     ...document,
     notes:
