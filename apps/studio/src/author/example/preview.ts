@@ -1,0 +1,109 @@
+/** What the example will do at each card. `play-example.ts` makes it. */
+import type { SlotPath } from '../../base/document/forms.ts';
+
+/** Stands for a value that the example does not know, alone or inside a text. No encoding changes it. */
+export const UNKNOWN = 'q0unknown0q';
+
+export const isUnknown = (value: unknown): boolean =>
+  typeof value === 'string' && value.includes(UNKNOWN);
+
+export const hasUnknown = (value: unknown): boolean => isUnknown(JSON.stringify(value));
+
+/** Stands for a secret's value in a request. No encoding changes it. */
+export const secretMark = (name: string): string => `q0secret0${name}0terces0q`;
+
+/** Stands for the idempotency key of the call, which each run has for itself. */
+export const RUN_KEY = 'q0runkey0q';
+
+export const LINK = 'q0link0q';
+
+/** A text of the preview as people read it: `?` for an unknown value, and a secret as its name. */
+export const readable = (text: string): string =>
+  text
+    .replaceAll(`"${UNKNOWN}"`, '?')
+    .replaceAll(UNKNOWN, '?')
+    .replaceAll(new RegExp(`${RUN_KEY}(?::[\\w-]+)?`, 'gu'), 'one for each run')
+    .replaceAll(LINK, 'https://…/resume/…')
+    .replaceAll(/q0secret0(.+?)0terces0q/gu, '$1');
+
+export interface SentRequest {
+  readonly method: string;
+  readonly url: string;
+  /** The names are in lower case. */
+  readonly headers: readonly (readonly [name: string, value: string])[];
+  /** As it goes on the wire. A multipart body has its fields as `name=value`, one on each line. */
+  readonly body: string | undefined;
+}
+
+export interface TestedCondition {
+  readonly left: unknown;
+  readonly right: unknown;
+  /** Absent if a value is unknown, or the test fails. */
+  readonly holds: boolean | undefined;
+}
+
+export type Deed =
+  | { readonly kind: 'get'; readonly key: string; readonly value: unknown }
+  | { readonly kind: 'put'; readonly key: string; readonly value: unknown }
+  | ({ readonly kind: 'request' } & SentRequest)
+  | {
+      readonly kind: 'resume';
+      readonly dag: string;
+      readonly name: unknown;
+      readonly wait: string;
+      readonly answer: unknown;
+    };
+
+export interface PreviewError {
+  readonly message: string;
+  /** The slot with the field that caused it, if one did. */
+  readonly at: SlotPath | undefined;
+}
+
+export interface CardPreview {
+  /**
+   * Whether the example comes here. `maybe`: that depends on an unknown value. A card that it passes by still
+   * has what it would do with the example's values.
+   */
+  readonly way: 'runs' | 'maybe' | 'skipped';
+  /** `UNKNOWN` for a function or a service without a known answer. A *Respond* has its response here. */
+  readonly result: unknown;
+  /** Where the result of a function, a request or a wait comes from. */
+  readonly origin?: 'mock' | 'pasted' | 'tried' | 'run' | undefined;
+  readonly error?: PreviewError | undefined;
+  readonly deeds: readonly Deed[];
+  /** Of a function, a sub-DAG and a wait: the value at each port that has one. */
+  readonly ports: ReadonlyMap<string, unknown>;
+  /** Of an *If*: each condition, also those after the one that decides. */
+  readonly conditions?: readonly TestedCondition[] | undefined;
+  /** Of a *For each*: all items of its list, up to `ITEMS_MAX`. */
+  readonly items?: readonly ItemPreview[] | undefined;
+  /** The ids of the outcomes that the example takes, or may take. */
+  readonly taken: ReadonlySet<string>;
+}
+
+export interface ItemPreview {
+  readonly item: unknown;
+  /** Absent if the filter cannot tell. */
+  readonly stays: boolean | undefined;
+  readonly conditions: readonly TestedCondition[];
+  /** By the id of each block in the box. Empty for an item that is left out. */
+  readonly row: ReadonlyMap<string, CardPreview>;
+}
+
+export interface Preview {
+  /** Such as `order 1042`. Empty if the example has no name. */
+  readonly label: string;
+  /** By card, also the start. A block in a box has that of the item that is shown. */
+  readonly cards: ReadonlyMap<string, CardPreview>;
+  /** The request's query and headers. */
+  readonly parts: { readonly query: unknown; readonly headers: unknown };
+  readonly startedAtMs: number;
+}
+
+export const NO_PREVIEW: Preview = {
+  label: '',
+  cards: new Map(),
+  parts: { query: {}, headers: {} },
+  startedAtMs: 0,
+};

@@ -1,0 +1,117 @@
+/** The ways out of a card, and what happens at those without a line. Pure. */
+import { type DagNode, type Intent, isErrorEdge, type NodeId } from '@stormglass/core';
+import {
+  labelAmong,
+  type Output,
+  outputId,
+  outputsAmong,
+  whensAmong,
+} from '../document/outputs.ts';
+import { outputKindOf } from '../text/conditions.ts';
+
+export const YES: Output = { when: 'result.ok' };
+/** Unlike `else`, it means the same while Yes has no line. */
+export const NO: Output = { when: '!result.ok' };
+export const FAILED: Output = { when: 'error' };
+export const SOME_FAILED: Output = { when: 'result.failed > 0' };
+
+export interface Outcome {
+  /** Its `outputId`, as that of the lines that leave it. */
+  readonly id: string;
+  readonly output: Output;
+  /** Such as `Yes`, `Failed` or `total > 500`. Empty for the one plain way out. */
+  readonly label: string;
+  /** What happens there. Absent if it has a line, or no label. */
+  readonly end: 'ends' | 'fails' | 'ignored' | undefined;
+  /** It is amber: it has no line, and its author has not said that this is meant. */
+  readonly isOpen: boolean;
+}
+
+/** Says that an outcome is meant to have no line. */
+export const endIntent = (node: NodeId, label: string): Intent => ({
+  kind: 'ends',
+  node,
+  subject: label.toLowerCase().replaceAll(' ', '-'),
+});
+
+const LABELS = new Map([
+  [
+    'if',
+    new Map([
+      [YES.when, 'Yes'],
+      [NO.when, 'No'],
+      ['else', 'No'],
+    ]),
+  ],
+  ['each', new Map([[SOME_FAILED.when, 'Some failed']])],
+]);
+
+interface Subject {
+  readonly id: NodeId;
+  readonly kind: string;
+  readonly node: DagNode;
+}
+
+interface Draft {
+  readonly outputs?: ReadonlyMap<NodeId, readonly Output[]> | undefined;
+  readonly intents?: readonly Intent[] | undefined;
+}
+
+function outputsOfCard(
+  { kind, node }: Subject,
+  added: readonly Output[],
+  drawn: readonly Output[],
+) {
+  const all = outputsAmong(kind === 'each' ? undefined : node, added, drawn);
+  const isDrawn = (output: Output) => drawn.some((one) => outputId(one) === outputId(output));
+  const own = new Map([
+    ['if', [YES, drawn.find(({ when }) => when === 'else') ?? NO]],
+    ['each', node.continueOnError === true ? [{}, SOME_FAILED] : [{}]],
+    ['respond', []],
+  ]).get(kind);
+  if (own === undefined) return all;
+  const others = all.filter((one) => isDrawn(one) || isErrorEdge(one));
+  return [...new Map([...own, ...others].map((one) => [outputId(one), one])).values()];
+}
+
+/** @param lines those that leave the card */
+export function outcomesOf(
+  card: Subject,
+  lines: readonly { readonly output: Output }[],
+  draft: Draft,
+): Outcome[] {
+  const { id, kind, node } = card;
+  const [added, drawn] = [draft.outputs?.get(id) ?? [], lines.map(({ output }) => output)];
+  const [outputs, whens] = [outputsOfCard(card, added, drawn), whensAmong(added, drawn)];
+  const hasFailed = outputs.some((one) => isErrorEdge(one));
+
+  function labelOf(output: Output): string {
+    if ((output.when ?? output.value) === undefined) return hasFailed ? 'Done' : '';
+    const own = output.value === undefined ? LABELS.get(kind)?.get(output.when) : undefined;
+    const label = own ?? labelAmong(node, output, whens);
+    return { error: 'Failed', else: 'otherwise' }[label] ?? label;
+  }
+
+  function endOf(output: Output): Outcome['end'] {
+    const about = outputKindOf(output);
+    if (about === 'error' || (about === 'timeout' && node.wait?.answer !== undefined))
+      return 'fails';
+    return kind === 'each' && about === 'when' ? 'ignored' : 'ends';
+  }
+
+  return outputs.map((output) => {
+    const label = labelOf(output);
+    const hasLine = drawn.some((one) => outputId(one) === outputId(output));
+    const { kind: meant, subject } = endIntent(id, label);
+    const isMeant = draft.intents?.some(
+      (one) => one.kind === meant && one.node === id && one.subject === subject,
+    );
+    return {
+      id: outputId(output),
+      output,
+      label,
+      end: hasLine || label === '' ? undefined : endOf(output),
+      isOpen: !hasLine && isMeant !== true && LABELS.get(kind)?.has(output.when) === true,
+    };
+  });
+}

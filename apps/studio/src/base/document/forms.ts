@@ -1,0 +1,191 @@
+/**
+ * The forms of the blocks. Each kind of block is one function with the ports `(form, item, from1 … from8)`, and
+ * a node has its form as the fixed value of the first. Pure.
+ */
+import type { DagName, DagNode, NodeId } from '@stormglass/core';
+import { type Chip, chipsOf, type FormValue, mapChips } from './form-values.ts';
+
+export const COMPARISONS = ['is', 'is not', '>', '>=', '<', '<=', 'contains'] as const;
+export const EMPTINESS_TESTS = ['is empty', 'is not empty'] as const;
+export type Test = (typeof COMPARISONS)[number] | (typeof EMPTINESS_TESTS)[number];
+
+export interface Condition {
+  readonly left: FormValue;
+  readonly test: Test;
+  /** Absent with a test of emptiness. */
+  readonly right?: FormValue | undefined;
+}
+
+export interface Conditions {
+  readonly match: 'all' | 'any';
+  readonly conditions: readonly Condition[];
+}
+
+interface Message {
+  /** Rows of texts. Its `Content-Type` says how the body is encoded, which is JSON by default. */
+  readonly headers?: FormValue | undefined;
+  readonly body?: FormValue | undefined;
+}
+
+/** What a user fills in. */
+export type Form =
+  | { readonly block: 'get'; readonly key: FormValue }
+  | { readonly block: 'put'; readonly key: FormValue; readonly value: FormValue }
+  | { readonly block: 'add'; readonly number: FormValue; readonly amount: FormValue }
+  | { readonly block: 'make'; readonly name: string; readonly value: FormValue }
+  | ({ readonly block: 'request'; readonly method: string; readonly url: FormValue } & Message)
+  | ({ readonly block: 'if' } & Conditions)
+  | ({ readonly block: 'each'; readonly list: FormValue } & Conditions)
+  | ({ readonly block: 'respond'; readonly status: number } & Message)
+  | {
+      readonly block: 'resume';
+      /** Empty until it is chosen, as `wait` is. */
+      readonly dag: DagName;
+      readonly name: FormValue;
+      readonly wait: string;
+      readonly answer: FormValue;
+    };
+
+export type FormOf<Block extends StoredBlock> = Extract<StoredForm, { readonly block: Block }>;
+export type FormBlock = Form['block'];
+
+/** A block inside a *For each*. There, an *If* that says No ends the item. */
+export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' }> & {
+  readonly id: NodeId;
+};
+
+/** With those of the nodes that the studio keeps by itself. */
+export type StoredForm = (
+  | Form
+  | { readonly block: 'row'; readonly row: readonly RowForm[] }
+  | {
+      readonly block: 'count';
+      readonly items: FormValue;
+      readonly results: FormValue;
+      /** The results are those of a row, and not of a function or a sub-DAG. */
+      readonly isRow: boolean;
+      readonly mayFail: boolean;
+    }
+  /** The request's query, and the headers with these names. */
+  | { readonly block: 'parts'; readonly names: readonly string[] }
+) & {
+  /** What comes into `from1`, `from2` and so on: a node's result, or with `:error` its error. */
+  readonly from?: readonly (string | null)[] | undefined;
+};
+
+export type StoredBlock = StoredForm['block'];
+
+/** A number follows the name if a function with other code has it. */
+export const FORM_FUNCTIONS: Readonly<Record<StoredBlock, string>> = {
+  get: 'blockGet',
+  put: 'blockPut',
+  add: 'blockAdd',
+  make: 'blockMake',
+  request: 'blockRequest',
+  if: 'blockIf',
+  each: 'blockList',
+  row: 'blockRow',
+  count: 'blockCount',
+  respond: 'blockRespond',
+  resume: 'blockResume',
+  parts: 'blockParts',
+};
+
+export const FORM_PORT = 'form';
+export const ITEM_PORT = 'item';
+export const FROM_PORTS = Array.from({ length: 8 }, (_, at) => `from${at + 1}`);
+
+/** The ports that the studio fills, and that neither a user nor a caller should. */
+export const FORM_PORTS: readonly string[] = [FORM_PORT, ITEM_PORT, ...FROM_PORTS];
+
+/** Whether a function, or a sub-DAG around one, has those ports. */
+export const takesForm = (parameters: readonly string[] = []): boolean =>
+  parameters.includes(FORM_PORT) && parameters.includes(FROM_PORTS.at(-1) ?? '');
+
+const SLOTS: Readonly<Record<StoredBlock, readonly string[]>> = {
+  get: ['key'],
+  put: ['key', 'value'],
+  add: ['number', 'amount'],
+  make: ['value'],
+  request: ['url', 'headers', 'body'],
+  if: [],
+  each: ['list'],
+  row: [],
+  count: ['items', 'results'],
+  respond: ['headers', 'body'],
+  resume: ['name', 'answer'],
+  parts: [],
+};
+
+const LISTS: Readonly<Partial<Record<StoredBlock, string>>> = {
+  if: 'conditions',
+  each: 'conditions',
+  row: 'row',
+  parts: 'names',
+};
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
+
+const isBlock = (name: unknown): name is StoredBlock =>
+  typeof name === 'string' && Object.hasOwn(SLOTS, name);
+
+/** A folder's file may have anything there. */
+function isStoredForm(value: unknown): value is StoredForm {
+  if (!isObject(value) || !isBlock(value['block'])) return false;
+  const { block, from = [] } = value;
+  const name = LISTS[block];
+  const list = name === undefined ? [] : value[name];
+  const isEntry = { row: isStoredForm, names: (one: unknown) => typeof one === 'string' };
+  const fits = name === 'row' || name === 'names' ? isEntry[name] : isObject;
+  return Array.isArray(from) && Array.isArray(list) && list.every((one) => fits(one));
+}
+
+/** `undefined` for any node that is no block with a form. */
+export function storedFormOf(node: DagNode | undefined): StoredForm | undefined {
+  const form = node?.arguments?.[FORM_PORT];
+  const stem = node?.function?.replace(/\d+$/u, '');
+  return isStoredForm(form) && FORM_FUNCTIONS[form.block] === stem ? form : undefined;
+}
+
+/** A slot's place in its form, such as `['body']` or `['conditions', '0', 'left']`. */
+export type SlotPath = readonly string[];
+
+/** Replaces the value of each slot, also of those in a row's blocks. */
+export function mapSlots<Kind extends StoredForm>(
+  form: Kind,
+  change: (value: FormValue, at: SlotPath) => FormValue,
+): Kind {
+  const changed = (holder: object, names: readonly string[], at: SlotPath) =>
+    Object.fromEntries(
+      Object.entries(holder).map(([name, value]: [string, FormValue | undefined]) => [
+        name,
+        names.includes(name) && value !== undefined ? change(value, [...at, name]) : value,
+      ]),
+    );
+  const known: StoredForm = form;
+  return {
+    ...form,
+    ...changed(form, SLOTS[form.block], []),
+    ...('conditions' in known && {
+      conditions: known.conditions.map((one, at) =>
+        changed(one, ['left', 'right'], ['conditions', `${at}`]),
+      ),
+    }),
+    ...('row' in known && { row: known.row.map((one) => mapSlots(one, change)) }),
+  };
+}
+
+export function slotsOf(form: StoredForm): { readonly value: FormValue; readonly at: SlotPath }[] {
+  const slots: { value: FormValue; at: SlotPath }[] = [];
+  mapSlots(form, (value, at) => (slots.push({ value, at }), value));
+  return slots;
+}
+
+export const chipsInForm = (form: StoredForm): Chip[] =>
+  slotsOf(form).flatMap(({ value }) => chipsOf(value));
+
+export const mapFormChips = <Kind extends StoredForm>(
+  form: Kind,
+  change: (chip: Chip) => FormValue,
+): Kind => mapSlots(form, (value) => mapChips(value, change));
