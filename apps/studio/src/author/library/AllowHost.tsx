@@ -4,7 +4,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { Notice } from '../../base/ui/Notice.tsx';
+import { PanelNotice } from '../panel/parts.tsx';
 import { allowHost, coversHost, entriesFor, useOutboundHosts } from './request-hosts.ts';
 
 /** Shows the first of the hosts that is not listed, if any. */
@@ -21,9 +21,9 @@ export function AllowHost({ hosts }: { readonly hosts: readonly string[] }) {
     </Button>
   );
   return (
-    <Notice tone="warning" data-testid="host-offer" actions={isOwner ? allow : undefined}>
-      Functions may not call <code>{namesText(entriesFor(host))}</code> yet.{' '}
-      {refusal ?? (!isOwner && 'The owner can allow that in the settings.')}
-    </Notice>
+    <PanelNotice asks data-testid="host-offer" actions={isOwner ? allow : undefined}>
+      <b>{namesText(entriesFor(host))}</b> {entriesFor(host).length > 1 ? 'are' : 'is'} not allowed
+      yet. {refusal ?? (!isOwner && 'The owner can allow that in the settings.')}
+    </PanelNotice>
   );
 }

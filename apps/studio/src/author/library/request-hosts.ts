@@ -2,11 +2,12 @@
 import { getOutboundHosts, putOutboundHosts } from '@stormglass/client';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries, useRequest } from '../../base/backend/queries.ts';
-import type { Template } from '../../base/document/templates.ts';
+import { type FormValue, shapeOf } from '../../base/document/form-values.ts';
 
 /** As a list of hosts has it, such as `api.pay.example` or `127.0.0.1:8080`. `undefined` without one. */
-export function hostOf(url: Template | undefined): string | undefined {
-  const [first] = url !== undefined && 'text' in url ? url.text : [];
+export function hostOf(url: FormValue): string | undefined {
+  const shape = shapeOf(url);
+  const [first] = shape.kind === 'text' ? shape.parts : [url];
   const parsed = typeof first === 'string' && /^https?:\/\//iu.test(first) && URL.parse(first);
   return parsed ? parsed.host.replace(/:(?:80|443)$/u, '') : undefined;
 }

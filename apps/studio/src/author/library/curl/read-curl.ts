@@ -70,17 +70,15 @@ function timeoutOf(options: readonly Option[], note: Note): number | undefined {
   const isKept = timeoutMs > 0 && timeoutMs <= RUN_TIMEOUT_MS_MAX;
   note(
     isKept
-      ? `--max-time ${seconds} becomes the node’s time-out, and the run fails when it passes.`
-      : `--max-time ${seconds} is left out: a node’s time-out is at most ${RUN_TIMEOUT_MS_MAX / 1_000} s.`,
+      ? `--max-time ${seconds} is the time limit, under More.`
+      : `--max-time ${seconds} is left out: a time limit is at most ${RUN_TIMEOUT_MS_MAX / 1_000} s.`,
   );
   return isKept ? timeoutMs : undefined;
 }
 
 function noteHabits(options: readonly Option[], headers: readonly Member[], note: Note): void {
   for (const [name] of options.filter(([one]) => LEFT_OUT.has(one)))
-    note(
-      `--${name} is left out.${name === 'retry' ? ' The library’s On error gives a node tries.' : ''}`,
-    );
+    note(`--${name} is left out.${name === 'retry' ? ' See If it fails.' : ''}`);
   const lacks = (wanted: string) => headers.every(([name]) => name.toLowerCase() !== wanted);
   const habits = [
     lacks('idempotency-key') && 'adds an Idempotency-Key for each run',

@@ -1,0 +1,163 @@
+/** Gives the example a service's answer: a pasted one, or that of the request itself. */
+import { invokeFunction } from '@stormglass/client';
+import { useState } from 'react';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
+import {
+  chipsInForm,
+  FORM_PORT,
+  type FormOf,
+  ITEM_PORT,
+  mapFormChips,
+} from '../../base/document/forms.ts';
+import { readTyped } from '../../base/run/form/invocation-form.ts';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { whileBusy } from '../../base/ui/busy.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Field } from '../../base/ui/Field.tsx';
+import { setAnswer } from '../example/example-store.ts';
+import { type CardPreview, hasUnknown, readable, type SentRequest } from '../example/preview.ts';
+import { useCardFields } from '../slots/card-fields.ts';
+import { shortText } from '../slots/field-texts.ts';
+import styles from './BlockPanels.module.css';
+
+type Request = FormOf<'request'>;
+
+const ORIGINS = { mock: 'mocked', pasted: 'pasted', tried: 'as it came', run: 'from the last run' };
+
+/** Runs the block's code on the server, with the example's values as the fields of an item. */
+async function send(
+  backend: Backend,
+  card: string,
+  form: Request,
+  valueOf: (chip: Chip) => unknown,
+): Promise<string | undefined> {
+  const item: Record<string, unknown> = {};
+  const own = mapFormChips(form, (chip) => {
+    const name = `field${Object.keys(item).length}`;
+    if (!isFieldChip(chip) && !('$run' in chip && chip.$run !== 'key')) return chip;
+    item[name] = valueOf(chip);
+    return isFieldChip(chip)
+      ? { $item: name, as: chip.as, else: chip.else, leaveOut: chip.leaveOut }
+      : { $item: name };
+  });
+  const { SOURCES } = await import('../library/block-sources.ts');
+  const name = 'blockRequest';
+  const response = await invokeFunction(backend, name, {
+    arguments: { [FORM_PORT]: own, [ITEM_PORT]: item },
+    draft: { functions: [{ name, source: SOURCES['form-request'] }] },
+  });
+  if (!response.ok) return response.problem.detail;
+  setAnswer(card, response.value.result, 'tried');
+  return undefined;
+}
+
+function whyNot(form: Request, sent: SentRequest | undefined): string | undefined {
+  const chips = chipsInForm(form);
+  if (chips.some((chip) => '$token' in chip)) return 'Say first whether its token is a secret.';
+  if (sent === undefined) return 'The example cannot make this request yet.';
+  if (chips.some((chip) => '$link' in chip))
+    return 'Only a run has the link of a wait. Paste an answer, or run the DAG.';
+  return hasUnknown(sent) ? 'The example does not know each value of this request.' : undefined;
+}
+
+function PasteAnswer({
+  card,
+  known,
+  onClose,
+}: {
+  readonly card: string;
+  readonly known: unknown;
+  readonly onClose: () => void;
+}) {
+  const [text, setText] = useState(JSON.stringify(known, undefined, 2) ?? '');
+  async function keep() {
+    const typed = readTyped(text);
+    if (typed.kind === 'refused') return typed.reason;
+    if (typed.kind === 'text' && /^\s*[[{]/u.test(text))
+      return 'It begins like JSON, but is none. Look for a missing quote, comma or bracket.';
+    setAnswer(
+      card,
+      typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text,
+      'pasted',
+    );
+    return undefined;
+  }
+  return (
+    <ActionDialog title={`An answer for ${card}`} action="Use it" perform={keep} onClose={onClose}>
+      <Field
+        label="The body of the answer"
+        hint="JSON or a text, such as the sample in the service’s manual. It stays in this browser."
+        isMono
+        autoFocus
+        isSelectedAtFirst
+        rows={10}
+        value={text}
+        onChange={setText}
+      />
+    </ActionDialog>
+  );
+}
+
+interface AnswerRowProps {
+  readonly card: string;
+  readonly form: Request;
+  readonly preview: CardPreview | undefined;
+}
+
+export function AnswerRow({ card, form, preview }: AnswerRowProps) {
+  const backend = useBackend();
+  const { about } = useCardFields(card);
+  const [dialog, setDialog] = useState<'paste' | 'send'>();
+  const [refusal, setRefusal] = useState<{
+    readonly form: Request;
+    readonly text: string | undefined;
+  }>();
+  const sent = preview?.deeds.find((deed) => deed.kind === 'request');
+  const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
+  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value));
+  function press() {
+    const text = whyNot(form, sent);
+    setRefusal({ form, text });
+    if (text !== undefined) return;
+    if (isSafe) void perform().then((reason) => setRefusal({ form, text: reason }));
+    else setDialog('send');
+  }
+  const origin = preview?.origin;
+  const reason = refusal?.form === form ? refusal.text : undefined;
+  return (
+    <div className={styles['answer']}>
+      <b>Its answer</b>
+      <span role="status" className={reason === undefined ? undefined : styles['error']}>
+        {reason ??
+          (origin === undefined
+            ? 'gives the next blocks their fields.'
+            : `${shortText(preview?.result).slice(0, 40)}, ${ORIGINS[origin]}`)}
+      </span>
+      <Button onPress={() => setDialog('paste')}>Paste an answer</Button>
+      <Button onPress={press}>{isSafe ? 'Send it' : 'Send it…'}</Button>
+      {dialog === 'paste' && (
+        <PasteAnswer
+          card={card}
+          known={origin && preview?.result}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
+      {dialog === 'send' && (
+        <ActionDialog
+          title="Send this request?"
+          action="Send it"
+          perform={perform}
+          onClose={() => setDialog(undefined)}
+        >
+          <p>
+            <code>
+              {form.method} {readable(sent?.url ?? '')}
+            </code>{' '}
+            leaves now, with the example’s values. The service will act on it.
+          </p>
+        </ActionDialog>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,85 @@
+/** The body of the panel of a block with a form, or of a wait. */
+import { useEffect, useState } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
+import type { Chip } from '../../base/document/form-values.ts';
+import type { Form } from '../../base/document/forms.ts';
+import { showNote } from '../canvas/interaction-store.ts';
+import { changeForm } from '../drawing/actions.ts';
+import { tryForm, usePreview } from '../example/example-store.ts';
+import { stayingOf } from '../example/shown-item.ts';
+import { type Edit, FillingContext } from '../slots/FormSlot.tsx';
+import { EachPanel } from './EachPanel.tsx';
+import { RequestPanel } from './RequestPanel.tsx';
+import { RespondPanel } from './RespondPanel.tsx';
+import { ResumePanel } from './ResumePanel.tsx';
+import { AddPanel, IfPanel, KeyPanel, MakePanel } from './ValuePanels.tsx';
+import { WaitPanel } from './WaitPanel.tsx';
+
+/** Each time a control gets the focus, its keystrokes begin a new step of undo. */
+let visits = 0;
+
+function FormPanel({ card, form }: { readonly card: Card; readonly form: Form }) {
+  const backend = useBackend();
+  const { cards, label } = usePreview();
+  const [tried, setTried] = useState<Form>();
+  const preview = cards.get(card.id);
+  useEffect(() => {
+    const count = () => void (visits += 1);
+    addEventListener('focusin', count);
+    return () => removeEventListener('focusin', count);
+  }, []);
+
+  function trial(next: Form | undefined) {
+    setTried(next);
+    tryForm(card.id, next);
+  }
+  const edit: Edit<Form> = (next, how) => {
+    if (how === 'tried') return trial(next);
+    void changeForm(backend, card.id, next, how && `${visits}`).then(
+      (refusal) => refusal && showNote(refusal),
+    );
+  };
+  const filling = {
+    card: card.id,
+    faultAt: tried === undefined ? preview?.error?.at : undefined,
+    // Only a request takes a secret out of the server's hands safely.
+    takes: (chip: Chip) => !('$secret' in chip) || form.block === 'request',
+    endTrial: () => trial(undefined),
+  };
+  const box = cards.get(card.box ?? '');
+  const count = stayingOf(box?.items).length;
+  const subject = count > 0 ? `item ${Math.min((box?.shown ?? 0) + 1, count)} of ${count}` : label;
+  const props = { card, preview, edit, note: subject === '' ? undefined : `for ${subject}` };
+  const both = <Own extends Form>(own: Own) => ({ form: own, shown: { ...own, ...tried } });
+
+  function body() {
+    switch (form.block) {
+      case 'get':
+      case 'put':
+        return <KeyPanel {...props} {...both(form)} />;
+      case 'add':
+        return <AddPanel {...props} {...both(form)} />;
+      case 'make':
+        return <MakePanel {...props} {...both(form)} />;
+      case 'request':
+        return <RequestPanel {...props} {...both(form)} />;
+      case 'if':
+        return <IfPanel {...props} {...both(form)} />;
+      case 'each':
+        return <EachPanel {...props} {...both(form)} />;
+      case 'respond':
+        return <RespondPanel {...props} {...both(form)} />;
+      case 'resume':
+        return <ResumePanel {...props} {...both(form)} />;
+    }
+  }
+  return <FillingContext value={filling}>{body()}</FillingContext>;
+}
+
+export const BlockPanel = ({ card }: { readonly card: Card }) =>
+  card.form === undefined ? (
+    <WaitPanel key={card.id} card={card} />
+  ) : (
+    <FormPanel key={card.id} card={card} form={card.form} />
+  );

@@ -1,0 +1,200 @@
+/** What a block does with the example, as the lines of a preview. */
+import { parseJsonText } from '@stormglass/core';
+import { Check, X } from 'lucide-react';
+import type { Chip, FormValue } from '../../base/document/form-values.ts';
+import type { Condition, Form } from '../../base/document/forms.ts';
+import { useIsPointed } from '../example/pointed-store.ts';
+import {
+  type Deed,
+  readable,
+  RUN_KEY,
+  type SentRequest,
+  type TestedCondition,
+} from '../example/preview.ts';
+import { useCardFields } from '../slots/card-fields.ts';
+import { pointField } from '../slots/field-drag.ts';
+import { rowsOf } from '../slots/row-edits.ts';
+import { TESTS } from './ConditionRows.tsx';
+import { jsonPieces, pairPieces, type Piece, textPieces } from './tinting.ts';
+import chips from '../slots/Chips.module.css';
+import styles from './BlockPanels.module.css';
+
+function Filled({
+  card,
+  chip,
+  text,
+}: {
+  readonly card: string;
+  readonly chip: Chip;
+  readonly text: string;
+}) {
+  const { tone, title } = useCardFields(card).about(chip);
+  const { onPointerEnter, onPointerLeave } = pointField(chip);
+  return (
+    <span
+      className={chips['filled']}
+      data-kind={tone}
+      data-lit={useIsPointed(chip)}
+      title={title}
+      {...{ onPointerEnter, onPointerLeave }}
+    >
+      {text}
+    </span>
+  );
+}
+
+export const Pieces = ({
+  card,
+  pieces,
+}: {
+  readonly card: string;
+  readonly pieces: readonly Piece[];
+}) =>
+  pieces.map(({ text, chip }, at) =>
+    chip === undefined ? text : <Filled key={at} card={card} chip={chip} text={text} />,
+  );
+
+interface MessageProps {
+  readonly card: string;
+  readonly form: Partial<Record<'headers' | 'body', FormValue | undefined>> | undefined;
+}
+
+/** The block encodes a user and a password itself, and a secret's name would be lost in that. */
+function decodedBasic(text: string): string | undefined {
+  const [, encoded] = /^Basic ((?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?)$/u.exec(text) ?? [];
+  const decoded = encoded === undefined || encoded.includes('_') ? '' : atob(encoded);
+  return readable(decoded) === decoded ? undefined : `Basic ${decoded}`;
+}
+
+const capitalized = (name: string): string =>
+  name.replaceAll(/\b[a-z]/gu, (one) => one.toUpperCase());
+
+export function HeaderLines({ card, form, headers }: MessageProps & Pick<SentRequest, 'headers'>) {
+  const rows = rowsOf(form?.headers);
+  const placeOf = (name: string) =>
+    rows.findIndex(([own]) => own.toLowerCase() === name.toLowerCase());
+  return headers
+    .filter(
+      ([name, text]) =>
+        placeOf(name) >= 0 || name !== 'content-type' || text !== 'application/json',
+    )
+    .toSorted(([a], [b]) => (placeOf(a) >>> 0) - (placeOf(b) >>> 0))
+    .map(([name, text]) => {
+      const [own = capitalized(name), value] = rows[placeOf(name)] ?? [];
+      const decoded = decodedBasic(text);
+      return (
+        <div key={name}>
+          <i>{own}: </i>
+          {value === undefined && text.startsWith(RUN_KEY) ? (
+            <i>{readable(text)}</i>
+          ) : (
+            <Pieces card={card} pieces={textPieces(decoded ?? text, value)} />
+          )}
+          {decoded !== undefined && <i> in base64</i>}
+        </div>
+      );
+    });
+}
+
+function bodyPieces({ headers, body = '' }: SentRequest, value: FormValue | undefined): Piece[] {
+  const type = headers.find(([name]) => name === 'content-type')?.[1] ?? 'multipart';
+  const parsed = /json/iu.test(type) ? parseJsonText(body) : undefined;
+  if (parsed?.ok === true) return jsonPieces(parsed.value, value);
+  if (/urlencoded|multipart/iu.test(type))
+    return pairPieces(body, value, /multipart/iu.test(type) ? '\n' : '&');
+  return textPieces(body, value);
+}
+
+export function answerWords(answer: unknown): string | undefined {
+  if (typeof answer !== 'object' || answer === null) return undefined;
+  if ('ok' in answer && typeof answer.ok === 'boolean') return answer.ok ? 'Yes' : 'No';
+  return 'choice' in answer && typeof answer.choice === 'string' ? answer.choice : undefined;
+}
+
+interface DeedProps {
+  readonly card: string;
+  readonly form: Form | undefined;
+  readonly deed: Deed;
+  /** It stands among those of other blocks, so a line only parts two blocks. */
+  readonly isBrief?: boolean;
+}
+
+export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
+  const show = (pieces: readonly Piece[]) => <Pieces card={card} pieces={pieces} />;
+  if (deed.kind === 'request') {
+    const own = form?.block === 'request' ? form : undefined;
+    const headers = deed.headers.filter(([, text]) => !isBrief || !text.startsWith(RUN_KEY));
+    return (
+      <>
+        <div>
+          <b>{deed.method}</b> {show(textPieces(deed.url, own?.url))}
+        </div>
+        <HeaderLines card={card} form={own} headers={headers} />
+        {deed.body !== undefined && !isBrief && <hr />}
+        {deed.body !== undefined && <div>{show(bodyPieces(deed, own?.body))}</div>}
+      </>
+    );
+  }
+  if (deed.kind === 'resume') {
+    const own = form?.block === 'resume' ? form : undefined;
+    const words = answerWords(deed.answer);
+    const isAll = words !== undefined && Object.keys(deed.answer ?? {}).length === 1;
+    return (
+      <div>
+        <b>{words ?? 'A value'}</b> to {deed.dag} {show(textPieces(String(deed.name), own?.name))}{' '}
+        at {deed.wait}
+        {!isAll && <div>{show(jsonPieces(deed.answer, own?.answer))}</div>}
+      </div>
+    );
+  }
+  const value = jsonPieces(deed.value, form?.block === 'put' ? form.value : undefined);
+  const isLong = value.some(({ text }) => text.includes('\n'));
+  return (
+    <div>
+      <b>{deed.kind === 'get' ? 'Get' : 'Put'}</b>{' '}
+      {show(textPieces(deed.key, form && 'key' in form ? form.key : undefined))}{' '}
+      {deed.kind === 'get' ? '→' : '='}
+      {isLong ? '\n' : ' '}
+      {deed.kind === 'get' && (deed.value ?? undefined) === undefined ? (
+        <i>nothing is there yet</i>
+      ) : (
+        show(value)
+      )}
+    </div>
+  );
+}
+
+export function Verdict({ holds }: { readonly holds: boolean | undefined }) {
+  if (holds === undefined) return <i className={styles['verdict']}>?</i>;
+  const Icon = holds ? Check : X;
+  return (
+    <Icon
+      role="img"
+      aria-label={holds ? 'holds' : 'does not hold'}
+      className={styles['verdict']}
+      data-holds={holds}
+    />
+  );
+}
+
+interface TestedProps {
+  readonly card: string;
+  readonly conditions: readonly Condition[];
+  readonly tested: readonly TestedCondition[];
+}
+
+export const TestedLines = ({ card, conditions, tested }: TestedProps) =>
+  tested.map(({ left, right, holds }, at) => {
+    const condition = conditions[at];
+    if (condition === undefined) return null;
+    return (
+      <div key={at}>
+        <Verdict holds={holds} />{' '}
+        <Pieces card={card} pieces={jsonPieces(left, condition.left, 1)} />{' '}
+        {TESTS[condition.test].sign}{' '}
+        {condition.right !== undefined && (
+          <Pieces card={card} pieces={jsonPieces(right, condition.right, 1)} />
+        )}
+      </div>
+    );
+  });

@@ -1,0 +1,83 @@
+/** The end of a block's panel: what the example will do there, or the error that it meets. */
+import type { ReactNode } from 'react';
+import { leavesOf } from '../../base/document/form-values.ts';
+import { type Form, type SlotPath, slotsOf } from '../../base/document/forms.ts';
+import { type CardPreview, readable } from '../example/preview.ts';
+import { Hint, PreviewBox, PreviewFoot } from '../panel/parts.tsx';
+import styles from './BlockPanels.module.css';
+
+const SLOT_NAMES: Readonly<Partial<Record<string, string>>> = { url: 'URL', name: 'Named' };
+
+/** `Body, amount` or `Condition 2` */
+export function placeText([slot = '', ...rest]: SlotPath): string {
+  if (slot === 'conditions') return `Condition ${Number(rest[0]) + 1}`;
+  const name = SLOT_NAMES[slot] ?? slot.charAt(0).toUpperCase() + slot.slice(1);
+  return [name, ...rest.map((one) => one || 'a new row')].join(', ');
+}
+
+function emptySlotOf(form: Form): SlotPath | undefined {
+  return slotsOf(form)
+    .flatMap(({ value, at }) => [...leavesOf(value, at)])
+    .find(({ shape }) => shape.kind === 'empty')?.at;
+}
+
+/** `null` if the example passes. */
+export function Problem({
+  form,
+  preview,
+}: {
+  readonly form: Form | undefined;
+  readonly preview: CardPreview | undefined;
+}) {
+  const [empty, error] = [form && emptySlotOf(form), preview?.error];
+  if (error === undefined && empty === undefined) return null;
+  if (empty !== undefined)
+    return (
+      <div className={styles['lacking']}>
+        Fill in <b>{placeText(empty)}</b>.
+      </div>
+    );
+  return (
+    <div className={styles['error']} data-testid="example-error">
+      {error?.at !== undefined && <b>{placeText(error.at)}: </b>}
+      {readable(error?.message ?? '')}
+    </div>
+  );
+}
+
+interface ExampleFootProps {
+  readonly title: string;
+  readonly note: string | undefined;
+  readonly action?: ReactNode;
+  readonly form: Form;
+  readonly preview: CardPreview | undefined;
+  /** Below the box. */
+  readonly after?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function ExampleFoot({
+  title,
+  note,
+  action,
+  form,
+  preview,
+  after,
+  children,
+}: ExampleFootProps) {
+  const isEmpty = emptySlotOf(form) !== undefined;
+  const isSkipped = preview?.way === 'skipped';
+  const heading = preview?.error !== undefined && !isEmpty ? 'It will fail' : title;
+  const would = heading.replace(' will ', ' would ').replace(' says ', ' would say ');
+  return (
+    <PreviewFoot title={isSkipped ? would : heading} note={note} action={action}>
+      <PreviewBox>
+        {preview === undefined && !isEmpty && <i>…</i>}
+        {!isEmpty && children}
+        <Problem form={form} preview={preview} />
+      </PreviewBox>
+      {isSkipped && <Hint>This example does not come here.</Hint>}
+      {after}
+    </PreviewFoot>
+  );
+}

@@ -1,0 +1,119 @@
+/** What a wait will ask in the example, and the answer with which the example goes on. */
+import type { Wait } from '@stormglass/core';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
+import { ttlText } from '../../base/text/format-amount.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { useDrawing } from '../drawing/use-drawing.ts';
+import { setAnswer, TIMED_OUT, usePreview } from '../example/example-store.ts';
+import { isUnknown, readable } from '../example/preview.ts';
+import { LiveField } from '../panel/LiveField.tsx';
+import { Hint, PreviewFoot, Segments } from '../panel/parts.tsx';
+import { shortText } from '../slots/field-texts.ts';
+import { answerWords } from './Deeds.tsx';
+import type { WaitKind } from './wait-edits.ts';
+import styles from './BlockPanels.module.css';
+
+const LATE = 'Timed out';
+
+const questionText = (question: unknown): string =>
+  isRecord(question)
+    ? Object.entries(question)
+        .map(([name, one]) => `${name} ${typeof one === 'string' ? readable(one) : shortText(one)}`)
+        .join(' · ')
+    : shortText(question);
+
+function ExampleAnswer({ card, wait }: { readonly card: string; readonly wait: Wait }) {
+  const preview = usePreview().cards.get(card);
+  const { answer } = wait;
+  if (answer === undefined) {
+    const known =
+      preview?.origin === undefined || isUnknown(preview.result)
+        ? undefined
+        : typedText(preview.result);
+    return (
+      <LiveField
+        label="The example’s answer"
+        isLabelHidden
+        placeholder="JSON, or a text"
+        value={known}
+        onChange={(text = '') => {
+          const typed = readTyped(text);
+          setAnswer(card, 'value' in typed ? typed.value : undefined, 'pasted');
+        }}
+      />
+    );
+  }
+  const answers = new Map<string, unknown>([
+    ...(answer === 'yes-no'
+      ? ([
+          ['Yes', { ok: true }],
+          ['No', { ok: false }],
+        ] as const)
+      : answer.map((choice) => [choice, { choice }] as const)),
+    [LATE, TIMED_OUT],
+  ]);
+  return (
+    <Segments
+      label="The example’s answer"
+      choices={Array.from(answers.keys(), (id) => ({ id, label: id }))}
+      value={answerWords(preview?.result) ?? LATE}
+      onChange={(id) => setAnswer(card, answers.get(id), 'pasted')}
+    />
+  );
+}
+
+interface WaitFootProps {
+  readonly card: Card;
+  readonly wait: Wait;
+  readonly kind: WaitKind;
+}
+
+export function WaitFoot({ card: { id }, wait, kind }: WaitFootProps) {
+  const [{ cards }, { precedence, start }] = [usePreview(), useDrawing()];
+  const [question, until] = ['question', 'until'].map((port) => cards.get(id)?.ports.get(port));
+  const keys = [...precedence.before(id)]
+    .flatMap((one) => (cards.get(one)?.way === 'runs' ? (cards.get(one)?.deeds ?? []) : []))
+    .flatMap((deed) => (deed.kind === 'put' ? readable(deed.key) : []));
+  const length = wait.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
+  return (
+    <PreviewFoot
+      title={kind === 'time' ? 'It will wait' : 'It will ask'}
+      note={kind === 'time' ? undefined : 'whoever has the link'}
+    >
+      <div className={styles['asks']}>
+        {kind === 'time' ? (
+          <b>{until === undefined ? `For ${length}` : `Until ${shortText(until)}`}</b>
+        ) : (
+          <b>{wait.prompt ?? id}</b>
+        )}
+        {kind !== 'time' && question !== undefined && (
+          <code className="ellipsis" title={questionText(question)}>
+            {questionText(question)}
+          </code>
+        )}
+        {kind !== 'time' && (
+          <footer>
+            Example
+            <ExampleAnswer card={id} wait={wait} />
+          </footer>
+        )}
+      </div>
+      <Hint>
+        {cards.get(id)?.way === 'skipped' && 'This example does not come here. '}
+        {keys.length > 0 && (
+          <>
+            It first commits <code>{namesText(keys)}</code>.{' '}
+            {kind === 'approval' && 'No does not undo that. '}
+          </>
+        )}
+        {start.receiver !== undefined && (
+          <>
+            The caller gets <b>202</b>.
+          </>
+        )}
+      </Hint>
+    </PreviewFoot>
+  );
+}

@@ -1,0 +1,226 @@
+/** The panel of a wait. */
+import { FLOW_LIMITS, ORIGIN_PATTERN, type Wait } from '@stormglass/core';
+import { useState } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
+import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import { showNote } from '../canvas/interaction-store.ts';
+import { edit } from '../drawing/actions.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { answerError, answerOf, answerText } from '../flow-forms/answer-form.ts';
+import { MoreRow } from '../panel/CommonRows.tsx';
+import { LiveField } from '../panel/LiveField.tsx';
+import { Hint, LabelledRow, PanelBody, Section, Segments } from '../panel/parts.tsx';
+import { Port, PortSlot } from '../panel/Ports.tsx';
+import { FieldColumn } from '../slots/FieldColumn.tsx';
+import {
+  lateCommands,
+  lateLinesOf,
+  type WaitKind,
+  waitCommands,
+  waitKindOf,
+  withKind,
+} from './wait-edits.ts';
+import { WaitFoot } from './WaitFoot.tsx';
+import styles from './BlockPanels.module.css';
+
+const KINDS = [
+  { id: 'approval', label: 'Approval' },
+  { id: 'choices', label: 'Choices' },
+  { id: 'time', label: 'A time' },
+  { id: 'value', label: 'A value' },
+] as const;
+
+const UNITS = [
+  { id: 'days', label: 'days', ms: 86_400_000 },
+  { id: 'hours', label: 'hours', ms: 3_600_000 },
+  { id: 'minutes', label: 'minutes', ms: 60_000 },
+  { id: 'seconds', label: 'seconds', ms: 1_000 },
+] as const;
+
+/** No card has this name. */
+const NO_LINE = '@none';
+
+const originsOf = (text = ''): string[] => text.split(/[\s,]+/u).filter((one) => one !== '');
+
+type SetWait = (changed: Wait, typedInto?: string) => void;
+
+function Length({
+  label,
+  timeoutMs,
+  set,
+}: {
+  readonly label: string;
+  readonly timeoutMs: number | undefined;
+  readonly set: SetWait;
+}) {
+  const [chosen, choose] = useState(
+    UNITS.find(({ ms }) => (timeoutMs ?? 0) % ms === 0) ?? UNITS[3],
+  );
+  // An undo may bring back a length that the chosen unit cannot say.
+  const unit = [chosen, ...UNITS].find(({ ms }) => (100 * (timeoutMs ?? 0)) % ms === 0) ?? UNITS[3];
+  const amount = timeoutMs === undefined ? undefined : timeoutMs / unit.ms;
+  function check(text: string) {
+    if (!/^\d+(?:\.\d\d?)?$/u.test(text.trim())) return 'A number, such as 3 or 1.5.';
+    return Number(text) * unit.ms > FLOW_LIMITS.waitMsMax ? 'At most a year.' : undefined;
+  }
+  return (
+    <LabelledRow label={label} row="time">
+      <LiveField
+        label={`${label}, in ${unit.label}`}
+        isLabelHidden
+        placeholder="a year"
+        value={amount}
+        check={check}
+        onChange={(text) =>
+          set(
+            { timeoutMs: text === undefined ? undefined : Math.round(Number(text) * unit.ms) },
+            'time',
+          )
+        }
+      />
+      <Select
+        label="Unit of time"
+        isLabelHidden
+        choices={UNITS}
+        value={unit.id}
+        onChange={(id) => {
+          const next = UNITS.find((one) => one.id === id) ?? unit;
+          choose(next);
+          if (amount !== undefined)
+            set({ timeoutMs: Math.min(Math.round(amount * next.ms), FLOW_LIMITS.waitMsMax) });
+        }}
+      />
+    </LabelledRow>
+  );
+}
+
+/** Where the run goes after the time-out. It is the line of *Timed out*. */
+function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
+  const [backend, sketch] = [useBackend(), useSketch()];
+  const [line] = lateLinesOf(sketch, card.id);
+  const before = sketch.drawing.precedence.before(card.id);
+  const others = sketch.drawing.cards.filter(({ id }) => id !== card.id && !before.has(id));
+  return (
+    <LabelledRow label="Then">
+      <Select
+        label="After the time-out"
+        isLabelHidden
+        choices={[
+          {
+            id: NO_LINE,
+            label: wait.answer === undefined ? 'it goes on with null' : 'the run fails',
+          },
+          ...others.map(({ id }) => ({ id, label: `it goes on at ${id}` })),
+        ]}
+        value={line?.to ?? NO_LINE}
+        onChange={(to) => {
+          const refusal = edit(backend, `Change the time-out of ${card.id}`, (now) =>
+            lateCommands(now, card.id, to === NO_LINE ? undefined : to),
+          );
+          if (refusal !== undefined) showNote(refusal);
+        }}
+      />
+    </LabelledRow>
+  );
+}
+
+export function WaitPanel({ card }: { readonly card: Card }) {
+  const backend = useBackend();
+  const { id, node } = card;
+  const { wait = {} } = node;
+  // A wait for a time and one for a value without a prompt are stored alike.
+  const [chosen, choose] = useState(waitKindOf(wait));
+  const kind =
+    wait.answer === undefined && wait.prompt === undefined && chosen === 'value'
+      ? chosen
+      : waitKindOf(wait);
+  const isOpen = useRun((state) => openWaitsOf(state, id).length > 0);
+  const set: SetWait = (changed, typedInto) =>
+    void edit(
+      backend,
+      `Change ${id}`,
+      (sketch) => waitCommands(sketch, id, changed),
+      typedInto && `${id} ${typedInto}`,
+    );
+  function setKind(next: WaitKind) {
+    choose(next);
+    set(withKind(wait, next));
+  }
+  const lengthMax = FLOW_LIMITS.promptLengthMax;
+  return (
+    <PanelBody
+      fields={<FieldColumn card={id} />}
+      foot={<WaitFoot card={card} wait={wait} kind={kind} />}
+    >
+      {isOpen && (
+        <Section title="Answer" note="The run waits here." row="answer">
+          <OpenWaits node={id} />
+        </Section>
+      )}
+      <div className={styles['form']}>
+        <Segments label="It waits for" choices={KINDS} value={kind} onChange={setKind} />
+        {kind !== 'time' && (
+          <LabelledRow label="Asks" row="prompt">
+            <LiveField
+              label="Asks"
+              isLabelHidden
+              placeholder="May this order go on?"
+              value={wait.prompt}
+              check={(text) =>
+                text.length > lengthMax ? `At most ${lengthMax} characters.` : undefined
+              }
+              onChange={(prompt) => {
+                choose(kind);
+                set({ prompt }, 'prompt');
+              }}
+            />
+          </LabelledRow>
+        )}
+        {kind === 'choices' && (
+          <LabelledRow label="Choices">
+            <LiveField
+              label="Choices"
+              isLabelHidden
+              hint="With commas between them. Each is an outcome."
+              value={answerText(wait.answer)}
+              check={answerError}
+              onChange={(text) => text !== undefined && set({ answer: answerOf(text) }, 'choices')}
+            />
+          </LabelledRow>
+        )}
+        {kind !== 'time' && (
+          <LabelledRow label="Shows" row="port:question">
+            <PortSlot card={card} port="question" label="Shows" placeholder="A field, or nothing" />
+          </LabelledRow>
+        )}
+        <Length label={kind === 'time' ? 'For' : 'Up to'} timeoutMs={wait.timeoutMs} set={set} />
+        {kind !== 'time' && <Then card={card} wait={wait} />}
+      </div>
+      <MoreRow card={card} summary="Until a field’s time, CORS">
+        <Port card={card} port="until" />
+        <Hint>
+          With a time such as 2027-01-04T08:00Z in <code>until</code>, the wait times out then.
+        </Hint>
+        <Port card={card} port="question" />
+        <LiveField
+          label="CORS origins"
+          placeholder="https://shop.example, or *"
+          hint="Scripts of these pages may call the wait’s link."
+          value={wait.cors?.origins.join(', ')}
+          check={(text) =>
+            originsOf(text).every((one) => ORIGIN_PATTERN.test(one))
+              ? undefined
+              : 'Type origins such as https://shop.example, or *.'
+          }
+          onChange={(text) =>
+            set({ cors: text === undefined ? undefined : { origins: originsOf(text) } }, 'cors')
+          }
+        />
+      </MoreRow>
+    </PanelBody>
+  );
+}

@@ -1,0 +1,74 @@
+/** The commands that change a wait, and keep its lines true to its outcomes. Pure. */
+import type { NodeId, Wait } from '@stormglass/core';
+import type { Line } from '../../base/blocks/drawing.ts';
+import type { Command } from '../../base/document/command.ts';
+import { optionsOf } from '../../base/document/document.ts';
+import { outputKindOf } from '../../base/text/conditions.ts';
+import { declaredWhensOf } from '../../base/text/wait-outcomes.ts';
+import { APPROVAL } from '../canvas/new-node.ts';
+import { connectCommands, type Edit, removeLineCommands } from '../drawing/line-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+
+export type WaitKind = 'approval' | 'choices' | 'time' | 'value';
+
+export function waitKindOf({ answer, prompt, timeoutMs }: Wait): WaitKind {
+  if (answer !== undefined) return answer === 'yes-no' ? 'approval' : 'choices';
+  return prompt === undefined && timeoutMs !== undefined ? 'time' : 'value';
+}
+
+export function withKind(wait: Wait, kind: WaitKind): Wait {
+  const { prompt = APPROVAL.wait.prompt, timeoutMs = APPROVAL.wait.timeoutMs } = wait;
+  if (kind === 'time') return { answer: undefined, prompt: undefined, timeoutMs };
+  const answers = { approval: 'yes-no' as const, choices: ['accept', 'reject'], value: undefined };
+  return { answer: answers[kind], prompt };
+}
+
+const isLate = ({ output }: Line): boolean => outputKindOf(output) === 'timeout';
+
+export const lateLinesOf = ({ drawing }: Sketch, id: NodeId): Line[] =>
+  drawing.lines.filter((line) => line.from === id && isLate(line));
+
+/** Gives *Timed out* one line to this card, or none. */
+export function lateCommands(sketch: Sketch, id: NodeId, to: string | undefined): Edit {
+  const cut = removeLineCommands(sketch, new Set(lateLinesOf(sketch, id).map(({ key }) => key)));
+  const added =
+    to === undefined
+      ? []
+      : connectCommands(sketch.after(cut), { from: id, output: { when: 'timeout' } }, to);
+  return typeof added === 'string' ? added : [...cut, ...added];
+}
+
+/**
+ * The line of an answer that is gone would never be taken, and a plain one would be taken after No. So such a line
+ * moves to the answer in the same place, or else goes.
+ */
+export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
+  const node = sketch.card(id)?.node;
+  if (node?.wait === undefined) return `${id} is no longer there.`;
+  const wait = { ...node.wait, ...changed };
+  const answersOf = (own: Wait) => {
+    const whens = declaredWhensOf({ ...node, wait: own }).filter((when) => when !== 'timeout');
+    return whens.length === 0 ? [undefined] : whens;
+  };
+  const [before, after] = [answersOf(node.wait), answersOf(wait)];
+  const leaving = sketch.drawing.lines.filter(({ from }) => from === id);
+  const lost = leaving.filter(
+    ({ output: { when } }) => before.includes(when) && !after.includes(when),
+  );
+  const commands: Command[] = [
+    ...(lost.length === 0 ? [] : removeLineCommands(sketch, new Set(lost.map(({ key }) => key)))),
+    { type: 'set-options', id, options: optionsOf(node), wait },
+  ];
+  for (const { output, to, port } of lost) {
+    const at = before.indexOf(output.when);
+    if (at >= after.length || before.includes(after[at])) continue;
+    const moved = connectCommands(
+      sketch.after(commands),
+      { from: id, output: { when: after[at] } },
+      to,
+      port,
+    );
+    if (typeof moved !== 'string') commands.push(...moved);
+  }
+  return commands;
+}

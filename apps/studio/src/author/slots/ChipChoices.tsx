@@ -1,0 +1,149 @@
+/** What a chip can do besides giving its field: a stand-in, another reading, a shift by days. */
+import type { RefObject } from 'react';
+import { Dialog, Popover } from 'react-aria-components';
+import {
+  type Chip,
+  EMPTY,
+  type FieldChip,
+  isFieldChip,
+  type RunChip,
+} from '../../base/document/form-values.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { LiveField } from '../panel/LiveField.tsx';
+import { Hint, Section, Segments } from '../panel/parts.tsx';
+import { useCardFields } from './card-fields.ts';
+import { ChipView } from './ChipView.tsx';
+import { shortText } from './field-texts.ts';
+import { Slot } from './Slot.tsx';
+import styles from './Chips.module.css';
+
+interface Choosing<Kind extends Chip> {
+  readonly card: string;
+  readonly chip: Kind;
+  readonly onChange: (chip: Chip, isTyped: boolean) => void;
+  readonly onClose: () => void;
+}
+
+const DAYS_MAX = 3_660;
+
+const IF_MISSING = [
+  { id: 'fail', label: 'Fail' },
+  { id: 'else', label: 'Or else…' },
+  { id: 'leave', label: 'Leave out' },
+] as const;
+
+const READ_AS = [
+  { id: 'itself', label: 'It is' },
+  { id: 'number', label: 'A number' },
+  { id: 'count', label: 'A count' },
+  { id: 'lines', label: 'Lines' },
+] as const;
+
+const READ_HINTS = {
+  number: 'The text "17" becomes the number 17.',
+  count: 'The number of its items.',
+  lines: 'A text with one line for each item.',
+};
+
+function FieldChoices({ card, chip, onChange, onClose }: Choosing<FieldChip>) {
+  const { else: standIn, leaveOut, ...bare } = chip;
+  const { as, ...unread } = chip;
+  const ways = {
+    fail: bare,
+    else: { ...bare, else: EMPTY },
+    leave: { ...bare, leaveOut: true },
+  } as const;
+  return (
+    <>
+      <Section title="If it is missing">
+        <Segments
+          label="If it is missing"
+          choices={IF_MISSING}
+          value={standIn === undefined ? (leaveOut ? 'leave' : 'fail') : 'else'}
+          onChange={(way) => onChange(ways[way], false)}
+        />
+        {standIn !== undefined && (
+          <Slot
+            card={card}
+            label="Or else"
+            mode="value"
+            placeholder="A value, or { for a field"
+            autoFocus
+            onEnter={onClose}
+            value={standIn}
+            onChange={(value, isTyped) => onChange({ ...chip, else: value }, isTyped)}
+          />
+        )}
+      </Section>
+      <Section title="Read it as">
+        <Segments
+          label="Read it as"
+          choices={READ_AS}
+          value={as ?? 'itself'}
+          onChange={(id) => onChange(id === 'itself' ? unread : { ...unread, as: id }, false)}
+        />
+        {as !== undefined && <Hint>{READ_HINTS[as]}</Hint>}
+      </Section>
+    </>
+  );
+}
+
+function DayChoices({ chip, onChange }: Choosing<RunChip>) {
+  const { days, ...bare } = chip;
+  return (
+    <LiveField
+      label="Shift by days"
+      placeholder="0"
+      hint="-1 is the day before, and 7 a week later."
+      value={days}
+      check={(text) =>
+        /^[+-]?\d+$/u.test(text.trim()) && Math.abs(Number(text)) <= DAYS_MAX
+          ? undefined
+          : 'A whole number of days, up to ten years.'
+      }
+      onChange={(text) => onChange(Number(text) ? { ...bare, days: Number(text) } : bare, true)}
+    />
+  );
+}
+
+interface ChipChoicesProps extends Choosing<Chip> {
+  readonly anchor: RefObject<Element | null>;
+  /** The chip stands where nothing can stand in for it. */
+  readonly isBare: boolean;
+  readonly onRemove: () => void;
+}
+
+export function ChipChoices({ anchor, isBare, onRemove, ...props }: ChipChoicesProps) {
+  const { card, chip, onClose } = props;
+  const { name, title, fault, value } = useCardFields(card).about(chip);
+  return (
+    <Popover
+      isOpen
+      onOpenChange={onClose}
+      triggerRef={anchor}
+      placement="bottom start"
+      offset={6}
+      className={styles['popover'] ?? ''}
+    >
+      <Dialog aria-label={`Choices of ${name}`} className={styles['choices'] ?? ''}>
+        <header>
+          <ChipView card={card} chip={chip} />
+          <code className="ellipsis" title={shortText(value)}>
+            {shortText(value)}
+          </code>
+        </header>
+        <Hint>{fault ?? title}</Hint>
+        {!isBare && isFieldChip(chip) && <FieldChoices {...props} chip={chip} />}
+        {!isBare && '$run' in chip && chip.$run !== 'key' && <DayChoices {...props} chip={chip} />}
+        <footer>
+          <Button size="small" onPress={onRemove}>
+            Remove
+          </Button>
+          <Button size="small" onPress={onClose}>
+            Close
+          </Button>
+        </footer>
+      </Dialog>
+    </Popover>
+  );
+}

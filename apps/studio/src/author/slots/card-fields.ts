@@ -1,0 +1,116 @@
+/** The fields of a card as its slots need them: the list, and all about one chip. */
+import type { LucideIcon } from 'lucide-react';
+import { START } from '../../base/blocks/drawing.ts';
+import { chipNameOf } from '../../base/blocks/form-words.ts';
+import {
+  type Chip,
+  chipAt,
+  chipId,
+  isFieldChip,
+  originOf,
+} from '../../base/document/form-values.ts';
+import { PARTS } from '../drawing/form-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { usePreview } from '../example/example-store.ts';
+import { chipFor, type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
+import type { Preview } from '../example/preview.ts';
+import { heldToken, tokenStart } from './held-tokens.ts';
+
+export interface AboutChip {
+  readonly name: string;
+  /** Its name and its source. */
+  readonly title: string;
+  readonly source: string;
+  readonly icon: LucideIcon;
+  readonly tone: string;
+  /** In the example, before *or else* and its reading. */
+  readonly value: unknown;
+  /** Why it is amber. */
+  readonly fault: string | undefined;
+}
+
+export interface CardFields {
+  readonly groups: readonly FieldGroup[];
+  readonly about: (chip: Chip) => AboutChip;
+  /** The chip that a slot takes for a field, with *or else* if a run can lack it. */
+  readonly offer: (chip: Chip) => Chip;
+}
+
+function sourceText(chip: Chip): string {
+  if ('$secret' in chip) return 'the secrets';
+  if ('$link' in chip) return chip.$link;
+  if (!isFieldChip(chip)) return 'this run';
+  const { node = 'the item', isError } = originOf(chip);
+  return isError ? `the error of ${node}` : node === PARTS ? 'request' : node;
+}
+
+function fieldsOf(
+  sketch: Sketch,
+  preview: Preview,
+  id: string,
+  zone: string | undefined,
+): CardFields {
+  const groups = fieldGroupsOf(sketch, preview, id, zone);
+  const usable = groups.filter(({ isUsable }) => isUsable).flatMap(({ fields }) => fields);
+  const rootOf = (chip: Chip) =>
+    chipId(isFieldChip(chip) ? chipAt({ ...originOf(chip), names: [] }) : chip);
+  const byId = new Map(usable.map((field) => [chipId(field.chip), field]));
+  const byRoot = new Map(usable.toReversed().map((field) => [rootOf(field.chip), field]));
+  const card = sketch.card(id);
+
+  function faultOf(chip: Chip): string | undefined {
+    if ('$token' in chip) return 'It may be a token. Decide at the top of the panel.';
+    if ('$link' in chip && !byId.has(chipId(chip)))
+      return `No wait ${chip.$link} comes after this block.`;
+    if (!isFieldChip(chip) || card === undefined || byRoot.has(rootOf(chip))) return undefined;
+    const { node, isError } = originOf(chip);
+    if (node === undefined) return 'Only a block in a For each has an item.';
+    const source = node === PARTS ? sketch.drawing.start.receiver?.id : node;
+    if (source !== undefined && sketch.drawing.precedence.edgeOfField(source, isError, card.entry))
+      return undefined;
+    const isThere =
+      sketch.card(node) !== undefined || sketch.drawing.ownerOf.get(source ?? '') === START;
+    return isThere ? `${sourceText(chip)} does not come before ${id}.` : `${node} is gone.`;
+  }
+
+  return {
+    groups,
+    about(chip) {
+      const { name, look } = chipNameOf(chip, sketch.program);
+      const [source, token] = [sourceText(chip), '$token' in chip && heldToken(chip.$token)];
+      return {
+        name: token ? tokenStart(token.value) : name,
+        title: `${name}, from ${source}`,
+        source,
+        icon: look.icon,
+        tone: look.tone,
+        value: valueOfChip(sketch, preview, chip, id),
+        fault: faultOf(chip),
+      };
+    },
+    offer(chip) {
+      const field = byId.get(chipId(chip)) ?? byRoot.get(rootOf(chip));
+      const block = card?.form?.block;
+      return field === undefined ? chip : chipFor({ ...field, chip }, block && { block, at: [] });
+    },
+  };
+}
+
+let last:
+  | { sketch: Sketch; preview: Preview; zone: string | undefined; cards: Map<string, CardFields> }
+  | undefined;
+
+/** Each chip of a panel asks, and all get the same object. */
+export function useCardFields(card: string): CardFields {
+  return cardFieldsOf(useSketch(), usePreview(), card);
+}
+
+function cardFieldsOf(sketch: Sketch, preview: Preview, card: string): CardFields {
+  const { zone } = preview;
+  if (last?.sketch !== sketch || last.preview !== preview)
+    last = { sketch, preview, zone, cards: new Map() };
+  const fields = last.cards.get(card) ?? fieldsOf(sketch, preview, card, zone);
+  last.cards.set(card, fields);
+  return fields;
+}

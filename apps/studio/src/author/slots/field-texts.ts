@@ -1,0 +1,25 @@
+/** The words for a field's value, and for the way in which a chip reads it. Pure. */
+import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { readable, UNKNOWN } from '../example/preview.ts';
+
+const LENGTH_MAX = 200;
+
+export const READINGS = { number: 'as a number', count: 'as a count', lines: 'as lines' } as const;
+
+export function readingText(chip: Chip): string | undefined {
+  if (isFieldChip(chip)) return chip.as && READINGS[chip.as];
+  if (!('$run' in chip) || !chip.days) return undefined;
+  return `${chip.days < 0 ? '−' : '+'} ${countText(Math.abs(chip.days), 'day')}`;
+}
+
+/** `640`, `"eur"`, `3 fields`, or `?` */
+export function shortText(value: unknown): string {
+  if (value === undefined) return 'missing';
+  if (value === UNKNOWN) return '?';
+  if (value instanceof Uint8Array) return countText(value.length, 'byte');
+  if (Array.isArray(value)) return countText(value.length, 'item');
+  if (typeof value === 'object' && value !== null)
+    return countText(Object.keys(value).length, 'field');
+  return readable(JSON.stringify(value)).slice(0, LENGTH_MAX);
+}

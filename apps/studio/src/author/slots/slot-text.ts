@@ -1,0 +1,116 @@
+/** What a slot shows of its value while it is edited, and the way back. Pure. */
+import { parseJsonText } from '@stormglass/core';
+import {
+  type Chip,
+  dataValue,
+  EMPTY,
+  type FormValue,
+  shapeOf,
+  type TextPart,
+  textValue,
+} from '../../base/document/form-values.ts';
+
+/** In a `value`, 900 is a number. In a `text` it is a text. A `field` holds one chip and nothing else. */
+export type SlotMode = 'text' | 'value' | 'field';
+
+/** Stands in the text for each chip. Unicode reserves this sign, so no typed text has it. */
+export const CHIP = '\uFDD0';
+
+export interface SlotText {
+  readonly text: string;
+  readonly chips: readonly Chip[];
+  /** It stays a text, although it reads as a number, a chip or nothing. */
+  readonly isQuoted: boolean;
+}
+
+/** From one offset in the text to another. */
+export type Span = readonly [start: number, end: number];
+
+export const NO_TEXT: SlotText = { text: '', chips: [], isQuoted: false };
+
+export const chipsBefore = (text: string, offset: number): number =>
+  text.slice(0, offset).split(CHIP).length - 1;
+
+export const offsetOfChip = (text: string, index: number): number =>
+  text.split(CHIP, index + 1).join(CHIP).length;
+
+export const partsOf = ({ text, chips }: Omit<SlotText, 'isQuoted'>): TextPart[] =>
+  text.split(CHIP).flatMap((piece, at) => [piece, ...chips.slice(at, at + 1)]);
+
+const textOfParts = (parts: readonly TextPart[]): SlotText => ({
+  text: parts.map((part) => (typeof part === 'string' ? part : CHIP)).join(''),
+  chips: parts.filter((part) => typeof part !== 'string'),
+  isQuoted: false,
+});
+
+export function valueOfText(slot: SlotText, mode: SlotMode): FormValue {
+  const { text, chips, isQuoted } = slot;
+  const [chip] = chips;
+  if (mode === 'field') return chip ?? EMPTY;
+  if (isQuoted) return textValue(partsOf(slot));
+  if (text === '') return EMPTY;
+  if (text === CHIP && chip !== undefined) return chip;
+  const parsed = mode === 'value' && text.trim() === text ? parseJsonText(text) : undefined;
+  if (parsed?.ok === true && typeof parsed.value === 'string')
+    return textValue(partsOf({ text: parsed.value, chips }));
+  return parsed?.ok === true && chips.length === 0
+    ? dataValue(parsed.value)
+    : textValue(partsOf(slot));
+}
+
+export const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+export function textOfValue(value: FormValue, mode: SlotMode): SlotText {
+  const shape = shapeOf(value);
+  if (shape.kind === 'empty') return NO_TEXT;
+  if (shape.kind === 'chip') return textOfParts([shape.chip]);
+  if (shape.kind !== 'text' && typeof value !== 'string')
+    return textOfParts([JSON.stringify(value)]);
+  const slot = textOfParts(shape.kind === 'text' ? shape.parts : [String(value)]);
+  const isQuoted = mode === 'value' && !isSame(valueOfText(slot, mode), textValue(partsOf(slot)));
+  return { ...slot, isQuoted };
+}
+
+export function spliced(slot: SlotText, [start, end]: Span, ...parts: TextPart[]): SlotText {
+  const [added, first] = [textOfParts(parts), chipsBefore(slot.text, start)];
+  const text = slot.text.slice(0, start) + added.text + slot.text.slice(end);
+  return {
+    text,
+    chips: slot.chips.toSpliced(first, chipsBefore(slot.text, end) - first, ...added.chips),
+    isQuoted: slot.isQuoted && end - start < slot.text.length,
+  };
+}
+
+/** A field behind a number would make a text of both: 900 and 40 would be sent as "90040". */
+export function isOneValue(text: string): boolean {
+  const parsed = parseJsonText(text.replace(/^"(.*)"$/su, '$1'));
+  return (
+    text.trim() === text && (parsed.ok ? typeof parsed.value !== 'string' : /^\d+$/u.test(text))
+  );
+}
+
+/**
+ * What a field replaces when it is dropped or clicked into the slot.
+ * @param aimed the selection, or the place under the pointer
+ * @param isSample the text came with a pasted command or pasted JSON
+ */
+export function spanForField(
+  { text, chips }: SlotText,
+  mode: SlotMode,
+  aimed: Span,
+  chip: Chip,
+  isSample: boolean,
+): Span {
+  if (mode === 'field' || text === CHIP || isSample || isOneValue(text)) return [0, text.length];
+  const secret = chips.findIndex((one) => '$token' in one);
+  if (!('$secret' in chip) || secret === -1 || aimed[0] !== aimed[1]) return aimed;
+  return [offsetOfChip(text, secret), offsetOfChip(text, secret) + 1];
+}
+
+/** A drop is seldom exact, so it goes to the end of the word that it hits. */
+export function endOfWord(text: string, offset: number): number {
+  if (offset === 0) return 0;
+  const isInWord = /[\p{L}\d.:_-]/u.test(text.charAt(offset - 1));
+  const rest = isInWord ? /^[\p{L}\d.:_-]*[/=]?/u.exec(text.slice(offset))?.[0] : '';
+  return offset + (rest?.length ?? 0);
+}
