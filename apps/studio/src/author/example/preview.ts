@@ -1,4 +1,5 @@
 /** What the example will do at each card. `play-example.ts` makes it. */
+import { ownMemberOf } from '@stormglass/core';
 import type { SlotPath } from '../../base/document/forms.ts';
 
 /** Stands for a value that the example does not know, alone or inside a text. No encoding changes it. */
@@ -8,6 +9,12 @@ export const isUnknown = (value: unknown): boolean =>
   typeof value === 'string' && value.includes(UNKNOWN);
 
 export const hasUnknown = (value: unknown): boolean => isUnknown(JSON.stringify(value));
+
+export const memberAt = (whole: unknown, names: readonly string[]): unknown =>
+  names.reduce((holder, name) => (isUnknown(holder) ? UNKNOWN : ownMemberOf(holder, name)), whole);
+
+/** The example's answer to a wait that nobody answers. */
+export const TIMED_OUT = 'q0timedout0q';
 
 /** Stands for a secret's value in a request. No encoding changes it. */
 export const secretMark = (name: string): string => `q0secret0${name}0terces0q`;
@@ -22,7 +29,7 @@ export const readable = (text: string): string =>
   text
     .replaceAll(`"${UNKNOWN}"`, '?')
     .replaceAll(UNKNOWN, '?')
-    .replaceAll(new RegExp(`${RUN_KEY}(?::[\\w-]+)?`, 'gu'), 'one for each run')
+    .replaceAll(new RegExp(`${RUN_KEY}(?:-[\\w-]+)?`, 'gu'), 'one for each run')
     .replaceAll(LINK, 'https://…/resume/…')
     .replaceAll(/q0secret0(.+?)0terces0q/gu, '$1');
 
@@ -76,8 +83,14 @@ export interface CardPreview {
   readonly ports: ReadonlyMap<string, unknown>;
   /** Of an *If*: each condition, also those after the one that decides. */
   readonly conditions?: readonly TestedCondition[] | undefined;
-  /** Of a *For each*: all items of its list, up to `ITEMS_MAX`. */
+  /** Of a *For each*: the first 300 items of its list. Its `deeds` are those of all of them. */
   readonly items?: readonly ItemPreview[] | undefined;
+  /** Of a *For each*: the length of its list, before the filter. */
+  readonly length?: number | undefined;
+  /** Of a *For each* without an item that stays: what its blocks would do with an unknown one. */
+  readonly standIn?: ItemPreview | undefined;
+  /** Of a *For each*: the place of the shown item among those that stay. */
+  readonly shown?: number | undefined;
   /** The ids of the outcomes that the example takes, or may take. */
   readonly taken: ReadonlySet<string>;
 }

@@ -2,7 +2,8 @@
 import type { DagNode, FunctionName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { BLOCK_STEMS } from '../../base/document/block-functions.ts';
-import { blockOfSource } from '../../base/document/block-versions.ts';
+import { blockOfSource, codeOfBlock } from '../../base/document/block-versions.ts';
+import { FORM_FUNCTIONS, type StoredBlock } from '../../base/document/forms.ts';
 import type { CalleeName } from '../../base/document/callees.ts';
 import { functionStoreOf, loadFunctions, loadSource } from '../../base/document/function-store.ts';
 import { blockNameOf, type CodeBlockId } from '../../base/picture/block-look.ts';
@@ -82,4 +83,21 @@ export async function functionAfterEdit(
   const source = (morePorts ? SOURCES_WITH_FIELDS[known.block] : undefined) ?? own;
   const stem = source === SOURCES[known.block] ? plain : withFields;
   return functionWith(backend, stem, source);
+}
+
+/** The functions with the code of these blocks, or the reason why one cannot be had. */
+export async function functionsOfBlocks(
+  backend: Backend,
+  blocks: readonly (StoredBlock | 'receive')[],
+) {
+  const names = new Map<string, FunctionName>();
+  for (const block of blocks) {
+    const found =
+      block === 'receive'
+        ? await functionWith(backend, BLOCK_STEMS.receive.plain, sourceOfCode(block))
+        : await functionWith(backend, FORM_FUNCTIONS[block], sourceOfCode(codeOfBlock(block)));
+    if (typeof found === 'string') return found;
+    names.set(block, found.function);
+  }
+  return (block: string): FunctionName => names.get(block) ?? block;
 }

@@ -1,5 +1,6 @@
 /** Draws a block's sentence. Its sizes are in em, so it takes the type of its place. */
 import { KeyRound, Lock } from 'lucide-react';
+import { chipId } from '../document/form-values.ts';
 import { filledText, type Part, partsText } from './parts.ts';
 import type { Row } from './ports.ts';
 import type { Look } from './looks.ts';
@@ -18,6 +19,12 @@ function PartView({ part }: { readonly part: Part }) {
   if (kind === 'words') return text;
   if (kind === 'verb') return <b>{text}</b>;
   if (kind === 'code') return <code>{text}</code>;
+  if (kind === 'empty')
+    return (
+      <span className={styles['chip']} data-kind="empty">
+        {text}
+      </span>
+    );
   if (part.kind !== 'field')
     return (
       <span className={styles['chip']} data-kind="code">
@@ -32,6 +39,7 @@ function PartView({ part }: { readonly part: Part }) {
     <span
       className={styles[filled === undefined ? 'chip' : 'filled']}
       data-kind={got === 'missing' ? 'missing' : (look?.tone ?? 'code')}
+      data-chip={part.chip && chipId(part.chip)}
       title={source === undefined ? text : `${text}, from ${source}`}
     >
       {filled === undefined && Icon && <Icon aria-hidden />}

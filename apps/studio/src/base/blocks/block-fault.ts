@@ -30,7 +30,8 @@ export function faultOf({ rows }: BlockSentence, thrown: Thrown | undefined): Fa
   const name = thrown?.code === BAD_FIELD ? thrown.cause?.message : undefined;
   const faults = rows.flatMap((row) =>
     row.parts.flatMap((part) =>
-      part.kind === 'field' && (name === undefined ? part.got === 'missing' : part.text === name)
+      part.kind === 'field' &&
+      (name === undefined ? part.got === 'missing' : (part.ref ?? part.text) === name)
         ? { row, isOfInput: part.look === undefined || part.look === LOOKS.receive }
         : [],
     ),

@@ -94,7 +94,7 @@ function plainCard(node: DagNode, drawn: Drawn): Bare {
   if (node.function === undefined)
     return { ...card, kind: node.dag === undefined ? 'wait' : 'dag', form: undefined };
   const [stored, block] = [storedFormOf(node), blockOf(node)];
-  if (stored !== undefined && !['row', 'count', 'parts', 'each'].includes(stored.block)) {
+  if (stored !== undefined && stored.block !== 'each') {
     const { from: _from, ...form } = stored;
     if (form.block !== 'row' && form.block !== 'count' && form.block !== 'parts')
       return { ...card, kind: form.block, form };

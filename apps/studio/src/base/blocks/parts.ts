@@ -1,5 +1,6 @@
 /** The words and chips that a block's sentence is made of. Pure. */
 import type { NodeId } from '@stormglass/core';
+import type { Chip } from '../document/form-values.ts';
 import { valueWithin } from '../text/short-value.ts';
 import type { Look } from './looks.ts';
 
@@ -7,6 +8,10 @@ import type { Look } from './looks.ts';
 export interface FieldChip {
   readonly kind: 'field';
   readonly text: string;
+  /** Absent in a released block. */
+  readonly chip?: Chip | undefined;
+  /** The name that an error of the block has for it, if that can differ from `text`. */
+  readonly ref?: string | undefined;
   /** Absent if the caller gives it. */
   readonly source: NodeId | undefined;
   /** That of its source. */
@@ -19,8 +24,11 @@ export interface FieldChip {
 
 export type Part =
   | FieldChip
-  /** `given` is a chip whose value the platform gives. */
-  | { readonly kind: 'verb' | 'words' | 'code' | 'secret' | 'given'; readonly text: string };
+  /** `given` is a chip whose value the platform gives, and `empty` a slot that is yet to be filled. */
+  | {
+      readonly kind: 'verb' | 'words' | 'code' | 'secret' | 'given' | 'empty';
+      readonly text: string;
+    };
 
 export const verb = (text: string): Part => ({ kind: 'verb', text });
 export const words = (text: string): Part => ({ kind: 'words', text });

@@ -52,7 +52,7 @@ const TEXT_PORTS = new Set(['key', 'url', 'method', 'headers']);
 const memberAt = (value: unknown, path: readonly string[]): unknown =>
   path.reduce((holder, name) => ownMemberOf(holder, name), value);
 
-function gotOf(json: string | undefined, path: readonly string[]): FieldChip['got'] {
+export function gotOf(json: string | undefined, path: readonly string[]): FieldChip['got'] {
   if (json === undefined || json === NOT_KEPT) return undefined;
   const value = memberAt(parseBeginning(json), path);
   if (value !== undefined) return { value };

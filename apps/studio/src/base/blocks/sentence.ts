@@ -1,29 +1,31 @@
 /**
  * A block as one sentence: its icon, words and chips. The canvas, a run's page, Step, the Lab, diffs, errors
- * and the search all get it from {@link sentenceOf}. A new kind of block is a row in `KINDS` and in `LOOKS`. Pure.
+ * and the search all get it from {@link sentenceOf}. `KINDS` has the released blocks, which have ports, and the wait. Pure.
  */
-import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
-import { blockOfSource } from '../document/block-versions.ts';
+import type { DagNode, NodeId } from '@stormglass/core';
 import { ttlText } from '../text/format-amount.ts';
-import { blockOf, type CodeBlockId } from '../document/block-functions.ts';
-import { code, type Part, partsText, verb, words } from './parts.ts';
-import { type Ports, portsOf, type Row } from './ports.ts';
+import { blockOf, type CodeBlockId, isBlockNode } from '../document/block-functions.ts';
+import { sourceName } from '../document/field-edges.ts';
+import { isFieldChip, originOf } from '../document/form-values.ts';
+import {
+  FROM_PORTS,
+  ITEM_PORT,
+  type StoredBlock,
+  type StoredForm,
+  storedFormOf,
+} from '../document/forms.ts';
+import { formWordsOf, type Got, lookOf } from './form-words.ts';
+import { code, words } from './parts.ts';
+import { gotOf, type Ports, portsOf, type Row } from './ports.ts';
+import { hasOwnCode, type Program } from './program.ts';
 import { type Look, LOOKS } from './looks.ts';
+import { saying, sayRequest, type Wording } from './wording.ts';
 
-export interface Program {
-  readonly nodes: readonly DagNode[];
-  readonly edges: readonly DagEdge[];
-  /** A function whose source is here counts as a block only if that is a block's. Others count by name. */
-  readonly functions?: readonly { readonly name: string; readonly source: string }[] | undefined;
-}
+export type { Program } from './program.ts';
+export { lookOf } from './form-words.ts';
 
-export type BlockKind = CodeBlockId | 'wait';
-
-interface Wording {
-  readonly parts: readonly Part[];
-  /** The verb and its subject, for little room. */
-  readonly brief: readonly Part[];
-}
+type PortKind = CodeBlockId | 'wait';
+export type BlockKind = PortKind | StoredBlock;
 
 export interface BlockSentence extends Wording {
   readonly kind: BlockKind;
@@ -38,43 +40,6 @@ interface Kind {
   readonly say: (ports: Ports, node: DagNode) => Wording;
   /** The name of its whole result. By default that is the node's. */
   readonly gives?: (ports: Ports) => string | undefined;
-}
-
-const CHIPS_MAX = 2;
-const ADDRESS_LENGTH_MAX = 28;
-
-function saying(name: string, subject: readonly Part[], ...rest: readonly Part[]): Wording {
-  const brief = [verb(name), words(' '), ...subject];
-  return { brief, parts: [...brief, ...rest] };
-}
-
-/** A URL without its scheme and its query, and the end of that from its last slash on. */
-function addressOf(url: readonly Part[]) {
-  const query = url.findIndex(({ kind, text }) => kind === 'code' && /[?#]/u.test(text));
-  const whole = url
-    .slice(0, query < 0 ? undefined : query + 1)
-    .map((part) =>
-      part.kind === 'code' ? code(part.text.replaceAll(/^\w+:\/\/|\/?[?#].*$/gsu, '')) : part,
-    );
-  const isNamed = ({ kind, text }: Part) => kind === 'code' && /\/[^/]/u.test(text);
-  const at = whole.findLastIndex(isNamed);
-  const last = whole[at]?.text.replace(/^.*(?=\/[^/])/su, '…');
-  return { whole, end: last === undefined ? whole : [code(last), ...whole.slice(at + 1)] };
-}
-
-function sayRequest(ports: Ports): Wording {
-  const method = ports.text('method');
-  const name = method.every(({ kind }) => kind === 'code') ? partsText(method) : 'Send';
-  const { whole, end } = addressOf(ports.text('url'));
-  const chips = [
-    ...ports.fields('url').filter((one) => !whole.some(({ text }) => text === one.text)),
-    ...ports.fields('body'),
-  ];
-  const shown = chips.slice(0, CHIPS_MAX).flatMap((chip) => [words(' '), chip]);
-  const more = chips.length > CHIPS_MAX ? [words(` +${chips.length - CHIPS_MAX}`)] : [];
-  const rest = chips.length === 0 ? [] : [words(' with'), ...shown, ...more];
-  const address = partsText(whole).length > ADDRESS_LENGTH_MAX ? end : whole;
-  return { brief: saying(name, end).brief, parts: saying(name, address, ...rest).parts };
 }
 
 function sayReceive(ports: Ports): Wording {
@@ -95,7 +60,7 @@ function sayWait(_ports: Ports, { id, wait = {} }: DagNode): Wording {
   };
 }
 
-const KINDS: Readonly<Record<BlockKind, Kind>> = {
+const KINDS: Readonly<Record<PortKind, Kind>> = {
   get: {
     labels: { key: 'Key' },
     say: (ports) => saying('Get', ports.text('key')),
@@ -112,32 +77,24 @@ const KINDS: Readonly<Record<BlockKind, Kind>> = {
   },
   request: {
     labels: { method: 'Method', url: 'URL', headers: 'Header', body: 'Body' },
-    say: sayRequest,
+    say: (ports) =>
+      sayRequest(
+        ports.text('method'),
+        ports.text('url'),
+        ports.fields('url'),
+        ports.fields('body'),
+      ),
   },
   receive: { labels: {}, say: sayReceive },
   wait: { labels: {}, say: sayWait },
 };
 
-const blocksOfSources = new WeakMap<object, CodeBlockId | undefined>();
-
-function codeBlockOf(node: DagNode, { functions }: Program): CodeBlockId | undefined {
-  const known = functions?.find(({ name }) => name === node.function);
-  if (known === undefined) return blockOf(node);
-  if (!blocksOfSources.has(known)) blocksOfSources.set(known, blockOfSource(known.source)?.block);
-  return blocksOfSources.get(known);
-}
-
 /** Among functions, a wait keeps its name as they do. */
-function kindOf(node: DagNode, program: Program): BlockKind | undefined {
-  if (node.wait === undefined) return codeBlockOf(node, program);
-  return program.nodes.some((one) => codeBlockOf(one, program) !== undefined) ? 'wait' : undefined;
-}
-
-/** The icon and the colour of any node, which the chips of its fields share. */
-export function lookOf(node: DagNode | undefined, program: Program): Look {
-  const kind = node?.wait === undefined ? node && kindOf(node, program) : 'wait';
-  if (kind !== undefined) return LOOKS[kind];
-  return node?.dag === undefined ? LOOKS.function : LOOKS.dag;
+function kindOf(node: DagNode, program: Program): PortKind | undefined {
+  if (node.wait === undefined) return hasOwnCode(node, program) ? undefined : blockOf(node);
+  return program.nodes.some((one) => isBlockNode(one) && !hasOwnCode(one, program))
+    ? 'wait'
+    : undefined;
 }
 
 function sourceOf(id: NodeId, program: Program) {
@@ -148,6 +105,30 @@ function sourceOf(id: NodeId, program: Program) {
   return { look: lookOf(node, program), name: name ?? id };
 }
 
+/** The values of a form's fields, from those of the ports `item` and `from1` to `from8`. */
+export const gotIn =
+  ({ from = [] }: StoredForm, values: Readonly<Record<string, string>> | undefined): Got =>
+  (chip) => {
+    if (!isFieldChip(chip) || chip.as !== undefined) return undefined;
+    const { node, isError, names } = originOf(chip);
+    const port =
+      node === undefined ? ITEM_PORT : FROM_PORTS[from.indexOf(sourceName(node, isError))];
+    const got = gotOf(values?.[port ?? ''], names);
+    return got === 'missing' && (chip.else !== undefined || chip.leaveOut) ? undefined : got;
+  };
+
+export function sentenceOfForm(form: StoredForm, program: Program, got?: Got): BlockSentence {
+  const { say, rowsOf } = formWordsOf(program, got);
+  return { kind: form.block, look: LOOKS[form.block], rows: rowsOf(form), ...say(form) };
+}
+
+/** `undefined` for a function and a sub-DAG. */
+export const sentenceOfCard = (
+  { form, node }: { readonly form: StoredForm | undefined; readonly node: DagNode },
+  program: Program,
+): BlockSentence | undefined =>
+  form === undefined ? sentenceOf(node, program) : sentenceOfForm(form, program);
+
 /**
  * `undefined` for a node with code of its own.
  * @param values the JSON texts that a run has called the node with, by port. The chips then hold values
@@ -157,6 +138,8 @@ export function sentenceOf(
   program: Program,
   values?: Readonly<Record<string, string>>,
 ): BlockSentence | undefined {
+  const form = hasOwnCode(node, program) ? undefined : storedFormOf(node);
+  if (form !== undefined) return sentenceOfForm(form, program, gotIn(form, values));
   const kind = kindOf(node, program);
   if (kind === undefined) return undefined;
   const { labels, say } = KINDS[kind];

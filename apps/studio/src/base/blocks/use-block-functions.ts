@@ -9,9 +9,11 @@ import {
   loadSource,
   useFunctions,
 } from '../document/function-store.ts';
-import { blockOf } from '../document/block-functions.ts';
+import { blockOf, stemOf } from '../document/block-functions.ts';
+import { FORM_FUNCTIONS } from '../document/forms.ts';
 
-const hasBlockName = (name: FunctionName): boolean => blockOf({ function: name }) !== undefined;
+const hasBlockName = (name: FunctionName): boolean =>
+  blockOf({ function: name }) !== undefined || Object.values(FORM_FUNCTIONS).includes(stemOf(name));
 
 /** The known sources of the functions that have a block's name, drafts first. */
 export const blockSourcesOf = ({ drafts, details }: Pick<FunctionState, 'drafts' | 'details'>) =>

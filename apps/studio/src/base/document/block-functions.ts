@@ -1,5 +1,6 @@
 /** Knows a block's node by the name of its function. Pure. */
 import type { DagNode } from '@stormglass/core';
+import { storedFormOf } from './forms.ts';
 
 export type CodeBlockId = 'get' | 'put' | 'add' | 'request' | 'receive';
 
@@ -23,10 +24,14 @@ export const isCodeBlock = (id: string | undefined): id is CodeBlockId =>
 
 export const stemOf = (name = ''): string => name.replace(/\d+$/u, '');
 
-/** A node looks like a block for as long as its function keeps the name that the block gave it. */
+/** The released blocks have a port for each value. A node looks like one for as long as its function keeps the name that the block gave it. */
 export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefined {
   const stem = stemOf(node.function);
   return Object.keys(BLOCK_STEMS)
     .filter(isCodeBlock)
     .find((id) => BLOCK_STEMS[id].plain === stem || BLOCK_STEMS[id].withFields === stem);
 }
+
+/** Of today's kind, with a form, or of a released one. */
+export const isBlockNode = (node: DagNode): boolean =>
+  blockOf(node) !== undefined || storedFormOf(node) !== undefined;

@@ -1,6 +1,10 @@
 /** Knows the code of every block that a release has stored, by its fingerprint. Pure. */
 import { hashOfText } from '@stormglass/core';
 import type { CodeBlockId } from './block-functions.ts';
+import { FORM_FUNCTIONS, isBlock, type StoredBlock } from './forms.ts';
+
+/** The file in `library/block-code` of a block with a form. */
+export const codeOfBlock = (block: StoredBlock) => `form-${block}` as const;
 
 /** The files in `library/block-code`. Each keeps its ports in all releases. */
 export const BLOCK_CODES = [
@@ -12,12 +16,13 @@ export const BLOCK_CODES = [
   'request',
   'plain-request',
   'receive',
+  ...Object.keys(FORM_FUNCTIONS).filter(isBlock).map(codeOfBlock),
 ] as const;
 
 export type BlockCode = (typeof BLOCK_CODES)[number];
 
 interface Versions {
-  readonly block: CodeBlockId;
+  readonly block: CodeBlockId | StoredBlock;
   /** Today's comes first. Those of releases stay for ever. */
   readonly fingerprints: readonly string[];
 }
@@ -28,9 +33,21 @@ const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
   put: { block: 'put', fingerprints: ['2m2x7yey84'] },
   'put-by-fields': { block: 'put', fingerprints: ['35qlxb7uw', '2mn6hh84ms'] },
   add: { block: 'add', fingerprints: ['2e8rbxm3hx', '2qo421nlt2'] },
-  request: { block: 'request', fingerprints: ['25xgc3af5s', '23azo9wws0'] },
-  'plain-request': { block: 'request', fingerprints: ['21ewkob6f3', '1yneoootr6'] },
+  request: { block: 'request', fingerprints: ['5y109t5bg', '23azo9wws0'] },
+  'plain-request': { block: 'request', fingerprints: ['25ocbyzuxa', '1yneoootr6'] },
   receive: { block: 'receive', fingerprints: ['24qatpo11t'] },
+  'form-get': { block: 'get', fingerprints: ['jtjdggyvd'] },
+  'form-put': { block: 'put', fingerprints: ['1j9glcjj7u'] },
+  'form-add': { block: 'add', fingerprints: ['2oog37lyym'] },
+  'form-make': { block: 'make', fingerprints: ['20758ijl4d'] },
+  'form-request': { block: 'request', fingerprints: ['rseo1a05i'] },
+  'form-if': { block: 'if', fingerprints: ['exhz8pk1n'] },
+  'form-each': { block: 'each', fingerprints: ['233d11haow'] },
+  'form-row': { block: 'row', fingerprints: ['pn9z1th1a'] },
+  'form-count': { block: 'count', fingerprints: ['12pjraodj0'] },
+  'form-respond': { block: 'respond', fingerprints: ['qp395zbv'] },
+  'form-resume': { block: 'resume', fingerprints: ['2eum63so1d'] },
+  'form-parts': { block: 'parts', fingerprints: ['gt8bqh3cw'] },
 };
 
 /** A checkout on Windows changes the line ends of a pulled folder. */
@@ -38,7 +55,7 @@ export const fingerprintOf = (source: string): string =>
   hashOfText(source.replaceAll('\r\n', '\n').trim()).toString(36);
 
 export interface KnownBlock {
-  readonly block: CodeBlockId;
+  readonly block: CodeBlockId | StoredBlock;
   readonly code: BlockCode;
   readonly isCurrent: boolean;
 }

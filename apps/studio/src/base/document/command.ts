@@ -7,6 +7,7 @@ import { moveNodes, type MoveNodes } from './commands/move-nodes.ts';
 import { remove, type Remove } from './commands/remove.ts';
 import { renameNode, type RenameNode } from './commands/rename-node.ts';
 import { setIntent, type SetIntent } from './commands/set-intent.ts';
+import { setLoose, type SetLoose } from './commands/set-loose.ts';
 import { setNote, type SetNote } from './commands/set-note.ts';
 import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
@@ -23,6 +24,7 @@ export type Command =
   | Remove
   | RenameNode
   | SetIntent
+  | SetLoose
   | SetNote
   | SetOptions
   | SetOutput
@@ -51,6 +53,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return renameNode(document, command);
     case 'set-intent':
       return setIntent(document, command);
+    case 'set-loose':
+      return setLoose(document, command);
     case 'set-note':
       return setNote(document, command);
     case 'set-options':

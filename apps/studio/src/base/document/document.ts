@@ -36,6 +36,8 @@ export interface DagDocument extends WithOutputs, DagSettings {
   readonly notes?: readonly Note[] | undefined;
   /** The marks that the author has called intended. */
   readonly intents?: readonly Intent[] | undefined;
+  /** The nodes that hang on no start while they have no line. Only a draft has any. */
+  readonly loose?: readonly NodeId[] | undefined;
   readonly triggers?: readonly TriggerChange[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;

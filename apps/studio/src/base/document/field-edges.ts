@@ -88,7 +88,8 @@ export class Precedence {
 }
 
 /** An entry of a form's `from`. */
-const sourceName = (node: NodeId, isError: boolean): string => (isError ? `${node}:error` : node);
+export const sourceName = (node: NodeId, isError: boolean): string =>
+  isError ? `${node}:error` : node;
 
 /** The nodes whose fields the form uses, as its `from` names them. A row's own blocks are none. */
 export function sourcesOf(form: StoredForm): string[] {

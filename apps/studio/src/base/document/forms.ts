@@ -127,7 +127,7 @@ const LISTS: Readonly<Partial<Record<StoredBlock, string>>> = {
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-const isBlock = (name: unknown): name is StoredBlock =>
+export const isBlock = (name: unknown): name is StoredBlock =>
   typeof name === 'string' && Object.hasOwn(SLOTS, name);
 
 /** A folder's file may have anything there. */

@@ -80,6 +80,8 @@ export function formOfReleased(
     // A form puts no field into a host, and has its headers as rows.
     const isLed = ['url', 'headers'].some((port) => linesInto(port).length > 0);
     if (typeof method !== 'string' || isLed || Array.isArray(headers)) throw new Unreadable();
+    const isBodyOpen = body === undefined && !['GET', 'HEAD'].includes(method);
+    if (isBodyOpen) throw new Unreadable();
     const isLine = linesInto('body').length > 0 && isChip(body) && isFieldChip(body);
     return {
       ...{ block: 'request', method, url: needed('url') },

@@ -1,17 +1,20 @@
 /**
- * Keeps a DAG's `respondWith` in step with its drawing. A block passes data on, so only code may give an
- * endpoint its response. Pure.
+ * Keeps a DAG's `respondWith` in step with its drawing. A block passes data on, so only a *Respond* or code
+ * may give an endpoint its response. Pure.
  */
-import { type DagNode, type DagShape, type NodeId, sinksOf } from '@stormglass/core';
-import { blockOf } from './block-functions.ts';
+import { type DagShape, type NodeId, sinksOf } from '@stormglass/core';
+import { isBlockNode } from './block-functions.ts';
 import type { Command } from './command.ts';
 import type { DagDocument } from './document.ts';
+import { storedFormOf } from './forms.ts';
 
-const looksLikeBlock = (node: DagNode): boolean => blockOf(node) !== undefined;
+const respondsOf = ({ nodes }: DagShape): NodeId[] =>
+  nodes.flatMap((node) => (storedFormOf(node)?.block === 'respond' ? node.id : []));
 
-/** The last functions and sub-DAGs; `undefined` for a DAG without blocks. */
-export function respondersOf(dag: DagShape, isBlock = looksLikeBlock): NodeId[] | undefined {
+/** The *Respond*s, else the last functions and sub-DAGs; `undefined` for a DAG without blocks. */
+export function respondersOf(dag: DagShape, isBlock = isBlockNode): NodeId[] | undefined {
   if (!dag.nodes.some(isBlock)) return undefined;
+  if (respondsOf(dag).length > 0) return respondsOf(dag);
   const sinks = new Set(sinksOf(dag));
   return dag.nodes.flatMap((node) =>
     sinks.has(node.id) && node.wait === undefined && !isBlock(node) ? [node.id] : [],
@@ -29,8 +32,10 @@ export function responderCommands(
 ): Command[] {
   if (after.nodes === before.nodes && after.edges === before.edges) return [];
   const { respondWith: listed } = after;
+  if (respondsOf(before).length + respondsOf(after).length > 0)
+    return [{ type: 'configure', respondWith: respondersOf(after) ?? null }];
   if (listed === undefined) {
-    const respondWith = before.nodes.some(looksLikeBlock) ? undefined : respondersOf(after);
+    const respondWith = before.nodes.some(isBlockNode) ? undefined : respondersOf(after);
     return respondWith === undefined ? [] : [{ type: 'configure', respondWith }];
   }
   const renamed = (id: NodeId): NodeId =>

@@ -14,6 +14,8 @@ export interface RunForm {
   readonly saved: ReadonlyMap<string, Texts>;
   /** The results of the nodes that a run shall not call, by {@link mockId}. */
   readonly mocks: Texts;
+  /** What the example takes a node to give, by {@link mockId}: pasted, tried, or a wait's answer. No run uses it. */
+  readonly answers: Texts;
   readonly continuesSession: boolean;
   readonly traces: boolean;
 }
@@ -22,6 +24,7 @@ export const EMPTY_FORM: RunForm = {
   texts: new Map(),
   saved: new Map(),
   mocks: new Map(),
+  answers: new Map(),
   continuesSession: false,
   traces: true,
 };
@@ -88,11 +91,12 @@ export function renameFields(
     for (const { to, text } of moves) texts.set(to, text);
     return texts;
   };
-  const { texts, saved, mocks } = formOf(dag);
-  if (texts.size + saved.size + mocks.size === 0) return;
+  const { texts, saved, mocks, answers } = formOf(dag);
+  if (texts.size + saved.size + mocks.size + answers.size === 0) return;
   changeForm(dag, {
     texts: moved(texts),
     mocks: moved(mocks),
+    answers: moved(answers),
     saved: new Map([...saved].map(([name, kept]) => [name, moved(kept)])),
   });
 }
@@ -118,6 +122,7 @@ function parseForm(stored: unknown): RunForm {
       entriesOf('saved' in stored && stored.saved).map(([name, kept]) => [name, textsOf(kept)]),
     ),
     mocks: textsOf('mocks' in stored && stored.mocks),
+    answers: textsOf('answers' in stored && stored.answers),
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,
     traces: !('traces' in stored) || stored.traces !== false,
   };

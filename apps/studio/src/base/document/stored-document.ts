@@ -72,6 +72,7 @@ const commandChecks: {
   'rename-node': (value) => isText(value['from']) && isText(value['to']),
   'set-intent': ({ kind, node, subject, isIntended }) =>
     isTexts([kind, node, subject]) && typeof isIntended === 'boolean',
+  'set-loose': ({ node, isLoose }) => isText(node) && typeof isLoose === 'boolean',
   'set-note': (note) => typeof note['id'] === 'number' && isText(note['text']) && isPlace(note),
   'set-options': ({ id, options, wait, function: name = id }) =>
     isRecord(options) &&
@@ -107,13 +108,17 @@ export function parseStored(text: string): StoredDocument | undefined {
     return undefined;
   }
   if (!isRecord(value) || value['format'] !== 1) return undefined;
-  const { base: baseBody, triggers, gestures, done, saved } = value;
+  const { base: baseBody, triggers, loose, gestures, done, saved } = value;
   const base = parseDocument(baseBody);
   if (base === undefined || !Array.isArray(gestures) || !gestures.every(isGesture))
     return undefined;
   if (typeof done !== 'number') return undefined;
   const changes = Array.isArray(triggers) && { triggers: triggers.filter(isTriggerChange) };
-  const history = restoreHistory({ ...base, ...changes }, gestures, done);
+  const history = restoreHistory(
+    { ...base, ...changes, ...(isTexts(loose) && { loose }) },
+    gestures,
+    done,
+  );
   if (!isRecord(saved) || typeof saved['version'] !== 'number')
     return { history, saved: undefined };
   const document = parseDocument(saved['document']);
@@ -126,6 +131,7 @@ export function printStored({ history, saved }: StoredDocument): string {
     format: 1,
     base: toDagBody(history.base),
     triggers: history.base.triggers,
+    loose: history.base.loose,
     gestures: history.gestures,
     done: history.done,
     ...(saved === undefined

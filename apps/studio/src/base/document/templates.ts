@@ -4,6 +4,7 @@
  */
 import type { DagNode } from '@stormglass/core';
 import * as z from 'zod';
+import { FORM_PORTS, takesForm } from './forms.ts';
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -57,11 +58,13 @@ export const takesTemplates = (parameters: readonly string[] = []): boolean =>
 export const isFieldPort = (port: string | undefined): boolean =>
   FIELD_PORTS.some((one) => one === port);
 
-/** The ports that a user fills. The studio fills those of templates. */
+/** The ports that a user fills. The studio fills those of forms and templates. */
 export const offeredPorts = (parameters: readonly string[]): readonly string[] =>
-  takesTemplates(parameters)
-    ? parameters.filter((port) => port !== TEMPLATES_PORT && !isFieldPort(port))
-    : parameters;
+  parameters.filter(
+    (port) =>
+      !(takesForm(parameters) && FORM_PORTS.includes(port)) &&
+      !(takesTemplates(parameters) && (port === TEMPLATES_PORT || isFieldPort(port))),
+  );
 
 /** By port. Only those count whose port still asks for its template. */
 export function templatesOf({

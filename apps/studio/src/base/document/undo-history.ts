@@ -4,7 +4,7 @@
  */
 import { applyGesture, type Command, type Gesture } from './command.ts';
 import type { DagDocument } from './document.ts';
-import { responderCommands } from './responders.ts';
+import { followingOf } from './following.ts';
 
 export const GESTURES_MAX = 1_000;
 
@@ -88,9 +88,8 @@ export function perform(history: UndoHistory, { label, commands }: Gesture): Und
   const drawn = applyGesture(before, { label, commands });
   if (drawn === before) return history;
   // As commands of the log, so that a log of an earlier release replays as it was.
-  const following = responderCommands(before, drawn, commands);
+  const { commands: following, document: after } = followingOf(before, drawn, commands);
   const gesture = { label, commands: [...commands, ...following] };
-  const after = applyGesture(drawn, { label, commands: following });
   const gestures = [...history.gestures.slice(0, history.done), gesture];
   const documents = [...history.documents.slice(0, history.done + 1), after];
   const surplus = gestures.length - GESTURES_MAX;

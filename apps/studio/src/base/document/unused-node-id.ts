@@ -3,11 +3,21 @@
  */
 import type { NodeId } from '@stormglass/core';
 import type { DagDocument } from './document.ts';
+import { storedFormOf } from './forms.ts';
 
 const ID_LENGTH_MAX = 64;
 
+/** Those of the nodes, and of the blocks in boxes. */
+export const takenIds = ({ nodes }: Pick<DagDocument, 'nodes'>): ReadonlySet<NodeId> =>
+  new Set(
+    nodes.flatMap((node) => {
+      const form = storedFormOf(node);
+      return [node, ...(form?.block === 'row' ? form.row : [])].map(({ id }) => id);
+    }),
+  );
+
 export function unusedNodeId(document: DagDocument, base: string): NodeId {
-  const taken = new Set(document.nodes.map((node) => node.id));
+  const taken = takenIds(document);
   if (!taken.has(base)) return base;
   for (let count = 2; ; count++) {
     const suffix = String(count);

@@ -1,5 +1,6 @@
 /** The block *HTTP request*. */
 import type { Cloud } from './block-cloud.ts';
+import { headersOf } from './headers-of.ts';
 import { send } from './send.ts';
 import { inHeader, inTextOfBody, inUrl } from './in-request.ts';
 import { filler, type Templates } from './filler.ts';
@@ -23,17 +24,3 @@ export default (
   const content = fill('body', body, isText ? inTextOfBody(sent) : undefined);
   return send(String(fill('url', url, inUrl)), method, sent, content, cloud);
 };
-
-// "Authorization: Basic user:password" is encoded here, so that either part can be a secret.
-function headersOf(given: unknown): Headers {
-  const pairs: [string, unknown][] = Array.isArray(given) ? given : Object.entries(given ?? {});
-  const headers = new Headers();
-  for (const [name, value] of pairs) {
-    const [, user] = /^authorization: basic (.*:.*)$/iu.exec(`${name}: ${String(value)}`) ?? [];
-    headers.append(name, user === undefined ? String(value) : `Basic ${base64Of(user)}`);
-  }
-  return headers;
-}
-
-const base64Of = (text: string): string =>
-  btoa(String.fromCharCode(...new TextEncoder().encode(text)));

@@ -2,17 +2,23 @@
 import { parseExactJson, textOfBody } from '@stormglass/core';
 import type { Cloud } from './block-cloud.ts';
 
+export type Sender = (
+  url: string,
+  request: { method: string; headers: Headers; body: BodyInit | null },
+) => Promise<Response>;
+
 export async function send(
   url: string,
   method: string,
   headers: Headers,
   value: unknown,
-  cloud: Cloud,
+  cloud: Pick<Cloud, 'invocation'>,
+  sender: Sender = fetch,
 ): Promise<unknown> {
   // A repeated call has the same key, so that a service can act only once.
   if (!headers.has('idempotency-key')) headers.set('idempotency-key', cloud.invocation.key);
   const body = value === undefined ? null : bodyOf(value, headers);
-  const response = await fetch(url, { method, headers, body });
+  const response = await sender(url, { method, headers, body });
   const type = response.headers.get('content-type') ?? '';
   const bytes = new Uint8Array(await response.arrayBuffer());
   const text = textOfBody(bytes, type, TextDecoder)?.replace(/^\uFEFF/u, '');

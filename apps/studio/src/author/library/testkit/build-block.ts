@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { format } from 'oxfmt';
+import { FROM_PORTS } from '../../../base/document/forms.ts';
 
 const CODE = new URL('../block-code/', import.meta.url);
 const CORE = new URL(import.meta.resolve('@stormglass/core'));
@@ -31,9 +32,24 @@ function importsOf(text: string, file: URL): URL[] {
   );
 }
 
+/** All blocks with a form begin alike, and their file only has the function that this calls. */
+function entryOf(code: string): string[] {
+  const [, first, rest] = /^form-(.)(.*)$/u.exec(code) ?? [];
+  if (first === undefined) return [];
+  const play = `play${first.toUpperCase()}${rest}`;
+  const ports = FROM_PORTS.map((port) => `${port} = undefined`).join(', ');
+  const sources = `[${FROM_PORTS.join(', ')}]`;
+  return code === 'form-parts'
+    ? [`export default (form = {}, request) => ${play}(form, request)\n`]
+    : [
+        `export default (form = {}, item = undefined, ${ports}, cloud) => ${play}(form, scopeOf(form, item, ${sources}, cloud))\n`,
+      ];
+}
+
 export async function buildBlock(code: string): Promise<string> {
   const files = new Set([new URL(`${code}.ts`, CODE).href]);
-  const texts: string[] = [];
+  const texts = entryOf(code);
+  if (texts.join().includes('scopeOf')) files.add(new URL('scope.ts', CODE).href);
   for (const file of files) {
     const typed = readFileSync(new URL(file), 'utf8');
     const text = stripTypeScriptTypes(typed.replace(FILE_COMMENT, '').replaceAll(TYPE_COMMENT, ''));

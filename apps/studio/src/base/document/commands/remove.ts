@@ -30,6 +30,7 @@ export function remove(document: DagDocument, command: Remove): DagDocument {
         ({ node, subject }) => !nodes.has(node) && !nodes.has(subject),
       ),
     }),
+    ...(document.loose && { loose: document.loose.filter((id) => !nodes.has(id)) }),
     places: new Map([...document.places].filter(([id]) => !nodes.has(id))),
   };
 }

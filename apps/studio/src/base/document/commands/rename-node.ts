@@ -3,6 +3,7 @@
  */
 import type { NodeId } from '@stormglass/core';
 import type { DagDocument } from '../document.ts';
+import { withRenamedChips } from '../form-renames.ts';
 
 export interface RenameNode {
   readonly type: 'rename-node';
@@ -10,13 +11,15 @@ export interface RenameNode {
   readonly to: NodeId;
 }
 
-/** Gives a node another id, in its edges and place too. A name that is taken changes nothing. */
+/** Gives a node another id, in its edges, its place and others' chips too. A name that is taken changes nothing. */
 export function renameNode(document: DagDocument, { from, to }: RenameNode): DagDocument {
   if (from === to || !document.places.has(from) || document.places.has(to)) return document;
   const named = (id: NodeId) => (id === from ? to : id);
   return {
     ...document,
-    nodes: document.nodes.map((node) => (node.id === from ? { ...node, id: to } : node)),
+    nodes: document.nodes.map((node) =>
+      withRenamedChips(node.id === from ? { ...node, id: to } : node, named),
+    ),
     edges: document.edges.map((edge) =>
       edge.from === from || edge.to === from
         ? { ...edge, from: named(edge.from), to: named(edge.to) }
@@ -32,6 +35,7 @@ export function renameNode(document: DagDocument, { from, to }: RenameNode): Dag
         subject: named(one.subject),
       })),
     }),
+    ...(document.loose && { loose: document.loose.map(named) }),
     places: new Map([...document.places].map(([id, place]) => [named(id), place])),
   };
 }

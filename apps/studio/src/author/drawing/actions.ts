@@ -1,0 +1,251 @@
+/**
+ * The edits of the open drawing, each one step of undo. Those with a block may have to wait for its function.
+ * All answer with the reason if they are refused.
+ */
+import type { NodeId, NodePlace } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import type { CalleeName } from '../../base/document/callees.ts';
+import type { Command, Gesture } from '../../base/document/command.ts';
+import { amendGesture, documentStore, performGesture } from '../../base/document/document-store.ts';
+import { optionsOf } from '../../base/document/document.ts';
+import { type FieldChip, isChip } from '../../base/document/form-values.ts';
+import type { Form, FormBlock, StoredBlock } from '../../base/document/forms.ts';
+import { fieldId, renameFields } from '../../base/document/run-form-store.ts';
+import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { unusedNodeId } from '../../base/document/unused-node-id.ts';
+import { whileBusy } from '../../base/ui/busy.ts';
+import { getPreview } from '../example/example-store.ts';
+import { valueOfChip } from '../example/fields.ts';
+import {
+  addCommands,
+  type NewCard,
+  receiverCommands,
+  removeCardCommands,
+  renameCommands,
+  type Where,
+} from './card-edits.ts';
+import { betterNameOf } from './card-names.ts';
+import { BLANK_FORMS, eachKeyOf, firstFormOf } from './first-forms.ts';
+import { formCommands, type FunctionOfBlock, portFieldCommands, usesParts } from './form-edits.ts';
+import { connectCommands, type Edit, removeLineCommands, type WayOut } from './line-edits.ts';
+import type { Sketch } from './sketch.ts';
+import { getSketch } from './use-drawing.ts';
+
+export type Refusal = string | undefined;
+
+let typing: { readonly key: string; readonly gesture: Gesture | undefined } | undefined;
+
+/** The gesture that undo would take back, unless there is one to redo. */
+function lastGesture(): Gesture | undefined {
+  const { gestures, done } = documentStore.getState().history;
+  return done === gestures.length ? gestures.at(-1) : undefined;
+}
+
+/**
+ * @param mergeKey edits in a row with the same key, such as the keystrokes in one slot, are one step of undo
+ */
+export function edit(
+  backend: Backend,
+  label: string,
+  make: (sketch: Sketch) => Edit,
+  mergeKey?: string,
+): Refusal {
+  const last = lastGesture();
+  const isMerged = last !== undefined && typing?.gesture === last && typing.key === mergeKey;
+  const { documents, done } = documentStore.getState().history;
+  const commands = make(getSketch(backend, documents[done - Number(isMerged)]));
+  if (typeof commands === 'string') return commands;
+  (isMerged ? amendGesture : performGesture)(label, ...commands);
+  const gesture = lastGesture();
+  typing = mergeKey === undefined || gesture === last ? undefined : { key: mergeKey, gesture };
+  return undefined;
+}
+
+const NO_FUNCTIONS: FunctionOfBlock = (block) => block;
+let waiting: Promise<unknown> | undefined;
+
+/** Edits that wait for functions keep their order, also with those that need none. */
+function withFunctions<T>(
+  backend: Backend,
+  blocks: readonly (StoredBlock | 'receive')[],
+  act: (functionOf: FunctionOfBlock) => T | string,
+): Promise<T | string> {
+  if (blocks.length === 0 && waiting === undefined) return Promise.resolve(act(NO_FUNCTIONS));
+  const { name } = documentStore.getState();
+  const before = waiting;
+  const done = (async () => {
+    await before?.catch(() => undefined);
+    const { functionsOfBlocks } = await import('../library/code-blocks.ts');
+    const found = await functionsOfBlocks(backend, blocks);
+    if (documentStore.getState().name !== name) return `${name} is no longer open.`;
+    return typeof found === 'string' ? found : act(found);
+  })().finally(() => {
+    if (waiting === done) waiting = undefined;
+  });
+  waiting = done;
+  return whileBusy(done);
+}
+
+/** Distinct ids in the example's list tell a box's items apart. */
+function eachKeyCommands(sketch: Sketch, id: NodeId, form: Form): Command[] {
+  const card = sketch.card(id);
+  if (form.block !== 'each' || card?.form?.block !== 'each' || card.form.list === form.list)
+    return [];
+  const eachKey = isChip(form.list)
+    ? eachKeyOf(valueOfChip(sketch, getPreview(), form.list))
+    : undefined;
+  return [{ type: 'set-options', id: card.node.id, options: { ...optionsOf(card.node), eachKey } }];
+}
+
+function withEachKey(sketch: Sketch, id: NodeId, form: Form, functionOf: FunctionOfBlock): Edit {
+  const commands = formCommands(sketch, id, form, functionOf);
+  return typeof commands === 'string'
+    ? commands
+    : [...commands, ...eachKeyCommands(sketch, id, form)];
+}
+
+/**
+ * Adds a card, and selects it. A block without a form begins with what the cards before it propose.
+ * @param further commands of the same step, such as those that move other cards aside
+ */
+export function addCard(
+  backend: Backend,
+  what: { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName,
+  where: Where,
+  place: NodePlace,
+  further: (sketch: Sketch, id: NodeId) => readonly Command[] = () => [],
+): Promise<{ readonly id: NodeId } | string> {
+  const card: NewCard = 'block' in what ? { form: what.form ?? BLANK_FORMS[what.block] } : what;
+  const isInBox =
+    where.kind === 'box' ||
+    (where.kind === 'after' && getSketch(backend).card(where.from)?.box !== undefined);
+  const block = isInBox ? undefined : card.form?.block;
+  const blocks =
+    block === 'each' ? ([block, 'row', 'count'] as const) : block === undefined ? [] : [block];
+  return withFunctions(backend, blocks, (functionOf) => {
+    const sketch = getSketch(backend);
+    const added = addCommands(sketch, card, where, place, functionOf);
+    if (typeof added === 'string') return added;
+    const { id, commands } = added;
+    const after = sketch.after(commands);
+    const first =
+      'block' in what && what.form === undefined ? firstFormOf(after, getPreview(), id) : undefined;
+    const filled = first === undefined ? [] : withEachKey(after, id, first, functionOf);
+    performGesture(
+      `Add ${id}`,
+      ...commands,
+      ...(typeof filled === 'string' ? [] : filled),
+      ...further(after, id),
+    );
+    selectNode(id);
+    return { id };
+  });
+}
+
+/** Takes effect at once, unless the edit needs a function that the DAG does not have yet. */
+export function changeForm(
+  backend: Backend,
+  id: NodeId,
+  form: Form,
+  mergeKey?: string,
+): Promise<Refusal> {
+  const sketch = getSketch(backend);
+  const key = mergeKey && `${id} ${mergeKey}`;
+  // A merged edit is made anew from the document before it, where the block may still be the released one.
+  const { documents, done } = documentStore.getState().history;
+  const isMerged = typing !== undefined && typing.key === key;
+  const sketches = isMerged ? [sketch, getSketch(backend, documents[done - 1])] : [sketch];
+  const blocks = [
+    ...(sketches.some((one) => one.card(id)?.isReleased) ? [form.block] : []),
+    ...(usesParts(form) && sketches.some(({ drawing }) => drawing.start.parts === undefined)
+      ? (['parts'] as const)
+      : []),
+  ];
+  return withFunctions(backend, blocks, (functionOf) =>
+    edit(backend, `Change ${id}`, (now) => withEachKey(now, id, form, functionOf), key),
+  );
+}
+
+export const connect = (backend: Backend, way: WayOut, to: string, port?: string): Refusal =>
+  edit(backend, `Connect ${to}`, (sketch) => connectCommands(sketch, way, to, port));
+
+/** With `undefined`, takes the field out of the port. */
+export const setPortField = (
+  backend: Backend,
+  id: NodeId,
+  port: string,
+  chip: FieldChip | undefined,
+): Refusal =>
+  edit(backend, `Change ${port} of ${id}`, (sketch) => portFieldCommands(sketch, id, port, chip));
+
+/** Deletes lines by their keys, and cards, whose lines are joined. */
+export function removeCards(
+  backend: Backend,
+  label: string,
+  ids: ReadonlySet<string>,
+  lines: ReadonlySet<string>,
+): Promise<Refusal> {
+  const cards = [...ids].flatMap((id) => getSketch(backend).card(id) ?? []);
+  const emptiesBox = cards.some(({ box, form }) => box !== undefined && form === undefined);
+  return withFunctions(backend, emptiesBox ? ['row'] : [], (functionOf) =>
+    edit(backend, label, (sketch) => {
+      const cut = removeLineCommands(sketch, lines);
+      return [...cut, ...removeCardCommands(sketch.after(cut), ids, functionOf)];
+    }),
+  );
+}
+
+/** The document follows the renames of nodes by itself, but a block in a box is none. */
+function followInner(backend: Backend, from: NodeId, to: NodeId): void {
+  if (getSketch(backend).card(to)?.box !== undefined)
+    renameFields(documentStore.getState().name, (node, port) =>
+      fieldId(node === from ? to : node, port),
+    );
+  if (selectionStore.getState().selectedNode === from) selectNode(to);
+}
+
+export function renameCard(backend: Backend, from: NodeId, to: string): Refusal {
+  const refusal = edit(backend, `Rename ${from}`, (sketch) => renameCommands(sketch, from, to));
+  if (refusal === undefined) followInner(backend, from, to);
+  return refusal;
+}
+
+/**
+ * Names the new blocks after their forms, as a part of the last step. A name that changed with each keystroke
+ * would take the focus away, so the selected card is left out unless `all` is set. A published one keeps its name.
+ */
+export function settleNames(backend: Backend, { all = false } = {}): void {
+  const { saved } = documentStore.getState();
+  const published = saved && getSketch(backend, saved.document).drawing.cardById;
+  for (const card of getSketch(backend).drawing.cardById.values()) {
+    const [last, better] = [lastGesture(), betterNameOf(card)];
+    const isSelected = selectionStore.getState().nodes.has(card.id) && !all;
+    if (
+      last === undefined ||
+      better === undefined ||
+      isSelected ||
+      published?.has(card.id) === true
+    )
+      continue;
+    const sketch = getSketch(backend);
+    const name = unusedNodeId(sketch.document, better);
+    const commands = renameCommands(sketch, card.id, name);
+    if (typeof commands === 'string') continue;
+    amendGesture(last.label, ...last.commands, ...commands);
+    followInner(backend, card.id, name);
+  }
+}
+
+/**
+ * Gives the start the fields of a request. `place` is where the start is drawn.
+ * @param further commands of the same step, such as the one that adds an endpoint
+ */
+export const addReceiver = (
+  backend: Backend,
+  label: string,
+  place: NodePlace,
+  ...further: readonly Command[]
+): Promise<Refusal> =>
+  withFunctions(backend, ['receive'], (functionOf) =>
+    edit(backend, label, (sketch) => [...receiverCommands(sketch, place, functionOf), ...further]),
+  );

@@ -1,0 +1,225 @@
+/** What is amber or grey in a drawing. *Run* and *Publish…* only lead there while there is any. Pure. */
+import { NEVER } from '@stormglass/core';
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { calleeKey } from '../../base/document/callees.ts';
+import type { DagDocument } from '../../base/document/document.ts';
+import { type Chip, isFieldChip, leavesOf, originOf } from '../../base/document/form-values.ts';
+import { type Form, type SlotPath, slotsOf, storedFormOf } from '../../base/document/forms.ts';
+import { joinOf } from './join.ts';
+import type { Sketch } from './sketch.ts';
+
+export interface Fault {
+  readonly card: string;
+  readonly kind:
+    | 'grey'
+    | 'empty'
+    | 'token'
+    | 'chip'
+    | 'or-else'
+    | 'outcome'
+    | 'join'
+    | 'responses'
+    | 'row';
+  /** For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if only the canvas mends it. */
+  readonly row: string | undefined;
+  /** What is wrong, and what to do. Backticks stand around names. */
+  readonly headline: readonly [what: string, advice: string];
+  readonly chip?: Chip | undefined;
+}
+
+type Found = Omit<Fault, 'card'>;
+
+const MISSING = 'One value is missing.';
+
+function askFor({ block }: Form, [slot = '', ...path]: SlotPath): string {
+  if (slot === 'conditions') return 'Complete the condition.';
+  if (path.length > 0) return `Fill in the row \`${path.join('.')}\`.`;
+  const advice = new Map([
+    ['key', `Say which key to ${block}.`],
+    ['url', 'Say where to send the request.'],
+    ['list', 'Say which list to go through.'],
+    ['name', 'Say which run to resume.'],
+    ['value', block === 'put' ? 'Say what to put.' : 'Say what the value is.'],
+  ]);
+  return advice.get(slot) ?? `Fill in the ${slot}.`;
+}
+
+/** Why the chip cannot be filled in, if it cannot. */
+function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found | undefined {
+  const { drawing, program } = sketch;
+  const [name, row] = [`\`${chipNameOf(chip, program).name}\``, at.join('.')];
+  const lost = (advice: string): Found => ({
+    kind: 'chip',
+    row,
+    chip,
+    headline: [`The field ${name} cannot come.`, advice],
+  });
+  if ('$token' in chip)
+    return {
+      kind: 'token',
+      row,
+      chip,
+      headline: ['This may be a token.', 'Say whether to keep it as a secret.'],
+    };
+  if ('$link' in chip)
+    return sketch.card(chip.$link)?.kind === 'wait' ? undefined : lost('Its wait is gone.');
+  if (!isFieldChip(chip)) return undefined;
+  const { node, isError } = originOf(chip);
+  if (node === undefined)
+    return card.box !== undefined || (at[0] === 'conditions' && card.kind === 'each')
+      ? undefined
+      : lost('Only a For each has an item.');
+  const ids = sketch.card(card.box)?.row.map(({ id }) => id) ?? [];
+  if (ids.includes(node))
+    return ids.indexOf(node) < ids.indexOf(card.id)
+      ? undefined
+      : lost(`${node} comes later in the box.`);
+  if (!drawing.ownerOf.has(node)) return lost('Its source is gone. Choose another field.');
+  if (!card.isReached) return undefined;
+  if (drawing.precedence.edgeOfField(node, isError, card.entry) === undefined)
+    return lost(`${node} does not come before ${card.id}${isError ? ' by Failed' : ''}.`);
+  const { form } = card;
+  const asksEmpty =
+    form !== undefined &&
+    'conditions' in form &&
+    form.conditions[Number(at[1])]?.test.endsWith('empty') === true;
+  const isCovered = chip.else !== undefined || chip.leaveOut === true || asksEmpty;
+  return !isCovered && sketch.mayLack(card.entry, node, isError)
+    ? {
+        kind: 'or-else',
+        row,
+        chip,
+        headline: [`The field ${name} may be missing.`, 'Say what to take then.'],
+      }
+    : undefined;
+}
+
+function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
+  const empty = (row: string, advice: string): Found => ({
+    kind: 'empty',
+    row,
+    headline: [MISSING, advice],
+  });
+  const unset = [
+    form.block === 'resume' && form.dag === '' && empty('dag', 'Say whose run to resume.'),
+    form.block === 'resume' && form.wait === '' && empty('wait', 'Say which wait to answer.'),
+    form.block === 'if' && form.conditions.length === 0 && empty('conditions', 'Add a condition.'),
+  ].filter((one) => one !== false);
+  const found = slotsOf(form).flatMap(({ value, at: slot }) =>
+    [...leavesOf(value, slot)].flatMap(({ shape, at }) => {
+      const isBlank = value === '' && ['key', 'url', 'name'].includes(at.join());
+      if (shape.kind === 'empty' || isBlank) return empty(at.join('.'), askFor(form, at));
+      return (shape.kind === 'chip' && chipFault(sketch, card, shape.chip, at)) || [];
+    }),
+  );
+  return [...unset, ...found];
+}
+
+/** A released block whose needed port has lost its value would take it from the caller. */
+function openPortFaults(
+  { document, callees }: Sketch,
+  { node, kind }: Card,
+  published: DagDocument | undefined,
+): Found[] {
+  if (['function', 'dag', 'wait'].includes(kind)) return [];
+  const isOpen = ({ nodes, edges }: DagDocument, port: string) =>
+    nodes.some(({ id, arguments: fixed }) => id === node.id && fixed?.[port] === undefined) &&
+    edges.every(({ to, parameter }) => to !== node.id || parameter !== port);
+  const { parameters = [], optional = [] } = callees?.get(calleeKey(node)) ?? {};
+  return parameters
+    .filter((port) => !optional.includes(port) || port === 'body')
+    .filter(
+      (port) =>
+        published !== undefined &&
+        published.places.has(node.id) &&
+        isOpen(document, port) &&
+        !isOpen(published, port),
+    )
+    .map((port) => ({
+      kind: 'empty',
+      row: `port:${port}`,
+      headline: [MISSING, `Give ${node.id} its \`${port}\`.`],
+    }));
+}
+
+function rivalOf({ drawing, possible }: Sketch, card: Card): Card | undefined {
+  const responds = drawing.cards.filter(({ kind, isReached }) => kind === 'respond' && isReached);
+  return responds
+    .slice(0, Math.max(0, responds.indexOf(card)))
+    .find(({ id }) => possible.formulas.and(possible.runs(id), possible.runs(card.id)) !== NEVER);
+}
+
+function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefined): Found[] {
+  const { id, form, outcomes } = card;
+  const { lines } = sketch.drawing;
+  const isFirstGrey =
+    !card.isReached && card.box === undefined && lines.every(({ to }) => to !== id);
+  // The DAGs of earlier releases have run as they are.
+  const hasForms = sketch.document.nodes.some((node) => storedFormOf(node) !== undefined);
+  const join = hasForms && card.isReached ? joinOf(sketch, card) : undefined;
+  const rival = card.kind === 'respond' ? rivalOf(sketch, card) : undefined;
+  const named = (source: string) => (source === START ? 'the start' : source);
+  const found: readonly (Found | false)[] = [
+    isFirstGrey && {
+      kind: 'grey',
+      row: undefined,
+      headline: [`Nothing leads to ${id}.`, 'Draw a line to it, or delete it.'],
+    },
+    ...(form === undefined
+      ? openPortFaults(sketch, card, published)
+      : card.isReleased
+        ? []
+        : formFaults(sketch, card, form)),
+    card.kind === 'each' &&
+      card.row.length === 0 && {
+        kind: 'row',
+        row: undefined,
+        headline: ['The For each is empty.', 'Add a block to its box.'],
+      },
+    join !== undefined &&
+      join.chosen === undefined && {
+        kind: 'join',
+        row: 'join',
+        headline: [
+          `Several lines lead to ${id}.`,
+          `Say whether it needs all of ${join.sources.map(named).join(', ')}.`,
+        ],
+      },
+    rival !== undefined && {
+      kind: 'responses',
+      row: undefined,
+      headline: ['A run responds only once.', `${rival.id} and ${id} can both run.`],
+    },
+    ...outcomes.map(
+      ({ id: outcome, label, isOpen, end }): Found | false =>
+        isOpen && {
+          kind: 'outcome',
+          row: `outcome:${outcome}`,
+          headline: [
+            `${label} of ${id} has no line.`,
+            `Draw one, or click it if it ${end === 'ignored' ? 'may be ignored' : 'ends there'}.`,
+          ],
+        },
+    ),
+  ];
+  return found.filter((one) => one !== false);
+}
+
+const known = new WeakMap<
+  Sketch,
+  { readonly published: unknown; readonly faults: readonly Fault[] }
+>();
+
+/** In the order of the cards, and those of outcomes last, since they are open for as long as one draws on. */
+export function faultsOf(sketch: Sketch, published?: DagDocument): readonly Fault[] {
+  const before = known.get(sketch);
+  if (before !== undefined && before.published === published) return before.faults;
+  const faults = [...sketch.drawing.cardById.values()]
+    .flatMap((card) =>
+      cardFaults(sketch, card, published).map((one) => ({ ...one, card: card.id })),
+    )
+    .toSorted((a, b) => Number(a.kind === 'outcome') - Number(b.kind === 'outcome'));
+  known.set(sketch, { published, faults });
+  return faults;
+}

@@ -1,0 +1,83 @@
+/** The form with which a block begins. Pure. */
+import { START } from '../../base/blocks/drawing.ts';
+import {
+  EMPTY,
+  type FormValue,
+  isChip,
+  isFieldChip,
+  originOf,
+} from '../../base/document/form-values.ts';
+import type { Form, FormBlock, FormOf } from '../../base/document/forms.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { chipFor, fieldGroupsOf } from '../example/fields.ts';
+import type { Preview } from '../example/preview.ts';
+import type { Sketch } from './sketch.ts';
+
+export const BLANK_FORMS: { readonly [Block in FormBlock]: Form & FormOf<Block> } = {
+  get: { block: 'get', key: EMPTY },
+  put: { block: 'put', key: EMPTY, value: EMPTY },
+  add: { block: 'add', number: EMPTY, amount: 1 },
+  make: { block: 'make', name: 'value', value: EMPTY },
+  request: { block: 'request', method: 'POST', url: EMPTY },
+  if: { block: 'if', match: 'all', conditions: [{ left: EMPTY, test: 'is', right: EMPTY }] },
+  each: { block: 'each', list: EMPTY, match: 'all', conditions: [] },
+  respond: { block: 'respond', status: 200 },
+  resume: { block: 'resume', dag: '', name: EMPTY, wait: '', answer: { ok: true } },
+};
+
+const GIVERS = new Set(['get', 'add', 'make', 'function', 'dag']);
+
+/** The nearest card on each way to this one that gives a value, or else the start. */
+function nearestGivers(sketch: Sketch, id: string): ReadonlySet<string> {
+  const row = sketch.card(sketch.card(id)?.box)?.row;
+  if (row !== undefined) {
+    const before = row.slice(
+      0,
+      row.findIndex((one) => one.id === id),
+    );
+    return new Set([before.findLast(({ kind }) => GIVERS.has(kind))?.id ?? 'item']);
+  }
+  const [seen, found] = [new Set([id]), new Set<string>()];
+  for (const one of seen)
+    for (const { from } of sketch.drawing.lines.filter(({ to }) => to === one))
+      (from === START || GIVERS.has(sketch.card(from)?.kind ?? '') ? found : seen).add(from);
+  return found;
+}
+
+/** The field `id` of a list whose items all have their own. */
+export function eachKeyOf(list: unknown): string | undefined {
+  const ids = Array.isArray(list)
+    ? list.map((item) => (isRecord(item) ? item['id'] : undefined))
+    : [];
+  const isId = (id: unknown) => typeof id === 'string' || typeof id === 'number';
+  return ids.length > 0 && ids.every(isId) && new Set(ids.map(String)).size === ids.length
+    ? 'id'
+    : undefined;
+}
+
+/** What the cards before a new block propose for it. With two that could be meant, it stays empty. */
+export function firstFormOf(sketch: Sketch, preview: Preview, id: string): Form | undefined {
+  const form = sketch.card(id)?.form;
+  const groups = fieldGroupsOf(sketch, preview, id).filter(({ isUsable }) => isUsable);
+  if (form?.block === 'each') {
+    const list = groups.flatMap(({ fields }) => fields).find(({ value }) => Array.isArray(value));
+    return list && { ...form, list: chipFor(list) };
+  }
+  if (form?.block !== 'put' && form?.block !== 'add') return undefined;
+  const [giver, other] = nearestGivers(sketch, id);
+  const [whole] =
+    groups.find(({ source }) => other === undefined && source === giver)?.fields ?? [];
+  if (whole === undefined) return undefined;
+  if (form.block === 'add')
+    return { ...form, number: chipFor(whole, { block: 'add', at: ['number'] }) };
+  return { ...form, key: keyBehind(sketch, whole.chip) ?? form.key, value: chipFor(whole) };
+}
+
+/** A sum is put back under the key that its number came from. */
+function keyBehind(sketch: Sketch, value: FormValue): FormValue | undefined {
+  const formAt = (chip: FormValue | undefined) =>
+    isChip(chip) && isFieldChip(chip) ? sketch.card(originOf(chip).node)?.form : undefined;
+  const sum = formAt(value);
+  const got = formAt(sum?.block === 'add' ? sum.number : undefined);
+  return got?.block === 'get' ? got.key : undefined;
+}

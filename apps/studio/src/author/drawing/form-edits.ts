@@ -1,0 +1,263 @@
+/** The commands that change what a card is given: a block's form, or a field in a port. Pure. */
+import {
+  afterAlternatives,
+  type DagEdge,
+  type FunctionName,
+  hasDefault,
+  type NodeId,
+} from '@stormglass/core';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { calleeKey } from '../../base/document/callees.ts';
+import type { Command } from '../../base/document/command.ts';
+import { edgeKey, optionsOf } from '../../base/document/document.ts';
+import { sourcesOf } from '../../base/document/field-edges.ts';
+import { formCommand } from '../../base/document/following.ts';
+import { type FieldChip, isFieldChip, originOf } from '../../base/document/form-values.ts';
+import {
+  chipsInForm,
+  type Form,
+  FORM_PORT,
+  FROM_PORTS,
+  mapFormChips,
+  type RowForm,
+  type StoredBlock,
+  type StoredForm,
+  storedFormOf,
+} from '../../base/document/forms.ts';
+import { drawCommands } from '../../base/document/lines.ts';
+import { nodeIn } from '../../base/document/outputs.ts';
+import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { memberPath } from '../fields/fields.ts';
+import { type Edit, removeEdges } from './line-edits.ts';
+import type { Sketch } from './sketch.ts';
+
+/** The name of the function that has a block's code. */
+export type FunctionOfBlock = (block: StoredBlock | 'receive') => FunctionName;
+
+/** The id of the node that gives a request's query and headers. */
+export const PARTS = 'request-parts';
+
+export const rowOf = ({ node }: Card): readonly RowForm[] => {
+  const form = storedFormOf(node);
+  return form?.block === 'row' ? form.row : [];
+};
+
+function storeForm(sketch: Sketch, id: NodeId, form: StoredForm): Edit {
+  const node = nodeIn(sketch.document, id);
+  if (sourcesOf(form).length > FROM_PORTS.length)
+    return `A block takes fields from at most ${FROM_PORTS.length} nodes. Gather some of them with Make a value.`;
+  return node === undefined ? [] : [formCommand(node, { ...form, from: storedFormOf(node)?.from })];
+}
+
+export const rowCommands = (sketch: Sketch, box: Card, row: readonly RowForm[]): Edit =>
+  storeForm(sketch, box.node.id, { block: 'row', row });
+
+/** The lines of a released block as edges that only order; `undefined` if it would then run in other runs. */
+function orderingEdgesOf({ drawing, possible }: Sketch, id: NodeId): DagEdge[] | undefined {
+  const { formulas } = possible;
+  const all = possible.edgesInto(id);
+  const drawn = all.filter((edge) => !drawing.portChips.has(edge));
+  const isPort = (edge: DagEdge) => edge.parameter !== undefined;
+  const candidates = [
+    { edges: drawn, isNeeded: () => false },
+    { edges: drawn, isNeeded: isPort },
+    { edges: all, isNeeded: isPort },
+  ];
+  for (const { edges, isNeeded } of candidates) {
+    const groups = [...Map.groupBy(edges, ({ from, when }) => `${from} ${when}`).values()];
+    const after = groups.flatMap(([edge, ...alike]) => {
+      if (edge === undefined) return [];
+      const isRequired = [edge, ...alike].some((one) => one.required === true || isNeeded(one));
+      const required = isRequired ? { required: true } : {};
+      return { taken: possible.taken(edge), from: edge.from, to: id, when: edge.when, ...required };
+    });
+    const needs = [
+      after,
+      afterAlternatives(after),
+      ...after.filter((one) => one.required).map((one) => [one]),
+    ];
+    const runs = formulas.all(
+      needs
+        .filter(({ length }) => length > 0)
+        .map((some) => formulas.any(some.map(({ taken }) => taken))),
+    );
+    if (runs === possible.runs(id) && !formulas.isExhausted)
+      return after.map(({ taken: _taken, when, ...edge }) =>
+        when === undefined ? edge : { ...edge, when },
+      );
+  }
+  return undefined;
+}
+
+function moveReleased(
+  sketch: Sketch,
+  { id, node }: Card,
+  form: Form,
+  functionOf: FunctionOfBlock,
+): Edit {
+  const after = orderingEdgesOf(sketch, id);
+  if (after === undefined)
+    return `${id} comes from an earlier release, and would run in other cases after this edit. Take a new block from the library.`;
+  const options = { ...optionsOf(node), arguments: { [FORM_PORT]: form } };
+  return [
+    removeEdges(sketch.drawing.precedence.linesInto(id)),
+    { type: 'set-options', id, options, function: functionOf(form.block) },
+    ...drawCommands(after),
+  ];
+}
+
+export const usesParts = (form: Form): boolean =>
+  chipsInForm(form).some((chip) => isFieldChip(chip) && originOf(chip).node === PARTS);
+
+function partsCommands(
+  { document, drawing }: Sketch,
+  form: Form,
+  functionOf: FunctionOfBlock,
+): Command[] {
+  const place = document.places.get(drawing.start.receiver?.id ?? '');
+  if (place === undefined || drawing.start.parts !== undefined || !usesParts(form)) return [];
+  const fixed = { [FORM_PORT]: { block: 'parts', names: [] } };
+  const beside = { x: place.x, y: place.y - 160 };
+  return [
+    { type: 'add-node', id: PARTS, function: functionOf('parts'), arguments: fixed, place: beside },
+  ];
+}
+
+function ownFormCommands(
+  sketch: Sketch,
+  card: Card,
+  form: Form,
+  functionOf: FunctionOfBlock,
+): Edit {
+  if (card.isReleased) return moveReleased(sketch, card, form, functionOf);
+  if (card.box === undefined) return storeForm(sketch, card.entry, form);
+  if (form.block === 'each' || form.block === 'respond') return [];
+  return rowCommands(
+    sketch,
+    card,
+    rowOf(card).map((one) => (one.id === card.id ? { id: card.id, ...form } : one)),
+  );
+}
+
+export function formCommands(
+  sketch: Sketch,
+  id: NodeId,
+  form: Form,
+  functionOf: FunctionOfBlock,
+): Edit {
+  const card = sketch.card(id);
+  if (card?.form?.block !== form.block) return `${id} is no longer there.`;
+  const commands = ownFormCommands(sketch, card, form, functionOf);
+  return typeof commands === 'string'
+    ? commands
+    : [...partsCommands(sketch, form, functionOf), ...commands];
+}
+
+/** Gives every *start day* the time zone of the DAG's schedule. Without one it is UTC's. */
+export const zoneCommands = ({ document }: Sketch, zone: string | undefined): Command[] =>
+  document.nodes.flatMap((node) => {
+    const form = storedFormOf(node);
+    const zoned =
+      form &&
+      mapFormChips(form, (chip) =>
+        '$run' in chip && chip.$run === 'day' ? { ...chip, zone } : chip,
+      );
+    return zoned === undefined ? [] : formCommand(node, zoned);
+  });
+
+/** The fields that edges bring into a port of a function, a sub-DAG or a wait. An expression has no chip. */
+export const portFieldsOf = ({ document }: Sketch, { node }: Card, port: string) =>
+  document.edges
+    .filter(({ to, parameter }) => to === node.id && parameter === port)
+    .map((edge) => ({
+      edge,
+      chip:
+        node.each === port &&
+        edge.value === undefined &&
+        storedFormOf(nodeIn(document, edge.from))?.block === 'each'
+          ? { $item: '' }
+          : chipOfEdge(edge),
+    }));
+
+const withoutPort = ({ parameter: _port, value: _value, ...edge }: DagEdge): DagEdge => edge;
+
+/** Takes the port's edges away. Those that are drawn stay as lines. */
+function emptyPort({ drawing }: Sketch, node: NodeId, port: string): Command[] {
+  const old = drawing.precedence.linesInto(node).filter(({ parameter }) => parameter === port);
+  const drawn = old.filter((edge) => !drawing.portChips.has(edge));
+  return [removeEdges(old), ...drawCommands(drawn.map(withoutPort))];
+}
+
+/** The item of a box goes into this port of the function that it holds. */
+function itemCommands({ drawing }: Sketch, { node, box }: Card, port: string): Edit {
+  const list = drawing.cardById.get(box ?? '')?.entry;
+  if (list === undefined) return 'Only what a For each holds has an item.';
+  const old = drawing.precedence
+    .linesInto(node.id)
+    .filter(({ parameter }) => parameter === port || parameter === node.each);
+  return [
+    removeEdges(old),
+    { type: 'set-options', id: node.id, options: { ...optionsOf(node), each: port } },
+    ...drawCommands([{ from: list, to: node.id, parameter: port }]),
+  ];
+}
+
+/** Puts a field into a port of a function, a sub-DAG or a wait, or with `undefined` takes it out. */
+export function portFieldCommands(
+  sketch: Sketch,
+  id: NodeId,
+  port: string,
+  chip: FieldChip | undefined,
+): Edit {
+  const card = sketch.card(id);
+  if (card === undefined) return `${id} is no longer there.`;
+  const { node } = card;
+  const { node: from, isError, names } = originOf(chip ?? { $item: '' });
+  if (card.box !== undefined && node.each === port && (chip === undefined || from !== undefined))
+    return `${port} gets the item. Give the item to another port first.`;
+  if (chip === undefined) return emptyPort(sketch, node.id, port);
+  if (from === undefined)
+    return names.length === 0
+      ? itemCommands(sketch, card, port)
+      : 'A function gets the whole item.';
+  if (from === PARTS)
+    return 'The query and the headers go into blocks. Pass them on with Make a value.';
+  const { precedence, portChips } = sketch.drawing;
+  const brought = precedence.edgeOfField(from, isError, node.id);
+  if (brought === undefined) return `${from} does not come before ${id}. Draw a line first.`;
+  const path = names.reduce(
+    (holder, name) => memberPath(holder, name),
+    isError ? 'error' : 'result',
+  );
+  const value = names.length === 0 ? {} : { value: path };
+  const lines = precedence.linesInto(node.id).filter((edge) => !portChips.has(edge));
+  const own = lines.find(
+    (edge) => edge.parameter === port && edge.from === from && edge.when === brought.when,
+  );
+  if (own !== undefined)
+    return [
+      removeEdges([own]),
+      ...drawCommands([{ ...withoutPort(own), parameter: port, ...value }]),
+    ];
+  const isOptional =
+    node.wait === undefined
+      ? hasDefault(node, port) ||
+        sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true
+      : port === 'question';
+  if (!isOptional && sketch.mayLack(node.id, from, isError))
+    return `${id} can run without ${from}, and ${port} needs a value. Give it a fixed one for that case first.`;
+  // Without an edge that only orders, the field's edge alone would start the node.
+  const ordering = lines.some(({ parameter }) => parameter === undefined)
+    ? []
+    : lines.map(withoutPort);
+  const emptied =
+    lines.some((edge) => edge.parameter === port) ||
+    [...portChips].some((edge) => edge.to === node.id && edge.parameter === port);
+  return [
+    ...(emptied ? emptyPort(sketch, node.id, port) : []),
+    ...drawCommands([
+      ...new Map(ordering.map((edge) => [edgeKey(edge), edge])).values(),
+      { ...brought, parameter: port, ...value },
+    ]),
+  ];
+}

@@ -1,0 +1,97 @@
+/** The commands that draw and delete lines. A text in their place says why an edit is refused. Pure. */
+import type { DagEdge, NodeId } from '@stormglass/core';
+import { type Card, type Line, START } from '../../base/blocks/drawing.ts';
+import { endIntent, type Outcome } from '../../base/blocks/outcomes.ts';
+import type { Command } from '../../base/document/command.ts';
+import { edgeKey } from '../../base/document/document.ts';
+import { drawCommands, edgeBetween, linesOf } from '../../base/document/lines.ts';
+import type { Output } from '../../base/document/outputs.ts';
+import type { Sketch } from './sketch.ts';
+
+export type Edit = readonly Command[] | string;
+
+export interface WayOut {
+  /** A card or `START`. */
+  readonly from: string;
+  /** By default the card's first outcome. */
+  readonly output?: Output | undefined;
+}
+
+export const removeEdges = (edges: readonly DagEdge[]): Command => ({
+  type: 'remove',
+  nodes: [],
+  edges: edges.map(edgeKey),
+});
+
+export const setLoose = (node: NodeId, isLoose: boolean): Command => ({
+  type: 'set-loose',
+  node,
+  isLoose,
+});
+
+/** A block in a box has the lines of the box. */
+export const outerCard = (sketch: Sketch, id: string): Card | undefined =>
+  sketch.card(sketch.card(id)?.box ?? id);
+
+/** @param port fills this port of a function or a sub-DAG too */
+export function connectCommands(sketch: Sketch, way: WayOut, to: string, port?: string): Edit {
+  const { document, drawing } = sketch;
+  const [source, target] = [outerCard(sketch, way.from), outerCard(sketch, to)];
+  if (target === undefined) return 'Nothing comes before the start.';
+  if (source?.outcomes.length === 0)
+    return 'A Respond has no way out: it answers when the run ends.';
+  const from = sketch.exitOf(source?.id ?? START);
+  if (from === undefined)
+    return drawing.lines.some((line) => line.to === target.id && line.from !== START)
+      ? `${target.id} comes after the start already.`
+      : [setLoose(target.id, false)];
+  if (source === target || drawing.precedence.before(from).has(target.id))
+    return `${target.id} comes before ${from}, so this line would close a circle.`;
+  const output = way.output ?? source?.outcomes[0]?.output ?? {};
+  const hasPorts = target.form === undefined && target.id === to;
+  const end = { node: target.entry, parameter: hasPorts ? port : undefined };
+  const edges = linesOf(document, { node: from, ...output }, end);
+  const replaced = [...drawing.portChips].filter(
+    (edge) => edge.to === end.node && edge.parameter === end.parameter && edge.required === false,
+  );
+  return [removeEdges(replaced), ...drawCommands(edges), setLoose(target.id, false)];
+}
+
+/** The edge that only says that `to` comes after the line's outcome; none from a start without a node. */
+export function orderingEdge(
+  sketch: Sketch,
+  { from, output }: Pick<Line, 'from' | 'output'>,
+  to: NodeId,
+) {
+  const node = sketch.exitOf(from);
+  const end = { node: to, parameter: undefined };
+  return node === undefined ? undefined : edgeBetween(sketch.document, { node, ...output }, end);
+}
+
+/**
+ * What has lost its last line is grey, since it would otherwise run at once. Only in a DAG of functions, the
+ * end of a plain line hangs on the start again.
+ */
+export function greyCommands(
+  sketch: Sketch,
+  commands: readonly Command[],
+  lost: readonly Line[],
+): Command[] {
+  const { lines } = sketch.after(commands).drawing;
+  return lost
+    .filter(({ output }) => sketch.drawing.hasBlocks || output.when !== undefined)
+    .filter(({ to }) => lines.every((line) => line.to !== to || line.edges.length === 0))
+    .map(({ to }) => setLoose(to, true));
+}
+
+export function removeLineCommands(sketch: Sketch, keys: ReadonlySet<string>): readonly Command[] {
+  const lost = sketch.drawing.lines.filter(({ key }) => keys.has(key));
+  const commands = [removeEdges(lost.flatMap(({ edges }) => edges))];
+  return [...commands, ...greyCommands(sketch, commands, lost)];
+}
+
+/** Says that an outcome is meant to have no line. */
+export const acceptCommands = (
+  card: NodeId,
+  { label }: Pick<Outcome, 'label'>,
+): readonly Command[] => [{ type: 'set-intent', ...endIntent(card, label), isIntended: true }];

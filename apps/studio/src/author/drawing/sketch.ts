@@ -1,0 +1,81 @@
+/** A document with its drawing, as edits and the example read it. Pure. */
+import {
+  ALWAYS,
+  type DagEdge,
+  findCycles,
+  NEVER,
+  type NodeId,
+  PossibleRuns,
+} from '@stormglass/core';
+import { type Card, type Drawing, drawingOf, START } from '../../base/blocks/drawing.ts';
+import type { Program } from '../../base/blocks/program.ts';
+import { calleeKey, type Callees, signatureIn } from '../../base/document/callees.ts';
+import { applyGesture, type Command } from '../../base/document/command.ts';
+import type { DagDocument } from '../../base/document/document.ts';
+
+export class Sketch {
+  readonly document: DagDocument;
+  readonly callees: Callees | undefined;
+  readonly program: Program;
+  readonly drawing: Drawing;
+  #runs:
+    | { readonly possible: PossibleRuns; readonly probes: ReadonlyMap<NodeId, DagEdge> }
+    | undefined;
+
+  constructor(
+    document: DagDocument,
+    callees: Callees | undefined,
+    functions: Program['functions'],
+  ) {
+    this.document = document;
+    this.callees = callees;
+    this.program = { ...document, functions };
+    this.drawing = drawingOf(this.program);
+  }
+
+  after(commands: readonly Command[]): Sketch {
+    const document = applyGesture(this.document, { label: '', commands });
+    return new Sketch(document, this.callees, this.program.functions);
+  }
+
+  card(id: string | undefined): Card | undefined {
+    return this.drawing.cardById.get(id ?? '');
+  }
+
+  /** The stored node that a card's lines leave. A start may have none. */
+  exitOf(id: string): NodeId | undefined {
+    return id === START ? this.drawing.start.receiver?.id : id;
+  }
+
+  /** The ways that runs can go, by the lines alone. */
+  get possible(): PossibleRuns {
+    return this.#analyse().possible;
+  }
+
+  /** Whether `node` can run without the field's source having given it. True if that is too hard to tell. */
+  mayLack(node: NodeId, source: NodeId, isError: boolean): boolean {
+    const { possible, probes } = this.#analyse();
+    const { formulas } = possible;
+    const when = isError
+      ? this.drawing.precedence.edgeOfField(source, true, node)?.when
+      : undefined;
+    const edge = isError
+      ? possible.edgesFrom(source).find((line) => when !== undefined && line.when === when)
+      : probes.get(source);
+    const lacks = edge === undefined ? ALWAYS : formulas.not(possible.taken(edge));
+    return formulas.and(possible.runs(node), lacks) !== NEVER || formulas.isExhausted;
+  }
+
+  #analyse() {
+    if (this.#runs !== undefined) return this.#runs;
+    const { nodes } = this.document;
+    // An edge to no node tells in which runs a result is passed on.
+    const probes = new Map(nodes.map(({ id }) => [id, { from: id, to: '' }]));
+    const lines = findCycles(this.document).length > 0 ? [] : this.drawing.precedence.lines;
+    const signatureOf = signatureIn(this.callees);
+    const possible = new PossibleRuns({ nodes, edges: [...lines, ...probes.values()] }, (node) =>
+      signatureOf(calleeKey(node)),
+    );
+    return (this.#runs = { possible, probes });
+  }
+}

@@ -1,0 +1,270 @@
+/** The fields that a card may use, with their values in the example. Pure. */
+import type { NodeId } from '@stormglass/core';
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { type Look, LOOKS } from '../../base/blocks/looks.ts';
+import {
+  type Chip,
+  chipAt,
+  EMPTY,
+  isFieldChip,
+  type Origin,
+  originOf,
+} from '../../base/document/form-values.ts';
+import type { FormBlock, SlotPath } from '../../base/document/forms.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { PARTS } from '../drawing/form-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { startOf } from '../library/block-code/start-of.ts';
+import { LINK, memberAt, type Preview, RUN_KEY, secretMark, UNKNOWN } from './preview.ts';
+import { shownItemOf } from './shown-item.ts';
+
+export interface Field {
+  /** As it is, without *or else*. {@link chipFor} gives the chip that a slot takes. */
+  readonly chip: Chip;
+  readonly name: string;
+  readonly look: Look;
+  /** 0 for a whole result, and 1 for its fields. */
+  readonly depth: number;
+  /** `UNKNOWN` if the example does not know it, and `undefined` if it lacks it. */
+  readonly value: unknown;
+  /** A run can come to the card without it. */
+  readonly mayBeMissing: boolean;
+  /** It is what a *Get* has read, which a new key lacks. */
+  readonly isStored: boolean;
+}
+
+export interface FieldGroup {
+  /** A card, `START`, `item`, `query`, `headers`, `run`, or a card and `:error`. */
+  readonly source: string;
+  readonly title: string;
+  /** Such as `may be skipped`. */
+  readonly note: string | undefined;
+  /** False for a grey group, whose card does not come before this one. */
+  readonly isUsable: boolean;
+  readonly fields: readonly Field[];
+}
+
+const DEPTH_MAX = 4;
+const FIELDS_MAX = 200;
+
+const KNOWN_ERROR = { message: UNKNOWN, code: UNKNOWN };
+
+/** The whole value that a chip's path begins with. */
+function wholeOf(
+  { drawing }: Sketch,
+  preview: Preview,
+  { node, isError }: Origin,
+  box?: NodeId,
+): unknown {
+  if (node === undefined) return shownItemOf(preview, box)?.item ?? UNKNOWN;
+  if (node === PARTS) return preview.parts;
+  const played = preview.cards.get(drawing.ownerOf.get(node) ?? node);
+  if (isError)
+    return played?.error ? { ...KNOWN_ERROR, message: played.error.message } : KNOWN_ERROR;
+  return played === undefined ? UNKNOWN : played.result;
+}
+
+/**
+ * The value of a chip's field in the example, before *or else* and *as a number*.
+ * @param card the card that has the chip, by which `$item` finds its box
+ */
+export function valueOfChip(sketch: Sketch, preview: Preview, chip: Chip, card?: string): unknown {
+  if ('$secret' in chip) return secretMark(chip.$secret);
+  if ('$link' in chip) return LINK;
+  if ('$run' in chip) return chip.$run === 'key' ? RUN_KEY : startOf(chip, preview.startedAtMs);
+  if (!isFieldChip(chip)) return UNKNOWN;
+  const origin = originOf(chip);
+  return memberAt(wholeOf(sketch, preview, origin, sketch.card(card)?.box ?? card), origin.names);
+}
+
+/** The chip that a slot takes for a field. One that may be missing comes with an empty *or else*. */
+export function chipFor(
+  field: Field,
+  slot?: { readonly block: FormBlock; readonly at: SlotPath },
+): Chip {
+  const { chip, isStored, mayBeMissing } = field;
+  if (!isFieldChip(chip)) return chip;
+  if (mayBeMissing) return { ...chip, else: EMPTY };
+  // A new key counts from 0.
+  return isStored && slot?.block === 'add' ? { ...chip, else: 0 } : chip;
+}
+
+function* namesIn(value: unknown, names: readonly string[] = []): Generator<readonly string[]> {
+  yield names;
+  if (isRecord(value) && !(value instanceof Uint8Array) && names.length < DEPTH_MAX)
+    for (const [name, one] of Object.entries(value)) yield* namesIn(one, [...names, name]);
+}
+
+/** Cards whose result says nothing new. */
+const GIVES_NOTHING = new Set(['if', 'respond', 'resume']);
+
+/** The fields of a result that its card always has, or may have, whatever the example knows. */
+function declaredFieldsOf({ kind, node }: Card): readonly string[] | undefined {
+  if (kind === 'each') return ['items', 'results', 'count', 'failed', 'failures'];
+  const answer = node.each === undefined ? node.wait?.answer : undefined;
+  if (answer === undefined) return undefined;
+  return answer === 'yes-no' ? ['note'] : ['choice', 'note'];
+}
+
+/**
+ * The item, the start, the cards before this one from the nearest on, this run, and last the grey groups.
+ * Secrets are not among them.
+ * @param zone the time zone of the DAG's schedule
+ */
+export function fieldGroupsOf(
+  sketch: Sketch,
+  preview: Preview,
+  id: string,
+  zone?: string,
+): FieldGroup[] {
+  const { drawing, program } = sketch;
+  const card = sketch.card(id);
+  if (card === undefined) return [];
+  const box = card.kind === 'each' ? card : sketch.card(card.box);
+  const { entry } = card;
+
+  function fieldOf(chip: Chip, depth: number, rest?: Partial<Field>): Field {
+    const value = valueOfChip(sketch, preview, chip, id);
+    return {
+      chip,
+      depth,
+      value,
+      mayBeMissing: false,
+      isStored: false,
+      ...chipNameOf(chip, program),
+      ...rest,
+    };
+  }
+
+  function fieldsOf(origin: Origin, rest?: Partial<Field>): Field[] {
+    const whole = valueOfChip(sketch, preview, chipAt(origin), id);
+    return [...namesIn(whole).take(FIELDS_MAX)].map((names) =>
+      fieldOf(chipAt({ ...origin, names: [...origin.names, ...names] }), names.length, rest),
+    );
+  }
+
+  function groupOf(source: Card, isError: boolean): FieldGroup {
+    const row = source.box === undefined ? undefined : box?.row.map((one) => one.id);
+    const isUsable = row
+      ? row.indexOf(source.id) < row.indexOf(id)
+      : drawing.precedence.edgeOfField(source.id, isError, entry) !== undefined;
+    const mayBeMissing = isUsable && row === undefined && sketch.mayLack(entry, source.id, isError);
+    const origin = { node: source.id, isError, names: [] };
+    const declared = isError ? undefined : declaredFieldsOf(source);
+    const fields =
+      declared?.map((name) =>
+        fieldOf(chipAt({ ...origin, names: [name] }), 1, {
+          mayBeMissing: mayBeMissing || name === 'note',
+        }),
+      ) ?? fieldsOf(origin, { mayBeMissing, isStored: source.kind === 'get' && !isError });
+    const absence = isError
+      ? 'only if it fails'
+      : source.outcomes.some(({ label }) => label === 'Done')
+        ? 'may fail'
+        : 'may be skipped';
+    const note = isUsable ? (mayBeMissing ? absence : undefined) : 'does not come before';
+    return {
+      source: isError ? `${source.id}:error` : source.id,
+      title: isError ? `The error of ${source.id}` : source.id,
+      note,
+      isUsable,
+      fields,
+    };
+  }
+
+  const named = (
+    source: string,
+    title: string,
+    fields: readonly Field[],
+    isUsable = true,
+  ): FieldGroup => ({ source, title, note: undefined, isUsable, fields });
+  const partOf = (name: string) =>
+    fieldsOf({ node: PARTS, isError: false, names: [name] }).slice(1);
+  const { receiver } = drawing.start;
+  const isFed = receiver !== undefined && drawing.precedence.before(entry).has(receiver.id);
+  const nearest = [...drawing.precedence.before(entry)];
+  const others = [
+    ...(card.box === undefined ? [] : (box?.row.toReversed() ?? [])),
+    ...drawing.cards.toSorted((a, b) => nearest.indexOf(a.id) - nearest.indexOf(b.id)),
+  ].filter((one) => one !== card && one !== box && !GIVES_NOTHING.has(one.kind));
+  const groups = others.flatMap((one) => [
+    groupOf(one, false),
+    ...[groupOf(one, true)].filter(({ isUsable }) => isUsable && one.box === undefined),
+  ]);
+  const links = drawing.cards
+    .filter((one) => one.kind === 'wait' && drawing.precedence.before(one.id).has(entry))
+    .map((wait) => fieldOf({ $link: wait.id }, 0));
+  const run = [
+    { $run: 'day', zone },
+    { $run: 'time' },
+    ...(card.kind === 'request' ? [{ $run: 'key' } as const] : []),
+  ] as const;
+  const all = [
+    ...(box === undefined
+      ? []
+      : [named('item', 'The item', fieldsOf({ node: undefined, isError: false, names: [] }))]),
+    ...(receiver === undefined
+      ? []
+      : [
+          named(
+            START,
+            'The request',
+            fieldsOf({ node: receiver.id, isError: false, names: [] }),
+            isFed,
+          ),
+          named('query', 'Its query', partOf('query'), isFed),
+          named('headers', 'Its headers', partOf('headers'), isFed),
+        ]),
+    ...groups,
+    named(
+      'run',
+      'This run',
+      card.form === undefined ? [] : [...run.map((chip) => fieldOf(chip, 0)), ...links],
+    ),
+  ].filter(({ fields }) => fields.length > 0);
+  return [...all.filter(({ isUsable }) => isUsable), ...all.filter(({ isUsable }) => !isUsable)];
+}
+
+/**
+ * The field of a typed path, such as `customer.name`, `get-user.email`, `item.id`, `query.shop` or
+ * `headers.x-event`. One that begins with no source's name belongs to the item, or else to the request.
+ */
+export function typedField(
+  groups: readonly FieldGroup[],
+  sketch: Sketch,
+  text: string,
+): Field | undefined {
+  const [first = '', ...rest] = text
+    .trim()
+    .split(/[.[\]]+/u)
+    .filter((name) => name !== '');
+  const usable = groups.filter(({ isUsable }) => isUsable);
+  const isPart =
+    ['query', 'headers'].includes(first) && usable.some(({ source }) => source === START);
+  const own = usable.find(
+    ({ source, fields }) =>
+      source === first || (fields[0]?.depth === 0 && fields[0].name === first),
+  );
+  const [whole] =
+    (own ?? usable.find(({ source }) => source === 'item' || source === START))?.fields ?? [];
+  if (first === '' || whole === undefined || !isFieldChip(whole.chip)) return undefined;
+  const origin = isPart
+    ? {
+        node: PARTS,
+        isError: false,
+        names: [first, ...rest.map((name) => (first === 'headers' ? name.toLowerCase() : name))],
+      }
+    : { ...originOf(whole.chip), names: own === undefined ? [first, ...rest] : rest };
+  const chip = chipAt(origin);
+  const look = isPart ? LOOKS.receive : whole.look;
+  const value = whole.depth === 0 && !isPart ? memberAt(whole.value, origin.names) : undefined;
+  return {
+    ...whole,
+    chip,
+    name: chipNameOf(chip, sketch.program).name,
+    look,
+    depth: origin.names.length,
+    value,
+  };
+}

@@ -1,0 +1,159 @@
+/** Plays a *For each* on the example. */
+import type { Card } from '../../base/blocks/drawing.ts';
+import type { FormOf } from '../../base/document/forms.ts';
+import { countOf } from '../library/block-code/form-count.ts';
+import { listOf } from '../library/block-code/form-each.ts';
+import {
+  errorOf,
+  knownForm,
+  playConditions,
+  playForm,
+  recordingScope,
+  type Surroundings,
+} from './play-form.ts';
+import {
+  type CardPreview,
+  type Deed,
+  isUnknown,
+  type ItemPreview,
+  memberAt,
+  UNKNOWN,
+} from './preview.ts';
+
+/** Each keystroke plays them all. Of a longer list, what follows the box is unknown. */
+const ITEMS_MAX = 300;
+
+interface Given {
+  /** For the filter, and for the row. */
+  readonly around: readonly [list: Surroundings, row: Surroundings];
+  readonly answerOf: (card: string) => Pick<CardPreview, 'result' | 'origin'>;
+  /** The values at the other ports of the function that it holds. */
+  readonly ports: ReadonlyMap<string, unknown>;
+}
+
+const NOTHING = { deeds: [], ports: new Map(), taken: new Set<string>() };
+
+const putsAmong = (deeds: readonly Deed[]) =>
+  deeds.flatMap((deed) => (deed.kind === 'put' ? [[deed.key, deed.value] as const] : []));
+
+/** @param written what earlier items have put, if the items take turns */
+async function playItem(
+  box: Card,
+  item: unknown,
+  { around: [, around], answerOf, ports }: Given,
+  written: Map<string, unknown>,
+) {
+  const [results, row, own] = [
+    new Map(around.results),
+    new Map<string, CardPreview>(),
+    new Map(written),
+  ];
+  const read = (key: string) => (own.has(key) ? own.get(key) : around.read(key));
+  let way: CardPreview['way'] = 'runs';
+  let [result, error]: [unknown, CardPreview['error']] = [item, undefined];
+  for (const { id, form, node } of box.row) {
+    const { result: answer, origin } = answerOf(id);
+    if (form === undefined || form.block === 'each') {
+      row.set(id, {
+        ...NOTHING,
+        way,
+        result: UNKNOWN,
+        ports: new Map([...ports, [node.each ?? '', item]]),
+      });
+      return { row, end: UNKNOWN, isSure: node.continueOnError !== true };
+    }
+    const played = await playForm(form, { ...around, item, results, read, answer });
+    row.set(id, {
+      ...NOTHING,
+      ...played,
+      way,
+      origin: form.block === 'request' ? origin : undefined,
+    });
+    results.set(id, played.result);
+    if (way === 'skipped') continue;
+    for (const [key, value] of putsAmong(played.deeds))
+      own.set(key, way === 'runs' ? value : UNKNOWN);
+    const ok = form.block === 'if' ? memberAt(played.result, ['ok']) : true;
+    if (form.block !== 'if') ({ result } = played);
+    error = played.error;
+    if (error !== undefined || ok === false) way = 'skipped';
+    else if (isUnknown(ok)) way = 'maybe';
+  }
+  if (error === undefined && box.node.concurrency === 1)
+    for (const [key, value] of own) written.set(key, value);
+  const end =
+    error === undefined
+      ? { result, ...(way === 'skipped' && { isSkipped: true }) }
+      : { error: { message: error.message } };
+  return { row, end, error, isSure: way !== 'maybe' };
+}
+
+export async function playBox(
+  box: Card,
+  form: FormOf<'each'>,
+  given: Given,
+): Promise<Omit<CardPreview, 'way' | 'taken'>> {
+  const scope = recordingScope(given.around[0], []);
+  const known = knownForm(form, scope);
+  const standIn = async (rest?: Pick<CardPreview, 'error'>) => {
+    const { row } = await playItem(box, UNKNOWN, given, new Map());
+    const { conditions } = await playConditions(form, { ...scope, item: UNKNOWN });
+    return {
+      ...NOTHING,
+      result: UNKNOWN,
+      standIn: { item: UNKNOWN, stays: undefined, conditions, row },
+      ...rest,
+    };
+  };
+  if (isUnknown(known.list)) return standIn();
+  let list: unknown[];
+  try {
+    list = await listOf(known, scope);
+  } catch (thrown) {
+    return standIn({ error: errorOf(form, thrown) });
+  }
+  const mayFail = box.node.continueOnError === true;
+  const [items, staying, ends, deeds]: [ItemPreview[], unknown[], unknown[], Deed[]] = [
+    [],
+    [],
+    [],
+    [],
+  ];
+  const written = new Map<string, unknown>();
+  let [isSure, error, filterError]: [boolean, CardPreview['error'], CardPreview['error']] = [
+    list.length <= ITEMS_MAX,
+    undefined,
+    undefined,
+  ];
+  for (const item of list.slice(0, ITEMS_MAX)) {
+    const { holds: stays, conditions, ...filter } = await playConditions(form, { ...scope, item });
+    filterError ??= filter.error;
+    const played = stays === false ? undefined : await playItem(box, item, given, written);
+    items.push({ item, stays, conditions, row: played?.row ?? new Map() });
+    if (played === undefined) continue;
+    isSure &&= stays === true && played.isSure;
+    error ??= mayFail ? undefined : played.error && { ...played.error, at: undefined };
+    staying.push(item);
+    ends.push(played.end);
+    // A failed item has sent its requests, and keeps nothing else.
+    const done = [...played.row.values()].flatMap((one) =>
+      one.way === 'skipped' ? [] : one.deeds,
+    );
+    deeds.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
+  }
+  const isRow = box.row.every(({ form: inner }) => inner !== undefined);
+  const { standIn: other } = staying.length === 0 ? await standIn() : { standIn: undefined };
+  const result =
+    isSure && (filterError ?? error) === undefined
+      ? countOf({ isRow, mayFail }, staying, ends)
+      : UNKNOWN;
+  return {
+    ...NOTHING,
+    result,
+    items,
+    length: list.length,
+    standIn: other,
+    deeds: filterError ? [] : deeds,
+    error: filterError ?? error,
+  };
+}

@@ -1,0 +1,301 @@
+/** Plays the example through a drawing, by the rules by which a run takes edges and skips nodes. It sends and writes nothing. */
+import {
+  type DagEdge,
+  type DagNode,
+  decideNode,
+  findCycles,
+  isErrorEdge,
+  type NodeId,
+  type NodeOutcome,
+  parseCondition,
+  takenEdges,
+  topologicalOrder,
+} from '@stormglass/core';
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { hasOwnCode } from '../../base/blocks/program.ts';
+import { sourceName } from '../../base/document/field-edges.ts';
+import { originOf } from '../../base/document/form-values.ts';
+import { FROM_PORTS, storedFormOf } from '../../base/document/forms.ts';
+import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { outputKindOf } from '../../base/text/conditions.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { playParts } from '../library/block-code/form-parts.ts';
+import receive from '../library/block-code/receive.ts';
+import { playBox } from './play-box.ts';
+import { playForm, type Surroundings } from './play-form.ts';
+import {
+  type CardPreview,
+  hasUnknown,
+  isUnknown,
+  memberAt,
+  NO_PREVIEW,
+  type Preview,
+  TIMED_OUT,
+  UNKNOWN,
+} from './preview.ts';
+import { shownItemOf } from './shown-item.ts';
+
+export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
+  readonly label: string;
+  /** What the caller gives to a port; `undefined` if nothing. */
+  readonly given: (node: NodeId, port: string) => unknown;
+  /** What a function, a service or a wait is taken to give; `undefined` if that is not known. */
+  readonly known: (card: string) => Pick<CardPreview, 'result' | 'origin'> | undefined;
+  /** By box, the place of the shown item. */
+  readonly shown: ReadonlyMap<string, number>;
+}
+
+type Way = CardPreview['way'];
+type Played = Omit<CardPreview, 'way' | 'taken'> & { readonly isTimedOut?: boolean };
+
+const NOTHING = { deeds: [], ports: new Map<string, unknown>() };
+const FAILED = { name: 'Error', type: 'function-error' };
+
+function* pathsIn(expression: unknown): Generator<readonly string[]> {
+  if (!isRecord(expression)) return;
+  const { kind, names } = expression;
+  if (kind === 'path' && Array.isArray(names)) yield names.map(String);
+  else for (const inner of Object.values(expression).flat()) yield* pathsIn(inner);
+}
+
+const asksUnknown = ({ when = 'else' }: DagEdge, result: unknown): boolean =>
+  pathsIn(parseCondition(when)).some((names) => hasUnknown(memberAt({ result }, names)));
+
+/** The edges that the outcome takes, and those of which it cannot tell. */
+function waysOut(
+  edges: readonly DagEdge[],
+  { result, error, isTimedOut }: Played,
+): Map<DagEdge, Way> {
+  const outcome: NodeOutcome = error
+    ? { status: 'failed', failure: { type: 'function-error', detail: error.message } }
+    : {
+        status: 'returned',
+        value: JSON.stringify(result),
+        ...(isTimedOut === true && { isTimedOut }),
+      };
+  const open = edges.filter((edge) => !error && isTimedOut !== true && asksUnknown(edge, result));
+  const taken = takenEdges(
+    edges.filter((edge) => !open.includes(edge)),
+    outcome,
+  );
+  const wayOf = (edge: DagEdge): Way => {
+    if (open.includes(edge)) return 'maybe';
+    if (!taken.ok || !taken.value.has(edge)) return 'skipped';
+    return open.length > 0 && outputKindOf(edge) === 'else' ? 'maybe' : 'runs';
+  };
+  return new Map(edges.map((edge) => [edge, wayOf(edge)]));
+}
+
+/** A wait that nobody has answered in the example gets Yes, or its first choice. */
+function playWait(
+  { id, wait }: DagNode,
+  ports: Played['ports'],
+  given: unknown,
+  edges: readonly DagEdge[],
+): Played {
+  const [answer, question] = [wait?.answer, ports.get('question') ?? null];
+  const isTimedOut = given === TIMED_OUT;
+  const base = { ...NOTHING, ports, isTimedOut };
+  if (answer === undefined) return { ...base, result: isTimedOut ? null : given };
+  if (isTimedOut && !edges.some((edge) => outputKindOf(edge) === 'timeout'))
+    return { ...base, result: UNKNOWN, error: { message: `${id} has timed out.`, at: undefined } };
+  const first = answer === 'yes-no' ? { ok: true } : { choice: answer[0] };
+  return { ...base, result: { ...(!isTimedOut && (isRecord(given) ? given : first)), question } };
+}
+
+class Play {
+  readonly cards = new Map<string, CardPreview>();
+  readonly #sketch: Sketch;
+  readonly #example: Example;
+  readonly #ways = new Map<DagEdge, Way>();
+  /** By stored node. */
+  readonly #ends = new Map<NodeId, Played & { readonly way: Way }>();
+  readonly #into: ReadonlyMap<NodeId, readonly DagEdge[]>;
+  readonly #from: ReadonlyMap<NodeId, readonly DagEdge[]>;
+
+  constructor(sketch: Sketch, example: Example) {
+    this.#sketch = sketch;
+    this.#example = example;
+    this.#into = Map.groupBy(sketch.document.edges, ({ to }) => to);
+    this.#from = Map.groupBy(sketch.document.edges, ({ from }) => from);
+  }
+
+  end(node: NodeId, way: Way, played: Played, card?: Card): ReadonlySet<string> {
+    this.#ends.set(node, { ...played, way });
+    const edges = this.#from.get(node) ?? [];
+    const within = (own: Way): Way => (way === 'runs' || own === 'skipped' ? own : way);
+    for (const [edge, own] of waysOut(edges, played)) this.#ways.set(edge, within(own));
+    // An outcome without a line is taken too, but only one with a line catches a failure or a time-out.
+    const probes = new Map(
+      card?.outcomes.map(({ id, output, end }) => [
+        { from: node, to: '', ...output },
+        { id, end },
+      ]),
+    );
+    const asked = [...probes.keys()].filter(
+      (edge) => outputKindOf(edge) !== 'timeout' || probes.get(edge)?.end === undefined,
+    );
+    const taken = [...waysOut(asked, played)]
+      .filter(([, own]) => own !== 'skipped')
+      .map(([edge]) => edge);
+    const late = [...probes.keys()].filter(
+      (edge) => played.isTimedOut === true && outputKindOf(edge) === 'timeout',
+    );
+    return new Set([...taken, ...late].flatMap((edge) => probes.get(edge)?.id ?? []));
+  }
+
+  async playCard(card: Card): Promise<void> {
+    const way = card.isReached ? this.#wayOf(card.entry) : 'skipped';
+    const played = await this.#play(card, way);
+    const { isTimedOut: _late, ...shown } = played;
+    const preview = {
+      ...shown,
+      way,
+      shown: this.#example.shown.get(card.id),
+      taken: this.end(card.id, way, played, card),
+    };
+    this.cards.set(card.id, preview);
+    const item = shownItemOf(this, card.id);
+    for (const [id, one] of (item?.row.size ? item : played.standIn)?.row ?? [])
+      this.cards.set(
+        id,
+        way === 'runs' && item?.stays === true
+          ? one
+          : { ...one, way: way === 'skipped' || item?.stays === false ? 'skipped' : 'maybe' },
+      );
+  }
+
+  #wayOf(node: NodeId): Way {
+    const runs = (counts: (way: Way | undefined) => boolean) =>
+      decideNode(
+        (this.#into.get(node) ?? []).map((edge) => ({
+          ...edge,
+          isTaken: counts(this.#ways.get(edge)),
+        })),
+        (port) => !FROM_PORTS.includes(port) && this.#sketch.possible.isNeeded(node, port),
+      ).kind === 'run';
+    if (runs((way) => way === 'runs')) return 'runs';
+    return runs((way) => way === 'runs' || way === 'maybe') ? 'maybe' : 'skipped';
+  }
+
+  /** A card that the example passes by gets what its sources would give. */
+  #edgesInto(node: NodeId, way: Way): readonly DagEdge[] {
+    return (this.#into.get(node) ?? []).filter(
+      (edge) =>
+        edge.parameter !== undefined && (way === 'skipped' || this.#ways.get(edge) !== 'skipped'),
+    );
+  }
+
+  #wholeOf(edge: DagEdge): unknown {
+    const { result, error } = this.#ends.get(edge.from) ?? { result: UNKNOWN };
+    if (!isErrorEdge(edge)) return error ? UNKNOWN : result;
+    return error ? { ...FAILED, message: error.message, code: UNKNOWN, node: edge.from } : UNKNOWN;
+  }
+
+  #portsOf(node: DagNode, way: Way): Played['ports'] {
+    const names =
+      this.#sketch.callees?.get(node.function ?? (node.dag ? `dag:${node.dag}` : ':wait'))
+        ?.parameters ?? [];
+    const fixed = Object.entries(node.arguments ?? {}).map(([port, value]): [string, unknown] => {
+      const key = memberAt(value, ['$ref']);
+      return [port, typeof key === 'string' ? this.#example.read(key) : value];
+    });
+    const given = names.map((port): [string, unknown] => [
+      port,
+      this.#example.given(node.id, port),
+    ]);
+    const brought = this.#edgesInto(node.id, way).map((edge): [string, unknown] => {
+      const chip = chipOfEdge(edge);
+      return [
+        edge.parameter ?? '',
+        chip ? memberAt(this.#wholeOf(edge), originOf(chip).names) : UNKNOWN,
+      ];
+    });
+    return new Map([
+      ...fixed,
+      ...given.filter(([, value]) => value !== undefined),
+      ...brought.toReversed(),
+    ]);
+  }
+
+  #around(node: DagNode, way: Way, answer?: unknown): Surroundings {
+    const from = storedFormOf(node)?.from;
+    const results = new Map(
+      this.#edgesInto(node.id, way).map((edge) => [
+        from?.[FROM_PORTS.indexOf(edge.parameter ?? '')] ??
+          sourceName(edge.from, isErrorEdge(edge)),
+        this.#wholeOf(edge),
+      ]),
+    );
+    // A source that is not before the block is amber already.
+    for (const name of from ?? [])
+      if (
+        this.#into
+          .get(node.id)
+          ?.every((edge) => sourceName(edge.from, isErrorEdge(edge)) !== name) !== false
+      )
+        results.set(name, UNKNOWN);
+    const before = this.#sketch.drawing.precedence.before(node.id);
+    const read = (key: string): unknown => {
+      const puts = [...this.#ends].flatMap(([id, end]) =>
+        before.has(id) && !end.error && (way === 'skipped' || end.way !== 'skipped')
+          ? end.deeds.flatMap((deed) =>
+              deed.kind === 'put' && deed.key === key
+                ? [end.way === 'maybe' ? UNKNOWN : deed.value]
+                : [],
+            )
+          : [],
+      );
+      return puts.length > 0 ? puts.at(-1) : this.#example.read(key);
+    };
+    return { results, read, answer, item: UNKNOWN, startedAtMs: this.#example.startedAtMs };
+  }
+
+  async #play(card: Card, way: Way): Promise<Played> {
+    const { node, form, id } = card;
+    const answerOf = (one: string) => this.#example.known(one) ?? { result: UNKNOWN };
+    const known = answerOf(id);
+    const nodes = this.#sketch.document.nodes.filter((one) => card.nodes.includes(one.id));
+    const isChanged = nodes.some(
+      (one) => storedFormOf(one) !== undefined && hasOwnCode(one, this.#sketch.program),
+    );
+    if (card.kind === 'wait' && node.each === undefined)
+      return {
+        ...playWait(node, this.#portsOf(node, way), known.result, this.#from.get(id) ?? []),
+        origin: known.origin,
+      };
+    if (form === undefined || isChanged)
+      return { ...NOTHING, ...known, ports: this.#portsOf(node, way) };
+    if (form.block === 'each') {
+      const list = nodes.find((one) => one.id === card.entry) ?? node;
+      const around = [this.#around(list, way), this.#around(node, way)] as const;
+      return playBox(card, form, { around, answerOf, ports: this.#portsOf(node, way) });
+    }
+    const played = await playForm(form, this.#around(node, way, known.result));
+    const isKnown = known.origin === 'mock' || form.block === 'request';
+    return { ...NOTHING, ...played, ...(isKnown && !played.error && known) };
+  }
+}
+
+export async function playExample(sketch: Sketch, example: Example): Promise<Preview> {
+  const { document, drawing } = sketch;
+  const { receiver, parts } = drawing.start;
+  const { label, startedAtMs } = example;
+  if (findCycles(document).length > 0) return { ...NO_PREVIEW, label, startedAtMs };
+  const play = new Play(sketch, example);
+  const given = receiver && example.given(receiver.id, 'request');
+  const request = isRecord(given) ? given : undefined;
+  const start = { ...NOTHING, result: receiver && (request ? receive(request) : UNKNOWN) };
+  const names = Object.keys(Object(request?.['headers'])).map((name) => name.toLowerCase());
+  const all = playParts({ names }, request ?? {});
+  if (receiver) play.end(receiver.id, 'runs', start);
+  if (parts)
+    play.end(parts.id, 'runs', { ...NOTHING, result: isUnknown(start.result) ? UNKNOWN : all });
+  play.cards.set(START, { ...start, way: 'runs', taken: new Set() });
+  for (const id of topologicalOrder(document)) {
+    const card = sketch.card(id);
+    if (card !== undefined && card.box === undefined) await play.playCard(card);
+  }
+  return { label, startedAtMs, cards: play.cards, parts: all };
+}

@@ -1,0 +1,168 @@
+/** Plays one form on the example with the block's own code, which gets a `cloud` and a `fetch` that only record. */
+import {
+  type FormValue,
+  isFieldChip,
+  leavesOf,
+  originOf,
+} from '../../base/document/form-values.ts';
+import { sourceName } from '../../base/document/field-edges.ts';
+import {
+  type Conditions,
+  type Form,
+  mapFormChips,
+  type SlotPath,
+  slotsOf,
+} from '../../base/document/forms.ts';
+import { holds, sidesOf } from '../library/block-code/conditions.ts';
+import { playRespond } from '../library/block-code/form-respond.ts';
+import { playBlock } from '../library/block-code/form-row.ts';
+import type { FormCloud, Scope } from '../library/block-code/scope.ts';
+import type { Sender } from '../library/block-code/send.ts';
+import {
+  type Deed,
+  hasUnknown,
+  isUnknown,
+  LINK,
+  memberAt,
+  type PreviewError,
+  RUN_KEY,
+  secretMark,
+  type TestedCondition,
+  UNKNOWN,
+} from './preview.ts';
+
+export interface Surroundings extends Pick<Scope, 'item' | 'results'> {
+  readonly startedAtMs: number;
+  /** The value of a key: `undefined` for a new one, and `UNKNOWN` while it loads. */
+  readonly read: (key: string) => unknown;
+  /** What the service of a request is taken to answer. */
+  readonly answer: unknown;
+}
+
+export interface PlayedForm {
+  readonly result: unknown;
+  readonly deeds: readonly Deed[];
+  readonly error?: PreviewError | undefined;
+  readonly conditions?: readonly TestedCondition[] | undefined;
+}
+
+/** Ends a request that has been recorded. */
+class Recorded extends Error {}
+
+function bodyText(body: BodyInit | null): string | undefined {
+  if (body instanceof FormData)
+    return [...body]
+      .map(([name, value]) => `${name}=${typeof value === 'string' ? value : ''}`)
+      .join('\n');
+  return body === null ? undefined : typeof body === 'string' ? body : UNKNOWN;
+}
+
+export function recordingScope(
+  { item, results, startedAtMs, read }: Surroundings,
+  deeds: Deed[],
+): Scope {
+  const cloud: FormCloud = {
+    invocation: { key: RUN_KEY, startedAt: new Date(startedAtMs).toISOString() },
+    secret: secretMark,
+    resumeUrl: async () => LINK,
+    async get(key) {
+      const value = isUnknown(key) ? UNKNOWN : read(String(key));
+      deeds.push({ kind: 'get', key: String(key), value });
+      return value;
+    },
+    put: async (key, value) => void deeds.push({ kind: 'put', key: String(key), value }),
+    resume: async ({ dag, name }, wait, answer) =>
+      void deeds.push({ kind: 'resume', dag, name, wait, answer }),
+  };
+  const sender: Sender = async (url, { method, headers, body }) => {
+    deeds.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
+    throw new Recorded();
+  };
+  return { cloud, sender, item, results };
+}
+
+/** The form with `UNKNOWN` for each empty slot, and for each field that the example does not know. */
+export function knownForm<Kind extends Form>(
+  form: Kind,
+  { item, results }: Pick<Scope, 'item' | 'results'>,
+): Kind {
+  const known = mapFormChips(form, (chip): FormValue => {
+    if ('$token' in chip) return UNKNOWN;
+    if (!isFieldChip(chip)) return chip;
+    const { node, isError, names } = originOf(chip);
+    const whole = node === undefined ? item : results.get(sourceName(node, isError));
+    return isUnknown(memberAt(whole, names)) ? UNKNOWN : chip;
+  });
+  return JSON.parse(JSON.stringify(known).replaceAll('{"$empty":true}', JSON.stringify(UNKNOWN)));
+}
+
+/** The slot with the field that the error names. */
+function slotOf(form: Form, name: string): SlotPath | undefined {
+  for (const { value, at } of slotsOf(form))
+    for (const { shape, at: inner } of leavesOf(value)) {
+      const origin = shape.kind === 'chip' && isFieldChip(shape.chip) && originOf(shape.chip);
+      if (origin && (origin.names.join('.') || (origin.node ?? 'item')) === name)
+        return [...at, ...inner];
+    }
+  return undefined;
+}
+
+export function errorOf(form: Form, thrown: unknown): PreviewError {
+  const { message, cause } = thrown instanceof Error ? thrown : new Error(String(thrown));
+  return { message, at: cause instanceof Error ? slotOf(form, cause.message) : undefined };
+}
+
+/** `holds` is `undefined` if the condition that decides has an unknown value, or fails. */
+export async function playConditions(form: Form & Conditions, scope: Scope) {
+  const deciding = form.match === 'any' && form.conditions.length > 0;
+  const conditions: TestedCondition[] = [];
+  let end: { readonly holds: boolean | undefined; readonly error?: PreviewError } | undefined;
+  let hasGap = false;
+  for (const [at, condition] of knownForm(form, scope).conditions.entries()) {
+    let [left, right, verdict]: [unknown, unknown, boolean | undefined] = [
+      undefined,
+      undefined,
+      undefined,
+    ];
+    try {
+      [left, right] = await sidesOf(condition, scope);
+      const isOpen = condition.test.endsWith('empty') ? isUnknown(left) : hasUnknown([left, right]);
+      verdict = isOpen ? undefined : holds(condition, left, right);
+      hasGap ||= isOpen;
+    } catch (thrown) {
+      const error = { ...errorOf(form, thrown), at: ['conditions', `${at}`, 'left'] };
+      end ??= hasGap ? { holds: undefined } : { holds: undefined, error };
+    }
+    if (verdict === deciding) end ??= { holds: deciding };
+    conditions.push({ left, right, holds: verdict });
+  }
+  return { conditions, ...(end ?? { holds: hasGap ? undefined : !deciding }) };
+}
+
+export async function playForm(
+  form: Exclude<Form, { block: 'each' }>,
+  around: Surroundings,
+): Promise<PlayedForm> {
+  const deeds: Deed[] = [];
+  const scope = recordingScope(around, deeds);
+  if (form.block === 'if') {
+    const { holds: ok = UNKNOWN, ...rest } = await playConditions(form, scope);
+    return { result: { ok }, deeds, ...rest };
+  }
+  const known = knownForm(form, scope);
+  if (known.block === 'add' && [known.number, known.amount].some(isUnknown))
+    return { result: UNKNOWN, deeds };
+  try {
+    return {
+      result: await (known.block === 'respond'
+        ? playRespond(known, scope)
+        : playBlock(known, scope)),
+      deeds,
+    };
+  } catch (thrown) {
+    if (thrown instanceof Recorded) return { result: around.answer, deeds };
+    // A value in place of a missing field may be the unknown one.
+    const error = errorOf(form, thrown);
+    return { result: UNKNOWN, deeds, error: isUnknown(error.message) ? undefined : error };
+  }
+}

@@ -1,0 +1,13 @@
+/** The block *Respond*. */
+import type { FormOf } from '../../../base/document/forms.ts';
+import type { Scope } from './scope.ts';
+import { fill } from './fill.ts';
+import { inHeader, inTextOfBody } from './in-request.ts';
+
+// The endpoint sends this when the run has ended.
+export async function playRespond(form: FormOf<'respond'>, scope: Scope) {
+  const rows = Object.entries((await fill(form.headers, scope, inHeader)) ?? {});
+  const headers = Object.fromEntries(rows.map(([name, value]) => [name, String(value)]));
+  const encode = '$text' in Object(form.body) ? inTextOfBody(new Headers(headers)) : undefined;
+  return { statusCode: form.status, headers, body: await fill(form.body, scope, encode) };
+}

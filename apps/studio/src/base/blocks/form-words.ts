@@ -1,0 +1,296 @@
+/** Reads the form of a block as words and chips. Pure. */
+import { type DagNode, type NodeId, ownMemberOf } from '@stormglass/core';
+import { blockOf } from '../document/block-functions.ts';
+import {
+  type Chip,
+  chipsOf,
+  type FormValue,
+  isFieldChip,
+  originOf,
+  type Reading,
+  shapeOf,
+} from '../document/form-values.ts';
+import { type Conditions, slotsOf, type StoredForm, storedFormOf } from '../document/forms.ts';
+import { countText } from '../text/format-amount.ts';
+import { saying, sayRequest, type Wording } from './wording.ts';
+import { type Look, LOOKS } from './looks.ts';
+import { code, type FieldChip, namesInBraces, type Part, valueText, words } from './parts.ts';
+import type { Row } from './ports.ts';
+import { hasOwnCode, type Program } from './program.ts';
+
+/** What a chip's field was in a run. */
+export type Got = (chip: Chip) => FieldChip['got'];
+
+/** The form of a node, or of a block in a box. */
+function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
+  const node = nodes.find((one) => one.id === id);
+  if (node !== undefined) return storedFormOf(node);
+  return nodes
+    .flatMap((one) => storedFormOf(one) ?? [])
+    .flatMap((form) => (form.block === 'row' ? form.row : []))
+    .find((one) => one.id === id);
+}
+
+/** The first typed word of a key, such as `customer` of `customer:‹id›`. */
+function keyWordOf(key: FormValue): string | undefined {
+  const shape = shapeOf(key);
+  if (shape.kind === 'plain') return String(shape.value) || undefined;
+  const typed = shape.kind === 'text' ? shape.parts.filter((one) => typeof one === 'string') : [];
+  return /[\p{L}\d_-]+/u.exec(typed.join(' '))?.[0];
+}
+
+function wholeNameOf(id: NodeId, form: StoredForm | undefined): string {
+  if (form?.block === 'get') return keyWordOf(form.key) ?? id;
+  if (form?.block === 'make') return form.name || id;
+  return form?.block === 'add' ? 'sum' : id;
+}
+
+/** The icon and the colour of any node, which the chips of its fields share. */
+export function lookOf(node: DagNode | undefined, program: Pick<Program, 'functions'>): Look {
+  if (node?.wait !== undefined) return LOOKS.wait;
+  const kind = node && !hasOwnCode(node, program) && (storedFormOf(node)?.block ?? blockOf(node));
+  if (typeof kind === 'string') return LOOKS[kind];
+  return node?.dag === undefined ? LOOKS.function : LOOKS.dag;
+}
+
+const RUN_NAMES = { key: 'this run’s key', day: 'start day', time: 'start time' };
+
+/** A field by its path, and a whole result by its node. */
+export function chipNameOf(
+  chip: Chip,
+  program: Program,
+): { readonly name: string; readonly look: Look } {
+  if ('$secret' in chip) return { name: chip.$secret, look: LOOKS.secret };
+  if ('$token' in chip) return { name: 'a token?', look: LOOKS.secret };
+  if ('$link' in chip) return { name: 'link', look: LOOKS.link };
+  if ('$run' in chip) {
+    const { $run, days = 0 } = chip;
+    const shift = days === 0 ? '' : ` ${days < 0 ? '−' : '+'} ${countText(Math.abs(days), 'day')}`;
+    return { name: RUN_NAMES[$run] + shift, look: LOOKS.run };
+  }
+  const { node: id, isError, names } = originOf(chip);
+  if (id === undefined) return { name: names.join('.') || 'item', look: LOOKS.each };
+  const [node, form] = [program.nodes.find((one) => one.id === id), formAt(id, program)];
+  const look = node === undefined && form !== undefined ? LOOKS[form.block] : lookOf(node, program);
+  if (isError) return { name: ['error', ...names].join('.'), look };
+  const path = form?.block === 'parts' && names.length > 1 ? names.slice(1) : names;
+  return { name: path.join('.') || wholeNameOf(id, form), look };
+}
+
+const SIGNS = new Map([
+  ['>=', '≥'],
+  ['<=', '≤'],
+]);
+
+export const testText = (test: string): string => SIGNS.get(test) ?? test;
+
+const CHIPS_MAX = 2;
+const CONDITIONS_MAX = 2;
+
+const LABELS = new Map(
+  Object.entries({ url: 'URL', headers: 'Header', conditions: 'Condition', name: 'Named' }),
+);
+const TEXT_SLOTS = new Set(['key', 'url', 'headers']);
+
+export function formWordsOf(program: Program, got: Got = () => undefined) {
+  function chipPart(chip: Chip, isInText: boolean): Part {
+    const { name: text, look } = chipNameOf(chip, program);
+    if ('$secret' in chip) return { kind: 'secret', text };
+    if ('$token' in chip) return { kind: 'empty', text };
+    const origin = isFieldChip(chip) ? originOf(chip) : undefined;
+    const ref = origin && (origin.names.join('.') || (origin.node ?? 'item'));
+    return { kind: 'field', text, chip, ref, look, isInText, source: origin?.node, got: got(chip) };
+  }
+
+  function partsOf(
+    value: FormValue | undefined,
+    question: string,
+    isText = false,
+    isWhole = false,
+  ): Part[] {
+    const shape = shapeOf(value ?? null);
+    switch (shape.kind) {
+      case 'empty':
+        return [{ kind: 'empty', text: `which ${question}?` }];
+      case 'plain': {
+        const json = isWhole ? JSON.stringify(shape.value) : valueText(shape.value);
+        return [code(isText ? String(shape.value) : json)];
+      }
+      case 'list':
+        return [words(countText(shape.items.length, 'item'))];
+      case 'rows':
+        return [code(namesInBraces(shape.rows.map(([name]) => name)))];
+      case 'chip': {
+        const { chip } = shape;
+        const { as, else: other, leaveOut }: Reading = isFieldChip(chip) ? chip : {};
+        return [
+          ...(as === 'count' && !isWhole ? [words('the count of ')] : []),
+          chipPart(chip, isText),
+          ...(isWhole && as !== undefined
+            ? [words(as === 'lines' ? ' as lines' : ` as a ${as}`)]
+            : []),
+          ...(isWhole && leaveOut ? [words(' or else leave out')] : []),
+          ...(isWhole && other !== undefined
+            ? [words(' or else '), ...partsOf(other, 'value', false, true)]
+            : []),
+        ];
+      }
+      case 'text': {
+        const parts = shape.parts.flatMap((one) =>
+          typeof one === 'string' ? code(one) : partsOf(one, question, true, isWhole),
+        );
+        return isText ? parts : [code('"'), ...parts, code('"')];
+      }
+    }
+  }
+
+  const chipsIn = (value: FormValue | undefined): Part[] =>
+    chipsOf(value ?? null)
+      .filter((chip) => !('$secret' in chip))
+      .map((chip) => chipPart(chip, false));
+
+  /** The value, or if it has rows with chips, the first of those. */
+  function summaryOf(value: FormValue, lead: string): Part[] {
+    const chips = ['rows', 'list', 'text'].includes(shapeOf(value).kind) ? chipsIn(value) : [];
+    if (chips.length === 0)
+      return [words(lead === ' of' ? ' = ' : ' '), ...partsOf(value, 'value')];
+    const more = chips.length > CHIPS_MAX ? [words(` +${chips.length - CHIPS_MAX}`)] : [];
+    return [
+      words(lead),
+      ...chips.slice(0, CHIPS_MAX).flatMap((chip) => [words(' '), chip]),
+      ...more,
+    ];
+  }
+
+  function conditionsOf({ match, conditions }: Conditions): Part[] {
+    const shown = conditions
+      .slice(0, CONDITIONS_MAX)
+      .flatMap(({ left, test, right }, at) => [
+        ...(at === 0 ? [] : [words(match === 'all' ? ' and ' : ' or ')]),
+        ...partsOf(left, 'field'),
+        words(` ${testText(test)}`),
+        ...(right === undefined ? [] : [words(' '), ...partsOf(right, 'value')]),
+      ]);
+    const more = conditions.length - CONDITIONS_MAX;
+    return more > 0 ? [...shown, words(` +${more}`)] : shown;
+  }
+
+  function answerOf(answer: FormValue): Part[] {
+    const [ok, choice] = ['ok', 'choice'].map((name) => ownMemberOf(answer, name));
+    if (typeof ok === 'boolean') return [words(ok ? 'Yes' : 'No')];
+    return typeof choice === 'string' ? [code(choice)] : partsOf(answer, 'answer');
+  }
+
+  function say(form: StoredForm): Wording {
+    switch (form.block) {
+      case 'get':
+        return saying('Get', partsOf(form.key, 'key', true));
+      case 'put':
+        return saying(
+          'Put',
+          partsOf(form.key, 'key', true),
+          words(' = '),
+          ...partsOf(form.value, 'value'),
+        );
+      case 'add':
+        return saying(
+          'Add',
+          partsOf(form.amount, 'amount'),
+          words(' to '),
+          ...partsOf(form.number, 'number'),
+        );
+      case 'make':
+        return saying('Make', [code(form.name)], ...summaryOf(form.value, ' of'));
+      case 'request':
+        return sayRequest(
+          [code(form.method)],
+          partsOf(form.url, 'URL', true),
+          chipsIn(form.url),
+          chipsIn(form.body),
+        );
+      case 'if': {
+        const parts = saying('If', conditionsOf(form)).parts;
+        return { parts, brief: saying('If', partsOf(form.conditions[0]?.left, 'field')).brief };
+      }
+      case 'each': {
+        const filter =
+          form.conditions.length === 0 ? [] : [words(' where '), ...conditionsOf(form)];
+        return saying('For each', [words('of '), ...partsOf(form.list, 'list')], ...filter);
+      }
+      case 'respond':
+        return saying(
+          'Respond',
+          [code(`${form.status}`)],
+          ...(form.body === undefined ? [] : summaryOf(form.body, '')),
+        );
+      case 'resume': {
+        const dag: Part = form.dag === '' ? { kind: 'empty', text: 'which DAG?' } : code(form.dag);
+        return saying(
+          'Resume',
+          [dag, words(' '), ...partsOf(form.name, 'run', true)],
+          words(' with '),
+          ...answerOf(form.answer),
+        );
+      }
+      case 'row': {
+        const parts = form.row.flatMap((one, at) => [
+          ...(at === 0 ? [] : [words(', ')]),
+          ...say(one).brief,
+        ]);
+        return {
+          parts: saying('For each', [words('item: '), ...parts]).parts,
+          brief: saying('For each', [words('item')]).brief,
+        };
+      }
+      case 'count':
+        return saying('Count', [words('the items')]);
+      case 'parts':
+        return saying('Take', [words('the query and the headers')]);
+    }
+  }
+
+  /** Each value of the form, and each setting, so that two forms with equal rows are equal. */
+  function rowsOf(form: StoredForm): Row[] {
+    if (form.block === 'count' || form.block === 'parts') return [];
+    if (form.block === 'row')
+      return form.row.flatMap((one) =>
+        rowsOf(one).map((row) => ({
+          ...row,
+          port: `${one.id}.${row.port}`,
+          label: `${one.id}, ${row.label}`,
+        })),
+      );
+    const rowAt = ([port = '', ...path]: readonly string[], parts: readonly Part[]): Row => {
+      const label = LABELS.get(port) ?? port.replace(/^./u, (first) => first.toUpperCase());
+      return { port, label, path, parts };
+    };
+    const settings = ['method', 'status', 'dag', 'wait', 'match'].flatMap((name) => {
+      const value = ownMemberOf(form, name);
+      return value === undefined ? [] : rowAt([name], [code(String(value))]);
+    });
+    const conditions = 'conditions' in form ? form.conditions : [];
+    const tests = conditions.map(({ left, test, right }, at) =>
+      rowAt(
+        ['conditions', `${at + 1}`],
+        [
+          ...partsOf(left, 'field', false, true),
+          words(` ${testText(test)} `),
+          ...(right === undefined ? [] : partsOf(right, 'value', false, true)),
+        ],
+      ),
+    );
+    const rowsIn = (value: FormValue, at: readonly string[]): Row[] => {
+      const shape = shapeOf(value);
+      const items =
+        shape.kind === 'list' ? shape.items.map((one, index) => [`${index}`, one] as const) : [];
+      const inner = shape.kind === 'rows' ? shape.rows : items;
+      return inner.length === 0
+        ? [rowAt(at, partsOf(value, 'value', TEXT_SLOTS.has(at[0] ?? ''), true))]
+        : inner.flatMap(([name, one]) => rowsIn(one, [...at, name]));
+    };
+    const slots = slotsOf(form).filter(({ at }) => at[0] !== 'conditions');
+    return [...settings, ...slots.flatMap(({ value, at }) => rowsIn(value, at)), ...tests];
+  }
+
+  return { say, rowsOf, partsOf };
+}

@@ -1,0 +1,86 @@
+/** The commands that follow from a gesture, so that all that the studio derives stays in step. Pure. */
+import type { DagEdge, DagNode } from '@stormglass/core';
+import { applyGesture, type Command } from './command.ts';
+import { type DagDocument, edgeKey, optionsOf } from './document.ts';
+import { fieldEdgesOf, isFieldEdge, Precedence } from './field-edges.ts';
+import { isChip, isFieldChip, originOf } from './form-values.ts';
+import { chipsInForm, FORM_PORT, type StoredForm, storedFormOf } from './forms.ts';
+import { drawCommands } from './lines.ts';
+import { responderCommands } from './responders.ts';
+
+/** Its kind and its sources come first, where a reader of the file looks for them. */
+export function formCommand(node: DagNode, { from, ...form }: StoredForm): Command {
+  const stored = { ...{ block: form.block }, ...(from?.length ? { from } : {}), ...form };
+  const options = { ...optionsOf(node), arguments: { ...node.arguments, [FORM_PORT]: stored } };
+  return { type: 'set-options', id: node.id, options };
+}
+
+/** The node of a request's query and headers exists while a chip uses it, and takes only the named headers. */
+function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm): Command[] {
+  const used = nodes
+    .flatMap((one) => storedFormOf(one) ?? [])
+    .flatMap((one) => chipsInForm(one).filter(isFieldChip).map(originOf))
+    .filter((origin) => origin.node === node.id);
+  if (used.length === 0) return [{ type: 'remove', nodes: [node.id], edges: [] }];
+  const headers = used.flatMap(({ names: [part, name] }) => (part === 'headers' && name) || []);
+  return [formCommand(node, { ...form, block: 'parts', names: [...new Set(headers)].toSorted() })];
+}
+
+function ownCommands(document: DagDocument, node: DagNode): Command[] {
+  const form = storedFormOf(node);
+  if (form?.block === 'parts') return partsCommands(document, node, form);
+  // Two items of one key must both count.
+  if (form?.block === 'row' && form.row.some(({ block }) => block === 'get'))
+    return [{ type: 'set-options', id: node.id, options: { ...optionsOf(node), concurrency: 1 } }];
+  if (form?.block !== 'count' || !isChip(form.results) || !isFieldChip(form.results)) return [];
+  const { node: id } = originOf(form.results);
+  const each = document.nodes.find((one) => one.id === id);
+  const [isRow, mayFail] = [storedFormOf(each)?.block === 'row', each?.continueOnError === true];
+  return [formCommand(node, { ...form, isRow, mayFail })];
+}
+
+const exactly = (edge: DagEdge): string => `${edgeKey(edge)} ${edge.required}`;
+
+function fieldCommands(document: DagDocument): Command[] {
+  const precedence = new Precedence(document);
+  const nodes = new Map(document.nodes.map((node) => [node.id, node]));
+  const derived = document.nodes.flatMap((node) => {
+    const form = storedFormOf(node);
+    return form === undefined ? [] : { node, form, ...fieldEdgesOf(node.id, form, precedence) };
+  });
+  const wanted = derived.flatMap(({ edges }) => edges);
+  const kept = new Set(wanted.map(exactly));
+  const stale = document.edges.filter(
+    (edge) => isFieldEdge(edge, nodes) && !kept.has(exactly(edge)),
+  );
+  return [
+    { type: 'remove', nodes: [], edges: stale.map(edgeKey) },
+    ...derived.map(({ node, form, from }) => formCommand(node, { ...form, from })),
+    ...drawCommands(wanted),
+  ];
+}
+
+const looseCommands = ({ loose = [], edges }: DagDocument): Command[] =>
+  loose
+    .filter((node) => edges.some(({ to }) => to === node))
+    .map((node) => ({ type: 'set-loose', node, isLoose: false }));
+
+/** Only those that change something, with the document after them. */
+export function followingOf(before: DagDocument, drawn: DagDocument, own: readonly Command[]) {
+  const commands: Command[] = [];
+  let document = drawn;
+  const apply = (some: readonly Command[]) => {
+    for (const command of some) {
+      const next = applyGesture(document, { label: '', commands: [command] });
+      if (next !== document) commands.push(command);
+      document = next;
+    }
+  };
+  if (drawn.nodes !== before.nodes || drawn.edges !== before.edges) {
+    apply(drawn.nodes.flatMap((node) => ownCommands(drawn, node)));
+    apply(fieldCommands(document));
+    apply(looseCommands(document));
+    apply(responderCommands(before, document, own));
+  }
+  return { commands, document };
+}
