@@ -6,20 +6,20 @@ import { invokeFunction, putOutboundHosts, putSecret, unwrap } from '@stormglass
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { assert, beforeAll, describe, expect, test } from 'vitest';
-import { startRealServer } from '../../../base/backend/testkit/real-server.ts';
-import { SOURCES } from '../../library/block-sources.ts';
-import { argumentsWith } from '../../library/block-texts.ts';
-import { readCurl } from '../../library/curl/read-curl.ts';
-import { type Arrived, startRecordingService } from '../../library/testkit/recording-service.ts';
-import { errorOf, formOfCurl, textsOfForm } from './block-form.ts';
-import { tokensIn, withSecrets } from './tokens.ts';
+import { startRealServer } from '../../base/backend/testkit/real-server.ts';
+import { SOURCES } from '../library/block-sources.ts';
+import { readCurl } from '../library/curl/read-curl.ts';
+import { type Arrived, startRecordingService } from '../library/testkit/recording-service.ts';
+import { formOfCurl } from './curl-form.ts';
+import { warningsOf } from './form-warnings.ts';
+import { tokensIn, withoutTokens } from './tokens.ts';
 
 const { api } = await startRealServer();
 const { host, ledger } = await startRecordingService();
 const VARIABLES = { PAY_KEY: 'made-up-key-0123456789' };
 
 beforeAll(async () => {
-  await api.putFunction('request', SOURCES.request);
+  await api.putFunction('request', SOURCES['form-request']);
   await unwrap(putOutboundHosts(api.client, [host]));
   await unwrap(putSecret(api.client, 'PAY_KEY', { value: VARIABLES.PAY_KEY, hosts: [host] }));
 });
@@ -32,20 +32,18 @@ async function byCurl(command: string): Promise<Arrived | undefined> {
   return ledger.pop();
 }
 
-/** The user leaves each offer of a secret as it is, and presses Keep. */
+/** The user keeps each likely token as a secret. */
 async function byBlock(command: string) {
   const read = readCurl(aimed(command));
   assert(typeof read !== 'string', JSON.stringify(read));
-  const form = formOfCurl(read);
-  expect(errorOf(form)).toBeUndefined();
-  const tokens = tokensIn(textsOfForm(form), []).filter(({ isLikely }) => isLikely);
-  for (const { secret, value } of tokens)
-    await unwrap(putSecret(api.client, secret, { value, hosts: [host] }));
-  const fixed = argumentsWith(
-    { id: 'a', function: 'request' },
-    withSecrets(textsOfForm(form), tokens),
-  );
-  await unwrap(invokeFunction(api.client, 'request', { arguments: fixed }));
+  const pasted = formOfCurl(read);
+  expect(warningsOf(pasted).filter(({ subject }) => subject !== '{id}')).toEqual([]);
+  const tokens = tokensIn(pasted).filter(({ isLikely }) => isLikely);
+  const secrets = new Map(tokens.map(({ value }, at) => [value, { $secret: `TOKEN${at}` }]));
+  for (const [value, { $secret }] of secrets)
+    await unwrap(putSecret(api.client, $secret, { value, hosts: [host] }));
+  const form = withoutTokens(pasted, secrets);
+  await unwrap(invokeFunction(api.client, 'request', { arguments: { form } }));
   return { arrived: ledger.pop(), notes: read.notes };
 }
 

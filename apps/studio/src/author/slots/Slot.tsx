@@ -1,6 +1,7 @@
 /** A place in a form that takes typed text and chips. */
 import {
   type ClipboardEvent,
+  type FocusEvent,
   type KeyboardEvent,
   useEffect,
   useId,
@@ -8,7 +9,6 @@ import {
   useRef,
   useState,
 } from 'react';
-import { createPortal } from 'react-dom';
 import { redoGesture, undoGesture } from '../../base/document/document-store.ts';
 import {
   type Chip,
@@ -21,28 +21,29 @@ import { useAskedRow } from '../panel/use-asked-row.ts';
 import { aimAt, takeClickedFields } from './aim.ts';
 import { useCardFields } from './card-fields.ts';
 import { ChipChoices } from './ChipChoices.tsx';
-import { ChipView, OrElse } from './ChipView.tsx';
-import { pointField, useFieldDrop } from './field-drag.ts';
-import { shortText } from './field-texts.ts';
+import { useFieldDrop } from './field-drag.ts';
 import { FieldSearch } from './FieldSearch.tsx';
-import { findFields, isQuery } from './find-fields.ts';
+import { isEmpty, layoutOf } from './row-edits.ts';
 import { forgetSample, isSample, noteSamples } from './samples.ts';
 import { caretPlace, type Point, readSlot, select, selectionIn, spanAt } from './slot-dom.ts';
 import {
   CHIP,
+  chipsBefore,
   endOfWord,
   isOneValue,
   isSame,
-  offsetOfChip,
   type SlotMode,
   type SlotText,
   type Span,
   spanForField,
+  spanOfChip,
   spliced,
   textOfValue,
   valueOfText,
 } from './slot-text.ts';
-import { useSecrets } from './use-secrets.ts';
+import { ExampleValue, TypeSwitch } from './SlotAside.tsx';
+import { SlotChips } from './SlotChips.tsx';
+import { useFieldSearch } from './use-field-search.ts';
 import { useSlotText } from './use-slot-text.ts';
 import styles from './Slot.module.css';
 
@@ -73,34 +74,27 @@ export interface SlotProps {
   readonly onEnter?: (() => void) | undefined;
 }
 
-/** From the offset of its `{` to the caret. */
-interface Search {
-  readonly span: Span;
-  readonly active: number;
-}
-
-const hasRows = (value: FormValue): boolean => ['rows', 'list'].includes(shapeOf(value).kind);
-
-const lacksStandIn = (chip: Chip): boolean =>
-  isFieldChip(chip) && chip.else !== undefined && shapeOf(chip.else).kind === 'empty';
+const hasRows = (value: FormValue): boolean => layoutOf(value) !== 'one';
 
 export function Slot(props: SlotProps) {
   const { card, label, value, mode, isBare = false, takes, onChange, onTry } = props;
-  const fields = useCardFields(card);
-  const [frame, box] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
+  const { offer } = useCardFields(card);
+  const frame = useRef<HTMLDivElement>(null);
+  const box = useRef<HTMLDivElement>(null);
   const { slot, hosts, show, settle, setComposing } = useSlotText(box, value, mode);
   const { text, chips } = slot;
-  const [search, setSearch] = useState<Search>();
+  const [whole, end]: [Span, Span] = [
+    [0, text.length],
+    [text.length, text.length],
+  ];
   const [chosen, setChosen] = useState<number>();
   const [landing, setLanding] = useState<{ readonly span: Span; readonly caret: Point }>();
-  const [left, pressed] = [useRef<Span>(undefined), useRef(false)];
+  /** The selection as it was when the focus left. */
+  const left = useRef<Span>(undefined);
+  const isPressed = useRef(false);
+  const isReplacingAll = useRef(false);
   const id = useId();
-  const secrets = (useSecrets(takes?.({ $secret: '' }) === true) ?? []).map(({ name }) => ({
-    name,
-    chip: { $secret: name },
-  }));
-  const selection = (): Span =>
-    (box.current && selectionIn(box.current)) ?? [text.length, text.length];
+  const selection = (): Span => (box.current && selectionIn(box.current)) ?? end;
 
   function change(next: SlotText, caret: number | undefined, isTyped: boolean) {
     const made = show(next, caret);
@@ -110,22 +104,36 @@ export function Slot(props: SlotProps) {
     onChange(made, isTyped);
   }
 
-  const offered = (chip: Chip): Chip => (isBare ? chip : fields.offer(chip));
-
-  function put(chip: Chip, span: Span) {
-    const [made, next] = [offered(chip), spliced(slot, span, offered(chip))];
-    setSearch(undefined);
-    change(next, span[0] + 1, false);
-    if (lacksStandIn(made)) setChosen(next.text.slice(0, span[0]).split(CHIP).length - 1);
+  function put(field: Chip, span: Span) {
+    const chip = isBare ? field : offer(field);
+    search.close();
+    change(spliced(slot, span, chip), span[0] + 1, false);
+    if (isFieldChip(chip) && isEmpty(chip.else ?? null)) setChosen(chipsBefore(text, span[0]));
   }
+
+  function insert(added: string, span: Span, isTyped: boolean) {
+    search.close();
+    change(spliced(slot, span, added), span[0] + added.length, isTyped);
+  }
+
+  function remove(at: number) {
+    setChosen(undefined);
+    insert('', spanOfChip(text, at), false);
+  }
+
+  const search = useFieldSearch({
+    ...{ card, text, mode, takes },
+    onPick: (chip, span) =>
+      put(chip, mode === 'field' || isOneValue(spliced(slot, span).text) ? whole : span),
+  });
 
   const spanFor = (chip: Chip, aimed: Span): Span =>
     spanForField(slot, mode, aimed, chip, typeof value === 'string' && isSample(value));
 
   function spanUnder(chip: Chip, point: Point): Span {
-    const [start, end] = box.current ? spanAt(box.current, point) : [0, 0];
-    const offset = endOfWord(text, start);
-    return spanFor(chip, start === end ? [offset, offset] : [start, end]);
+    const hit = box.current ? spanAt(box.current, point) : end;
+    const offset = endOfWord(text, hit[0]);
+    return spanFor(chip, hit[0] === hit[1] ? [offset, offset] : hit);
   }
 
   const drop = useFieldDrop({
@@ -138,15 +146,12 @@ export function Slot(props: SlotProps) {
       onTry?.(span && valueOfText(spliced(slot, span, chip), mode));
     },
   });
-
   useLayoutEffect(() => {
     if (frame.current === null) return;
     drop.ref(frame.current);
     takeClickedFields(frame.current, (chip) => {
-      const aimed = document.activeElement === box.current ? selection() : left.current;
-      const fits = aimed !== undefined && aimed[1] <= text.length;
-      if (takes?.(chip) !== false)
-        put(chip, spanFor(chip, fits ? aimed : [text.length, text.length]));
+      const aimed = (document.activeElement === box.current ? selection() : left.current) ?? end;
+      if (takes?.(chip) !== false) put(chip, spanFor(chip, aimed[1] > text.length ? end : aimed));
     });
   });
   useAskedRow(props.row, () => box.current?.focus());
@@ -155,251 +160,161 @@ export function Slot(props: SlotProps) {
     // eslint-disable-next-line react/exhaustive-deps -- only the first focus
   }, []);
 
-  const query =
-    search && text.slice(search.span[0] + (text[search.span[0]] === '{' ? 1 : 0), search.span[1]);
-  const found =
-    query === undefined
-      ? []
-      : findFields(fields.groups, query, secrets).filter(({ chip }) => takes?.(chip) !== false);
-  const active = Math.min(search?.active ?? 0, found.length - 1);
-
-  function pick(chip: Chip, { span }: Search) {
-    const rest = spliced(slot, span).text;
-    put(chip, mode === 'field' || isOneValue(rest) ? [0, text.length] : span);
-  }
-
-  function readInput() {
+  function readInput(typed: string | null) {
     if (box.current === null) return;
     const [read, [caret]] = [readSlot(box.current), selection()];
-    const isBrace =
-      read.text[caret - 1] === '{' && read.text !== text.slice(0, caret) + text.slice(caret + 1);
-    const anyText = mode === 'field' && read.text !== CHIP ? read.chips.length : undefined;
-    const start = isBrace ? caret - 1 : (search?.span[0] ?? anyText);
-    const typed = start === undefined ? '' : read.text.slice(start, caret);
-    const goesOn =
-      mode === 'field' ? read.text !== CHIP : typed.startsWith('{') && isQuery(typed.slice(1));
-    setSearch(start !== undefined && goesOn ? { span: [start, caret], active: 0 } : undefined);
-    const isQuoted = slot.isQuoted && read.text !== '' && !isReplacing.current;
+    search.follow(read.text, caret, typed === '{');
+    const isQuoted = slot.isQuoted && read.text !== '' && !isReplacingAll.current;
+    isReplacingAll.current = false;
     change({ ...read, isQuoted }, undefined, true);
-  }
-  const isReplacing = useRef(false);
-
-  function insert(added: string, span = selection(), isTyped = true) {
-    setSearch(undefined);
-    change(spliced(slot, span, added), span[0] + added.length, isTyped);
   }
 
   function paste(event: ClipboardEvent) {
     if (event.defaultPrevented) return;
     event.preventDefault();
-    const copied = event.clipboardData
-      .getData('text/plain')
-      .replaceAll('\r\n', '\n')
-      .replaceAll(CHIP, '');
+    const copied = event.clipboardData.getData('text/plain').replaceAll(/\r(?=\n)|\uFDD0/gu, '');
+    const made = valueOfText(spliced(slot, selection(), copied.trim()), mode);
     const isLine = mode !== 'value' && props.isMultiline !== true;
-    const whole = valueOfText(spliced(slot, selection(), copied.trim()), mode);
-    if (!hasRows(whole))
+    if (!hasRows(made))
       return insert(
-        isLine ? copied.replaceAll(/\s*\n\s*/gu, ' ').trim() : copied,
+        (isLine ? copied.replaceAll(/\s*\n\s*/gu, ' ') : copied).trim(),
         selection(),
         false,
       );
-    noteSamples(whole);
-    onChange(whole, false);
+    noteSamples(made);
+    onChange(made, false);
+  }
+
+  function enter({ target, currentTarget }: FocusEvent<HTMLElement>) {
+    aimAt(frame.current);
+    if (target === currentTarget && !isPressed.current)
+      select(currentTarget, text === CHIP || isOneValue(text) ? whole : end);
   }
 
   function leave() {
     const made = valueOfText(slot, mode);
     left.current = isSame(textOfValue(made, mode), slot) ? selection() : undefined;
-    setSearch(undefined);
+    isPressed.current = false;
+    search.close();
     if (hasRows(made) && !isSame(made, value)) onChange(made, false);
     settle();
     endTyping();
   }
 
-  /** Returns whether the key was the search's. */
-  function searchBy(key: string, now: Search): boolean {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[key];
-    const chip = found[active]?.chip;
-    const isTaking = key === 'Enter' || ((key === '}' || key === 'Tab') && query !== '');
-    if (step !== undefined)
-      setSearch({ ...now, active: (active + step + found.length) % found.length || 0 });
-    else if (isTaking && chip !== undefined) pick(chip, now);
-    else if (key === 'Escape') setSearch(undefined);
-    else return false;
-    return true;
+  function pressEnter(withShift: boolean) {
+    if (props.isMultiline === true || (withShift && mode === 'value'))
+      insert('\n', selection(), true);
+    else if (props.onEnter !== undefined) props.onEnter();
+    else if (text === CHIP) setChosen(0);
+    else leave();
   }
 
   /** Returns whether the browser is to leave the key alone. Beside a chip, its own caret would stumble. */
-  function editBy({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-    const [start, end] = selection();
+  function press(
+    { key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent,
+    element: HTMLElement,
+  ): boolean {
+    const [from, to] = selection();
+    const [before, after] = [text[from - 1], text[from]];
     if ((ctrlKey || metaKey) && /^[yz]$/iu.test(key))
       (shiftKey || key === 'y' ? redoGesture : undoGesture)();
-    else if (
-      (key === 'Enter' && (shiftKey ? mode === 'value' : false)) ||
-      (key === 'Enter' && props.isMultiline === true)
-    )
-      insert('\n');
-    else if (key === 'Enter' && props.onEnter !== undefined) props.onEnter();
-    else if (key === 'Enter' && text === CHIP) setChosen(0);
-    else if (key === 'Enter') leave();
-    else if (start !== end || shiftKey || ctrlKey || metaKey || altKey) return false;
-    else if (key === 'Backspace' && (text === '' || /[\n\uFDD0]/u.test(text.charAt(start - 1))))
-      insert('', [Math.max(0, start - 1), start]);
-    else if (key === 'Delete' && text[start] === CHIP) insert('', [start, start + 1]);
-    else if (key === 'ArrowLeft' && text[start - 1] === CHIP && box.current)
-      select(box.current, [start - 1, start - 1]);
-    else if (key === 'ArrowRight' && text[start] === CHIP && box.current)
-      select(box.current, [start + 1, start + 1]);
+    else if (key === 'Enter' && !ctrlKey && !metaKey) pressEnter(shiftKey);
+    else if (from !== to || shiftKey || ctrlKey || metaKey || altKey) return false;
+    else if (key === 'Backspace' && (text === '' || before === CHIP || before === '\n'))
+      insert('', [Math.max(0, from - 1), from], true);
+    else if (key === 'Delete' && after === CHIP) insert('', [from, from + 1], true);
+    else if (key === 'ArrowLeft' && before === CHIP) select(element, [from - 1, from - 1]);
+    else if (key === 'ArrowRight' && after === CHIP) select(element, [from + 1, from + 1]);
     else return false;
     return true;
   }
 
-  function onKeyDown(event: KeyboardEvent) {
-    if (event.target !== box.current || event.nativeEvent.isComposing) return;
-    if (/^(?:ArrowLeft|ArrowRight|Home|End)$/u.test(event.key)) setSearch(undefined);
-    if (!(search !== undefined && searchBy(event.key, search)) && !editBy(event)) return;
-    event.preventDefault();
-    event.stopPropagation();
-  }
-
-  const spanOfChip = (at: number): Span => [offsetOfChip(text, at), offsetOfChip(text, at) + 1];
-  function remove(at: number) {
-    setChosen(undefined);
-    change(spliced(slot, spanOfChip(at)), spanOfChip(at)[0], false);
-  }
-  function onChipKey(event: KeyboardEvent, at: number) {
-    if (event.key === 'Enter' || event.key === ' ') setChosen(at);
-    else if (event.key === 'Backspace' || event.key === 'Delete') remove(at);
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
-  }
-
   const made = valueOfText(slot, mode);
-  const { kind } = shapeOf(made);
-  const isText = mode === 'value' && (kind === 'text' || typeof made === 'string');
-  const [only, open] = [
-    kind === 'chip' ? chips[0] : undefined,
-    chosen === undefined ? undefined : chips[chosen],
-  ];
-  const isPlainChip =
-    only !== undefined &&
-    !('else' in only || 'leaveOut' in only || '$token' in only || '$secret' in only);
-  const shown =
-    isPlainChip && props.isNarrow !== true && !isSame(only, { $run: 'key' })
-      ? shortText(fields.about(only).value)
-      : undefined;
-  const isReplaced = landing !== undefined && text !== '' && isSame(landing.span, [0, text.length]);
-  const canSwitch =
-    mode === 'value' &&
-    chips.length === 0 &&
-    isOneValue(text) &&
-    !/^["[{]/u.test(text) &&
-    typeof valueOfText({ ...slot, isQuoted: false }, mode) !== 'string';
-  const ownType = /^[\d-]/u.test(text) ? 'number' : text;
+  const isText = mode === 'value' && (typeof made === 'string' || shapeOf(made).kind === 'text');
+  const [only, open] = [text === CHIP && !isText ? chips[0] : undefined, chips[chosen ?? -1]];
+  const isReplaced = text !== '' && isSame(landing?.span, whole);
+  const isInserted = landing !== undefined && landing.span[0] === landing.span[1];
   return (
     <div
       ref={frame}
       className={styles['slot']}
       data-slot={label}
-      data-empty={kind === 'empty' && props.isOptional !== true}
-      data-fault={props.isAtFault}
+      data-empty={isEmpty(made) && props.isOptional !== true}
+      data-fault={props.isAtFault === true && !isEmpty(made)}
       data-drop={drop.isOver ? (isReplaced ? 'replaces' : 'inserts') : drop.dragged && 'takes'}
       data-multiline={props.isMultiline}
+      onMouseDown={(event) => {
+        if (!(event.target instanceof Element && event.target.matches('[data-slot] > small')))
+          return;
+        event.preventDefault();
+        box.current?.focus();
+      }}
     >
       <div
         ref={box}
-        role={search === undefined ? 'textbox' : 'combobox'}
+        role={search.isOpen ? 'combobox' : 'textbox'}
         contentEditable
         tabIndex={0}
         spellCheck={false}
         autoCapitalize="off"
         aria-label={label}
         aria-invalid={props.isAtFault}
-        {...(search && { 'aria-expanded': true, 'aria-controls': id })}
-        {...(search && active >= 0 && { 'aria-activedescendant': `${id}-${active}` })}
+        {...(search.isOpen && { 'aria-expanded': true, 'aria-controls': id })}
+        {...(search.active >= 0 && { 'aria-activedescendant': `${id}-${search.active}` })}
+        className={styles['text']}
         data-placeholder={
           props.placeholder ?? (mode === 'field' ? 'A field' : 'A value or a field')
         }
         data-leads={text.startsWith(CHIP) && !isText}
         data-quoted={isText && (slot.isQuoted || !text.startsWith('"'))}
-        className={styles['text']}
-        onPointerDown={() => (pressed.current = true)}
-        onFocus={({ target, currentTarget }) => {
-          if (!currentTarget.contains(target)) return;
-          aimAt(frame.current);
-          if (target === currentTarget && !pressed.current)
-            select(
-              currentTarget,
-              isOneValue(text) || text === CHIP ? [0, text.length] : [text.length, text.length],
-            );
-        }}
-        onBlur={() => {
-          pressed.current = false;
-          leave();
-        }}
-        onBeforeInput={() =>
-          (isReplacing.current = text !== '' && isSame(selection(), [0, text.length]))
-        }
-        onInput={() => {
-          readInput();
-          isReplacing.current = false;
-        }}
+        onPointerDown={() => (isPressed.current = true)}
+        onFocus={enter}
+        onBlur={leave}
+        onBeforeInput={() => (isReplacingAll.current = text !== '' && isSame(selection(), whole))}
+        onInput={({ nativeEvent }) => readInput(nativeEvent.data)}
         onCompositionStart={() => setComposing(true)}
-        onCompositionEnd={() => {
+        onCompositionEnd={({ data }) => {
           setComposing(false);
-          readInput();
+          readInput(data);
         }}
-        onKeyDown={onKeyDown}
+        onKeyDown={(event) => {
+          if (event.target !== event.currentTarget || event.nativeEvent.isComposing) return;
+          if (!search.press(event.key) && !press(event, event.currentTarget)) return;
+          event.preventDefault();
+          event.stopPropagation();
+        }}
         onPaste={paste}
         onDrop={(event) => event.preventDefault()}
       />
-      {chips.map((chip, at) => {
-        const host = hosts[at];
-        const button = (
-          <span
-            role="button"
-            tabIndex={0}
-            aria-haspopup="dialog"
-            className={styles['held']}
-            data-replaced={!isReplaced && isSame(landing?.span, spanOfChip(at))}
-            {...pointField(chip)}
-            onClick={() => setChosen(at)}
-            onKeyDown={(event) => onChipKey(event, at)}
-          >
-            <ChipView card={card} chip={chip} />
-            <OrElse card={card} chip={chip} />
-          </span>
-        );
-        return host && createPortal(button, host, at);
-      })}
+      <span style={{ display: 'contents' }} onFocus={() => aimAt(frame.current)}>
+        <SlotChips
+          {...{ card, chips, hosts }}
+          replaced={landing && !isInserted ? chipsBefore(text, landing.span[0]) : undefined}
+          onOpen={setChosen}
+          onRemove={remove}
+        />
+      </span>
       {isReplaced && <em>replaces it</em>}
-      {!isReplaced && shown !== undefined && (
-        <small className="ellipsis" title={shown}>
-          {shown}
-        </small>
+      {!isReplaced && only !== undefined && props.isNarrow !== true && (
+        <ExampleValue card={card} chip={only} />
       )}
-      {canSwitch && (
-        <button
-          type="button"
-          tabIndex={-1}
-          className={styles['type']}
-          title={slot.isQuoted ? 'Take the quotes away' : 'Make it a text'}
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={() => change({ ...slot, isQuoted: !slot.isQuoted }, text.length, false)}
-        >
-          {slot.isQuoted ? 'a text' : ownType === 'number' ? 'a number' : 'no text'}
-        </button>
+      {mode === 'value' && (
+        <TypeSwitch
+          slot={slot}
+          onSwitch={() => change({ ...slot, isQuoted: !slot.isQuoted }, text.length, false)}
+        />
       )}
-      {landing !== undefined && landing.span[0] === landing.span[1] && text !== '' && (
+      {isInserted && text !== '' && (
         <span className={styles['caret']} style={{ left: landing.caret.x, top: landing.caret.y }} />
       )}
-      {search !== undefined && (
+      {search.isOpen && (
         <FieldSearch
-          {...{ id, card, found, active }}
+          id={id}
+          card={card}
           anchor={frame}
-          onPick={(chip) => pick(chip, search)}
+          found={search.found}
+          active={search.active}
+          onPick={search.pick}
         />
       )}
       {open !== undefined && chosen !== undefined && (

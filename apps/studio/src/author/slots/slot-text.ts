@@ -31,8 +31,10 @@ export const NO_TEXT: SlotText = { text: '', chips: [], isQuoted: false };
 export const chipsBefore = (text: string, offset: number): number =>
   text.slice(0, offset).split(CHIP).length - 1;
 
-export const offsetOfChip = (text: string, index: number): number =>
-  text.split(CHIP, index + 1).join(CHIP).length;
+export function spanOfChip(text: string, index: number): Span {
+  const { length } = text.split(CHIP, index + 1).join(CHIP);
+  return [length, length + 1];
+}
 
 export const partsOf = ({ text, chips }: Omit<SlotText, 'isQuoted'>): TextPart[] =>
   text.split(CHIP).flatMap((piece, at) => [piece, ...chips.slice(at, at + 1)]);
@@ -104,7 +106,7 @@ export function spanForField(
   if (mode === 'field' || text === CHIP || isSample || isOneValue(text)) return [0, text.length];
   const secret = chips.findIndex((one) => '$token' in one);
   if (!('$secret' in chip) || secret === -1 || aimed[0] !== aimed[1]) return aimed;
-  return [offsetOfChip(text, secret), offsetOfChip(text, secret) + 1];
+  return spanOfChip(text, secret);
 }
 
 /** A drop is seldom exact, so it goes to the end of the word that it hits. */
