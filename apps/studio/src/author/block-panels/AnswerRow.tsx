@@ -2,9 +2,11 @@
 import { invokeFunction } from '@stormglass/client';
 import { useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { documentStore } from '../../base/document/document-store.ts';
 import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
 import {
   chipsInForm,
+  FORM_FUNCTIONS,
   FORM_PORT,
   type FormOf,
   ITEM_PORT,
@@ -17,6 +19,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { setAnswer } from '../example/example-store.ts';
 import { type CardPreview, hasUnknown, readable, type SentRequest } from '../example/preview.ts';
+import { noteTriedResult } from '../fields/tried-store.ts';
 import { useCardFields } from '../slots/card-fields.ts';
 import { shortText } from '../slots/field-texts.ts';
 import styles from './BlockPanels.module.css';
@@ -41,14 +44,20 @@ async function send(
       ? { $item: name, as: chip.as, else: chip.else, leaveOut: chip.leaveOut }
       : { $item: name };
   });
-  const { SOURCES } = await import('../library/block-sources.ts');
-  const name = 'blockRequest';
+  const { sourceOfCode } = await import('../library/block-sources.ts');
+  const name = FORM_FUNCTIONS.request;
   const response = await invokeFunction(backend, name, {
     arguments: { [FORM_PORT]: own, [ITEM_PORT]: item },
-    draft: { functions: [{ name, source: SOURCES['form-request'] }] },
+    draft: { functions: [{ name, source: sourceOfCode('form-request') }] },
   });
   if (!response.ok) return response.problem.detail;
-  setAnswer(card, response.value.result, 'tried');
+  setAnswer(card, undefined);
+  noteTriedResult(
+    backend,
+    documentStore.getState().name,
+    card,
+    JSON.stringify(response.value.result ?? null),
+  );
   return undefined;
 }
 
@@ -76,11 +85,7 @@ function PasteAnswer({
     if (typed.kind === 'refused') return typed.reason;
     if (typed.kind === 'text' && /^\s*[[{]/u.test(text))
       return 'It begins like JSON, but is none. Look for a missing quote, comma or bracket.';
-    setAnswer(
-      card,
-      typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text,
-      'pasted',
-    );
+    setAnswer(card, typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text);
     return undefined;
   }
   return (

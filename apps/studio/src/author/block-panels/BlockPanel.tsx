@@ -6,7 +6,7 @@ import type { Chip } from '../../base/document/form-values.ts';
 import type { Form } from '../../base/document/forms.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { changeForm } from '../drawing/actions.ts';
-import { tryForm, usePreview } from '../example/example-store.ts';
+import { setTrialForm, usePreview } from '../example/example-store.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { type Edit, FillingContext } from '../slots/FormSlot.tsx';
 import { EachPanel } from './EachPanel.tsx';
@@ -32,7 +32,7 @@ function FormPanel({ card, form }: { readonly card: Card; readonly form: Form })
 
   function trial(next: Form | undefined) {
     setTried(next);
-    tryForm(card.id, next);
+    setTrialForm(card.id, next);
   }
   const edit: Edit<Form> = (next, how) => {
     if (how === 'tried') return trial(next);

@@ -73,7 +73,7 @@ export function ExampleFoot({
     <PreviewFoot title={isSkipped ? would : heading} note={note} action={action}>
       <PreviewBox>
         {preview === undefined && !isEmpty && <i>…</i>}
-        {!isEmpty && children}
+        {children}
         <Problem form={form} preview={preview} />
       </PreviewBox>
       {isSkipped && <Hint>This example does not come here.</Hint>}

@@ -5,8 +5,7 @@ import { isChip, isFieldChip, originOf, type FormValue } from '../../base/docume
 import type { Condition } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { memberAt } from '../example/fields.ts';
-import { type ItemPreview, readable } from '../example/preview.ts';
+import { type ItemPreview, memberAt, readable } from '../example/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { Section } from '../panel/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';

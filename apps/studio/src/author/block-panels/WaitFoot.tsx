@@ -6,8 +6,8 @@ import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 import { ttlText } from '../../base/text/format-amount.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
-import { setAnswer, TIMED_OUT, usePreview } from '../example/example-store.ts';
-import { isUnknown, readable } from '../example/preview.ts';
+import { setAnswer, usePreview } from '../example/example-store.ts';
+import { isUnknown, readable, TIMED_OUT } from '../example/preview.ts';
 import { LiveField } from '../panel/LiveField.tsx';
 import { Hint, PreviewFoot, Segments } from '../panel/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';
@@ -40,7 +40,7 @@ function ExampleAnswer({ card, wait }: { readonly card: string; readonly wait: W
         value={known}
         onChange={(text = '') => {
           const typed = readTyped(text);
-          setAnswer(card, 'value' in typed ? typed.value : undefined, 'pasted');
+          setAnswer(card, 'value' in typed ? typed.value : undefined);
         }}
       />
     );
@@ -59,7 +59,7 @@ function ExampleAnswer({ card, wait }: { readonly card: string; readonly wait: W
       label="The example’s answer"
       choices={Array.from(answers.keys(), (id) => ({ id, label: id }))}
       value={answerWords(preview?.result) ?? LATE}
-      onChange={(id) => setAnswer(card, answers.get(id), 'pasted')}
+      onChange={(id) => setAnswer(card, answers.get(id))}
     />
   );
 }

@@ -7,7 +7,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { assert, beforeAll, describe, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
-import { SOURCES } from '../library/block-sources.ts';
+import { sourceOfCode } from '../library/block-sources.ts';
 import { readCurl } from '../library/curl/read-curl.ts';
 import { type Arrived, startRecordingService } from '../library/testkit/recording-service.ts';
 import { formOfCurl } from './curl-form.ts';
@@ -19,7 +19,7 @@ const { host, ledger } = await startRecordingService();
 const VARIABLES = { PAY_KEY: 'made-up-key-0123456789' };
 
 beforeAll(async () => {
-  await api.putFunction('request', SOURCES['form-request']);
+  await api.putFunction('request', sourceOfCode('form-request'));
   await unwrap(putOutboundHosts(api.client, [host]));
   await unwrap(putSecret(api.client, 'PAY_KEY', { value: VARIABLES.PAY_KEY, hosts: [host] }));
 });

@@ -1,5 +1,5 @@
 /** The fields that a card may use, with the example's values. Each is dragged into a slot, or clicked. */
-import { type CSSProperties, type KeyboardEvent, type ReactNode, useState } from 'react';
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { type Chip, chipId, isFieldChip, originOf } from '../../base/document/form-values.ts';
@@ -15,8 +15,9 @@ import { UNKNOWN } from '../example/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { hostOf } from '../library/request-hosts.ts';
 import { AddButton } from '../panel/parts.tsx';
+import { useDrawnTriggers } from '../triggers/use-drawn-triggers.ts';
 import { putClickedField } from './aim.ts';
-import { useCardFields } from './card-fields.ts';
+import { useCardFields, zoneStore } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { dragField } from './field-drag.ts';
 import { shortText } from './field-texts.ts';
@@ -199,6 +200,10 @@ function walk(event: KeyboardEvent<HTMLElement>): void {
 
 export function FieldColumn({ card: id }: { readonly card: string }) {
   const [card, { groups }] = [useDrawing().cardById.get(id), useCardFields(id)];
+  const zone = useDrawnTriggers().drawn.find(
+    ({ trigger, state }) => state !== 'deleted' && trigger.schedule,
+  )?.trigger.schedule?.timezone;
+  useEffect(() => zoneStore.setState({ zone }), [zone]);
   if (card === undefined) return null;
   const listed = (isUsable: boolean) =>
     groups

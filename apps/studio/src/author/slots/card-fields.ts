@@ -1,5 +1,7 @@
 /** The fields of a card as its slots need them: the list, and all about one chip. */
 import type { LucideIcon } from 'lucide-react';
+import { createStore, useStore } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import {
@@ -97,20 +99,19 @@ function fieldsOf(
   };
 }
 
-let last:
-  | { sketch: Sketch; preview: Preview; zone: string | undefined; cards: Map<string, CardFields> }
-  | undefined;
+/** That of the DAG's schedule. The column of fields loads it once for all slots. */
+export const zoneStore = createStore<{ readonly zone?: string | undefined }>(() => ({}));
 
-/** Each chip of a panel asks, and all get the same object. */
-export function useCardFields(card: string): CardFields {
-  return cardFieldsOf(useSketch(), usePreview(), card);
-}
+let last: { readonly key: readonly unknown[]; readonly cards: Map<string, CardFields> } | undefined;
 
-function cardFieldsOf(sketch: Sketch, preview: Preview, card: string): CardFields {
-  const { zone } = preview;
-  if (last?.sketch !== sketch || last.preview !== preview)
-    last = { sketch, preview, zone, cards: new Map() };
+function cardFieldsOf(sketch: Sketch, preview: Preview, card: string, zone?: string): CardFields {
+  const key = [sketch, preview, zone];
+  if (last === undefined || !shallow(last.key, key)) last = { key, cards: new Map() };
   const fields = last.cards.get(card) ?? fieldsOf(sketch, preview, card, zone);
   last.cards.set(card, fields);
   return fields;
 }
+
+/** Each chip of a panel asks, and all get the same object. */
+export const useCardFields = (card: string): CardFields =>
+  cardFieldsOf(useSketch(), usePreview(), card, useStore(zoneStore).zone);

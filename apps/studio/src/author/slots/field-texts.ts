@@ -5,13 +5,10 @@ import { readable, UNKNOWN } from '../example/preview.ts';
 
 const LENGTH_MAX = 200;
 
-export const READINGS = { number: 'as a number', count: 'as a count', lines: 'as lines' } as const;
+const READINGS = { number: 'as a number', count: 'as a count', lines: 'as lines' } as const;
 
-export function readingText(chip: Chip): string | undefined {
-  if (isFieldChip(chip)) return chip.as && READINGS[chip.as];
-  if (!('$run' in chip) || !chip.days) return undefined;
-  return `${chip.days < 0 ? '−' : '+'} ${countText(Math.abs(chip.days), 'day')}`;
-}
+export const readingText = (chip: Chip): string | undefined =>
+  isFieldChip(chip) ? chip.as && READINGS[chip.as] : undefined;
 
 /** `640`, `"eur"`, `3 fields`, or `?` */
 export function shortText(value: unknown): string {
