@@ -149,6 +149,8 @@ export const acceptedInvocation = z.object({
   target,
   /** Milliseconds since 1970. */
   startedAtMs: z.number(),
+  /** As in the run's record. */
+  nominalStartMs: z.number().optional(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
   /** Sealed like the arguments. It is saved with the answer as the history shows it. */

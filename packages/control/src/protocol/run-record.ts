@@ -43,6 +43,8 @@ export interface RunRecord {
   readonly status: string;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
+  /** `cloud.invocation.startedAt`, if that is a schedule's planned time or the start of a retry's first run. */
+  readonly nominalStartMs?: number | undefined;
   /** 0 until the run ends. */
   readonly durationUs: number;
   /** The time until a scheduler got an accepted run. */
@@ -92,6 +94,7 @@ const QUEUED_WORD = FIRST_RELATION_WORD + RELATIONS.length;
 const MOVES_WORD = QUEUED_WORD + 2;
 const LACKS_WORD = MOVES_WORD + 1;
 const NAME_WORD = LACKS_WORD + 1;
+const NOMINAL_START_WORD = NAME_WORD + 1;
 
 /** The words that most runs do without. */
 function optionalText({
@@ -103,12 +106,14 @@ function optionalText({
   moves,
   lacksArguments: lacks,
   name,
+  nominalStartMs,
 }: RunRecord): string {
   const moved = moves && encodeURIComponent(JSON.stringify(moves));
   const tail = [
     moved,
     lacks === undefined ? undefined : Number(lacks),
     name && encodeURIComponent(name),
+    nominalStartMs,
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -201,6 +206,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(MOVES_WORD) !== '' && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) }),
       ...(word(LACKS_WORD) !== '' && { lacksArguments: word(LACKS_WORD) === '1' }),
       ...(word(NAME_WORD) !== '' && { name: decodeURIComponent(word(NAME_WORD)) }),
+      ...(word(NOMINAL_START_WORD) !== '' && { nominalStartMs: Number(word(NOMINAL_START_WORD)) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

@@ -36,6 +36,7 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { isRecord, isReference, shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
 import { type ResponseRules, responseRulesOf } from './response-rules.ts';
+import { nominalStartOf } from '../runs/bound-request.ts';
 
 export interface TargetName {
   readonly kind: PastRun['kind'];
@@ -47,6 +48,7 @@ export interface BoundGiven {
   readonly only: readonly string[] | undefined;
   /** The first run of the family, if the new run is a retry. */
   readonly firstRun: string | undefined;
+  readonly nominalStartMs: number | undefined;
   readonly family: BoundRequest['family'];
   readonly requestLog: BoundRequest['requestLog'];
   readonly keyedRequests: BoundRequest['keyedRequests'];
@@ -358,6 +360,7 @@ function bindEarlier(
     given,
     only: rerun?.only && [...new Set(rerun.only)],
     firstRun,
+    nominalStartMs: retried && nominalStartOf(retried),
     family: fitted?.value.family,
     requestLog: retried && requestLogOf(context, dag, retried),
     keyedRequests: retried?.keyedRequests,

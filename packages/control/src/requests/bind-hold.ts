@@ -17,6 +17,7 @@ import { parseArchived } from '../responses/kept-responses.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
+import { nominalStartOf } from '../runs/bound-request.ts';
 
 /** The traces and the archived responses of earlier runs, which only a server keeps. */
 export interface PastTraces {
@@ -86,6 +87,7 @@ function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send 
   const firstRun = run.related?.firstRun ?? run.id;
   return {
     firstRun,
+    nominalStartMs: nominalStartOf(run),
     related: { firstRun },
     family: JSON.stringify({ ...family, lists, keyNames }),
   };

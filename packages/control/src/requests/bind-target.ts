@@ -71,6 +71,7 @@ const withEarlierRun = (
   ...request,
   consistency: options.consistency ?? given.consistency ?? request.consistency,
   firstRun: given.firstRun,
+  nominalStartMs: given.nominalStartMs,
   family: given.family,
   requestLog: given.requestLog,
   keyedRequests: given.keyedRequests,

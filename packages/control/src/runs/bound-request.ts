@@ -62,6 +62,11 @@ export interface BoundRequest extends Omit<
 /** An answer on its way to a caller, with the keys of `cloud.watch`. */
 export type CallAnswer = InvocationAnswer & { readonly watched?: readonly string[] | undefined };
 
+/** `cloud.invocation.startedAt` of a run, in milliseconds since 1970. */
+export const nominalStartOf = (
+  run: Pick<InvocationRecord, 'startedAtMs' | 'nominalStartMs'>,
+): number => run.nominalStartMs ?? run.startedAtMs;
+
 export const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
 
@@ -87,7 +92,7 @@ export function savedOf(
   identity: RequestIdentity,
 ): Run['saved'] {
   const { target, consistency, name, trigger, note, related, draft, ...rest } = bound;
-  const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, ...options } = rest;
+  const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, nominalStartMs, ...options } = rest;
   const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);
   const requestLog = options.requestLog && seal(options.requestLog);
@@ -105,6 +110,7 @@ export function savedOf(
     target,
     program: program.text,
     startedAtMs,
+    ...(nominalStartMs !== undefined && { nominalStartMs }),
     consistency,
     ...(name !== undefined && { name: changeName(name, seal) }),
     trigger,
@@ -153,6 +159,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     isDryRun: saved.isDryRun,
     consistency: saved.consistency,
     startedAtMs: saved.startedAtMs,
+    nominalStartMs: saved.nominalStartMs,
     // One that ended before a restart counts as traced, so that its trace reports the events as lost.
     traced: request?.trace ?? true,
     answer: undefined,
@@ -183,7 +190,13 @@ export function segmentRequestOf(
   // Without attempts there is nothing to go on from, and the trace begins with the first one.
   const { attempts = 0, failure, lostValidations } = segmentOf(run)?.retry ?? {};
   return {
-    ...requestOf(surroundings, segmentIdOfRun(run), bound, request.identity),
+    ...requestOf(
+      surroundings,
+      segmentIdOfRun(run),
+      bound,
+      request.identity,
+      nominalStartOf(run.saved),
+    ),
     program,
     isAccepted: true,
     keyedRequests: request.keyedRequests && surroundings.masking.unseal(request.keyedRequests),
@@ -197,6 +210,7 @@ export function requestOf(
   invocation: InvocationId,
   request: BoundRequest,
   identity: RequestIdentity | undefined,
+  nominalStartMs: number,
 ): InvocationRequest {
   const { signer } = cluster;
   const { sessionToken: signed, isTokenBinding } = request;
@@ -207,6 +221,7 @@ export function requestOf(
     ...runOptionsOf(request),
     invocation,
     identity,
+    nominalStartMs,
     recordsOnlyWrites: request.usesUpKey && identity && true,
     target: nameOf(request.target),
     sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),

@@ -10,7 +10,13 @@ import {
 } from '@stormglass/runtime';
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
-import { type BoundRequest, type CallAnswer, forClient, requestOf } from './bound-request.ts';
+import {
+  type BoundRequest,
+  type CallAnswer,
+  forClient,
+  requestOf,
+  nominalStartOf,
+} from './bound-request.ts';
 import {
   type Arrival,
   BUG,
@@ -139,7 +145,7 @@ export class SynchronousCalls {
       const requestLog = handlers.requestLogOf(request);
       const logged = requestLog === request.requestLog ? request : { ...request, requestLog };
       const invoked = await cluster.gateway.invokeUnlocked(
-        requestOf(this.#deps, id, logged, identity),
+        requestOf(this.#deps, id, logged, identity, nominalStartOf(record)),
       );
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);

@@ -40,6 +40,7 @@ export interface InvocationRecord {
   readonly consistency: ConsistencyLevel;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
+  readonly nominalStartMs?: RunRecord['nominalStartMs'];
   readonly traced: boolean;
   /** Characters of JSON text that arguments and answer hold. */
   readonly weight: number;
@@ -237,6 +238,7 @@ export function runOf(
     consistency: record.consistency,
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
+    ...(record.nominalStartMs !== undefined && { nominalStartMs: record.nominalStartMs }),
     durationUs: answer?.durationUs ?? 0,
     ...(record.times && timesOf(record.times, answer?.durationUs ?? 0)),
     attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0) + (record.restarts ?? 0),

@@ -130,6 +130,7 @@ export class RunRecords {
       isDryRun: request.isDryRun,
       consistency: request.consistency,
       startedAtMs,
+      nominalStartMs: request.nominalStartMs,
       traced: request.trace,
       answer: undefined,
       isDuplicate: false,

@@ -17,7 +17,7 @@ import { TABLES } from '../tables/all-tables.ts';
 import type { Mark } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
-import { type Failure, type InvocationId, must, settingOf } from '@stormglass/core';
+import { type Failure, type InvocationId, must, settingOf, succeed } from '@stormglass/core';
 import { CLOCK_JUMP_WAIT_MS, CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
@@ -364,7 +364,12 @@ export class Schedules implements ScheduleHooks {
     };
     const staged = this.#marks.stage(trigger.id, mark);
     const options = { id, savedWith: [staged.entry] };
-    const submitted = await invocations.submit(bound, identity, true, options);
+    const submitted = await invocations.submit(
+      succeed({ ...bound.value, nominalStartMs: dueMs }),
+      identity,
+      true,
+      options,
+    );
     if (!submitted.ok) {
       // A full queue soon has room again, but suspended runs may fill their space for a year.
       if (submitted.failure.limit !== 'suspended') return;

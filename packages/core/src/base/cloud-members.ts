@@ -165,7 +165,7 @@ export const cloudMembers = {
     example: "await cloud.send(cloud.id, 'a note to myself')",
   },
   invocation: {
-    type: ': { id: string, node: string, attempt: number, retry: number, key: string }',
+    type: ': { id: string, node: string, attempt: number, retry: number, startedAt: string, key: string }',
     description:
       'The run and the node of this call. key is an idempotency key for other services: each node, item and round has its own, and keeps it in every attempt and retry.',
     example: 'const { id, attempt } = cloud.invocation',

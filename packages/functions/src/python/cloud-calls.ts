@@ -12,7 +12,7 @@ import type { OutgoingFrame } from './wire.ts';
 const json = JSON.stringify;
 
 export type Cloud = ReturnType<typeof makeCloud>;
-export const cloudOf = (id: string, keyOrigin?: string): Cloud => makeCloud(0, id, keyOrigin);
+export const cloudOf = (id: string, callOrigin?: string): Cloud => makeCloud(0, id, callOrigin);
 
 /** A request for the executor, or the value of a method that needs none. */
 export type Asked = CloudRequest | { readonly type: 'known'; readonly value: unknown };

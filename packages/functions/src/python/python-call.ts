@@ -17,7 +17,7 @@ import { type Cloud, cloudOf, inPythonWords, replyFields, requestOf } from './cl
 import { thrownOf } from './python-errors.ts';
 import { type Answer, PythonFetches } from './python-fetches.ts';
 import { OutgoingFrame, withLeaves } from './wire.ts';
-import { keyOriginOf } from '../javascript/bridge/call-key.ts';
+import { callOriginOf } from '../javascript/bridge/call-key.ts';
 
 const json = JSON.stringify;
 /** The number of recent refusals that are kept, since the call may still fail with one of them. */
@@ -93,7 +93,7 @@ export class PythonCall {
   constructor(options: PythonCallOptions) {
     const { call, socket, leftMs } = options;
     this.#options = options;
-    this.#cloud = cloudOf(call.id, keyOriginOf(call));
+    this.#cloud = cloudOf(call.id, callOriginOf(call));
     const frame = new OutgoingFrame();
     const { handler } = formSettingsOf(call.definition);
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];

@@ -384,6 +384,7 @@ export class CallRunner {
       {
         id: call.id,
         firstRun: local.start.firstRun,
+        nominalStartMs: local.start.nominalStartMs,
         isOfEndpoint: local.start.isOfEndpoint,
         keyPath: otherKeyPathOf(local.start, spec.id),
         definition: call.definition,

@@ -52,6 +52,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     only: request.only,
     isTokenBinding: request.isTokenBinding,
     firstRun: request.firstRun,
+    nominalStartMs: request.nominalStartMs,
     family: request.family,
     requestLog: request.requestLog,
     keyedRequests: request.keyedRequests,

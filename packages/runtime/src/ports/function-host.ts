@@ -172,6 +172,8 @@ export interface FunctionCall {
   readonly id: string;
   /** For `cloud.invocation.key`: the first run of the family, if the call's run is a retry. */
   readonly firstRun?: string | undefined;
+  /** For `cloud.invocation.startedAt`. Without it, that is the time of the first read. */
+  readonly nominalStartMs?: number | undefined;
   /** The path that this key is made from, if it is not the call's own. */
   readonly keyPath?: string | undefined;
   readonly definition: FunctionDefinition;

@@ -103,6 +103,7 @@ const executorStart = z.object({
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
+  nominalStartMs: z.number().optional(),
   family: z.string().optional(),
   /** An earlier attempt of the run may have sent an unsafe request. */
   hasSent: z.literal(true).optional(),

@@ -426,6 +426,8 @@ const invokeOptions = {
   isTokenBinding: z.boolean().optional(),
   /** The first run of the family, if this one is a retry. Its calls have that run's idempotency keys. */
   firstRun: z.string().optional(),
+  /** `cloud.invocation.startedAt`, in milliseconds since 1970. Without it, as in the Lab, each attempt's start. */
+  nominalStartMs: z.number().optional(),
   /** For a retry: the `FamilyKeys` of the runs before it, as JSON text. */
   family: z.string().optional(),
   /** Set if the run's handler takes `requests`: the log of those before this segment. */

@@ -16,6 +16,9 @@ class Invocation(NamedTuple):
     attempt: int
     retry: int
     key: str
+    @property
+    def started_at(self) -> str:
+        """In ISO 8601, and the same in every attempt and retry. For a schedule it is the planned time."""
 
 class Lattice:
     """A value for `cloud.merge`."""

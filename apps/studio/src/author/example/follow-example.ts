@@ -100,7 +100,7 @@ function show(next: Preview): void {
 /** Returns the function that ends it. */
 export function followExample(backend: Backend): () => void {
   const [stored, fresh] = [new Map<string, unknown>(), new Set<string>()];
-  const startedAtMs = Math.floor(nowOf(backend) / 1_000_000) * 1_000;
+  const startedAtMs = nowOf(backend).setMilliseconds(0);
   let [round, isEnded] = [0, false];
   let cancelLoading: (() => void) | undefined;
 

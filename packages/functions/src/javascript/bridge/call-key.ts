@@ -35,18 +35,24 @@ function callKeyOf(run: string, path: string): string {
 }
 
 /**
- * The source of a call's key, if not its own run and path: the first run of its family, and after a
- * space the path. Either may be missing. It crosses into the isolate as one value.
+ * What a call's address does not tell: its run's start and a colon; then, as the source of its key, the first
+ * run of its family, and after a space the path. Each may be missing. It crosses into the isolate as one value.
  */
-export const keyOriginOf = ({
-  firstRun,
+export const callOriginOf = ({
+  nominalStartMs,
+  firstRun = '',
   keyPath,
 }: {
+  readonly nominalStartMs?: number | undefined;
   readonly firstRun?: string | undefined;
   readonly keyPath?: string | undefined;
-}): string | undefined => (keyPath === undefined ? firstRun : `${firstRun ?? ''} ${keyPath}`);
+}): string => `${nominalStartMs ?? ''}:${firstRun}${keyPath === undefined ? '' : ` ${keyPath}`}`;
 
-export function keyFrom(origin: string | undefined = '', run: string, path: string): string {
+export const startFrom = (callOrigin = ':'): string =>
+  slice(callOrigin, 0, indexOf(callOrigin, ':'));
+
+export function keyFrom(callOrigin: string | undefined = ':', run: string, path: string): string {
+  const origin = slice(callOrigin, indexOf(callOrigin, ':') + 1);
   const space = indexOf(origin, ' ');
   if (space === -1) return callKeyOf(origin || run, path);
   return callKeyOf(slice(origin, 0, space) || run, slice(origin, space + 1));

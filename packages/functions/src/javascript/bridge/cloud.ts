@@ -4,7 +4,7 @@
  */
 import type { cloudMembers } from '@stormglass/core';
 import { toBase64 } from './base64.ts';
-import { keyFrom } from './call-key.ts';
+import { keyFrom, startFrom } from './call-key.ts';
 import { encode } from './encode.ts';
 import { signalOfCall } from './hang-up.ts';
 import {
@@ -36,6 +36,8 @@ import {
   toNumber,
   toText,
   TypeErrorConstructor,
+  isoTextAt,
+  now,
 } from './primordials.ts';
 import { asThrown, withCode } from './refusal.ts';
 import { callChange, inAsyncContext, inTurn } from './updates.ts';
@@ -554,13 +556,14 @@ function placeholderOf(call: string, name: unknown): string {
 /**
  * @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n`
  */
-function invocationAt(slot: number, id: string, keyOrigin: string | undefined) {
+function invocationAt(slot: number, id: string, callOrigin: string | undefined) {
   const start = indexOf(id, '#') + 1;
   const idEnd = indexOf(id, '.', start);
   const attemptEnd = indexOf(id, '.', idEnd + 1);
   let node = '';
   let retry = 0;
   let isInRetry = false;
+  let startedAt: string | undefined;
   for (let index = attemptEnd + 1; index < id.length; index += 1) {
     const character = slice(id, index, index + 1);
     if (character === '~') isInRetry = true;
@@ -580,28 +583,31 @@ function invocationAt(slot: number, id: string, keyOrigin: string | undefined) {
     node,
     attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
     retry,
-    // Most calls never ask for it.
+    // Most calls never ask for these two.
+    get startedAt() {
+      return (startedAt ??= isoTextAt(toNumber(startFrom(callOrigin) || now())));
+    },
     get key() {
       hasReadKey[slot] = true;
-      return keyFrom(keyOrigin, run, node);
+      return keyFrom(callOrigin, run, node);
     },
   };
 }
 
 /**
  * Creates `cloud` for one call, which the host identifies by `slot`.
- * @param keyOrigin from `keyOriginOf`
+ * @param callOrigin from `callOriginOf`
  */
 export function makeCloud(
   slot: number,
   id: string,
-  keyOrigin?: string,
+  callOrigin?: string,
 ): Record<keyof typeof cloudMembers, unknown> {
   delete hasReadKey[slot];
   let signal: unknown;
   const cloud: Record<keyof typeof cloudMembers, unknown> = {
     id,
-    invocation: invocationAt(slot, id, keyOrigin),
+    invocation: invocationAt(slot, id, callOrigin),
     lattice,
     get: (keys: unknown, options?: unknown) => {
       const line = takeLine(ownGet);

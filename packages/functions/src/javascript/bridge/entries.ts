@@ -156,7 +156,7 @@ function isThenable(value: unknown): boolean {
 function callArguments(
   slot: number,
   id: string,
-  keyOrigin: string | undefined,
+  callOrigin: string | undefined,
   texts: readonly (string | undefined)[],
 ) {
   const values = list<unknown>();
@@ -167,7 +167,7 @@ function callArguments(
     values[position] = text === undefined ? undefined : decode(text);
     position += 1;
   }
-  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, keyOrigin);
+  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, callOrigin);
   return values;
 }
 
@@ -178,16 +178,16 @@ function callArguments(
 export function start(
   slot: number,
   id: string,
-  keyOrigin: string | undefined,
+  callOrigin: string | undefined,
   ...texts: readonly (string | undefined)[]
 ): string | true | undefined {
-  return call(slot, id, keyOrigin, texts);
+  return call(slot, id, callOrigin, texts);
 }
 
 function call(
   slot: number,
   id: string,
-  keyOrigin: string | undefined,
+  callOrigin: string | undefined,
   texts: readonly (string | undefined)[],
 ): string | true | undefined {
   enterSlot(slot);
@@ -195,7 +195,7 @@ function call(
     const result: unknown = apply(
       userFunction,
       undefined,
-      callArguments(slot, id, keyOrigin, texts),
+      callArguments(slot, id, callOrigin, texts),
     );
     if (typeof result === 'object' && result !== null) {
       if (getPrototypeOf(result) === promisePrototype) {

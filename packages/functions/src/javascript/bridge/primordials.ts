@@ -68,6 +68,8 @@ const timeOf = uncurry(Date.prototype.getTime);
 export const isInvalidDate = (date: Date): boolean => !isFinite(timeOf(date));
 export const toIsoText = (date: Date): string =>
   isInvalidDate(date) ? 'Invalid Date' : isoText(date);
+const DateConstructor = Date;
+export const isoTextAt = (ms: number): string => isoText(new DateConstructor(ms));
 export const subscribe = uncurry(Promise.prototype.then<void, void>);
 
 /** The type name of a typed array, otherwise `undefined`. User code cannot spoof it. */

@@ -42,7 +42,7 @@ import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { compileBridge, type LoadModule } from './bridge-script.ts';
 import { LEAF_MARK } from './bytes-outline.ts';
 import { markedCodeOf } from '../source/marked-code.ts';
-import { keyOriginOf } from '../bridge/call-key.ts';
+import { callOriginOf } from '../bridge/call-key.ts';
 
 const ENTRIES = './entries.ts';
 const FORMS = './module-forms.ts';
@@ -324,11 +324,11 @@ export class Realm implements Instance {
 
   start(
     slot: number,
-    call: Pick<FunctionCall, 'id' | 'firstRun' | 'keyPath'>,
+    call: Pick<FunctionCall, 'id' | 'firstRun' | 'keyPath' | 'nominalStartMs'>,
     texts: readonly (string | undefined)[],
     timeoutMs: number,
   ): ReturnType<typeof start> {
-    return this.#start.applySync(undefined, [slot, call.id, keyOriginOf(call), ...texts], {
+    return this.#start.applySync(undefined, [slot, call.id, callOriginOf(call), ...texts], {
       timeout: timeoutMs,
     });
   }

@@ -25,7 +25,7 @@ import { settledOutcome } from '../calls/outcomes.ts';
 import type { LoadedFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
 import { Refusals } from '../calls/refusals.ts';
-import { keyOriginOf } from '../bridge/call-key.ts';
+import { callOriginOf } from '../bridge/call-key.ts';
 
 const bySlot = new Map<number, PageCall>();
 let lastSlot = 0;
@@ -86,7 +86,7 @@ export class PageCall {
     enterSlot(this.#slot);
     install(...load());
     announceCall(runIdOf(id), definition.timeoutMs, this.#timers.nowMs);
-    const result = start(this.#slot, id, keyOriginOf(this.call), ...texts);
+    const result = start(this.#slot, id, callOriginOf(this.call), ...texts);
     this.#cloud = notedCloud();
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }

@@ -28,7 +28,7 @@ import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';
 import { fetchRequestOf, responseOf, resultOf } from './web-messages.ts';
 import { Refusals } from '../calls/refusals.ts';
-import { keyOriginOf } from '../bridge/call-key.ts';
+import { callOriginOf } from '../bridge/call-key.ts';
 
 // A test may replace the global ones.
 const { setTimeout, clearTimeout } = globalThis;
@@ -112,7 +112,7 @@ class TestCall {
     if (this.#isOver) return;
     install(async (...values) => resultOf(await own(...values)), cloudPosition);
     announceCall(runIdOf(id), this.#leftMs, this.#options.time.nowMs);
-    start(this.#slot, id, keyOriginOf(this.#call), ...texts);
+    start(this.#slot, id, callOriginOf(this.#call), ...texts);
   }
 
   #noteWork(): void {

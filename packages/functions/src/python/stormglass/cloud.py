@@ -36,6 +36,8 @@ class Invocation(_InvocationFields):
     __slots__ = ()
     # Whether the current call has read its key. Its requests then count as sending that.
     has_read_key = False
+    # That of the current call. It is no field, since programs unpack the tuple's five.
+    started_at = ""
 
     @property
     def key(self) -> str:  # pyright: ignore[reportIncompatibleVariableOverride]
@@ -97,6 +99,7 @@ class Cloud:
         # The threads that are inside an update, each with its key.
         self._updating: set[tuple[int, str]] = set()
         self.id = id
+        Invocation.started_at = invocation.pop("startedAt")
         self.invocation = Invocation(**invocation)
         Invocation.has_read_key = False
 

@@ -108,6 +108,7 @@ export class Dispatcher {
       : (pinned ?? this.#constrainedSession(invocation));
     const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
     const controllerAheadMs = ports.clock.controllerAheadMs?.();
+    const { nominalStartMs = Math.floor(ports.clock.wallMs()) } = request;
     const executors = executorsOf(schedule);
     const messages = executors.map((executor) => {
       const message: MessageOf<'executor.start'> = {
@@ -144,6 +145,7 @@ export class Dispatcher {
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
+        nominalStartMs,
         ...(request.family !== undefined && { family: request.family }),
         ...(mayHaveSent(invocation) && { hasSent: true }),
         ...((plan.onMismatch === 'stop' || request.onMismatch !== undefined) && {

@@ -113,7 +113,7 @@
  *    A concern may have `host`, `cases` and `isDismissed`.
  *    A DAG may have `respondWith`, and the answer of its run a `responder`.
  *     The history has `cache.refused`, and a read in a run line may have `raised`.
- *     Uploaded lectures, under `lectures/`.
+ *     Uploaded lectures, under `lectures/`. A run may have `nominalStartMs`.
  */
 export const STORAGE_VERSION = 18;
 
