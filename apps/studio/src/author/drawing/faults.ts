@@ -110,6 +110,8 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
     [...leavesOf(value, slot)].flatMap(({ shape, at }) => {
       const isBlank = value === '' && ['key', 'url', 'name'].includes(at.join());
       if (shape.kind === 'empty' || isBlank) return empty(at.join('.'), askFor(form, at));
+      if (shape.kind === 'rows' && shape.rows.some(([name]) => name === ''))
+        return empty([...at, ''].join('.'), 'Give the new row a name.');
       return (shape.kind === 'chip' && chipFault(sketch, card, shape.chip, at)) || [];
     }),
   );

@@ -50,7 +50,7 @@ type Way = CardPreview['way'];
 type Played = Omit<CardPreview, 'way' | 'taken'> & { readonly isTimedOut?: boolean };
 
 const NOTHING = { deeds: [], ports: new Map<string, unknown>() };
-const FAILED = { name: 'Error', type: 'function-error' };
+const FAILED = { name: 'Error', type: 'function-failed' };
 
 function* pathsIn(expression: unknown): Generator<readonly string[]> {
   if (!isRecord(expression)) return;
@@ -68,7 +68,7 @@ function waysOut(
   { result, error, isTimedOut }: Played,
 ): Map<DagEdge, Way> {
   const outcome: NodeOutcome = error
-    ? { status: 'failed', failure: { type: 'function-error', detail: error.message } }
+    ? { status: 'failed', failure: { type: 'function-failed', detail: error.message } }
     : {
         status: 'returned',
         value: JSON.stringify(result),
@@ -229,7 +229,7 @@ class Play {
       ]),
     );
     // A source that is not before the block is amber already.
-    for (const name of from ?? [])
+    for (const name of from?.filter((one) => one !== null) ?? [])
       if (
         this.#into
           .get(node.id)
