@@ -119,9 +119,6 @@ function KeysForTyping() {
   );
 }
 
-/** In a narrower window, in CSS pixels, a DAG's triggers are a page of their own. */
-const TRIGGERS_BESIDE_CANVAS_MIN = 900;
-
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
 const RUN_PAGE = /^\/[df]\/(?<name>[^/]+)\/r\/(?<run>[^/]+)\/?$/u;
@@ -192,11 +189,9 @@ function ServerScreens() {
         <Route path="/f/:name/triggers">
           {({ name }) => <TriggersScreen subject={{ kind: 'function', name }} />}
         </Route>
-        {(!mayChange || window.innerWidth < TRIGGERS_BESIDE_CANVAS_MIN) && (
           <Route path="/d/:name/triggers">
             {({ name }) => <TriggersScreen subject={{ kind: 'dag', name }} />}
           </Route>
-        )}
         <Route path={RUN_PAGE}>
           {({ name, run }) => <RunScreen key={run} name={name} invocation={run ?? ''} />}
         </Route>

@@ -1,5 +1,5 @@
 /**
- * The editor: the DAG's canvas, the library on its left, and on its right the inspector of a selection.
+ * The editor: the DAG's canvas, the library on its left, and on its right the panel of the selected card.
  */
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
@@ -16,17 +16,15 @@ import { loadCodeEditor } from '../author/editor/load-code-editor.ts';
 import { loadFunctions } from '../base/document/function-store.ts';
 import { useRunFromAddress } from './use-run-from-address.ts';
 import { DagTitle, loadRenameField } from './DagTitle.tsx';
-import { loadSelectionInspector } from './workspace/InspectorRegion.tsx';
 import { Region } from '../base/ui/Region.tsx';
 import { LessonNotice } from './FromLesson.tsx';
 import { DraftState, EditorActions } from './EditorBar.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
-import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { useRun } from '../base/backend/run-store.ts';
 import { SubjectScreen } from '../base/page/SubjectScreen.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
-import { loadWorkbench, Workspace } from './workspace/Workspace.tsx';
+import { loadPanel, loadWorkbench, Workspace } from './workspace/Workspace.tsx';
 import { useCommandKeys } from '../base/ui/commands.ts';
 import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
@@ -75,7 +73,7 @@ const panelLoaders = [loadDialogWindow, loadCommandPalette, loadRenameField];
 function usePrefetchedEditor(): void {
   useEffect(() => {
     // A failed prefetch is ignored: the panel is requested again when it is first shown.
-    const load = () => void Promise.allSettled(panelLoaders.map((loadPanel) => loadPanel()));
+    const load = () => void Promise.allSettled(panelLoaders.map((loadOne) => loadOne()));
     const timer = setTimeout(load, IDLE_AFTER_MS);
     const left = new AbortController();
     for (const type of ['pointerover', 'focusin'])
@@ -90,7 +88,7 @@ function usePrefetchedEditor(): void {
 /** These are half of the editor's code, so they load only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([loadSelectionInspector(), loadCodeEditor(), loadWorkbench()]);
+    void Promise.allSettled([loadPanel(), loadCodeEditor(), loadWorkbench()]);
 }
 
 interface NotOpenProps {
@@ -176,7 +174,7 @@ function Editor({ name }: { readonly name: string }) {
   return (
     <SubjectScreen
       subject={{ kind: 'dag', name }}
-      current={useIsTriggersShown() ? 'Triggers' : 'Edit'}
+      current="Edit"
       invocation={invocation}
       absence={isPublished ? undefined : 'unsaved'}
       title={isOpen ? <DagTitle /> : undefined}

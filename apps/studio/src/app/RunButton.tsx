@@ -10,11 +10,14 @@ import {
   SquarePlay,
   Terminal,
 } from 'lucide-react';
+import { useEffect } from 'react';
 import { useLocation } from 'wouter';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { liveAddress, racesAddress } from '../base/address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
 import { useBackend } from '../base/backend/backend.ts';
+import { START } from '../base/blocks/drawing.ts';
+import { openPanel } from '../base/document/panel-store.ts';
 import { NativeMenu } from '../base/ui/NativeMenu.tsx';
 import { MenuCommand } from '../base/ui/MenuCommand.tsx';
 import { ProblemNote } from '../base/run/result/ProblemNote.tsx';
@@ -30,14 +33,8 @@ import { lazyComponent } from '../base/ui/lazy-component.ts';
 import buttonStyles from '../base/ui/Button.module.css';
 import styles from './RunButton.module.css';
 
-const InputsDialog = lazyComponent(
-  async () => (await import('../author/inputs/InputsDialog.tsx')).InputsDialog,
-);
 const CallDialog = lazyComponent(
   async () => (await import('../base/run/form/CallDialog.tsx')).CallDialog,
-);
-const RunOptions = lazyComponent(
-  async () => (await import('../base/run/form/RunOptions.tsx')).RunOptions,
 );
 
 const opener = (open: string | undefined) => () => changeQuery({ open });
@@ -54,7 +51,13 @@ export function RunButton() {
   const [, navigate] = useLocation();
   const { open } = useAddressQuery();
   const isDraft = useIsDraft();
-  const { dag, functions, form, fields, mocked, problem, run, ...state } = useRunForm();
+  const { dag, functions, form, problem, run, ...state } = useRunForm();
+  // Earlier releases had dialogs at these addresses.
+  useEffect(() => {
+    if (open !== 'input' && open !== 'options') return;
+    openPanel(START, open === 'input' ? 'example' : open);
+    close();
+  }, [open]);
   const hasPython = useHasPython(dag.nodes);
   const isUnusual = form.continuesSession || !form.traces;
   const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
@@ -125,10 +128,10 @@ export function RunButton() {
         />
         <MenuCommand
           Icon={SlidersHorizontal}
-          title="Input and options…"
+          title="Example and options"
           hint={`${isUnusual ? 'Changed. ' : ''}What the next run starts with`}
           testId="run-options"
-          onChoose={opener(fields.length > 0 ? 'input' : 'options')}
+          onChoose={() => openPanel(START, isUnusual ? 'options' : 'example')}
         />
       </NativeMenu>
       {problem !== undefined && (
@@ -137,30 +140,6 @@ export function RunButton() {
         </div>
       )}
       <Suspense>
-        {open === 'input' && (
-          <InputsDialog
-            dag={dag.name}
-            fields={fields}
-            errors={state.errors}
-            onErrors={state.setErrors}
-            action={state.isTrying ? 'Try' : 'Run'}
-            onRun={state.isTrying ? state.tryAll : run}
-            onOptions={opener('options')}
-            onClose={() => {
-              state.setTrying(false);
-              close();
-            }}
-          />
-        )}
-        {open === 'options' && (
-          <RunOptions
-            dag={dag.name}
-            form={form}
-            mocked={mocked}
-            hasSession={state.session !== undefined}
-            onClose={close}
-          />
-        )}
         {open === 'call' && (
           <CallDialog dag={dag} functions={functions} isSaved={!isDraft} onClose={close} />
         )}

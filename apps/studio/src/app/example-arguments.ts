@@ -1,5 +1,5 @@
 /**
- * Puts an example's arguments into the card Input, unless the person has typed something there
+ * Puts an example's arguments into the start, unless the person has typed something there
  * before.
  */
 import { listExamples } from '@stormglass/client';

@@ -6,7 +6,7 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { showVerdict } from '../author/canvas/interaction-store.ts';
 import { editAddress, whyAddress } from '../base/address/addresses.ts';
-import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
+import { useAddressQuery } from '../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { useRun } from '../base/backend/run-store.ts';
 import { getCallees } from '../base/document/callee-store.ts';
@@ -14,15 +14,16 @@ import { documentStore, getDocument } from '../base/document/document-store.ts';
 import { toDagDetail } from '../base/document/document.ts';
 import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
 import { useOfferedDraft } from '../base/run/form/editor-draft.ts';
-import { argumentFieldsOf, type FieldErrors } from '../base/run/form/invocation-form.ts';
+import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { startRun } from '../base/run/form/start-run.ts';
 import { textsOfRun } from '../base/run/form/texts-of-run.ts';
 import { useCommandKeys, useOfferedCommands } from '../base/ui/commands.ts';
-import { loadEditorDraft } from './load-saving.ts';
+import { inputErrorsStore, lastWay } from '../author/inputs/examples.ts';
+import { START } from '../base/blocks/drawing.ts';
+import { openPanel } from '../base/document/panel-store.ts';
+import { leadsToFault, loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
-
-const NO_ERRORS: FieldErrors = new Map();
 
 export async function prepareDraft(backend: Backend) {
   const brought = await (await loadEditorDraft()).draftForRun(backend);
@@ -56,10 +57,7 @@ export function useRunForm() {
   const { name } = dag;
   const [, navigate] = useLocation();
   const { from } = useAddressQuery();
-  const [errors, setErrors] = useState(NO_ERRORS);
   const [problem, setProblem] = useRefusal();
-  // A try that lacks its input must go on as a try, when the input is there.
-  const [isTrying, setTrying] = useState(false);
   const [isStarting, setIsStarting] = useState(false);
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const prepare = () => prepareDraft(backend);
@@ -80,7 +78,8 @@ export function useRunForm() {
     if (isStarting || dag.nodes.length === 0) return;
     setIsStarting(true);
     setProblem(undefined);
-    setErrors(NO_ERRORS);
+    if (await leadsToFault(backend)) return setIsStarting(false);
+    inputErrorsStore.setState(new Map(), true);
     const two: Partial<TwoRuns> = {};
     async function sendTwo(to: string, body: DagInvocationBody) {
       const response = await (await import('./run-two.ts')).runTwo(backend, to, body);
@@ -89,7 +88,6 @@ export function useRunForm() {
     }
     const sendTry = async (to: string, body: DagInvocationBody) =>
       (await import('../base/run/held/start-try.ts')).startTry(backend, to, body);
-    setTrying(way === 'try');
     const begun = await startRun(backend, {
       send: { once: undefined, twice: sendTwo, try: sendTry }[way],
       session: form.continuesSession ? session : undefined,
@@ -98,13 +96,14 @@ export function useRunForm() {
     });
     setIsStarting(false);
     if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
-    else changeQuery({ open: begun.status === 'incomplete' ? 'input' : undefined });
     if (begun.status === 'started' && two.key !== undefined)
       navigate(whyAddress(begun.invocation, two.key));
     if (two.note !== undefined) showVerdict(two.note);
-    if (begun.status !== 'incomplete') setTrying(false);
     if (begun.status === 'refused') setProblem(begun.problem);
-    if (begun.status === 'incomplete') setErrors(begun.errors);
+    lastWay.current = way === 'try' && begun.status === 'incomplete' ? 'try' : 'run';
+    if (begun.status !== 'incomplete') return;
+    inputErrorsStore.setState(begun.errors, true);
+    openPanel(START, 'example');
   };
   const run = () => void start('once');
   const onShortcut = useEffectEvent((event: KeyboardEvent) => {
@@ -128,16 +127,11 @@ export function useRunForm() {
   );
   return {
     ...input,
-    session,
-    errors,
-    setErrors,
     problem,
     setProblem,
     isStarting,
     run,
     runTwo,
     tryAll,
-    isTrying,
-    setTrying,
   };
 }

@@ -47,7 +47,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { partsText } from '../../base/blocks/parts.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
-import { openTab } from '../../base/document/inspector-tab-store.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
 import styles from './RunHeadline.module.css';
 
 const RetryDraftDialog = lazyComponent(
@@ -135,13 +135,11 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
   const reads = [...nodes.values()].flatMap((node) => node.reads);
   const hits = reads.filter((read) => read.outcome === 'hit').length;
   const notes = [
-    mayLose && 'Two runs at once can lose an update',
     isOfOthers && (outcome.isDraft === true ? 'a draft' : hasDraft && 'without your draft'),
     isOfOthers && outcome.consistency !== level && levelWords(outcome.consistency),
     !isLive && isOpen(shownStatus(run)) && 'last known state',
     outcome?.isDryRun === true && 'dry run, wrote nothing',
-    !mayLose &&
-      outcome?.isDryRun !== true &&
+    outcome?.isDryRun !== true &&
       shownStatus(run) === 'succeeded' &&
       reads.length > 0 &&
       `${hits.toLocaleString('en')} of ${countText(reads.length, 'read')} hit a cache`,
@@ -151,10 +149,20 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
     durationUs === undefined
       ? runningUs !== undefined && `for ${durationText(runningUs)}`
       : durationText(durationUs),
+    mayLose && 'Two runs at once can lose an update',
     problem && problemWords(problem, records.length > 0),
   ];
   return (
-    <span className={styles['notes']}>
+    <span>
+      {reads.length > 0 && reads.length <= MARKS_MAX && (
+        <span className={styles['marks']}>
+          {reads
+            .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
+            .map(({ seq, outcome }) => (
+              <Mark key={seq} kind={outcome} />
+            ))}
+        </span>
+      )}
       {notes.filter((note) => typeof note === 'string').join(' · ')}
     </span>
   );
@@ -224,24 +232,12 @@ function Sentence({ run }: { readonly run: RunState }) {
           text
         )}
       </strong>
-      {failure === undefined &&
-        !update?.change &&
-        reads.length > 0 &&
-        reads.length <= MARKS_MAX && (
-          <span className={styles['marks']}>
-            {reads
-              .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
-              .map(({ seq, outcome }) => (
-                <Mark key={seq} kind={outcome} />
-              ))}
-          </span>
-        )}
     </span>
   );
 }
 
 /** The run's page retries with the code that is published, so a mended draft is tried from here. */
-function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
+export function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
   const [isAsking, setAsking] = useState(false);
   const isLeft = run.status === 'failed' && (run.retriedBy ?? run.handledBy) === undefined;
   const isTrial = run.isDraft === true || run.isDryRun === true;
@@ -331,7 +327,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
             onPress={() => {
               selectNode(culprit);
               if (block === undefined) openWorkbench('focus');
-              else openTab('ran');
+              else openPanel(culprit, 'ran');
             }}
           >
             {block === undefined ? 'Open the code' : 'Open the block'}

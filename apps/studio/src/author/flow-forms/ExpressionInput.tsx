@@ -1,9 +1,10 @@
-/** A popover's field for a condition or a part. It completes paths, and shows the parser's error. */
+/** The field for a condition or a part. It completes paths, and shows the parser's error. */
 import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { type ExpressionProblem, isRefusal } from './expression-problem.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { interact } from '../canvas/interaction-store.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
+import { endTyping } from '../../base/document/typed-gesture.ts';
 import { useKnownSubjects } from '../fields/use-known-result.ts';
 import { ProblemAt } from './ProblemAt.tsx';
 import { comparisonsFor, completed, type Member, membersFor } from './would-have.ts';
@@ -14,6 +15,7 @@ interface ExpressionInputProps {
   readonly node: NodeId;
   readonly label: string;
   readonly example: string;
+  readonly placeholder?: string | undefined;
   readonly text: string;
   readonly problem: ExpressionProblem | undefined;
   readonly onChange: (text: string) => void;
@@ -27,6 +29,7 @@ export function ExpressionInput({
   node,
   label,
   example,
+  placeholder,
   text,
   problem,
   onChange,
@@ -42,7 +45,6 @@ export function ExpressionInput({
   const comparisons = isCondition ? comparisonsFor(text, subjects) : [];
   // A text that only lacks its end is still being typed.
   const isShown = problem !== undefined && (problem.at < text.length || refused === text);
-  useEffect(() => input.current?.focus(), []);
   useEffect(() => {
     document.querySelector(`[id="${id}-${active}"]`)?.scrollIntoView({ block: 'nearest' });
   }, [id, active]);
@@ -69,8 +71,8 @@ export function ExpressionInput({
   }
 
   return (
-    <>
-      <label htmlFor={id} className={styles['heading']}>
+    <div className={styles['expression']}>
+      <label htmlFor={id}>
         {label}
       </label>
       <input
@@ -88,6 +90,11 @@ export function ExpressionInput({
         autoCapitalize="off"
         spellCheck={false}
         value={text}
+        placeholder={placeholder}
+        onBlur={() => {
+          endTyping();
+          setRefused(text);
+        }}
         onChange={(event) => change(event.target.value)}
         onKeyDown={onKeyDown}
       />
@@ -123,7 +130,7 @@ export function ExpressionInput({
             Try the DAG
           </Button>
           , which writes and sends nothing, or{' '}
-          <Button variant="link" size="small" onPress={() => interact({ kind: 'mocking', node })}>
+          <Button variant="link" size="small" onPress={() => openPanel(node, 'mock')}>
             mock a result
           </Button>
           .
@@ -154,6 +161,6 @@ export function ExpressionInput({
           </div>
         ))}
       </div>
-    </>
+    </div>
   );
 }

@@ -16,7 +16,7 @@ export function WouldHave({ node, output }: { readonly node: NodeId; readonly ou
   if (outcomes === undefined) return <p className={styles['quiet']}>{problem?.detail}</p>;
   if (outcomes.length === 0)
     return (
-      <p className={styles['quiet']}>After a run, this shows what the output would have done.</p>
+      <p className={styles['quiet']}>After a run, this shows what the outcome would have done.</p>
     );
   return (
     <table className={styles['runs']} data-testid="would-have">

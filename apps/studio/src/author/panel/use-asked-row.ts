@@ -6,15 +6,19 @@ import { forgetAskedRow, panelStore } from '../../base/document/panel-store.ts';
 const FIELDS = ':is(input, textarea, [contenteditable]):not(:disabled)';
 const CONTROLS = `${FIELDS}, :is(button, a, [tabindex="0"]):not(:disabled, [tabindex="-1"])`;
 
-/** Focuses the first field, or else the first control, as soon as the box has been drawn. */
-export function focusIn(box: RefObject<HTMLElement | null>): void {
+/**
+ * Focuses the first field, or else the first control, as soon as the box has been drawn.
+ * @param caret with `all`, typing replaces the text
+ */
+export function focusIn(box: RefObject<HTMLElement | null>, caret: 'all' | 'end' = 'all'): void {
   const focus = () => {
     const { current } = box;
     const control =
       current?.querySelector<HTMLElement>(FIELDS) ?? current?.querySelector<HTMLElement>(CONTROLS);
     current?.scrollIntoView({ block: 'nearest' });
     control?.focus();
-    if (control instanceof HTMLInputElement && control.type === 'text') control.select();
+    if (control instanceof HTMLInputElement && control.type === 'text')
+      control.setSelectionRange(caret === 'all' ? 0 : control.value.length, control.value.length);
     return Boolean(control);
   };
   if (!focus()) requestAnimationFrame(focus);

@@ -99,9 +99,24 @@ export function TargetField({ form, errors, change }: FieldsProps) {
 
 const methodChoices = triggerMethods.map((id) => ({ id, label: id }));
 
+export function RouteFields(props: FieldsProps) {
+  return (
+    <div className={styles['route']}>
+      <Select
+        label="Method"
+        isLabelHidden
+        isDisabled={!useMayChange()}
+        choices={methodChoices}
+        value={props.form.method}
+        onChange={(method) => props.change({ method })}
+      />
+      <Text {...props} name="path" label="Path" placeholder="/orders/{id}" />
+    </div>
+  );
+}
+
 export function AddressFields(props: FieldsProps) {
-  const { form, saved, change } = props;
-  const mayChange = useMayChange();
+  const { saved } = props;
   return (
     <>
       {saved?.url !== undefined && (
@@ -115,17 +130,7 @@ export function AddressFields(props: FieldsProps) {
         </Row>
       )}
       <Row title="Method, path">
-        <div className={styles['route']}>
-          <Select
-            label="Method"
-            isLabelHidden
-            isDisabled={!mayChange}
-            choices={methodChoices}
-            value={form.method}
-            onChange={(method) => change({ method })}
-          />
-          <Text {...props} name="path" label="Path" placeholder="/orders/{id}" />
-        </div>
+        <RouteFields {...props} />
       </Row>
     </>
   );

@@ -1,34 +1,26 @@
 /** The triggers of a DAG, of a function or of the whole space: their list, and the chosen one. */
-import { Plus, X } from 'lucide-react';
+import { Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { Subject } from '../../base/address/addresses.ts';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { newForm } from './trigger-form.ts';
 import { targetText } from './trigger-texts.ts';
 import { type TriggerDraft, TriggerEditor } from './TriggerEditor.tsx';
-import { TriggerIcon } from './TriggerIcon.tsx';
+import { TRIGGER_KINDS } from './TriggerIcon.tsx';
 import { TriggerList } from './TriggerList.tsx';
 import { useTriggers } from './use-triggers.ts';
 import styles from './Triggers.module.css';
-
-const kinds = [
-  { id: 'http', title: 'HTTP endpoint', icon: <TriggerIcon kind="http" /> },
-  { id: 'schedule', title: 'Schedule', icon: <TriggerIcon kind="schedule" /> },
-  { id: 'key', title: 'Key trigger', icon: <TriggerIcon kind="key" /> },
-  { id: 'failure', title: 'Failure trigger', icon: <TriggerIcon kind="failure" /> },
-] as const;
 
 /** The key of a new trigger's draft. No trigger has this name. */
 const NEW = '';
 
 interface TriggersPanelProps {
   readonly subject: Subject | undefined;
-  readonly onClose?: () => void;
 }
 
 /** Each trigger keeps its unsaved changes while another is chosen. */
@@ -43,7 +35,7 @@ function useDrafts() {
   return { drafts, setDraft };
 }
 
-export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
+export function TriggersPanel({ subject }: TriggersPanelProps) {
   const backend = useBackend();
   const mayChange = useMayChange();
   const { all = [], shown, chosen, problem } = useTriggers(subject);
@@ -63,7 +55,7 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
         {mayChange && (
           <Menu
             label="New trigger"
-            items={kinds}
+            items={TRIGGER_KINDS}
             onChoose={(kind) => {
               const form = newForm(
                 kind,
@@ -79,11 +71,6 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
               Trigger
             </Button>
           </Menu>
-        )}
-        {onClose && (
-          <IconButton label="Close" onPress={onClose}>
-            <X size={16} aria-hidden />
-          </IconButton>
         )}
       </div>
       <RetryNotice problem={problem} />

@@ -1,4 +1,4 @@
-/** Triggers without a canvas: of the space, of a function, or of a DAG that cannot be edited beside them. */
+/** The published triggers of the space, of a function or of a DAG, with their last runs. */
 import type { Subject } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { Page } from '../../base/page/Page.tsx';

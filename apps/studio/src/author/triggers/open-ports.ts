@@ -9,7 +9,6 @@ import {
   signaturesOf,
 } from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
-import { isRecord } from '../../base/document/stored-document.ts';
 import { typedText } from '../../base/run/form/invocation-form.ts';
 import { offeredPorts } from '../../base/document/templates.ts';
 
@@ -106,22 +105,16 @@ const CURL_OPTIONS = new Map([
   ['HEAD', '-I '],
 ]);
 
-/**
- * A command for a POSIX shell, in which the name of each value in capitals stands for that value.
- * @param example the JSON text of a body, whose fields the call has too
- */
+/** A command for a POSIX shell, in which the name of each value in capitals stands for that value. */
 export function curlLineOf(
   trigger: TriggerDetail,
   ports: readonly OpenPort[],
-  example = '{}',
 ): string {
   const { http, url = '' } = trigger;
   const names = ports
     .filter((port) => port.isRequired && sourceOf(port, trigger) === 'caller')
     .map(({ name }) => name);
-  const given: unknown = JSON.parse(example);
-  const needed = Object.fromEntries(names.map((name) => [name, name.toUpperCase()]));
-  const values = { ...needed, ...(isRecord(given) && given) };
+  const values = Object.fromEntries(names.map((name) => [name, name.toUpperCase()]));
   const method = http?.method === 'ANY' ? 'POST' : (http?.method ?? 'GET');
   const hasBody = ['POST', 'PUT', 'PATCH'].includes(method);
   const query = hasBody
@@ -138,7 +131,7 @@ export function curlLineOf(
     ...(http?.auth === 'api-key' ? ['-H "authorization: Bearer $API_KEY"'] : []),
     ...(hasBody
       ? [
-          `-H 'content-type: application/json' -d ${quoted(JSON.stringify(isRecord(given) ? values : given))}`,
+          `-H 'content-type: application/json' -d ${quoted(JSON.stringify(values))}`,
         ]
       : []),
   ].join(' \\\n  ');

@@ -64,6 +64,16 @@ export function unusedName(base: string, taken: readonly string[]): string {
   return name;
 }
 
+/** An endpoint is called after its path, since a new DAG has no name of its own yet. */
+export const nameByPath = (path: string, taken: readonly string[]): string =>
+  unusedName(
+    path
+      .replaceAll(/\{[^}]*\}/gu, '')
+      .match(/[A-Za-z][\w-]*/gu)
+      ?.join('-') ?? 'endpoint',
+    taken,
+  );
+
 export function newForm(
   kind: TriggerKind,
   target: Subject | undefined,

@@ -12,7 +12,7 @@ export interface DrawnTrigger {
 export function useDrawnTriggers() {
   const dag = useOpenDocument(({ name }) => name);
   const { triggers: changes = [] } = useDocument();
-  const { all = [], shown = [], chosen } = useTriggers({ kind: 'dag', name: dag });
+  const { all = [], shown = [] } = useTriggers({ kind: 'dag', name: dag });
   const names = new Set([...shown, ...changes].map(({ name }) => name));
   const drawn = [...names].flatMap((name): DrawnTrigger | [] => {
     const [published, change] = [
@@ -32,5 +32,8 @@ export function useDrawnTriggers() {
     });
     return data ? { trigger: data, published, state: 'changed' } : [];
   });
-  return { dag, drawn, chosen, taken: [...all, ...changes].map(({ name }) => name) };
+  const { url, http } = all.find((one) => one.url !== undefined) ?? {};
+  /** The address of the server's endpoints, if it has one yet. */
+  const origin = url?.slice(0, url.length - (http?.path.length ?? 0));
+  return { dag, drawn, origin, taken: [...all, ...changes].map(({ name }) => name) };
 }

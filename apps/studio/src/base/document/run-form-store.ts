@@ -12,6 +12,8 @@ export interface RunForm {
   readonly texts: Texts;
   /** The inputs that are kept under a name. */
   readonly saved: ReadonlyMap<string, Texts>;
+  /** The name of the current one, since two may be equal. */
+  readonly chosen?: string | undefined;
   /** The results of the nodes that a run shall not call, by {@link mockId}. */
   readonly mocks: Texts;
   /** What the example takes a node to give, by {@link mockId}: pasted, tried, or a wait's answer. No run uses it. */
@@ -121,6 +123,7 @@ function parseForm(stored: unknown): RunForm {
     saved: new Map(
       entriesOf('saved' in stored && stored.saved).map(([name, kept]) => [name, textsOf(kept)]),
     ),
+    ...('chosen' in stored && typeof stored.chosen === 'string' && { chosen: stored.chosen }),
     mocks: textsOf('mocks' in stored && stored.mocks),
     answers: textsOf('answers' in stored && stored.answers),
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,

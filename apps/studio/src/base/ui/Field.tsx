@@ -17,6 +17,8 @@ interface FieldProps extends Omit<TextFieldProps, 'className' | 'style' | 'child
   readonly label: string;
   /** Keeps the label for screen readers only. */
   readonly isLabelHidden?: boolean | undefined;
+  /** Stands at the end of the label's line. */
+  readonly note?: string | undefined;
   readonly hint?: string | undefined;
   readonly error?: string | undefined;
   readonly placeholder?: string | undefined;
@@ -34,6 +36,7 @@ const selectText = (control: HTMLInputElement | HTMLTextAreaElement | null) => c
 export function Field({
   label,
   isLabelHidden = false,
+  note,
   hint,
   error,
   placeholder,
@@ -48,6 +51,7 @@ export function Field({
   return (
     <TextField {...rest} isInvalid={error !== undefined} className={styles['field'] ?? ''}>
       <Label className={isLabelHidden ? 'visually-hidden' : (styles['label'] ?? '')}>{label}</Label>
+      {note !== undefined && <small className={styles['note']}>{note}</small>}
       <span className={styles['box']} data-with-icon={icon !== undefined}>
         {icon}
         <Control

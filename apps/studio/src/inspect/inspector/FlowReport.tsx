@@ -22,34 +22,29 @@ import styles from './Inspector.module.css';
 
 const CALLS_PER_PAGE = 50;
 
-export const hasFlowReport = (run: NodeRun): boolean =>
-  (run.skipped ?? run.retries ?? run.nested ?? run.items) !== undefined ||
-  run.triggers.some(({ taken }) => taken !== undefined);
-
 interface FlowReportProps {
   readonly run: NodeRun;
   readonly edges: readonly DagEdge[];
 }
 
-export function FlowReport({ run, edges }: FlowReportProps) {
+export function FlowReport({ run }: Pick<FlowReportProps, 'run'>) {
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
   const cause = useSkipCause(run);
   const { node, skipped, retries = [] } = run;
   return (
-    <div className={styles['tab']} data-testid="flow-report">
+    <div className={styles['report']} data-testid="flow-report">
       {skipped && (
-        <h3 className={styles['verdict']}>
+        <p>
           {node} was skipped: {cause ?? skipReason(skipped, run.triggeredBy)}.
-        </h3>
+        </p>
       )}
       {handlers !== '' && (
-        <h3 className={styles['verdict']}>
+        <p>
           {node} failed, and its error went to {handlers}.
-        </h3>
+        </p>
       )}
       {retries.length > 0 && <Retries run={run} />}
       <NestedCalls key={node} run={run} />
-      <Edges run={run} edges={edges} />
       {run.uncommitted !== undefined && run.uncommitted.size > 0 && (
         <p className={styles['quiet']}>
           Not committed, after a failure or in a dry run: {countText(run.uncommitted.size, 'write')}
@@ -67,7 +62,7 @@ function Retries({ run }: { readonly run: CallRun }) {
   const { retries = [] } = run;
   return (
     <>
-      <h3 className={styles['heading']}>{triesText(run)}</h3>
+      <h4 className={styles['heading']}>{triesText(run)}</h4>
       <ol className={styles['rows']}>
         {retries.map(({ seq, error, delayMs }) => (
           <li key={seq} title={stripAnsi(error.message)}>
@@ -92,10 +87,10 @@ function NestedCalls({ run }: { readonly run: NodeRun }) {
   const omitted = run.omitted?.calls ?? 0;
   return (
     <>
-      <h3 className={styles['heading']}>
+      <h4 className={styles['heading']}>
         {run.items === undefined ? stack.text : `${stack.text} items done`}
         {stack.failed > 0 && `, ${stack.failed} failed`}
-      </h3>
+      </h4>
       <ol className={styles['rows']} aria-label={`Calls of ${run.node}`}>
         {calls.slice(0, shown).map((call) => (
           <li key={call.node}>
@@ -147,7 +142,7 @@ function NestedCall({ call }: { readonly call: CallRun }) {
 }
 
 /** The edges out of the node, or into it if it was skipped. */
-function Edges({ run, edges }: FlowReportProps) {
+export function Edges({ run, edges }: FlowReportProps) {
   const isSkipped = run.skipped !== undefined;
   const triggers = isSkipped ? run.triggeredBy : run.triggers;
   if (triggers.every(({ taken }) => taken === undefined)) return null;
@@ -157,7 +152,7 @@ function Edges({ run, edges }: FlowReportProps) {
   });
   return (
     <>
-      <h3 className={styles['heading']}>{isSkipped ? 'Edges into it' : 'Where it went on'}</h3>
+      <h4 className={styles['heading']}>{isSkipped ? 'Edges into it' : 'Where it went on'}</h4>
       <ul className={styles['rows']}>
         {rows.map(({ edge: { from, to, parameter, when, value, required }, index, isTaken }) => (
           <li key={index} data-taken={isTaken}>

@@ -1,7 +1,6 @@
 /** *Again from here*, for a node of a run that has ended. */
 import type { InvocationStatus } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
-import { StepForward } from 'lucide-react';
 import { useState } from 'react';
 import { isOpen } from '../../backend/run-store.ts';
 import { useMayChange } from '../../backend/use-rights.ts';
@@ -22,8 +21,7 @@ export function Rerun({ run, from }: RerunProps) {
     return null;
   return (
     <>
-      <Button onPress={() => setAsking(true)}>
-        <StepForward size={14} aria-hidden />
+      <Button variant="link" onPress={() => setAsking(true)}>
         Again from here
       </Button>
       {isAsking && (

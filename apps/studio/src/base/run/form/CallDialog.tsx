@@ -1,4 +1,4 @@
-/** How a program calls the open DAG: its URL, and a `curl` line of the card Input. */
+/** How a program calls the open DAG: its URL, and a `curl` line of the current example. */
 import type { DagDetail } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import {
@@ -60,7 +60,7 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
           <Notice tone="warning">The line leaves out an input. {firstError}</Notice>
         )}
         <Snippet title="POST to this URL" label="Copy the URL" text={invocationsUrl(call)} />
-        <Snippet title="With the card’s input" label="Copy the curl line" text={curlLine(call)} />
+        <Snippet title="With the example" label="Copy the curl line" text={curlLine(call)} />
         {call.needsToken && (
           <p>
             Set <code>STORMGLASS_TOKEN</code> to the server’s token first.{' '}

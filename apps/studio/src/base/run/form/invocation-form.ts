@@ -3,8 +3,11 @@
  * send. Pure.
  */
 import type { DagDetail, DagInvocationBody, Problem } from '@stormglass/contract';
-import { type NodeId, openPorts, parseJsonText } from '@stormglass/core';
+import { type DagNode, type NodeId, openPorts, parseJsonText } from '@stormglass/core';
 import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
+import { blockOf } from '../../document/block-functions.ts';
+import { storedFormOf } from '../../document/forms.ts';
+import { isRecord } from '../../document/stored-document.ts';
 import { fieldId } from '../../document/run-form-store.ts';
 import { offeredPorts, templatesOf } from '../../document/templates.ts';
 
@@ -15,7 +18,13 @@ export interface ArgumentField {
   readonly isRequired: boolean;
   /** The node's fixed value, which counts while the field is empty. */
   readonly defaultText?: string;
+  /** Another node whose port of this name gets the same value. */
+  readonly also?: NodeId;
+  /** The field of the request whose member of this name counts while the field is empty, as at an endpoint. */
+  readonly request?: string;
 }
+
+const REQUEST_PORT = 'request';
 
 /** One field for each parameter that no edge binds, in the order of the nodes and of the signature. */
 export function argumentFieldsOf(
@@ -23,14 +32,22 @@ export function argumentFieldsOf(
   callees: Callees,
 ): readonly ArgumentField[] {
   const signatureOf = signatureIn(callees);
-  return openPorts(dag, (node) => signatureOf(calleeKey(node))).flatMap(
-    ({ node, name, required }) => {
+  const ports = openPorts(dag, (node) => signatureOf(calleeKey(node)));
+  const takesRequest = ({ id }: DagNode) =>
+    ports.some(({ node, name }) => node === id && name === REQUEST_PORT);
+  const receiver = dag.nodes.find((node) => blockOf(node) === 'receive' && takesRequest(node));
+  const parts = receiver && dag.nodes.find((node) => storedFormOf(node)?.block === 'parts');
+  return ports.flatMap(
+    ({ node, name, required }): ArgumentField | [] => {
+      if (node === parts?.id) return [];
       const own = dag.nodes.find(({ id }) => id === node);
       const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
       if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];
       const fixed = new Map(Object.entries(own.arguments ?? {}));
       const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
-      return fixed.has(name) ? { ...field, defaultText: typedText(fixed.get(name)) } : field;
+      if (fixed.has(name)) return { ...field, defaultText: typedText(fixed.get(name)) };
+      if (node === receiver?.id) return parts ? { ...field, also: parts.id } : field;
+      return receiver && required ? { ...field, request: fieldId(receiver.id, REQUEST_PORT) } : field;
     },
   );
 }
@@ -101,6 +118,17 @@ export type ParsedForm =
   | { readonly ok: true; readonly arguments: NonNullable<DagInvocationBody['arguments']> }
   | { readonly ok: false; readonly errors: FieldErrors };
 
+/** An endpoint looks in the path, the body and the query, in that order. */
+function typedIn(request: string, port: string): Typed {
+  const typed = readTyped(request);
+  if (port === REQUEST_PORT) return typed;
+  const whole = typed.kind === 'json' && isRecord(typed.value) ? typed.value : {};
+  const holder = [whole['params'], whole['body'], whole['query']]
+    .filter(isRecord)
+    .find((one) => Object.hasOwn(one, port));
+  return holder ? { kind: 'json', value: holder[port], jsonType: '' } : { kind: 'empty' };
+}
+
 /** The arguments of the fields that can be read, and why the others cannot. */
 export function readArguments(
   fields: readonly ArgumentField[],
@@ -112,7 +140,9 @@ export function readArguments(
   const errors = new Map<string, string>();
   const nodes = new Map<NodeId, Map<string, unknown>>();
   for (const field of fields) {
-    const typed = readTyped(texts.get(field.id) ?? '');
+    const own = readTyped(texts.get(field.id) ?? '');
+    const typed =
+ own.kind === 'empty' ? typedIn(texts.get(field.request ?? '') ?? '', field.parameter) : own;
     if (typed.kind === 'empty') {
       if (field.isRequired)
         errors.set(field.id, `${field.parameter} of ${field.node} is required.`);
@@ -125,6 +155,7 @@ export function readArguments(
     const args = nodes.get(field.node) ?? new Map<string, unknown>();
     args.set(field.parameter, typed.kind === 'reference' ? { $ref: typed.key } : typed.value);
     nodes.set(field.node, args);
+    if (field.also !== undefined) nodes.set(field.also, args);
   }
   return {
     errors,

@@ -25,13 +25,12 @@ export function useInput() {
       takesTemplates(functions.get(callee)?.parameters) ? id : [],
     ),
   );
-  // The card leaves out a default, which its node shows, a wait's `until`, and what a block can do without.
-  // The dialog has them.
-  const onCard = fields.filter(
-    ({ id, node, parameter, defaultText, isRequired }) =>
+  // The start leaves out a fixed value, which its node shows, a wait's ports, and what a block can do without.
+  const shown = fields.filter(
+    ({ id, node, defaultText, isRequired }) =>
       (defaultText === undefined &&
-        (isRequired || !(blocks.has(node) || (waits.has(node) && parameter === 'until')))) ||
+        (isRequired || !(blocks.has(node) || waits.has(node)))) ||
       (form.texts.get(id) ?? '').trim() !== '',
   );
-  return { dag, functions, form, fields, onCard, mocked };
+  return { dag, functions, form, fields, shown, mocked };
 }

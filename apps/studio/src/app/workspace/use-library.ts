@@ -1,0 +1,56 @@
+/**
+ * Whether the library is open: yes for an empty DAG or a wide window, unless the panel or the workbench leaves
+ * the canvas too little room. The user's own choice overrides this and is remembered.
+ */
+import { useState } from 'react';
+import { useDrawing } from '../../author/drawing/use-drawing.ts';
+import { getDocument, useDocument } from '../../base/document/document-store.ts';
+import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
+import { browserStorage } from '../../base/storage/safe-storage.ts';
+import { useWindowWidth } from './use-window-width.ts';
+
+const STORAGE_KEY = 'stormglass.library';
+
+/** From this window width the library starts open. All widths are in CSS pixels. */
+const ROOMY_WIDTH = 1_200;
+const PHONE_WIDTH = 700;
+const BESIDE_WORKBENCH_MIN = 1_000;
+/** The library, and the margins of the cards. */
+const TAKEN_WIDTH = 240;
+const CANVAS_WIDTH_MIN = 440;
+/** Functions stand side by side, and below this zoom they are hard to read. */
+const ZOOM_MIN = 0.75;
+
+/** @param panelWidth 0 while the panel is closed */
+export function useLibrary(panelWidth: number, hasWorkbench: boolean) {
+  const width = useWindowWidth();
+  const { places } = useDocument();
+  const [isWanted, setWanted] = useState(() => {
+    const chosen = browserStorage.getItem(STORAGE_KEY);
+    return chosen === null
+      ? width >= ROOMY_WIDTH || getDocument().nodes.length === 0
+      : chosen === 'open';
+  });
+  const lefts = [...places.values()].map(({ x }) => x);
+  const drawn = useDrawing().hasBlocks ? 0 : Math.max(...lefts) - Math.min(...lefts) + NODE_WIDTH;
+  const needed = Math.max(CANVAS_WIDTH_MIN, drawn * ZOOM_MIN);
+  const isShort =
+    (panelWidth > 0 && width - TAKEN_WIDTH - panelWidth < needed) ||
+    (hasWorkbench && width < BESIDE_WORKBENCH_MIN) ||
+    (width < PHONE_WIDTH && places.size > 0);
+  // Whoever opens it in spite of that keeps it, except where it covers the canvas.
+  const [isInsisted, setInsisted] = useState(false);
+  const [wasCovering, setCovering] = useState(false);
+  const isCovering = width < PHONE_WIDTH && panelWidth > 0;
+  if (isCovering !== wasCovering) {
+    setCovering(isCovering);
+    setInsisted(false);
+  }
+  const isOpen = isWanted && (!isShort || isInsisted);
+  function toggle() {
+    setWanted(!isOpen);
+    setInsisted(!isOpen && isShort);
+    browserStorage.setItem(STORAGE_KEY, isOpen ? 'folded' : 'open');
+  }
+  return { isOpen, toggle };
+}

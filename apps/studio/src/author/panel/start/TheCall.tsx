@@ -1,0 +1,83 @@
+/** The foot of the start's panel: a command that starts the example, and what its caller gets. */
+import { Check, Copy } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { serverUrl } from '../../../base/address/base-path.ts';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { useAuth } from '../../../base/backend/use-rights.ts';
+import { useIsDraft } from '../../../base/document/use-is-draft.ts';
+import { curlLine } from '../../../base/run/form/curl-line.ts';
+import { writeClipboard } from '../../../base/ui/clipboard.ts';
+import { callOf } from '../../triggers/endpoint-call.ts';
+import { useCallerGets } from '../../triggers/use-caller-gets.ts';
+import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
+import { AddButton, Hint, PreviewBox, PreviewFoot } from '../parts.tsx';
+import type { StartExample } from './use-start-example.ts';
+import styles from '../Panel.module.css';
+
+/** A text or a number that follows a name in JSON. */
+const VALUE = /(?<=": ?)("(?:[^"\\]|\\.)*"|-?\d[\d.e+-]*|true|false)/u;
+
+function Call(props: { readonly text: string; readonly isDraft: boolean; readonly children?: ReactNode }) {
+  const { text, isDraft, children } = props;
+  const [copied, setCopied] = useState<string>();
+  const Icon = copied === text ? Check : Copy;
+  const copy = (
+    <AddButton
+      icon={<Icon size={13} aria-hidden />}
+      onPress={() => void writeClipboard(text).then(() => setCopied(text))}
+    >
+      {copied === text ? 'Copied' : 'Copy'}
+    </AddButton>
+  );
+  return (
+    <PreviewFoot title="The call" note={isDraft ? 'once it is published' : undefined} action={copy}>
+      <PreviewBox label="The command" data-testid="trigger-curl">
+        <b>curl</b>
+        {text
+          .slice('curl'.length)
+          .split(VALUE)
+          .map((piece, at) => (
+            <span key={at} className={at % 2 === 0 ? undefined : styles['filled']}>
+              {piece}
+            </span>
+          ))}
+      </PreviewBox>
+      {children}
+    </PreviewFoot>
+  );
+}
+
+export function EndpointCall(props: { readonly drawn: DrawnTrigger; readonly example: StartExample }) {
+  const { trigger, state } = props.drawn;
+  const { origin } = useDrawnTriggers();
+  const { status, reason } = useCallerGets(trigger.http);
+  const isDraft = useIsDraft();
+  return (
+    <Call
+      text={callOf(origin, props.example.request, trigger.http?.auth === 'api-key')}
+      isDraft={isDraft || state !== 'published'}
+    >
+      {status !== undefined && (
+        <Hint>
+          The caller gets <b>{status}</b>
+          {reason}.
+        </Hint>
+      )}
+    </Call>
+  );
+}
+
+/** Any DAG can be started through the API. */
+export function ApiCall({ example: { dag, given } }: { readonly example: StartExample }) {
+  const { space } = useBackend();
+  const person = useAuth((auth) => auth.person);
+  const text = curlLine({
+    origin: serverUrl(),
+    space: space ?? person?.space ?? 'main',
+    dag: dag.name,
+    body: { arguments: given },
+    // Only a server that has a token signs people in.
+    needsToken: typeof person?.until === 'string',
+  });
+  return <Call text={text} isDraft={useIsDraft()} />;
+}

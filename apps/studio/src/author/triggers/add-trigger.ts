@@ -1,0 +1,55 @@
+/** Adds a trigger to the open DAG's draft, and opens it in the start's panel. */
+import { listTriggers } from '@stormglass/client';
+import { type Backend, nowOf } from '../../base/backend/backend.ts';
+import { drawingOf, START } from '../../base/blocks/drawing.ts';
+import type { Command } from '../../base/document/command.ts';
+import { documentStore, getDocument, performGesture } from '../../base/document/document-store.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
+import { fieldId, formOf } from '../../base/document/run-form-store.ts';
+import { showNote } from '../canvas/interaction-store.ts';
+import { addReceiver, zoneCommands } from '../drawing/actions.ts';
+import { editExample } from '../inputs/examples.ts';
+import { FIRST_BODY, fittedTo, requestIn, type Route } from '../inputs/request-example.ts';
+import { bodyOf, newForm, unusedName } from './trigger-form.ts';
+import type { TriggerKind } from './trigger-texts.ts';
+
+/** Gives the start its fields, with a first example unless there is one. */
+export async function giveFields(backend: Backend, route?: Route): Promise<void> {
+  await addReceiver(backend);
+  const { name } = documentStore.getState();
+  const { receiver } = drawingOf(getDocument()).start;
+  if (receiver === undefined) return;
+  const [{ texts }, id] = [formOf(name), fieldId(receiver.id, 'request')];
+  const request = requestIn(texts.get(id) || JSON.stringify({ body: FIRST_BODY }));
+  editExample(name, new Map(texts).set(id, JSON.stringify(fittedTo(request, route))));
+}
+
+export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<void> {
+  const listed = await listTriggers(backend);
+  if (!listed.ok) return showNote(listed.problem.detail);
+  const { name: dag } = documentStore.getState();
+  const { nodes, triggers: changes = [] } = getDocument();
+  const taken = [...listed.value, ...changes].map(({ name }) => name);
+  const paths = [...listed.value, ...changes.map(({ body }) => body)].flatMap(
+    (one) => one?.http?.path.slice(1) ?? [],
+  );
+  // An endpoint is called after its path, and a new DAG has no name of its own yet.
+  const isNew = documentStore.getState().saved === undefined;
+  const stem = kind === 'http' ? unusedName(isNew ? 'orders' : dag, [...taken, ...paths]) : undefined;
+  const fresh = newForm(kind, isNew ? undefined : { kind: 'dag', name: dag }, taken, nowOf(backend));
+  const form = {
+    ...fresh,
+    target: { kind: 'dag', name: dag },
+    ...(stem !== undefined && { name: stem, path: `/${stem}` }),
+  } as const;
+  const body = bodyOf(form, true);
+  const { hasBlocks } = drawingOf(getDocument());
+  const commands: Command[] = [
+    { type: 'set-trigger', name: form.name, body },
+    ...(kind === 'schedule' ? zoneCommands(getDocument(), form.timezone) : []),
+  ];
+  // A function has ports of its own for the fields of a request.
+  if (kind === 'http' && (hasBlocks || nodes.length === 0)) await giveFields(backend, form);
+  performGesture(`Add the trigger ${form.name}`, ...commands);
+  openPanel(START, `trigger:${form.name}`);
+}

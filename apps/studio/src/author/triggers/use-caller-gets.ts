@@ -1,0 +1,38 @@
+/** The status with which an endpoint will answer the current example. */
+import type { HttpTrigger } from '@stormglass/contract';
+import { isErrorEdge } from '@stormglass/core';
+import { useDocument } from '../../base/document/document-store.ts';
+import { useDrawing } from '../drawing/use-drawing.ts';
+import { usePreview } from '../example/use-preview.ts';
+
+export interface CallerGets {
+  /** Absent if that depends on code, or on a value that the example does not know. */
+  readonly status: number | undefined;
+  /** Such as `, since this example waits`. */
+  readonly reason: string;
+}
+
+export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
+  const { cards } = useDrawing();
+  const preview = usePreview();
+  const { respondWith } = useDocument();
+  const on = (way: 'runs' | 'maybe') => cards.filter(({ id }) => preview.cards.get(id)?.way === way);
+  const [runs, maybe] = [on('runs'), on('maybe')];
+  if (http?.async === true) return { status: 202, reason: ' at once' };
+  const stop = runs.find(
+    ({ id, kind, outcomes }) =>
+      kind === 'wait' ||
+      (preview.cards.get(id)?.error !== undefined &&
+        !outcomes.some(({ output, end }) => isErrorEdge(output) && end === undefined)),
+  );
+  if (stop?.kind === 'wait' && stop.node.wait?.timeoutMs !== 0)
+    return { status: 202, reason: ', since this example waits' };
+  if (stop !== undefined && stop.kind !== 'wait')
+    return { status: 500, reason: ', since this example fails' };
+  const isOpen = maybe.some(({ id, kind }) => kind === 'wait' || respondWith?.includes(id));
+  const responder = runs.find(({ id }) => respondWith?.includes(id));
+  if (isOpen || respondWith === undefined || stop !== undefined || runs.length === 0)
+    return { status: undefined, reason: '' };
+  if (responder === undefined) return { status: 200, reason: ', with the last result' };
+  return { status: responder.form?.block === 'respond' ? responder.form.status : undefined, reason: '' };
+}

@@ -1,0 +1,138 @@
+/** What a node did in the shown run: its requests, reads and writes with their reasons, its values and log. */
+import type { NodeRun } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
+import { type ReactNode, useRef } from 'react';
+import { Fold, Hint, PreviewFoot } from '../../author/panel/parts.tsx';
+import { focusIn, useAskedRow } from '../../author/panel/use-asked-row.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
+import type { Row } from '../../base/blocks/ports.ts';
+import { RowName, Sentence } from '../../base/blocks/Sentence.tsx';
+import type { BlockSentence } from '../../base/blocks/sentence.ts';
+import { Rerun } from '../../base/run/again/Rerun.tsx';
+import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
+import { Exchanges } from '../../base/run/requests/Exchanges.tsx';
+import { Body } from '../../base/run/requests/Wire.tsx';
+import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
+import { countText, durationText } from '../../base/text/format-amount.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { callWord } from '../../base/text/status-words.ts';
+import { Accesses } from './Accesses.tsx';
+import { Arguments, Log, Result, SentOn } from './CallFacts.tsx';
+import { Edges, FlowReport } from './FlowReport.tsx';
+import wire from '../../base/run/requests/Wire.module.css';
+import styles from './Inspector.module.css';
+
+interface ItRanProps {
+  readonly node: NodeId;
+  readonly edges: readonly DagEdge[];
+  /** A block's, with the values of the shown run. */
+  readonly sentence?: BlockSentence | undefined;
+  /** No form above it shows the node's values. */
+  readonly isAlone?: boolean;
+  /** Why the node ran. */
+  readonly cause?: ReactNode;
+}
+
+const TITLES: Partial<Record<NodeRun['status'], string>> = {
+  succeeded: 'It ran',
+  failed: 'It failed',
+  running: 'It runs',
+  skipped: 'It did not run',
+};
+
+const GIVES: Partial<Record<BlockSentence['kind'], string>> = { get: 'It got', put: 'It put' };
+
+export const FormRows = ({ rows }: { readonly rows: readonly Row[] }) => (
+  <dl className={styles['form']}>
+    {rows.map((row, at) => (
+      <div key={at}>
+        <dt>
+          <RowName row={row} />
+        </dt>
+        <dd>
+          <Sentence parts={row.parts} />
+        </dd>
+      </div>
+    ))}
+  </dl>
+);
+
+function Facts({ run, isEarlier }: { readonly run: NodeRun; readonly isEarlier: boolean }) {
+  const runningUs = useRunningDuration(run.status === 'running' ? run.startedAt : undefined);
+  const durationUs = run.durationUs ?? runningUs;
+  const facts = [
+    TITLES[run.status] === undefined && callWord(run),
+    isEarlier && 'in an earlier run',
+    run.executor !== undefined && `on ${run.executor}`,
+    durationUs !== undefined && `in ${durationText(durationUs)}`,
+    run.attempt > 1 && `attempt ${run.attempt}${run.cause === undefined ? '' : `: ${run.cause}`}`,
+  ];
+  return <span data-testid="node-facts">{facts.filter(Boolean).join(', ')}</span>;
+}
+
+export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanProps) {
+  const { run, isEarlier } = useShownNode(node);
+  const outcome = useRun((state) => state.outcome);
+  const box = useRef<HTMLDivElement>(null);
+  useAskedRow('ran', () => focusIn(box));
+  if (run === undefined) return null;
+  const { requests, omitted, result, error, logs, skipped } = run;
+  const hasSent = requests.length > 0;
+  const onward = run.triggers.filter(({ taken }) => taken !== false).map(({ to }) => to);
+  return (
+    <div ref={box} className={styles['ran']} data-testid="it-ran">
+      <PreviewFoot
+        title={TITLES[run.status] ?? 'In this run'}
+        note={<Facts run={run} isEarlier={isEarlier} />}
+        action={<Rerun run={outcome} from={node} />}
+      >
+        {error && (sentence ? <BlockFailure sentence={sentence} run={run} /> : <Result run={run} />)}
+        {isAlone && sentence && !hasSent && <FormRows rows={sentence.rows} />}
+        <Exchanges requests={requests} rows={sentence?.rows} />
+        {(omitted?.requests ?? 0) > 0 && (
+          <Hint>The trace leaves out {countText(omitted?.requests ?? 0, 'further request')}.</Hint>
+        )}
+        {isAlone && sentence && !hasSent && result !== undefined && (
+          <>
+            <h4 className={styles['heading']}>{GIVES[sentence.kind] ?? 'It gave'}</h4>
+            <div className={wire['got']} role="group" aria-label="Its result" tabIndex={0}>
+              <Body body={result} type="" />
+            </div>
+          </>
+        )}
+        <Accesses run={run} />
+        <FlowReport run={run} />
+        {skipped && <Edges run={run} edges={edges} />}
+        {logs.length > 0 && <Log logs={logs} />}
+        <div>
+          {skipped === undefined && (
+            <Fold
+              row="values"
+              title="Values"
+              summary="Its arguments and its result, in full"
+              isOpenAtFirst={isAlone && sentence === undefined}
+            >
+              <Arguments node={node} run={run} edges={edges} />
+              {error === undefined && <h4 className={styles['heading']}>Result</h4>}
+              {error === undefined && <Result run={run} />}
+            </Fold>
+          )}
+          {skipped === undefined && run.triggers.length > 0 && (
+            <Fold
+              row="sent-on"
+              title="Sent on to"
+              summary={
+                onward.length === 0 ? 'no node' : `${namesText(onward)}, with its session`
+              }
+            >
+              <SentOn run={run} />
+              <Edges run={run} edges={edges} />
+            </Fold>
+          )}
+          {Boolean(cause) && <p className={styles['cause']}>{cause}</p>}
+        </div>
+      </PreviewFoot>
+    </div>
+  );
+}
