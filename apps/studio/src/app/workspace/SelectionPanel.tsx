@@ -1,174 +1,131 @@
-/**
- * The selected node or output. Loaded when something is selected first.
- */
-import { calleeOf, type DagNode } from '@stormglass/core';
-import { useStore } from 'zustand';
-import { Code, MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
-import { selectedOutput } from '../../author/canvas/selected-output.ts';
-import { openSubDag } from '../../author/canvas/sub-dag-navigation.ts';
-import type { Output } from '../../base/document/outputs.ts';
-import { removeOutput, removeSelected } from '../../author/canvas/gestures.ts';
-import { interact } from '../../author/canvas/interaction-store.ts';
+/** The panel of the selected card. Loaded when a card is first approached. */
+import { type KeyboardEvent, type PointerEvent, useState } from 'react';
+import { BlockPanel } from '../../author/block-panels/BlockPanel.tsx';
+import { focusNode } from '../../author/canvas/focus-node.ts';
+import { stopInteraction, useInteraction } from '../../author/canvas/interaction-store.ts';
+import { useSketch } from '../../author/drawing/use-drawing.ts';
+import { BlockSource } from '../../author/panel/BlockSource.tsx';
+import { CardHead } from '../../author/panel/CardHead.tsx';
+import { FunctionPanel } from '../../author/panel/FunctionPanel.tsx';
+import { JoinRow } from '../../author/panel/JoinRow.tsx';
+import { AroundBody } from '../../author/panel/parts.tsx';
+import { RepeatOffer } from '../../author/panel/RepeatOffer.tsx';
+import { StartPanel } from '../../author/panel/start/StartPanel.tsx';
+import { useAskedRow } from '../../author/panel/use-asked-row.ts';
 import { useRun } from '../../base/backend/run-store.ts';
-import { Rerun } from '../../base/run/again/Rerun.tsx';
-import { Button, IconButton } from '../../base/ui/Button.tsx';
-import { useDocument } from '../../base/document/document-store.ts';
-import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
-import { openWorkbench } from '../../base/document/workbench-store.ts';
-import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
-import { commands, offeredCommands, useCommandKeys } from '../../base/ui/commands.ts';
-import { Shortcut } from '../../base/ui/Shortcut.tsx';
-import { Suspense } from '../../base/ui/Suspense.tsx';
-import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
-import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
+import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
+import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
+import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
+import { useCommandKeys } from '../../base/ui/commands.ts';
+import { ItRan } from '../../inspect/inspector/ItRan.tsx';
+import panel from '../../author/panel/Panel.module.css';
 import styles from './Workspace.module.css';
 
-const OptionsTab = lazyComponent(
-  async () => (await import('../../author/flow-forms/OptionsTab.tsx')).OptionsTab,
-);
-const OutputForm = lazyComponent(
-  async () => (await import('../../author/flow-forms/OutputForm.tsx')).OutputForm,
-);
-
-function SubDagCode({ dag }: { readonly dag: string }) {
-  return (
-    <div className={styles['subDag']}>
-      <p>
-        This node runs the DAG <strong>{dag}</strong>, in the same session and commit. Its ports are
-        the open ports of that DAG.
-      </p>
-      <Button onPress={() => openSubDag({ dag })}>Open the DAG</Button>
-    </div>
-  );
-}
-
-function ToWorkbench() {
+function RunAloneKey() {
   useCommandKeys({ 'run-alone': () => openWorkbench('run') });
-  return (
-    <Button data-testid="open-workbench" onPress={() => openWorkbench('focus')}>
-      <Code size={14} aria-hidden />
-      Open the code
-      <Shortcut keys={commands.code.keys[0]} />
-    </Button>
-  );
+  return null;
 }
 
-function WidenButton() {
-  return (
-    <IconButton
-      label="Wider or narrower"
-      shortcut={commands['widen-inspector'].keys[0]}
-      data-testid="widen-inspector"
-      onPress={() => offeredCommands().get('widen-inspector')?.()}
-    >
-      <MoveHorizontal size={16} aria-hidden />
-    </IconButton>
+function CardPanel({ card }: { readonly card: Card }) {
+  const { program, document } = useSketch();
+  const [isCodeShown, setCodeShown] = useState(false);
+  const { id, node, kind, form } = card;
+  useAskedRow('code', () => setCodeShown(true));
+  const { run } = useShownNode(node.id);
+  const isWaiting = useRun((state) => openWaitsOf(state, run?.node ?? node.id).length > 0);
+  const interaction = useInteraction((state) => state.interaction);
+  const backEdge = interaction.kind === 'repeating' ? interaction.backEdge : undefined;
+  const top = (
+    <>
+      {isWaiting && <OpenWaits node={run?.node ?? node.id} />}
+      {backEdge?.from === id && <RepeatOffer backEdge={backEdge} />}
+      <JoinRow card={card} />
+    </>
   );
-}
-
-function OpenOutput({ node, output }: { readonly node: string; readonly output: Output }) {
+  const hasRun = run !== undefined && run.status !== 'waiting' && !isWaiting;
+  const ran = hasRun && (
+    <ItRan
+      node={node.id}
+      edges={document.edges}
+      sentence={kind === 'wait' ? undefined : sentenceOf(node, program, run.arguments)}
+    />
+  );
   return (
     <>
-      <div className={styles['inspectorHead']}>
-        <h2 className={styles['inspectorTitle']} title={node}>
-          {node}
-        </h2>
-        <span className={styles['inspectorKind']}>output</span>
-        <IconButton
-          label="Delete this output"
-          shortcut={commands.remove.keys[0]}
-          onPress={() => removeOutput(node, output)}
-        >
-          <Trash2 size={16} aria-hidden />
-        </IconButton>
-        <IconButton label="Close" onPress={clearSelection}>
-          <X size={16} aria-hidden />
-        </IconButton>
-      </div>
-      <Suspense>
-        <OutputForm key={node} node={node} output={output} />
-      </Suspense>
+      <CardHead card={card} isCodeShown={isCodeShown} onToggleCode={() => setCodeShown(!isCodeShown)} />
+      {kind === 'function' && <RunAloneKey />}
+      {isCodeShown ? (
+        <BlockSource card={card} />
+      ) : (
+        <AroundBody value={{ top, ran }}>
+          {form === undefined && kind !== 'wait' ? <FunctionPanel card={card} /> : <BlockPanel card={card} />}
+        </AroundBody>
+      )}
     </>
   );
 }
 
-function NodeHead({ of }: { readonly of: DagNode }) {
-  const [node, callee] = [of.id, calleeOf(of)];
+interface SelectionPanelProps {
+  /** A card, or the start. */
+  readonly id: string;
+  /** In CSS pixels. */
+  readonly width: number;
+  /** Without a width, the panel gets its usual one. */
+  readonly onResize: (width: number | undefined) => void;
+}
+
+const STEP = 24;
+
+function Grip({ width, onResize }: Omit<SelectionPanelProps, 'id'>) {
+  const [right, setRight] = useState<number>();
+  function grab({ currentTarget, pointerId, clientX }: PointerEvent) {
+    currentTarget.setPointerCapture(pointerId);
+    setRight(clientX + width);
+  }
   return (
-    <div className={styles['inspectorHead']}>
-      <h2 className={styles['inspectorTitle']} title={node}>
-        {node}
-      </h2>
-      <span
-        className={styles['inspectorKind']}
-        title={
-          of.wait === undefined
-            ? `${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`
-            : undefined
-        }
-      >
-        {callee === node ? null : <code>{callee}</code>}
-      </span>
-      <WidenButton />
-      <IconButton
-        label={`Rename ${node}`}
-        shortcut={commands.rename.keys[0]}
-        onPress={() => interact({ kind: 'renaming', node })}
-      >
-        <Pencil size={16} aria-hidden />
-      </IconButton>
-      <IconButton
-        label={`Delete ${node}`}
-        shortcut={commands.remove.keys[0]}
-        data-testid="delete-node"
-        onPress={() => removeSelected(new Set([node]), new Set())}
-      >
-        <Trash2 size={16} aria-hidden />
-      </IconButton>
-      <IconButton label="Close" onPress={clearSelection}>
-        <X size={16} aria-hidden />
-      </IconButton>
-    </div>
+    <div
+      role="separator"
+      aria-label="Width of the panel"
+      aria-orientation="vertical"
+      aria-valuenow={Math.round((100 * width) / window.innerWidth)}
+      tabIndex={0}
+      className={styles['grip']}
+      onPointerDown={grab}
+      onPointerMove={({ clientX }) => right !== undefined && onResize(right - clientX)}
+      onLostPointerCapture={() => setRight(undefined)}
+      onDoubleClick={() => onResize(undefined)}
+      onKeyDown={({ key }) => {
+        const step = { ArrowLeft: STEP, ArrowRight: -STEP }[key];
+        if (step !== undefined) onResize(width + step);
+      }}
+    />
   );
 }
 
-export function SelectionInspector() {
-  const selection = useStore(selectionStore);
-  const { selectedNode } = selection;
-  const document = useDocument();
-  const run = useRun(({ outcome }) => outcome);
-  const { nodes, edges } = document;
-  const output = selectedOutput(document, selection);
-  const node = nodes.find(({ id }) => id === selectedNode);
-  const functions = useBlockSources();
-  const called = useShownNode(selectedNode ?? '').run;
-  if (node !== undefined && output !== undefined)
-    return <OpenOutput node={node.id} output={output} />;
-  if (node !== undefined) {
-    return (
-      <>
-        <NodeHead of={node} />
-        <p className={styles['toWorkbench']}>
-          {node.function !== undefined && <ToWorkbench />}
-          <Rerun run={run} from={node.id} />
-        </p>
-        <NodeInspector
-          edges={edges}
-          node={node.id}
-          sentence={
-            node.wait ? undefined : sentenceOf(node, { nodes, edges, functions }, called?.arguments)
-          }
-          codeTab={node.dag && <SubDagCode dag={node.dag} />}
-          optionsTab={
-            <Suspense>
-              <OptionsTab key={node.id} node={node} />
-            </Suspense>
-          }
-        />
-      </>
-    );
-  }
-  return null;
+/** Esc leads back to the card, unless a list or a menu of the panel has taken it. */
+function leave({ key, target, currentTarget, defaultPrevented, nativeEvent }: KeyboardEvent): void {
+  const isHere = target instanceof Node && currentTarget.contains(target);
+  const { selectedNode } = selectionStore.getState();
+  if (key !== 'Escape' || defaultPrevented || !isHere || selectedNode === undefined) return;
+  // The canvas would take the same key for a second step back.
+  nativeEvent.preventDefault();
+  stopInteraction();
+  selectNode(selectedNode);
+  focusNode(selectedNode);
+}
+
+export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
+  const card = useSketch().card(id);
+  return (
+    <>
+      <section className={panel['panel']} aria-label="Panel" data-testid="panel" data-region onKeyDown={leave}>
+        {card === undefined ? <StartPanel /> : <CardPanel key={id} card={card} />}
+      </section>
+      <Grip {...size} />
+    </>
+  );
 }

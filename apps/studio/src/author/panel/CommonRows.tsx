@@ -10,7 +10,10 @@ import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { ttlText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Select } from '../../base/ui/Select.tsx';
-import { setFailedOutcome } from '../drawing/actions.ts';
+import { FAILED } from '../../base/blocks/outcomes.ts';
+import { edit } from '../drawing/actions.ts';
+import { removeLineCommands } from '../drawing/line-edits.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { optionsProblem } from '../flow-forms/expression-problem.ts';
 import { countError, countOf } from '../flow-forms/port-form.ts';
@@ -93,7 +96,22 @@ const ENDS = [
   { id: 'goes-on', label: 'Go on from Failed' },
 ] as const;
 
+/** What came after Failed alone is grey without it, and does not run at once. */
+function setFailedOutcome(backend: Backend, { id, outcomes }: Card, isOn: boolean): void {
+  edit(backend, `Change what follows a failure of ${id}`, (sketch) => {
+    if (isOn) return [{ type: 'set-output', node: id, after: FAILED }];
+    const lines = sketch.drawing.lines.filter(({ from, output }) => from === id && isErrorEdge(output));
+    return [
+      ...removeLineCommands(sketch, new Set(lines.map(({ key }) => key))),
+      ...outcomes
+        .filter(({ output }) => isErrorEdge(output))
+        .map(({ output }) => ({ type: 'set-output', node: id, before: output }) as const),
+    ];
+  });
+}
+
 export function FailsRow(props: RowProps) {
+  const backend = useBackend();
   const card = useOwnCard(props);
   if (card === undefined || card.kind === 'wait') return null;
   const { node, outcomes } = card;
@@ -120,7 +138,7 @@ export function FailsRow(props: RowProps) {
             label="After its last try"
             choices={ENDS}
             value={failed === undefined ? 'fails' : 'goes-on'}
-            onChange={(choice) => setFailedOutcome(card.id, choice === 'goes-on')}
+            onChange={(choice) => setFailedOutcome(backend, card, choice === 'goes-on')}
           />
           {failed !== undefined && (
             <Hint>
@@ -263,7 +281,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
   return (
     <Fold
       row="more"
-      holds={['mock', 'repeat', ...outcomeRows]}
+      holds={['mock', 'repeat', 'when', ...outcomeRows]}
       title="More"
       summary={
         set.join(', ').replace(/^./u, (first) => first.toUpperCase()) ||

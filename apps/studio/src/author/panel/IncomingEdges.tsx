@@ -1,22 +1,23 @@
-/** When a node runs: its sentence, its marks, and for each line into it whether it needs that. */
-import { type DagEdge, intentName, type NodeId } from '@stormglass/core';
+/** When a card runs: its sentence, its marks, and for each line into it whether it needs that. */
+import { type DagEdge, intentName } from '@stormglass/core';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { type DagDocument, edgeKey } from '../../base/document/document.ts';
 import { nodeIn, outputLabel, outputOfEdge } from '../../base/document/outputs.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { Notice } from '../../base/ui/Notice.tsx';
 import { type Choice, Select } from '../../base/ui/Select.tsx';
 import { openMark } from '../paths/mark-store.ts';
 import { headlineOf, type Mark } from '../paths/mark.ts';
 import { usePaths } from '../paths/use-paths.ts';
 import { SentenceBox, withCode } from '../paths/Words.tsx';
-import styles from './Forms.module.css';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { useDrawing } from '../drawing/use-drawing.ts';
+import { Hint, PanelNotice, Section } from './parts.tsx';
 
 const CHOICES: readonly Choice<'true' | 'undefined' | 'false'>[] = [
   {
     id: 'undefined',
     label: 'As drawn',
-    description: 'Another dashed line, or another line to its port, may stand in.',
+    description: 'Another line to the node, or to the same port, may stand in.',
   },
   { id: 'true', label: 'Required', description: 'The node is skipped without this line.' },
   {
@@ -30,7 +31,7 @@ function labelOf(document: DagDocument, edge: DagEdge): string {
   const { from, parameter, when } = edge;
   const outcome = outputLabel(document, from, outputOfEdge(nodeIn(document, from), edge));
   const source = when === undefined ? from : `${from}, ${outcome}`;
-  return parameter === undefined ? `Dashed, from ${source}` : `${parameter} from ${source}`;
+  return parameter === undefined ? `The line from ${source}` : `${parameter} from ${source}`;
 }
 
 function setRequired(edge: DagEdge, choice: string): void {
@@ -51,20 +52,20 @@ function markAgain({ kind, node, subject }: Mark): void {
   });
 }
 
-export function IncomingEdges({ node }: { readonly node: NodeId }) {
+export function IncomingEdges({ card }: { readonly card: Card }) {
+  const node = card.entry;
   const document = useDocument();
   const { sentences, marks, intended } = usePaths();
   const sentence = sentences.get(node);
-  const incoming = document.edges.filter(({ to }) => to === node);
+  const incoming = useDrawing().lines.flatMap(({ to, edges }) => (to === card.id ? edges : []));
   // A node needs its only line anyway.
   const hasChoice = incoming.length > 1 || incoming[0]?.required !== undefined;
   return (
-    <section className={styles['section']} data-testid="incoming-edges">
-      <h3 className={styles['heading']}>When it runs</h3>
+    <Section title="When it runs" row="when">
       {sentence && <SentenceBox sentence={sentence} node={node} />}
-      {sentence?.caveat !== undefined && <p className={styles['quiet']}>{sentence.caveat}</p>}
+      {sentence?.caveat !== undefined && <Hint>{sentence.caveat}</Hint>}
       {[...marks, ...intended]
-        .filter((mark) => mark.node === node)
+        .filter((mark) => card.nodes.includes(mark.node))
         .map((mark) => {
           const isOpen = marks.includes(mark);
           const action = (
@@ -73,10 +74,10 @@ export function IncomingEdges({ node }: { readonly node: NodeId }) {
             </Button>
           );
           return (
-            <Notice key={intentName(mark)} tone={isOpen ? 'warning' : 'info'} actions={action}>
+            <PanelNotice key={intentName(mark)} asks={isOpen} actions={action}>
               {!isOpen && 'Intended: '}
               {withCode(headlineOf(mark))}
-            </Notice>
+            </PanelNotice>
           );
         })}
       {hasChoice &&
@@ -89,6 +90,6 @@ export function IncomingEdges({ node }: { readonly node: NodeId }) {
             onChange={(choice) => setRequired(edge, choice)}
           />
         ))}
-    </section>
+    </Section>
   );
 }

@@ -1,10 +1,10 @@
 /** A node's outcomes with their expressions: when each goes on, where to, and what it carries. */
-import type { NodeId } from '@stormglass/core';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import { ChevronRight, Plus, X } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
-import { getDocument, performGesture, useDocument } from '../../base/document/document-store.ts';
+import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import {
   edgesOfOutput,
@@ -24,6 +24,9 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { focusNode } from '../canvas/focus-node.ts';
 import { announce } from '../canvas/interaction-store.ts';
 import { startPicking } from '../canvas/interactions/use-picking-keys.ts';
+import { edit } from '../drawing/actions.ts';
+import { removeLineCommands } from '../drawing/line-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
 import {
   type ExpressionProblem,
   isRefusal,
@@ -113,6 +116,10 @@ function Expression({ node, output, field, kind }: ExpressionProps) {
   );
 }
 
+/** The keys of the lines that have these edges. */
+const linesWith = ({ drawing }: Sketch, edges: readonly DagEdge[]): ReadonlySet<string> =>
+  new Set(drawing.lines.filter((line) => line.edges.some((one) => edges.includes(one))).map(({ key }) => key));
+
 function Targets({ node, output }: { readonly node: NodeId; readonly output: Output }) {
   const backend = useBackend();
   const edges = edgesOfOutput(useDocument(), node, output);
@@ -122,7 +129,10 @@ function Targets({ node, output }: { readonly node: NodeId; readonly output: Out
   }
   function remove() {
     const label = `Delete the outcome ${outputLabel(getDocument(), node, output)} of ${node}`;
-    performGesture(label, { type: 'set-output', node, before: output });
+    edit(backend, label, (sketch) => [
+      ...removeLineCommands(sketch, linesWith(sketch, edges)),
+      { type: 'set-output', node, before: output },
+    ]);
     selectOutput(node, undefined);
     announce(label);
   }
@@ -139,9 +149,7 @@ function Targets({ node, output }: { readonly node: NodeId; readonly output: Out
             </p>
             <IconButton
               label={label}
-              onPress={() =>
-                performGesture(label, { type: 'remove', nodes: [], edges: [edgeKey(edge)] })
-              }
+              onPress={() => edit(backend, label, (sketch) => removeLineCommands(sketch, linesWith(sketch, [edge])))}
             >
               <X size={14} aria-hidden />
             </IconButton>

@@ -1,23 +1,27 @@
 /** Adds a trigger to the open DAG's draft, and opens it in the start's panel. */
 import { listTriggers } from '@stormglass/client';
 import { type Backend, nowOf } from '../../base/backend/backend.ts';
-import { drawingOf, START } from '../../base/blocks/drawing.ts';
-import type { Command } from '../../base/document/command.ts';
+import { START } from '../../base/blocks/drawing.ts';
+import type { Command, Gesture } from '../../base/document/command.ts';
 import { documentStore, getDocument, performGesture } from '../../base/document/document-store.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { fieldId, formOf } from '../../base/document/run-form-store.ts';
 import { showNote } from '../canvas/interaction-store.ts';
-import { addReceiver, zoneCommands } from '../drawing/actions.ts';
+import { startPlaceOf } from '../canvas/placement.ts';
+import { addReceiver } from '../drawing/actions.ts';
+import { zoneCommands } from '../drawing/form-edits.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
 import { editExample } from '../inputs/examples.ts';
 import { FIRST_BODY, fittedTo, requestIn, type Route } from '../inputs/request-example.ts';
 import { bodyOf, newForm, unusedName } from './trigger-form.ts';
 import type { TriggerKind } from './trigger-texts.ts';
 
 /** Gives the start its fields, with a first example unless there is one. */
-export async function giveFields(backend: Backend, route?: Route): Promise<void> {
-  await addReceiver(backend);
+export async function giveFields(backend: Backend, route?: Route, { label, commands }: Gesture = { label: 'Add the fields of the start', commands: [] }): Promise<void> {
+  const refusal = await addReceiver(backend, label, startPlaceOf(getSketch(backend)), ...commands);
+  if (refusal !== undefined) return showNote(refusal);
   const { name } = documentStore.getState();
-  const { receiver } = drawingOf(getDocument()).start;
+  const { receiver } = getSketch(backend).drawing.start;
   if (receiver === undefined) return;
   const [{ texts }, id] = [formOf(name), fieldId(receiver.id, 'request')];
   const request = requestIn(texts.get(id) || JSON.stringify({ body: FIRST_BODY }));
@@ -43,13 +47,14 @@ export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<v
     ...(stem !== undefined && { name: stem, path: `/${stem}` }),
   } as const;
   const body = bodyOf(form, true);
-  const { hasBlocks } = drawingOf(getDocument());
+  const { hasBlocks } = getSketch(backend).drawing;
   const commands: Command[] = [
     { type: 'set-trigger', name: form.name, body },
-    ...(kind === 'schedule' ? zoneCommands(getDocument(), form.timezone) : []),
+    ...(kind === 'schedule' ? zoneCommands(getSketch(backend), form.timezone) : []),
   ];
+  const label = `Add the trigger ${form.name}`;
   // A function has ports of its own for the fields of a request.
-  if (kind === 'http' && (hasBlocks || nodes.length === 0)) await giveFields(backend, form);
-  performGesture(`Add the trigger ${form.name}`, ...commands);
+  if (kind === 'http' && (hasBlocks || nodes.length === 0)) await giveFields(backend, form, { label, commands });
+  else performGesture(label, ...commands);
   openPanel(START, `trigger:${form.name}`);
 }

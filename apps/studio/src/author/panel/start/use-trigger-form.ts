@@ -3,11 +3,10 @@ import { triggerBody } from '@stormglass/contract';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import type { Command } from '../../../base/document/command.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
 import { FORM_PORTS } from '../../../base/document/forms.ts';
 import { typeGesture } from '../../../base/document/typed-gesture.ts';
-import { zoneCommands } from '../../drawing/actions.ts';
-import { useDrawing } from '../../drawing/use-drawing.ts';
+import { zoneCommands } from '../../drawing/form-edits.ts';
+import { getSketch, useDrawing } from '../../drawing/use-drawing.ts';
 import { parametersIn } from '../../inputs/request-example.ts';
 import {
   bodyOf,
@@ -96,7 +95,7 @@ export function useTriggerForm(
       ...(name === trigger.name ? [] : [{ type: 'set-trigger', name: trigger.name } as const]),
       { type: 'set-trigger', name, ...(!isPublished && { body, etag: base?.etag }) },
       ...(next.kind === 'schedule'
-        ? zoneCommands(getDocument(), (next.timing === 'cron' && next.timezone.trim()) || undefined)
+        ? zoneCommands(getSketch(backend), (next.timing === 'cron' && next.timezone.trim()) || undefined)
         : []),
     ];
     setTyped({ form: next, beside });

@@ -1,0 +1,39 @@
+/** The source that a block runs, to read. */
+import { lazy } from 'react';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { nodeIn } from '../../base/document/outputs.ts';
+import { openWorkbench } from '../../base/document/workbench-store.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
+import { loadCodeEditor } from '../editor/load-code-editor.ts';
+import { Hint } from './parts.tsx';
+import styles from './Panel.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+export function BlockSource({ card }: { readonly card: Card }) {
+  const name = nodeIn(useDocument(), card.entry)?.function;
+  const source = useBlockSources().find((one) => one.name === name)?.source;
+  const hasPorts = card.form === undefined || card.isReleased;
+  return (
+    <>
+      <div className={styles['code']}>
+        <Suspense>
+          {source !== undefined && <CodeEditor key={name} label={`Source of ${name}`} source={source} />}
+        </Suspense>
+      </div>
+      <div className={styles['codeNote']}>
+        <Hint>
+          Every block of this kind runs the function <code>{name}</code>.{' '}
+          {hasPorts && (
+            <Button variant="link" onPress={() => openWorkbench('focus')}>
+              Change it in the workbench
+            </Button>
+          )}
+        </Hint>
+      </div>
+    </>
+  );
+}

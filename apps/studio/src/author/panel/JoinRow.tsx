@@ -1,0 +1,38 @@
+/** Asks whether a card runs after one of its lines, or only after all. It is amber until that is chosen. */
+import { useRef } from 'react';
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { performGesture } from '../../base/document/document-store.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { joinOf } from '../drawing/join.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { PanelNotice, Segments } from './parts.tsx';
+import { focusIn, useAskedRow } from './use-asked-row.ts';
+
+export function JoinRow({ card }: { readonly card: Card }) {
+  const sketch = useSketch();
+  const box = useRef<HTMLDivElement>(null);
+  useAskedRow('join', () => focusIn(box));
+  const join = joinOf(sketch, card);
+  if (join === undefined) return null;
+  const { chosen, sources } = join;
+  const names = sources.map((id) => (id === START ? 'the start' : id));
+  const choices = [
+    { id: 'or', label: 'or: one is enough' },
+    { id: 'and', label: 'and: it needs all' },
+  ] as const;
+  const actions = (
+    <Segments
+      label="Runs after"
+      choices={choices}
+      value={chosen}
+      onChange={(word) => performGesture(`Choose “${word}” at ${card.id}`, ...join[word])}
+    />
+  );
+  return (
+    <div ref={box} data-testid="join">
+      <PanelNotice asks={chosen === undefined} actions={actions}>
+        <b>It comes after {namesText(names)}.</b> One of these lines can also arrive alone.
+      </PanelNotice>
+    </div>
+  );
+}

@@ -1,0 +1,220 @@
+/** The ports of a function or a sub-DAG. Each takes a field, a fixed value, a key's value, or the caller's. */
+import { FLOW_LIMITS, hasDefault } from '@stormglass/core';
+import { Ellipsis } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { calleeKey } from '../../base/document/callees.ts';
+import {
+  chipsOf,
+  dataValue,
+  EMPTY,
+  type FormValue,
+  isFieldChip,
+  shapeOf,
+} from '../../base/document/form-values.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { templatesOf, templateText } from '../../base/document/templates.ts';
+import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
+import { shortExpression } from '../../base/text/conditions.ts';
+import { IconButton } from '../../base/ui/Button.tsx';
+import { setPortField } from '../drawing/actions.ts';
+import { portFieldsOf } from '../drawing/form-edits.ts';
+import { getSketch, useSketch } from '../drawing/use-drawing.ts';
+import { usePreview } from '../example/use-preview.ts';
+import { portErrorsOf, type PortForm, portFormOf, withPortForm } from '../flow-forms/port-form.ts';
+import { usePorts } from '../flow-forms/use-ports.ts';
+import { shortText } from '../slots/field-texts.ts';
+import { Slot } from '../slots/Slot.tsx';
+import { changeOptions } from './change-options.ts';
+import { LiveField } from './LiveField.tsx';
+import { Check, Hint, LabelledRow, Section } from './parts.tsx';
+import { focusIn, useAskedRow } from './use-asked-row.ts';
+import styles from './Panel.module.css';
+
+interface PortProps {
+  readonly card: Card;
+  readonly port: string;
+}
+
+/** The JSON of a value without chips. */
+function dataOf(value: FormValue): unknown {
+  const shape = shapeOf(value);
+  if (shape.kind === 'list') return shape.items.map(dataOf);
+  if (shape.kind !== 'rows') return value;
+  return Object.fromEntries(shape.rows.map(([name, one]) => [name, dataOf(one)]));
+}
+
+function PortOptions({ card: { node, box }, port }: PortProps) {
+  const form = portFormOf(node, port);
+  const errorsWith = (part: Partial<PortForm>) => portErrorsOf(node, port, { ...form, ...part });
+  const change = (subject: string, part: Partial<PortForm>, how?: 'once') =>
+    changeOptions(node, subject, withPortForm(node, port, { ...form, ...part }), how);
+  const typed = readTyped(form.fixed);
+  const key = typed.kind === 'reference' ? typed.key : undefined;
+  return (
+    <>
+      <div className={styles['pair']}>
+        <LiveField
+          label="A fixed value"
+          placeholder="JSON or text"
+          value={key === undefined ? form.fixed : ''}
+          check={(fixed) => errorsWith({ fixed }).fixed}
+          onChange={(fixed = '') => change(port, { fixed })}
+        />
+        <LiveField
+          label="Or the value of a key"
+          placeholder="price:tea"
+          value={key}
+          onChange={($ref) => change(port, { fixed: $ref ? JSON.stringify({ $ref }) : '' })}
+        />
+      </div>
+      <Hint>It counts unless a line or the caller gives one.</Hint>
+      {box === undefined && (
+        <Check
+          isOn={form.isEach}
+          isDisabled={node.repeat !== undefined}
+          onChange={(isEach) => change('list', { isEach }, 'once')}
+        >
+          Run for each item of a list
+        </Check>
+      )}
+      {node.repeat !== undefined && (
+        <Hint>A node that repeats cannot also go through a list. Put it into a sub-DAG.</Hint>
+      )}
+      {box === undefined && form.isEach && (
+        <>
+          <Hint>The port gets one item at a time. The result is the list of results.</Hint>
+          <div className={styles['pair']}>
+            <LiveField
+              label="Items side by side"
+              placeholder={String(FLOW_LIMITS.concurrencyDefault)}
+              value={form.concurrency}
+              check={(concurrency) => errorsWith({ concurrency }).concurrency}
+              onChange={(concurrency = '') => change('concurrency', { concurrency })}
+            />
+            <LiveField
+              label="Field that names an item"
+              placeholder="its position"
+              value={form.eachKey}
+              check={(eachKey) => errorsWith({ eachKey }).eachKey}
+              onChange={(eachKey = '') => change('item’s name', { eachKey })}
+            />
+          </div>
+          <Hint>With a name such as id, an item keeps its idempotency key if the list changes.</Hint>
+          <Check
+            isOn={form.continueOnError}
+            onChange={(continueOnError) => change('list', { continueOnError }, 'once')}
+          >
+            Continue when an item fails
+          </Check>
+        </>
+      )}
+    </>
+  );
+}
+
+function PortSlot({ card, port }: PortProps) {
+  const backend = useBackend();
+  const sketch = useSketch();
+  const given = usePreview().cards.get(card.id)?.ports.get(port);
+  const [refusal, setRefusal] = useState<string>();
+  const { id, node } = card;
+  const brought = portFieldsOf(sketch, card, port);
+  const [only] = brought;
+  const template = templatesOf(node).get(port);
+  function change(value: FormValue, isTyped: boolean): string | undefined {
+    const shape = shapeOf(value);
+    if (shape.kind === 'chip' && isFieldChip(shape.chip))
+      return setPortField(backend, id, port, shape.chip);
+    if (chipsOf(value).length > 0) return 'A port takes one field, or a fixed value.';
+    if (only !== undefined) {
+      const refused = setPortField(backend, id, port, undefined);
+      if (refused !== undefined || shape.kind === 'empty') return refused;
+    }
+    const now = getSketch(backend).card(id)?.node ?? node;
+    const form = { ...portFormOf(now, port), fixed: shape.kind === 'empty' ? '' : typedText(dataOf(value)) };
+    const error = portErrorsOf(now, port, form).fixed;
+    if (error === undefined)
+      changeOptions(now, port, withPortForm(now, port, form), isTyped ? 'typed' : 'once');
+    return error;
+  }
+  // Lines with conditions or expressions say more than a chip can.
+  if (template !== undefined || brought.length > 1 || (only && only.chip === undefined)) {
+    const sources = brought.map(({ edge: { from, value } }) =>
+      value === undefined ? from : `${shortExpression(value)} of ${from}`,
+    );
+    return (
+      <div className={styles['shown']}>
+        {template === undefined ? <span>{sources.join(', or ')}</span> : <code>{templateText(template)}</code>}
+        {given !== undefined && template === undefined && <code>{shortText(given)}</code>}
+      </div>
+    );
+  }
+  const isOptional = sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true;
+  const open = isOptional ? 'its default' : 'from the caller';
+  const fixed = node.arguments?.[port];
+  return (
+    <div className={styles['stack']}>
+      <Slot
+        card={id}
+        label={`Port ${port}`}
+        mode="value"
+        isBare
+        isOptional
+        takes={isFieldChip}
+        placeholder={given === undefined ? open : `${open}: ${shortText(given)}`}
+        value={only?.chip ?? (hasDefault(node, port) ? dataValue(fixed) : EMPTY)}
+        onChange={(value, isTyped) => setRefusal(change(value, isTyped))}
+      />
+      {only === undefined && isRecord(fixed) && typeof fixed['$ref'] === 'string' && (
+        <Hint>It gets the value of that key.</Hint>
+      )}
+      {refusal !== undefined && (
+        <p role="alert" className={styles['refusal']}>
+          {refusal}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Port({ card, port }: PortProps) {
+  const { node, box } = card;
+  const [isOpen, setOpen] = useState(node.each === port && box === undefined);
+  const row = useRef<HTMLDivElement>(null);
+  useAskedRow(`port:${port}`, () => {
+    setOpen(true);
+    focusIn(row);
+  });
+  return (
+    <div ref={row} className={styles['port']} role="group" aria-label={port} data-testid={`port-row-${port}`}>
+      <LabelledRow label={port} isName>
+        <PortSlot card={card} port={port} />
+        <IconButton
+          label={`A fixed value, a key or a list for ${port}`}
+          aria-expanded={isOpen}
+          onPress={() => setOpen(!isOpen)}
+        >
+          <Ellipsis size={16} aria-hidden />
+        </IconButton>
+      </LabelledRow>
+      {isOpen && (
+        <div className={styles['outcome']}>
+          <PortOptions card={card} port={port} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function Ports({ card }: Pick<PortProps, 'card'>) {
+  const ports = usePorts(card.node);
+  return (
+    <Section title="Ports" row="ports" note={ports.length === 0 ? 'It has none.' : undefined}>
+      {ports.map((port) => (
+        <Port key={port} card={card} port={port} />
+      ))}
+    </Section>
+  );
+}
