@@ -1,25 +1,25 @@
-/** The inspector for a node of a past run, with the code that ran. */
+/** The panel of a node of a past run, read-only, with the code that ran. */
 import type { FunctionDetail } from '@stormglass/contract';
-import type { DagEdge, NodeId } from '@stormglass/core';
-import { X } from 'lucide-react';
-import { lazy, type ReactNode } from 'react';
+import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
+import { lazy, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
+import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
+import { useThrown } from '../../author/editor/use-thrown.ts';
+import { CodeButton, PanelHead } from '../../author/panel/PanelFrame.tsx';
+import { Hint, PanelBody } from '../../author/panel/parts.tsx';
+import { useAskedRow } from '../../author/panel/use-asked-row.ts';
 import { workbenchAddress } from '../../base/address/addresses.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { useThrown } from '../../author/editor/use-thrown.ts';
-import { IconButton } from '../../base/ui/Button.tsx';
-import { clearSelection } from '../../base/document/selection-store.ts';
-import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
-import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
-import { Rerun } from '../../base/run/again/Rerun.tsx';
+import { LOOKS } from '../../base/blocks/looks.ts';
+import type { BlockSentence } from '../../base/blocks/sentence.ts';
+import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
+import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
-import { BlockIcon } from '../../base/blocks/Sentence.tsx';
-import type { BlockSentence } from '../../base/blocks/sentence.ts';
+import { FormRows, ItRan } from '../../inspect/inspector/ItRan.tsx';
 import { EditBlockLink } from './EditBlockLink.tsx';
-import editorStyles from '../workspace/Workspace.module.css';
-import styles from './Run.module.css';
+import panel from '../../author/panel/Panel.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
 
@@ -27,7 +27,7 @@ function PastCode({ node, ran }: { readonly node: NodeId; readonly ran: Function
   const { name, version, source, language } = ran;
   const thrown = useThrown(node, name, version);
   return (
-    <div className={styles['code']}>
+    <div className={panel['code']}>
       <Suspense>
         <CodeEditor
           key={`${name} ${version}`}
@@ -43,61 +43,53 @@ function PastCode({ node, ran }: { readonly node: NodeId; readonly ran: Function
 
 interface PastNodeProps {
   readonly edges: readonly DagEdge[];
-  readonly node: NodeId;
-  /** A node has run a function or a sub-DAG, or else it is a wait. */
+  readonly node: DagNode;
+  /** Absent for a sub-DAG and a wait. */
   readonly ran: FunctionDetail | undefined;
-  readonly subDag: string | undefined;
   readonly sentence: BlockSentence | undefined;
   readonly cause: ReactNode;
 }
 
-export function PastNode({ node, ran, subDag, edges, sentence, cause }: PastNodeProps) {
-  const record = useRun((run) => run.outcome);
-  const mayChange = useMayChange();
-  const name = ran?.name ?? subDag ?? 'wait';
-  const note =
-    ran === undefined
-      ? 'read-only'
-      : `${ran.version === 0 ? 'draft' : `v${ran.version}`}, read-only`;
-  const code =
-    ran === undefined ? (
-      <div className={editorStyles['subDag']}>
-        <p>{subDag === undefined ? 'This node is a wait.' : `This node ran the DAG ${subDag}.`}</p>
-        <OpenWaits node={node} />
-      </div>
-    ) : (
-      <PastCode node={node} ran={ran} />
-    );
-  const links = mayChange &&
-    record !== undefined &&
-    record.deleted !== true &&
-    ran !== undefined && (
-      <>
-        {sentence ? (
-          <EditBlockLink run={record}>Edit with this input</EditBlockLink>
-        ) : (
-          <Link href={workbenchAddress(record, node)}>Open today’s code with these inputs</Link>
-        )}
-        <Rerun run={record} from={node} />
-      </>
-    );
+export function PastNode({ node, ran, edges, sentence, cause }: PastNodeProps) {
+  const { id, dag, wait } = node;
+  const record = useRun((state) => state.outcome);
+  const { run } = useShownNode(id);
+  const isWaiting = useRun((state) => openWaitsOf(state, id).length > 0);
+  const mayChange = useMayChange() && record !== undefined && record.deleted !== true;
+  const [chosen, setChosen] = useState<'code' | 'run'>();
+  useAskedRow('code', () => setChosen('code'));
+  useAskedRow(['ran', 'access'], () => setChosen('run'), 'leave');
+  // A function that has failed opens at its line. One that no run shows has only its code.
+  const isCodeFirst = sentence === undefined && (run === undefined || run.error !== undefined);
+  const isCodeShown = ran !== undefined && (chosen === undefined ? isCodeFirst : chosen === 'code');
+  const look = sentence?.look ?? (wait ? LOOKS.wait : dag === undefined ? LOOKS.function : LOOKS.dag);
+  const version = ran && (ran.version === 0 ? 'draft' : `v${ran.version}`);
+  const callee = [ran?.name ?? dag, version].filter((part) => part !== undefined && part !== id);
+  const isNamed = sentence === undefined && wait === undefined;
   return (
     <>
-      <div className={editorStyles['inspectorHead']}>
-        {sentence && <BlockIcon look={sentence.look} />}
-        <h2 className={editorStyles['inspectorTitle']} title={node}>
-          {sentence?.look.title ?? node}
-        </h2>
-        <span className={editorStyles['inspectorKind']} title={`${name} ${note}`}>
-          <code>{sentence ? node : name}</code> {!sentence && <span>{note}</span>}
-        </span>
-        <IconButton label="Close" onPress={clearSelection}>
-          <X size={16} aria-hidden />
-        </IconButton>
-      </div>
-      {!sentence && links && <p className={editorStyles['toWorkbench']}>{links}</p>}
-      <NodeInspector edges={edges} node={node} codeTab={code} sentence={sentence} cause={cause} />
-      {sentence && links && <p className={styles['blockLinks']}>{links}</p>}
+      <PanelHead look={look} title={isNamed ? id : look.title} name={isNamed ? callee.join(' ') : id}>
+        {mayChange && sentence && <EditBlockLink run={record}>Edit with this example</EditBlockLink>}
+        {ran && (
+          <CodeButton isOn={isCodeShown} onPress={() => setChosen(isCodeShown ? 'run' : 'code')} />
+        )}
+      </PanelHead>
+      {isCodeShown ? (
+        <PastCode node={id} ran={ran} />
+      ) : (
+        <PanelBody>
+          {isWaiting && <OpenWaits node={id} />}
+          {dag !== undefined && <Hint>This node runs the DAG {dag}.</Hint>}
+          {run === undefined && sentence && <FormRows rows={sentence.rows} />}
+          {run === undefined && record !== undefined && <Hint>This run knows nothing of it.</Hint>}
+          <ItRan node={id} edges={edges} sentence={sentence} cause={cause} isAlone />
+        </PanelBody>
+      )}
+      {mayChange && ran && !sentence && (
+        <div className={panel['codeNote']}>
+          <Link href={workbenchAddress(record, id)}>Open today’s code with these inputs</Link>
+        </div>
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** A graph that can be looked at but not changed, with the inspector of its selected node. */
+/** A graph that can be looked at but not changed, with the panel of its selected node. */
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -16,6 +16,7 @@ import { RunGraph } from './RunGraph.tsx';
 import type { RunTime } from './time/run-time.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
+import panel from '../../author/panel/Panel.module.css';
 import styles from './Run.module.css';
 
 export interface Program {
@@ -29,8 +30,8 @@ const graphOf = ({ dag, functions }: Program): ShownDag => ({
 });
 
 /** A card above the graph may have selected the node. */
-function reveal(inspector: HTMLElement | null): void {
-  inspector?.scrollIntoView({ block: 'nearest' });
+function reveal(section: HTMLElement | null): void {
+  section?.scrollIntoView({ block: 'nearest' });
 }
 
 interface ReadOnlyWorkspaceProps {
@@ -86,21 +87,20 @@ export function ReadOnlyWorkspace({
       {node !== undefined && (
         <section
           ref={selected === opensAt && !hasChosen ? undefined : reveal}
-          className={styles['inspector']}
-          aria-label="Inspector"
+          className={`${panel['panel']} ${styles['node']}`}
+          aria-label="Panel"
+          data-testid="panel"
           data-region
           data-wide={(run?.requests.length ?? 0) > 0 || undefined}
         >
-          <div>
             <PastNode
-              node={node.id}
+              key={node.id}
+ node={node}
               ran={ran}
-              subDag={node.dag}
               edges={graph.edges}
               sentence={sentence}
               cause={cause}
             />
-          </div>
         </section>
       )}
     </div>

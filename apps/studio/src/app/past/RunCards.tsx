@@ -26,8 +26,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Mismatch } from './Mismatch.tsx';
 import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
-import { openTab } from '../../base/document/inspector-tab-store.ts';
-import { selectNode } from '../../base/document/selection-store.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
 import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
 import { useFailedBlock } from './use-failed-block.ts';
 import { tellsResult, useClauses } from './use-clauses.ts';
@@ -194,9 +193,8 @@ export function Requests(props: {
     const last = own?.findLast(
       (one) => one.node === node && one.method === method && one.url === url,
     );
-    selectNode(topNodeOf(node));
     runStoreOf(backend).selectRecord(last?.seq);
-    openTab('ran');
+    openPanel(node, 'ran');
   }
   return (
     <Rows omitted={props.omitted ?? 0}>

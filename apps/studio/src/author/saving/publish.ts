@@ -20,6 +20,7 @@ import {
   getDocument,
   hasUnsavedChanges,
   keepMine,
+  performGesture,
   persistDocument,
   takeNewer,
 } from '../../base/document/document-store.ts';
@@ -41,6 +42,8 @@ import { fixedKeysOf } from '../../base/document/fixed-key.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
 import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
 import { exposingEndpointsOf, reachOf } from './publication.ts';
+import { getCallees } from '../../base/document/callee-store.ts';
+import { openEndpointsOf } from './open-endpoints.ts';
 import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
@@ -188,6 +191,13 @@ async function confirmAndSend(
     lines: changeLinesOf(before, after),
     blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
+  const dagOf = (name: DagName) => dags.find((one) => one.name === name);
+  const endpoints = dag ? openEndpointsOf(dag, reach.triggers, getCallees(backend), dagOf) : [];
+  if (endpoints.length > 0) {
+    if ((await promptUser({ kind: 'open-ports', endpoints })) !== 'confirm') return 'ended';
+    performGesture('Close the ports of the blocks', ...endpoints.flatMap(({ close }) => close ?? []));
+    return 'changed-meanwhile';
+  }
   const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
   const fixedKeys = dag && fixedKeysOf(dag.document);
   const question = {

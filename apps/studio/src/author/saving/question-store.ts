@@ -1,5 +1,6 @@
 /** The question to the user on which publishing or discarding is waiting. */
 import { createStore } from 'zustand/vanilla';
+import type { OpenEndpoint } from './open-endpoints.ts';
 import type { Publication } from './publication.ts';
 
 export interface ConflictQuestion {
@@ -21,7 +22,12 @@ export interface DiscardQuestion {
   readonly unpublished: readonly string[];
 }
 
-type Question = ConflictQuestion | PublishQuestion | DiscardQuestion;
+export interface OpenPortsQuestion {
+  readonly kind: 'open-ports';
+  readonly endpoints: readonly OpenEndpoint[];
+}
+
+type Question = ConflictQuestion | OpenPortsQuestion | PublishQuestion | DiscardQuestion;
 
 export type Choice = 'cancel' | 'confirm' | 'take-theirs';
 

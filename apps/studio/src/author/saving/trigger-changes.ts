@@ -34,7 +34,7 @@ export async function unseenChangeOf(
       type: 'precondition-failed',
       title: 'A trigger has changed',
       status: 412,
-      detail: `The trigger ${unseen.name} has changed on the server since your draft began. Open it on the canvas and keep it again to replace that, or undo your change.`,
+      detail: `The trigger ${unseen.name} has changed on the server since your draft began. Change it again in the start’s panel to replace that, or undo your change.`,
     }
   );
 }

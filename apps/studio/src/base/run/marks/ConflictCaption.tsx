@@ -5,7 +5,7 @@ import { Fragment } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
-import { explainAccess } from '../../document/inspector-tab-store.ts';
+import { explainAccess } from './explain-access.ts';
 import { namesText } from '../../text/phrases.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { RunChips } from './AccessVersions.tsx';

@@ -5,7 +5,8 @@ import { useShallow } from 'zustand/react/shallow';
 import { useBackend } from '../../backend/backend.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { useRun } from '../../backend/run-store.ts';
-import { explainAccess, openTab } from '../../document/inspector-tab-store.ts';
+import { openPanel } from '../../document/panel-store.ts';
+import { explainAccess } from './explain-access.ts';
 import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
 import { useSkipCause } from '../../document/use-node-run.ts';
 import { handlersOf } from '../../text/flow-texts.ts';
@@ -72,17 +73,13 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         invocation={invocation}
         node={node.id}
         waits={waits}
-        onOpen={() => {
-          selectNode(node.id);
-          openTab('answer');
-        }}
+        onOpen={() => openPanel(node.id)}
       />
     </Suspense>
   );
   const showAccesses = () => {
-    selectNode(node.id);
     const explained = lead ?? (run.reads.length === 1 ? run.reads[0] : undefined);
-    if (explained === undefined) openTab('reads');
+    if (explained === undefined) openPanel(node.id, 'ran');
     else explainAccess(backend, explained);
   };
   return (

@@ -5,8 +5,7 @@ import stripAnsi from 'strip-ansi';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { Button } from '../../ui/Button.tsx';
-import { selectNode } from '../../document/selection-store.ts';
-import { openTab } from '../../document/inspector-tab-store.ts';
+import { openPanel } from '../../document/panel-store.ts';
 import { failureHeadline, type RunFailure } from '../../text/run-failure.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
@@ -39,10 +38,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
       {node !== undefined && (
         <Button
           size="small"
-          onPress={() => {
-            selectNode(node);
-            openTab('code');
-          }}
+          onPress={() => openPanel(node, 'code')}
         >
           <span className="ellipsis">Open the code of {topNodeOf(node)}</span>
         </Button>
