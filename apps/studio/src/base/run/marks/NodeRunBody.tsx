@@ -7,7 +7,7 @@ import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts'
 import { useRun } from '../../backend/run-store.ts';
 import { openPanel } from '../../document/panel-store.ts';
 import { explainAccess } from './explain-access.ts';
-import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
+import { useSelectedNode } from '../../document/selection-store.ts';
 import { useSkipCause } from '../../document/use-node-run.ts';
 import { handlersOf } from '../../text/flow-texts.ts';
 import { namesText } from '../../text/phrases.ts';
