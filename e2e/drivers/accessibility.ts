@@ -38,7 +38,7 @@ async function check(page: Page, rules: string[]) {
 }
 
 function faultsOf(violations: readonly Axe.Result[]): string[] {
-  // The size of a node's value and marks depends on the zoom. WCAG 2.5.8 allows that: the inspector has
+  // The size of a node's value and marks depends on the zoom. WCAG 2.5.8 allows that: the panel has
   // the same at full size.
   const isMark = (rule: string, html: string): boolean =>
     rule === 'target-size' && /data-testid="(?:access-marks|value-of-)/u.test(html);

@@ -341,23 +341,23 @@ export class StudioDriver {
     await expect(this.#code()).toBeVisible();
   }
 
-  /** Opens the inspector of the selected node, unless a run has. */
-  async openInspector(): Promise<void> {
-    const [show, open] = [
-      this.page.getByTestId('show-inspector'),
-      this.page.getByTestId('delete-node'),
-    ];
-    await expect(show.or(open).filter({ visible: true })).toHaveCount(1);
-    if (await show.isVisible()) await show.click();
-    await expect(open).toBeVisible();
+  /** The panel of the selected card. */
+  get panel(): Locator {
+    return this.page.getByTestId('panel');
+  }
+
+  /** Unfolds a row of the panel, such as `fails` or `more`, and returns it. */
+  async unfold(row: string): Promise<Locator> {
+    const fold = this.panel.getByTestId(`fold-${row}`);
+    const button = fold.getByRole('button').first();
+    if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+    return fold;
   }
 
   /** Opens the workbench of the selected node, unless one is open. */
   async openWorkbench(): Promise<void> {
     const button = this.page.getByTestId('open-workbench');
-    const show = this.page.getByTestId('show-inspector');
-    await expect(button.or(show).or(this.#code()).filter({ visible: true })).toBeVisible();
-    if (await this.#code().isHidden()) await this.openInspector();
+    await expect(button.or(this.#code()).filter({ visible: true })).toBeVisible();
     if (await button.isVisible()) await button.click();
     await expect(this.#code()).toBeVisible();
   }
@@ -445,16 +445,19 @@ export class StudioDriver {
     await this.withArgument(node, parameter, (field) => expect(field).toHaveValue(text));
   }
 
-  /** Opens the dialog of the input, unless a refused run has, and closes it afterwards. */
+  /** Opens the start's panel, unless a refused run has, and closes it afterwards. */
   async withArgument(
     node: string,
     parameter: string,
     act: (field: Locator) => Promise<void>,
   ): Promise<void> {
-    if (!this.page.url().includes('open=input')) await this.fromRunMenu('Input and options…');
-    await act(this.page.getByTestId(`argument-${node}-${parameter}`));
-    await this.page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
-    await expect(this.page.getByRole('dialog')).toBeHidden();
+    const field = this.page.getByTestId(`argument-${node}-${parameter}`);
+    if (await field.isHidden()) await this.fromRunMenu('Example and options');
+    await expect(this.panel.getByTestId('fold-options')).toBeVisible();
+    // A port that has a fixed value stands among the options.
+    if (await field.isHidden()) await this.unfold('options');
+    await act(field);
+    await this.panel.getByRole('button', { name: 'Close', exact: true }).click();
   }
 
   async chooseLevel(level: ConsistencyLevel): Promise<void> {
@@ -649,9 +652,7 @@ export class StudioDriver {
   async #clearSelection(): Promise<void> {
     const workbench = this.page.getByRole('button', { name: 'Close the workbench' });
     if (await workbench.isVisible()) await workbench.click();
-    const close = this.page
-      .getByRole('region', { name: 'Inspector' })
-      .getByRole('button', { name: 'Close' });
+    const close = this.panel.getByRole('button', { name: 'Close', exact: true });
     if (await close.isVisible()) await close.click();
   }
 
@@ -662,12 +663,12 @@ export class StudioDriver {
 
   // Explaining
 
-  /** Opens the Why panel for a key that a node read, through its marks and the list of its reads. */
+  /** Unfolds the reason for a key that a node read, through its marks. */
   async explain(node: string, key: string): Promise<void> {
     await this.#runOf(node).getByTestId('access-marks').click();
-    await this.page.getByTestId('tab-reads').click();
-    const reads = this.page.getByTestId('access').filter({ hasText: key });
-    await reads.getByRole('button', { name: 'Why?' }).first().click();
+    const read = this.page.getByTestId('access').filter({ has: this.page.getByRole('link', { name: key }) });
+    const why = read.getByRole('button', { name: 'Why?' }).first();
+    if ((await why.getAttribute('aria-expanded')) === 'false') await why.click();
     await expect(this.page.getByTestId('why')).toBeVisible();
   }
 

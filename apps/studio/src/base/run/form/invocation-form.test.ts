@@ -1,5 +1,6 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { expect, test } from 'vitest';
+import { FORM_PORTS } from '../../document/forms.ts';
 import {
   argumentFieldsOf,
   argumentsOf,
@@ -144,4 +145,29 @@ test('the card Input tells missing values from defaults, and parameters of one n
     { name: 'b.x', value: 'key k' },
     { name: 'limit', value: 'default' },
   ]);
+});
+
+test('a request goes to the node of its query and headers too, and its fields to open ports', () => {
+  const nodes = [
+    { id: 'request', function: 'requestFields' },
+    { id: 'parts', function: 'blockParts', arguments: { form: { block: 'parts', names: [] } } },
+    { id: 'get', function: 'blockGet', arguments: { form: { block: 'get', key: 'k' } } },
+    { id: 'tax', function: 'tax' },
+  ];
+  const optional = [...FORM_PORTS];
+  const fields = argumentFieldsOf(
+    { nodes, edges: [] },
+    new Map([
+      ['requestFields', { parameters: ['request'], optional: [] }],
+      ['blockParts', { parameters: [...FORM_PORTS, 'request'], optional }],
+      ['blockGet', { parameters: optional, optional }],
+      ['tax', { parameters: ['total'], optional: [] }],
+    ]),
+  );
+  expect(fields.map(({ id }) => id)).toEqual(['request-request', 'tax-total']);
+  const request = { body: { total: 7 }, query: { total: '9' } };
+  expect(argumentsOf(fields, new Map([['request-request', JSON.stringify(request)]]))).toEqual({
+    ok: true,
+    arguments: { request: { request }, parts: { request }, tax: { total: 7 } },
+  });
 });
