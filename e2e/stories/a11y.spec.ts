@@ -109,7 +109,7 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
       await studio.tabTo('example-composition');
       await studio.press('Enter');
       await studio.expectNodes('increment', 'square');
-      await studio.tabTo('input-card');
+      await studio.tabTo('node-@start');
       await studio.press('Enter');
       await studio.expectKeyboardAt('argument-increment-x');
       await studio.press('ControlOrMeta+a', '6', 'Escape');

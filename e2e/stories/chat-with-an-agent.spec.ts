@@ -169,7 +169,6 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
   await test.step('the studio shows that the endpoint streams, and how much a run has sent', async () => {
     await page.goto(`/f/turn/r/${streamed}`);
     await studio.selectNode('turn');
-    await page.getByRole('tab', { name: 'Inputs' }).click();
     await expect(page.getByText(/^It streamed \d+ B to its caller/u)).toBeVisible();
     await page.getByTestId('run-trigger').getByRole('link').click();
     await expect(page.getByRole('checkbox', { name: 'Stream it' })).toBeChecked();

@@ -26,17 +26,15 @@ test('a wait gets choices and a time-out, a list its key, and the endpoint queue
   });
   await studio.openDag(dag);
 
-  await page.getByTestId('port-name-list-item').click();
+  await expect(studio.panel).toBeHidden();
+  await studio.selectNode('list');
   await page.getByLabel('Field that names an item').fill('id');
-  await press('Keep');
   await studio.selectNode('ask');
-  await expect(page.getByRole('region', { name: 'Inspector' })).toBeHidden();
-  await studio.openInspector();
-  await page.getByTestId('tab-options').click();
-  await page.getByLabel('Answer', { exact: true }).fill('now, never');
-  await studio.press('Enter');
-  await page.getByTestId('output-ask-else').click();
-  await page.getByTestId('output-form').getByText('Timed out', { exact: true }).first().click();
+  await studio.panel.getByRole('radio', { name: 'Choices' }).click();
+  await page.getByRole('textbox', { name: 'Choices' }).fill('now, never');
+  const more = await studio.unfold('more');
+  await more.getByRole('button', { name: /to remind$/u }).click();
+  await page.getByTestId('output-form').getByRole('radio', { name: 'Timed out' }).click();
   await studio.save();
   await studio.expectSaved();
   expect((await api.http.get(`/api/v1/dags/${dag}`)).body).toMatchObject({

@@ -52,8 +52,8 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
 
   await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
     await studio.switchToDag('booking');
-    await studio.fromRunMenu('Input and options…');
-    await studio.answer('Options…');
+    await studio.fromRunMenu('Example and options');
+    await studio.unfold('options');
     await page.getByRole('link', { name: 'Concurrent runs' }).click();
     await expect(page.getByRole('group', { name: 'At Causal' })).toContainText('lost updates');
     const results = page

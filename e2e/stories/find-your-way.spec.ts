@@ -118,15 +118,15 @@ test('Step takes the newest run, names it, and leads to the others', async ({
   await api.invokeDag(name, { twice: { x: 3 } });
   await link(page, 'Next run').click();
   await expect(run).toContainText('x 3');
-  await test.step('the inspector comes with a selection, also in a window that has shrunk', async () => {
+  await test.step('the panel comes with a selection, also in a window that has shrunk', async () => {
     await page.goto(`/d/${name}`);
-    const inspector = page.getByRole('region', { name: 'Inspector' });
+    const panel = page.getByRole('region', { name: 'Panel' });
     await expect(page.getByTestId('node-twice')).toBeVisible();
-    await expect(inspector).toBeHidden();
+    await expect(panel).toBeHidden();
     await page.setViewportSize({ width: 390, height: 740 });
     await page.getByTestId('node-twice').click({ position: { x: 60, y: 20 } });
-    await inspector.getByRole('button', { name: 'Close' }).click();
-    await expect(inspector).toBeHidden();
+    await panel.getByRole('button', { name: 'Close' }).click();
+    await expect(panel).toBeHidden();
   });
 });
 

@@ -52,7 +52,7 @@ test('a run opens after a crash, edits and a deletion', async ({
   await expectAccessible(page, 'old run');
   await studio.tabTo('node-load');
   await studio.press('Enter');
-  await page.getByTestId('tab-code').click();
+  await page.getByTestId('show-code').click();
   const code = page.getByLabel('Source of loadWeather');
   await code.pressSequentially('Edited');
   await expect(code).toContainText('export default');

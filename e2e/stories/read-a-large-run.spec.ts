@@ -37,7 +37,7 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
     await expectAccessible(page, 'log');
   });
 
-  await test.step('long names push nothing out of the inspector', async () => {
+  await test.step('long names push nothing out of the panel', async () => {
     const name = unique('long');
     const [first, second] = [`${LONG_NAME}1`, `${LONG_NAME}2`];
     await api.putFunction(
@@ -48,7 +48,7 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
       nodes: [first, second, LONG_NAME].map((id) => ({ id, function: name })),
       edges: [{ from: first, to: second, parameter: 'x' }],
     });
-    const outside = (region = page.getByRole('region', { name: 'Inspector' })) =>
+    const outside = (region = studio.panel) =>
       region
         .locator('button, pre, p, h2, h3')
         .evaluateAll((all) =>
@@ -64,10 +64,9 @@ test('a large run can be read', async ({ api, page, studio, unique }) => {
       expect(await outside(page.getByRole('main'))).toEqual([]);
     });
     await studio.selectNode(second);
-    for (const tab of ['inputs', 'reads', 'why']) {
-      await page.getByTestId(`tab-${tab}`).click();
-      expect(await outside()).toEqual([]);
-    }
+    await studio.unfold('values');
+    await studio.explain(second, LONG_NAME);
+    expect(await outside()).toEqual([]);
   });
 
   for (const trace of ['full', 'off'] as const) {

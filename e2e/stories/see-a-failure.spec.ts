@@ -45,7 +45,6 @@ test("a function that throws: the node, the words, the user's own line", async (
   const key = unique('seen');
   const stored = () => api.http.get(`/api/v1/keys/${key}`);
   await test.step('the mended node runs alone on that run’s inputs, and writes nothing', async () => {
-    await studio.setArgument('count', 'photo', '{"id": 8}');
     await expect(page.getByLabel('Value of photo')).toHaveText('{"id": 7}');
     await studio.typeSource(
       `export default async (photo, cloud) => {\n  await cloud.put('${key}', photo.id)\n  return photo.id\n}\n`,
@@ -58,22 +57,24 @@ test("a function that throws: the node, the words, the user's own line", async (
     await expectAccessible(page, 'workbench');
   });
 
-  await test.step('the run’s inputs are kept under a name, and run again', async () => {
+  await test.step('the run’s inputs run again, and stay an example beside another', async () => {
     await page.getByTestId('run-again').click();
     await studio.answer('Start run');
     await studio.expectSucceeded('count', 'then');
     await studio.expectResult(7);
     expect((await stored()).body).toMatchObject({ value: 7 });
 
-    await studio.fromRunMenu('Input and options…');
-    await page.getByTestId('edit-inputs').click();
-    await studio.answer('Save these inputs');
-    await studio.type('untagged\n');
-    await page.getByLabel('Value of count.photo').fill('{"id": }');
-    await expect(page.getByRole('dialog')).toContainText('does not parse as JSON');
-    await page.getByRole('dialog').getByRole('button', { name: 'untagged', exact: true }).click();
-    await expect(page.getByLabel('Value of count.photo')).toHaveText('{"id": 7}');
-    await studio.answer('Close');
+    await studio.fromRunMenu('Example and options');
+    const [photo, examples] = [page.getByTestId('argument-count-photo'), studio.panel.getByRole('radio')];
+    await studio.panel.getByRole('button', { name: 'Add: Example' }).click();
+    await photo.fill('{"id": }');
+    await expect(studio.panel).toContainText('does not parse as JSON');
+    await studio.pressRun();
+    await studio.expectNote(/Correct this field first/u);
+    await photo.fill('{"id": 9}');
+    await expect(examples).toHaveText(['id 7', 'id 9']);
+    await examples.first().click();
+    await expect(photo).toHaveValue('{"id": 7}');
   });
 
   await test.step('from Runs, what is published runs again', async () => {

@@ -113,7 +113,6 @@ test('a run shows what it kept, what it logged and where it failed', async ({
     await studio.run();
     await studio.expectSucceeded('talk');
     await studio.selectNode('talk');
-    await page.getByTestId('tab-inputs').click();
     const events = page.locator('[data-testid="events-row"] [data-level]');
     for (const lines of [
       page.getByRole('list', { name: 'Log lines' }).getByRole('listitem'),

@@ -52,9 +52,9 @@ coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, st
 
   await coldTest.step('concurrent values are all shown, with writer and time', async () => {
     await studio.selectNode('compare');
-    await page.getByTestId('tab-reads').click();
-    const read = page.getByTestId('access').filter({ hasText: '2 concurrent values' }).first();
-    await read.getByRole('button', { name: 'Value' }).click();
+    const read = page.getByTestId('access').filter({ hasText: '2 values' }).first();
+    await read.getByRole('button', { name: 'Why?' }).click();
+    await read.getByRole('button', { name: 'The whole value' }).click();
     const sibling = /^written by w\S+ at .*\d\d:\d\d:\d\d\.\d{3}\[/u;
     await expect(read.getByTestId('sibling')).toHaveText([sibling, sibling]);
   });

@@ -60,13 +60,13 @@ test('a page that comes late shows how long a run has run', async ({
   await api.http.send('DELETE', `/api/v1/invocations/${id}`);
 });
 
-test('the inspector counts and explains the reads that were recorded', async ({
+test('the panel lists and explains the reads that were recorded', async ({
   api,
   page,
   studio,
   unique,
 }) => {
-  await test.step('a run has one duration, and a badge counts what it names', async () => {
+  await test.step('a run has one duration, and each read and write has its row', async () => {
     const name = unique('count');
     await api.putFunction(
       name,
@@ -79,9 +79,7 @@ test('the inspector counts and explains the reads that were recorded', async ({
     const finished = (await api.trace(id)).find(({ kind }) => kind === 'invocation.finished');
     expect(Number(finished?.['durationUs']) / 1_000).toBe(durationMs);
     await studio.selectNode('a');
-    await page.getByTestId('tab-reads').click();
-    await expect(page.getByTestId('tab-reads')).toHaveText('Reads1');
-    await expect(page.getByRole('tabpanel')).toContainText('1 read, 1 write');
+    await expect(page.getByTestId('access')).toContainText([`got ${name}`, `put ${name}`]);
   });
 
   await test.step('a pinned read is explained by its pin throughout', async () => {
@@ -104,7 +102,6 @@ test('the inspector counts and explains the reads that were recorded', async ({
     await api.awaitInvocation(id);
     await switchToRun(page, name, id);
     await studio.selectNode('a');
-    await page.getByTestId('tab-reads').click();
     await page.getByRole('button', { name: 'Why?' }).last().click();
     await studio.expectWhy(['repeatable-read/pinned', '"old"']);
     await studio.expectWhy(['has kept the version that this run read before']);

@@ -114,7 +114,13 @@ function PortOptions({ card: { node, box }, port }: PortProps) {
   );
 }
 
-function PortSlot({ card, port }: PortProps) {
+interface PortSlotProps extends PortProps {
+  readonly label?: string;
+  /** The words for an open port. */
+  readonly placeholder?: string;
+}
+
+export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: PortSlotProps) {
   const backend = useBackend();
   const sketch = useSketch();
   const given = usePreview().cards.get(card.id)?.ports.get(port);
@@ -152,13 +158,13 @@ function PortSlot({ card, port }: PortProps) {
     );
   }
   const isOptional = sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true;
-  const open = isOptional ? 'its default' : 'from the caller';
+  const open = placeholder ?? (isOptional ? 'its default' : 'from the caller');
   const fixed = node.arguments?.[port];
   return (
     <div className={styles['stack']}>
       <Slot
         card={id}
-        label={`Port ${port}`}
+        label={label}
         mode="value"
         isBare
         isOptional
@@ -179,7 +185,7 @@ function PortSlot({ card, port }: PortProps) {
   );
 }
 
-function Port({ card, port }: PortProps) {
+export function Port({ card, port }: PortProps) {
   const { node, box } = card;
   const [isOpen, setOpen] = useState(node.each === port && box === undefined);
   const row = useRef<HTMLDivElement>(null);
