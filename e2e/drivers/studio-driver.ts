@@ -666,7 +666,9 @@ export class StudioDriver {
   /** Unfolds the reason for a key that a node read, through its marks. */
   async explain(node: string, key: string): Promise<void> {
     await this.#runOf(node).getByTestId('access-marks').click();
-    const read = this.page.getByTestId('access').filter({ has: this.page.getByRole('link', { name: key }) });
+    const read = this.page
+      .getByTestId('access')
+      .filter({ has: this.page.getByRole('link', { name: key }) });
     const why = read.getByRole('button', { name: 'Why?' }).first();
     if ((await why.getAttribute('aria-expanded')) === 'false') await why.click();
     await expect(this.page.getByTestId('why')).toBeVisible();

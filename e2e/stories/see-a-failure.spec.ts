@@ -65,7 +65,10 @@ test("a function that throws: the node, the words, the user's own line", async (
     expect((await stored()).body).toMatchObject({ value: 7 });
 
     await studio.fromRunMenu('Example and options');
-    const [photo, examples] = [page.getByTestId('argument-count-photo'), studio.panel.getByRole('radio')];
+    const [photo, examples] = [
+      page.getByTestId('argument-count-photo'),
+      studio.panel.getByRole('radio'),
+    ];
     await studio.panel.getByRole('button', { name: 'Add: Example' }).click();
     await photo.fill('{"id": }');
     await expect(studio.panel).toContainText('does not parse as JSON');

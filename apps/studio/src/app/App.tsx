@@ -189,9 +189,9 @@ function ServerScreens() {
         <Route path="/f/:name/triggers">
           {({ name }) => <TriggersScreen subject={{ kind: 'function', name }} />}
         </Route>
-          <Route path="/d/:name/triggers">
-            {({ name }) => <TriggersScreen subject={{ kind: 'dag', name }} />}
-          </Route>
+        <Route path="/d/:name/triggers">
+          {({ name }) => <TriggersScreen subject={{ kind: 'dag', name }} />}
+        </Route>
         <Route path={RUN_PAGE}>
           {({ name, run }) => <RunScreen key={run} name={name} invocation={run ?? ''} />}
         </Route>

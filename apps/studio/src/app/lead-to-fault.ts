@@ -1,10 +1,11 @@
 /** *Run* and *Publish…* go ahead only if nothing is amber or grey. Otherwise they lead there. */
+import { focusNode } from '../author/canvas/focus-node.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { settleNames } from '../author/drawing/actions.ts';
-import { faultsOf } from '../author/drawing/faults.ts';
-import { getSketch } from '../author/drawing/use-drawing.ts';
+import { getFaults } from '../author/drawing/use-faults.ts';
 import type { Backend } from '../base/backend/backend.ts';
 import { openPanel } from '../base/document/panel-store.ts';
+import { selectNode } from '../base/document/selection-store.ts';
 
 export function leadToFault(backend: Backend): boolean {
   // The draft does not have what such a field shows.
@@ -17,9 +18,14 @@ export function leadToFault(backend: Backend): boolean {
     return true;
   }
   settleNames(backend, { all: true });
-  const [fault] = faultsOf(getSketch(backend));
+  const [fault] = getFaults(backend);
   if (fault === undefined) return false;
-  openPanel(fault.card, fault.row);
-  showNote(fault.text);
+  const { card, row, kind, headline } = fault;
+  // Only the canvas mends these.
+  if (row === undefined || kind === 'outcome') {
+    selectNode(card);
+    focusNode(card);
+  } else openPanel(card, row);
+  showNote(headline.join(' ').replaceAll('`', ''));
   return true;
 }

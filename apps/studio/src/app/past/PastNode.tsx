@@ -62,14 +62,21 @@ export function PastNode({ node, ran, edges, sentence, cause }: PastNodeProps) {
   // A function that has failed opens at its line. One that no run shows has only its code.
   const isCodeFirst = sentence === undefined && (run === undefined || run.error !== undefined);
   const isCodeShown = ran !== undefined && (chosen === undefined ? isCodeFirst : chosen === 'code');
-  const look = sentence?.look ?? (wait ? LOOKS.wait : dag === undefined ? LOOKS.function : LOOKS.dag);
+  const look =
+    sentence?.look ?? (wait ? LOOKS.wait : dag === undefined ? LOOKS.function : LOOKS.dag);
   const version = ran && (ran.version === 0 ? 'draft' : `v${ran.version}`);
   const callee = [ran?.name ?? dag, version].filter((part) => part !== undefined && part !== id);
   const isNamed = sentence === undefined && wait === undefined;
   return (
     <>
-      <PanelHead look={look} title={isNamed ? id : look.title} name={isNamed ? callee.join(' ') : id}>
-        {mayChange && sentence && <EditBlockLink run={record}>Edit with this example</EditBlockLink>}
+      <PanelHead
+        look={look}
+        title={isNamed ? id : look.title}
+        name={isNamed ? callee.join(' ') : id}
+      >
+        {mayChange && sentence && (
+          <EditBlockLink run={record}>Edit with this example</EditBlockLink>
+        )}
         {ran && (
           <CodeButton isOn={isCodeShown} onPress={() => setChosen(isCodeShown ? 'run' : 'code')} />
         )}

@@ -93,14 +93,14 @@ export function ReadOnlyWorkspace({
           data-region
           data-wide={(run?.requests.length ?? 0) > 0 || undefined}
         >
-            <PastNode
-              key={node.id}
- node={node}
-              ran={ran}
-              edges={graph.edges}
-              sentence={sentence}
-              cause={cause}
-            />
+          <PastNode
+            key={node.id}
+            node={node}
+            ran={ran}
+            edges={graph.edges}
+            sentence={sentence}
+            cause={cause}
+          />
         </section>
       )}
     </div>

@@ -1,8 +1,9 @@
 /** The panel of the selected card. Loaded when a card is first approached. */
-import { type KeyboardEvent, type PointerEvent, useState } from 'react';
+import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'react';
 import { BlockPanel } from '../../author/block-panels/BlockPanel.tsx';
 import { focusNode } from '../../author/canvas/focus-node.ts';
 import { stopInteraction, useInteraction } from '../../author/canvas/interaction-store.ts';
+import { settleNames } from '../../author/drawing/actions.ts';
 import { useSketch } from '../../author/drawing/use-drawing.ts';
 import { BlockSource } from '../../author/panel/BlockSource.tsx';
 import { CardHead } from '../../author/panel/CardHead.tsx';
@@ -12,6 +13,7 @@ import { AroundBody } from '../../author/panel/parts.tsx';
 import { RepeatOffer } from '../../author/panel/RepeatOffer.tsx';
 import { StartPanel } from '../../author/panel/start/StartPanel.tsx';
 import { useAskedRow } from '../../author/panel/use-asked-row.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
@@ -56,13 +58,21 @@ function CardPanel({ card }: { readonly card: Card }) {
   );
   return (
     <>
-      <CardHead card={card} isCodeShown={isCodeShown} onToggleCode={() => setCodeShown(!isCodeShown)} />
+      <CardHead
+        card={card}
+        isCodeShown={isCodeShown}
+        onToggleCode={() => setCodeShown(!isCodeShown)}
+      />
       {kind === 'function' && <RunAloneKey />}
       {isCodeShown ? (
         <BlockSource card={card} />
       ) : (
         <AroundBody value={{ top, ran }}>
-          {form === undefined && kind !== 'wait' ? <FunctionPanel card={card} /> : <BlockPanel card={card} />}
+          {form === undefined && kind !== 'wait' ? (
+            <FunctionPanel card={card} />
+          ) : (
+            <BlockPanel card={card} />
+          )}
         </AroundBody>
       )}
     </>
@@ -119,10 +129,19 @@ function leave({ key, target, currentTarget, defaultPrevented, nativeEvent }: Ke
 }
 
 export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
+  const backend = useBackend();
   const card = useSketch().card(id);
+  // A new block is named after its form once the panel has left it.
+  useEffect(() => () => void setTimeout(() => settleNames(backend)), [backend, id]);
   return (
     <>
-      <section className={panel['panel']} aria-label="Panel" data-testid="panel" data-region onKeyDown={leave}>
+      <section
+        className={panel['panel']}
+        aria-label="Panel"
+        data-testid="panel"
+        data-region
+        onKeyDown={leave}
+      >
         {card === undefined ? <StartPanel /> : <CardPanel key={id} card={card} />}
       </section>
       <Grip {...size} />

@@ -83,7 +83,9 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
               aria-label={`Canvas of ${dag}`}
               data-region
               onPointerDownCapture={panel.holdStill}
-              onClickCapture={panel.card === undefined && !hasWorkbench ? awaitDoubleClick : undefined}
+              onClickCapture={
+                panel.card === undefined && !hasWorkbench ? awaitDoubleClick : undefined
+              }
             >
               <RunPicture className={styles['picture']}>
                 <Canvas />

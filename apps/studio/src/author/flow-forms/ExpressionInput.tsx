@@ -72,9 +72,7 @@ export function ExpressionInput({
 
   return (
     <div className={styles['expression']}>
-      <label htmlFor={id}>
-        {label}
-      </label>
+      <label htmlFor={id}>{label}</label>
       <input
         ref={input}
         id={id}

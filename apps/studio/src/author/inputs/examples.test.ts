@@ -3,7 +3,8 @@ import { changeForm, formOf } from '../../base/document/run-form-store.ts';
 import { addExample, editExample, nameExample, removeExample } from './examples.ts';
 
 const texts = (x: string) => new Map([['a-x', x]]);
-const savedOf = (dag: string) => [...formOf(dag).saved].map(([name, one]) => `${name}: ${one.get('a-x')}`);
+const savedOf = (dag: string) =>
+  [...formOf(dag).saved].map(([name, one]) => `${name}: ${one.get('a-x')}`);
 
 test('typing changes only the current example, also while another is equal to it', () => {
   editExample('typed', texts('1'));

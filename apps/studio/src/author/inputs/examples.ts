@@ -2,7 +2,12 @@
 import { type DagName, runNameOf, valueAtSteps } from '@stormglass/core';
 import { useMemo } from 'react';
 import { createStore } from 'zustand';
-import { changeForm, formOf, type RunForm, type Texts } from '../../base/document/run-form-store.ts';
+import {
+  changeForm,
+  formOf,
+  type RunForm,
+  type Texts,
+} from '../../base/document/run-form-store.ts';
 import {
   type ArgumentField,
   type FieldErrors,

@@ -24,7 +24,11 @@ test('a GET has its fields in the query, as texts, and they return to a body', (
 test('the first example does not follow into a query, and comes back with a body', () => {
   const get = fittedTo(withBody(FIRST_BODY), { method: 'GET', path: '/s/{code}' });
   expect(get).toMatchObject({ query: {}, params: { code: 'abc' }, path: '/s/abc' });
-  expect(fittedTo(get, { method: 'ANY', path: '/s' })).toMatchObject({ method: 'POST', body: FIRST_BODY, params: {} });
+  expect(fittedTo(get, { method: 'ANY', path: '/s' })).toMatchObject({
+    method: 'POST',
+    body: FIRST_BODY,
+    params: {},
+  });
 });
 
 test('a parameter of the path is a text, and is encoded there', () => {

@@ -21,7 +21,15 @@ export function BlockSource({ card }: { readonly card: Card }) {
     <>
       <div className={styles['code']}>
         <Suspense>
-          {source !== undefined && <CodeEditor key={name} label={`Source of ${name}`} source={source} />}
+          {source !== undefined && (
+            <CodeEditor
+              key={name}
+              label={`Source of ${name}`}
+              source={source}
+              language="javascript"
+              problem={undefined}
+            />
+          )}
         </Suspense>
       </div>
       <div className={styles['codeNote']}>

@@ -75,7 +75,12 @@ export function CardHead({ card, isCodeShown, onToggleCode }: CardHeadProps) {
   const own = isRenaming ? (
     <NameField id={id} onEnd={() => setRenaming(false)} />
   ) : (
-    <button type="button" className={styles['name']} title={`Rename ${id}`} onClick={() => setRenaming(true)}>
+    <button
+      type="button"
+      className={styles['name']}
+      title={`Rename ${id}`}
+      onClick={() => setRenaming(true)}
+    >
       {id}
     </button>
   );

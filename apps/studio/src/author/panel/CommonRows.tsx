@@ -100,7 +100,9 @@ const ENDS = [
 function setFailedOutcome(backend: Backend, { id, outcomes }: Card, isOn: boolean): void {
   edit(backend, `Change what follows a failure of ${id}`, (sketch) => {
     if (isOn) return [{ type: 'set-output', node: id, after: FAILED }];
-    const lines = sketch.drawing.lines.filter(({ from, output }) => from === id && isErrorEdge(output));
+    const lines = sketch.drawing.lines.filter(
+      ({ from, output }) => from === id && isErrorEdge(output),
+    );
     return [
       ...removeLineCommands(sketch, new Set(lines.map(({ key }) => key))),
       ...outcomes
@@ -273,8 +275,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
     mock !== undefined && 'mocked',
   ].filter((one) => one !== false);
   // A block has its own outcomes, unless an earlier release has given it conditions.
-  const hasOutcomes =
-    isWait || (form !== undefined && !['if', 'each', 'respond'].includes(kind));
+  const hasOutcomes = isWait || (form !== undefined && !['if', 'each', 'respond'].includes(kind));
   const outcomeRows = hasOutcomes
     ? ['new-outcome', ...card.outcomes.map((one) => `outcome:${one.id}`)]
     : [];
@@ -296,15 +297,21 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
             placeholder={node.dag === undefined ? 'the function’s' : 'none'}
             value={node.timeoutMs}
             check={(text) => countError(text, 1, TIMEOUT_MAX_MS)}
-            onChange={(text = '') => changeOptions(node, 'time limit', { timeoutMs: countOf(text) })}
+            onChange={(text = '') =>
+              changeOptions(node, 'time limit', { timeoutMs: countOf(text) })
+            }
           />
           <Check
             isOn={node.shield === true}
-            onChange={(isOn) => changeOptions(node, 'shield', { shield: isOn || undefined }, 'once')}
+            onChange={(isOn) =>
+              changeOptions(node, 'shield', { shield: isOn || undefined }, 'once')
+            }
           >
             Shield this node
           </Check>
-          <Hint>Once it has begun, a cancellation waits for the next checkpoint or the run’s end.</Hint>
+          <Hint>
+            Once it has begun, a cancellation waits for the next checkpoint or the run’s end.
+          </Hint>
         </>
       )}
       {kind !== 'each' && <Rounds node={node} />}

@@ -2,7 +2,7 @@
 import type { Card } from '../../base/blocks/drawing.ts';
 import { lookOf } from '../../base/blocks/sentence.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
-import { usePreview } from '../example/use-preview.ts';
+import { usePreview } from '../example/example-store.ts';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
 import { shortText } from '../slots/field-texts.ts';
 import { FailsRow, MoreRow } from './CommonRows.tsx';

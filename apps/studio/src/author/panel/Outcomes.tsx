@@ -44,7 +44,11 @@ const KINDS: readonly { id: OutputKind; label: string; meaning: string }[] = [
   { id: 'when', label: 'When', meaning: 'if this holds of its result' },
   { id: 'else', label: 'Otherwise', meaning: 'if it succeeds and none of its conditions holds' },
   { id: 'error', label: 'Failed', meaning: 'if it fails. The failed call leaves no writes' },
-  { id: 'timeout', label: 'Timed out', meaning: 'if nobody answers in time. No other goes on then' },
+  {
+    id: 'timeout',
+    label: 'Timed out',
+    meaning: 'if nobody answers in time. No other goes on then',
+  },
   { id: 'always', label: 'Always', meaning: 'whenever it succeeds' },
 ];
 
@@ -118,7 +122,11 @@ function Expression({ node, output, field, kind }: ExpressionProps) {
 
 /** The keys of the lines that have these edges. */
 const linesWith = ({ drawing }: Sketch, edges: readonly DagEdge[]): ReadonlySet<string> =>
-  new Set(drawing.lines.filter((line) => line.edges.some((one) => edges.includes(one))).map(({ key }) => key));
+  new Set(
+    drawing.lines
+      .filter((line) => line.edges.some((one) => edges.includes(one)))
+      .map(({ key }) => key),
+  );
 
 function Targets({ node, output }: { readonly node: NodeId; readonly output: Output }) {
   const backend = useBackend();
@@ -149,7 +157,11 @@ function Targets({ node, output }: { readonly node: NodeId; readonly output: Out
             </p>
             <IconButton
               label={label}
-              onPress={() => edit(backend, label, (sketch) => removeLineCommands(sketch, linesWith(sketch, [edge])))}
+              onPress={() =>
+                edit(backend, label, (sketch) =>
+                  removeLineCommands(sketch, linesWith(sketch, [edge])),
+                )
+              }
             >
               <X size={14} aria-hidden />
             </IconButton>

@@ -17,7 +17,13 @@ interface PanelHeadProps {
   readonly children?: ReactNode;
 }
 
-export function PanelHead({ look, title, name, onClose = clearSelection, children }: PanelHeadProps) {
+export function PanelHead({
+  look,
+  title,
+  name,
+  onClose = clearSelection,
+  children,
+}: PanelHeadProps) {
   return (
     <div className={styles['head']}>
       <BlockIcon look={look} />

@@ -21,7 +21,7 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import { setPortField } from '../drawing/actions.ts';
 import { portFieldsOf } from '../drawing/form-edits.ts';
 import { getSketch, useSketch } from '../drawing/use-drawing.ts';
-import { usePreview } from '../example/use-preview.ts';
+import { usePreview } from '../example/example-store.ts';
 import { portErrorsOf, type PortForm, portFormOf, withPortForm } from '../flow-forms/port-form.ts';
 import { usePorts } from '../flow-forms/use-ports.ts';
 import { shortText } from '../slots/field-texts.ts';
@@ -101,7 +101,9 @@ function PortOptions({ card: { node, box }, port }: PortProps) {
               onChange={(eachKey = '') => change('item’s name', { eachKey })}
             />
           </div>
-          <Hint>With a name such as id, an item keeps its idempotency key if the list changes.</Hint>
+          <Hint>
+            With a name such as id, an item keeps its idempotency key if the list changes.
+          </Hint>
           <Check
             isOn={form.continueOnError}
             onChange={(continueOnError) => change('list', { continueOnError }, 'once')}
@@ -139,7 +141,10 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
       if (refused !== undefined || shape.kind === 'empty') return refused;
     }
     const now = getSketch(backend).card(id)?.node ?? node;
-    const form = { ...portFormOf(now, port), fixed: shape.kind === 'empty' ? '' : typedText(dataOf(value)) };
+    const form = {
+      ...portFormOf(now, port),
+      fixed: shape.kind === 'empty' ? '' : typedText(dataOf(value)),
+    };
     const error = portErrorsOf(now, port, form).fixed;
     if (error === undefined)
       changeOptions(now, port, withPortForm(now, port, form), isTyped ? 'typed' : 'once');
@@ -152,7 +157,11 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
     );
     return (
       <div className={styles['shown']}>
-        {template === undefined ? <span>{sources.join(', or ')}</span> : <code>{templateText(template)}</code>}
+        {template === undefined ? (
+          <span>{sources.join(', or ')}</span>
+        ) : (
+          <code>{templateText(template)}</code>
+        )}
         {given !== undefined && template === undefined && <code>{shortText(given)}</code>}
       </div>
     );
@@ -194,7 +203,13 @@ export function Port({ card, port }: PortProps) {
     focusIn(row);
   });
   return (
-    <div ref={row} className={styles['port']} role="group" aria-label={port} data-testid={`port-row-${port}`}>
+    <div
+      ref={row}
+      className={styles['port']}
+      role="group"
+      aria-label={port}
+      data-testid={`port-row-${port}`}
+    >
       <LabelledRow label={port} isName>
         <PortSlot card={card} port={port} />
         <IconButton

@@ -188,8 +188,8 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
         {exposing.length > 0 && (
           <Notice tone="warning" data-testid="exposing-endpoints">
             Callers of <strong>{exposing.join(', ')}</strong> can set the URLs and keys of this
-            DAG’s blocks, and name any secret. To close those ports, click the start, and choose
-            the edition under More.
+            DAG’s blocks, and name any secret. To close those ports, click the start, and choose the
+            edition under More.
           </Notice>
         )}
         {fixedKeys.map(({ node, name }) => (

@@ -18,12 +18,23 @@ const endpoint = (more: object): TriggerDetail =>
     ...more,
   });
 const found = (more: object, nodes = [block, own]) =>
-  openEndpointsOf({ name: 'shop', document: fromDagBody({ nodes }) }, [endpoint(more)], callees, () => undefined);
+  openEndpointsOf(
+    { name: 'shop', document: fromDagBody({ nodes }) },
+    [endpoint(more)],
+    callees,
+    () => undefined,
+  );
 
 test('closing takes the ports of the blocks from a caller, and leaves those of functions', () => {
   for (const more of [{}, { edition: NEWEST_EDITION, open: ['get.form', 'list.cursor'] }])
     expect(found(more)).toMatchObject([
-      { close: { name: 'hook', etag: '"1"', body: { open: ['list.cursor'], http: { path: '/hook' } } } },
+      {
+        close: {
+          name: 'hook',
+          etag: '"1"',
+          body: { open: ['list.cursor'], http: { path: '/hook' } },
+        },
+      },
     ]);
 });
 

@@ -25,18 +25,25 @@ export function openEndpointsOf(
 ): OpenEndpoint[] {
   const { nodes, triggers: changes = [] } = document;
   const withForms = nodes.filter(
-    (node) => storedFormOf(node) !== undefined || takesForm(callees?.get(calleeKey(node))?.parameters),
+    (node) =>
+      storedFormOf(node) !== undefined || takesForm(callees?.get(calleeKey(node))?.parameters),
   );
   if (withForms.length === 0) return [];
   const isOfForm = (port: string, dag: DagName) =>
     FORM_PORTS.some((name) =>
-      dag === own ? withForms.some(({ id }) => port === `${id}.${name}`) : port.endsWith(`.${name}`),
+      dag === own
+        ? withForms.some(({ id }) => port === `${id}.${name}`)
+        : port.endsWith(`.${name}`),
     );
   const others = openPortsOf(document, (name) => callees?.get(name), dagOf)
-    .filter(({ node, hasValue }) => hasValue && !nodes.some((one) => one.id === node && blockOf(one)))
+    .filter(
+      ({ node, hasValue }) => hasValue && !nodes.some((one) => one.id === node && blockOf(one)),
+    )
     .map(({ node, name }) => `${node}.${name}`);
   const endpoints: { name: string; dag: DagName; body: TriggerBody; etag: string | undefined }[] = [
-    ...changes.flatMap(({ name, body, etag }) => (body?.http ? { name, dag: own, body, etag } : [])),
+    ...changes.flatMap(({ name, body, etag }) =>
+      body?.http ? { name, dag: own, body, etag } : [],
+    ),
     ...reached.flatMap((trigger) => {
       const { name, dag, http, etag, enabled } = trigger;
       const body = bodyOf(formOf(trigger, new Date(0)), enabled);
@@ -44,7 +51,10 @@ export function openEndpointsOf(
     }),
   ];
   return endpoints.flatMap(({ name, dag, body, etag }) => {
-    const opened = settingOf({ open: body.open ?? undefined, edition: body.edition ?? undefined }, 'open');
+    const opened = settingOf(
+      { open: body.open ?? undefined, edition: body.edition ?? undefined },
+      'open',
+    );
     if (opened !== '*' && !opened.some((port) => isOfForm(port, dag))) return [];
     const open = (opened === '*' ? others : opened).filter((port) => !isOfForm(port, dag));
     const close = { type: 'set-trigger', name, body: { ...body, open }, etag } as const;

@@ -195,7 +195,10 @@ async function confirmAndSend(
   const endpoints = dag ? openEndpointsOf(dag, reach.triggers, getCallees(backend), dagOf) : [];
   if (endpoints.length > 0) {
     if ((await promptUser({ kind: 'open-ports', endpoints })) !== 'confirm') return 'ended';
-    performGesture('Close the ports of the blocks', ...endpoints.flatMap(({ close }) => close ?? []));
+    performGesture(
+      'Close the ports of the blocks',
+      ...endpoints.flatMap(({ close }) => close ?? []),
+    );
     return 'changed-meanwhile';
   }
   const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);

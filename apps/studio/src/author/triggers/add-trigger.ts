@@ -7,7 +7,7 @@ import { documentStore, getDocument, performGesture } from '../../base/document/
 import { openPanel } from '../../base/document/panel-store.ts';
 import { fieldId, formOf } from '../../base/document/run-form-store.ts';
 import { showNote } from '../canvas/interaction-store.ts';
-import { startPlaceOf } from '../canvas/placement.ts';
+import { startPlaceOf } from '../canvas/scene-store.ts';
 import { addReceiver } from '../drawing/actions.ts';
 import { zoneCommands } from '../drawing/form-edits.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
@@ -17,7 +17,11 @@ import { bodyOf, newForm, unusedName } from './trigger-form.ts';
 import type { TriggerKind } from './trigger-texts.ts';
 
 /** Gives the start its fields, with a first example unless there is one. */
-export async function giveFields(backend: Backend, route?: Route, { label, commands }: Gesture = { label: 'Add the fields of the start', commands: [] }): Promise<void> {
+export async function giveFields(
+  backend: Backend,
+  route?: Route,
+  { label, commands }: Gesture = { label: 'Add the fields of the start', commands: [] },
+): Promise<void> {
   const refusal = await addReceiver(backend, label, startPlaceOf(getSketch(backend)), ...commands);
   if (refusal !== undefined) return showNote(refusal);
   const { name } = documentStore.getState();
@@ -39,8 +43,14 @@ export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<v
   );
   // An endpoint is called after its path, and a new DAG has no name of its own yet.
   const isNew = documentStore.getState().saved === undefined;
-  const stem = kind === 'http' ? unusedName(isNew ? 'orders' : dag, [...taken, ...paths]) : undefined;
-  const fresh = newForm(kind, isNew ? undefined : { kind: 'dag', name: dag }, taken, nowOf(backend));
+  const stem =
+    kind === 'http' ? unusedName(isNew ? 'orders' : dag, [...taken, ...paths]) : undefined;
+  const fresh = newForm(
+    kind,
+    isNew ? undefined : { kind: 'dag', name: dag },
+    taken,
+    nowOf(backend),
+  );
   const form = {
     ...fresh,
     target: { kind: 'dag', name: dag },
@@ -54,7 +64,8 @@ export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<v
   ];
   const label = `Add the trigger ${form.name}`;
   // A function has ports of its own for the fields of a request.
-  if (kind === 'http' && (hasBlocks || nodes.length === 0)) await giveFields(backend, form, { label, commands });
+  if (kind === 'http' && (hasBlocks || nodes.length === 0))
+    await giveFields(backend, form, { label, commands });
   else performGesture(label, ...commands);
   openPanel(START, `trigger:${form.name}`);
 }

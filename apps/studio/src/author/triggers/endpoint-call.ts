@@ -3,10 +3,15 @@ import { quoted } from '../../base/run/form/curl-line.ts';
 import { type ExampleRequest, headerLines, queryText } from '../inputs/request-example.ts';
 
 /** curl makes these itself. An example from a run has those of its caller. */
-const OWN_HEADERS = /^(?:host|content-length|content-type|accept|accept-encoding|user-agent|connection):/u;
+const OWN_HEADERS =
+  /^(?:host|content-length|content-type|accept|accept-encoding|user-agent|connection):/u;
 
 /** @param origin absent until the server has an endpoint, and so an address for them */
-export function callOf(origin: string | undefined, request: ExampleRequest, needsKey: boolean): string {
+export function callOf(
+  origin: string | undefined,
+  request: ExampleRequest,
+  needsKey: boolean,
+): string {
   const { method, path, query, headers, body } = request;
   const search = queryText(query);
   const rest = search === '' ? path : `${path}?${search}`;

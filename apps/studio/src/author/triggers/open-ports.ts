@@ -106,10 +106,7 @@ const CURL_OPTIONS = new Map([
 ]);
 
 /** A command for a POSIX shell, in which the name of each value in capitals stands for that value. */
-export function curlLineOf(
-  trigger: TriggerDetail,
-  ports: readonly OpenPort[],
-): string {
+export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): string {
   const { http, url = '' } = trigger;
   const names = ports
     .filter((port) => port.isRequired && sourceOf(port, trigger) === 'caller')
@@ -130,9 +127,7 @@ export function curlLineOf(
     `curl ${option}${quoted(query === '' ? address : `${address}?${query}`)}`,
     ...(http?.auth === 'api-key' ? ['-H "authorization: Bearer $API_KEY"'] : []),
     ...(hasBody
-      ? [
-          `-H 'content-type: application/json' -d ${quoted(JSON.stringify(values))}`,
-        ]
+      ? [`-H 'content-type: application/json' -d ${quoted(JSON.stringify(values))}`]
       : []),
   ].join(' \\\n  ');
 }

@@ -3,7 +3,7 @@ import type { HttpTrigger } from '@stormglass/contract';
 import { isErrorEdge } from '@stormglass/core';
 import { useDocument } from '../../base/document/document-store.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
-import { usePreview } from '../example/use-preview.ts';
+import { usePreview } from '../example/example-store.ts';
 
 export interface CallerGets {
   /** Absent if that depends on code, or on a value that the example does not know. */
@@ -16,7 +16,8 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   const { cards } = useDrawing();
   const preview = usePreview();
   const { respondWith } = useDocument();
-  const on = (way: 'runs' | 'maybe') => cards.filter(({ id }) => preview.cards.get(id)?.way === way);
+  const on = (way: 'runs' | 'maybe') =>
+    cards.filter(({ id }) => preview.cards.get(id)?.way === way);
   const [runs, maybe] = [on('runs'), on('maybe')];
   if (http?.async === true) return { status: 202, reason: ' at once' };
   const stop = runs.find(
@@ -34,5 +35,8 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   if (isOpen || respondWith === undefined || stop !== undefined || runs.length === 0)
     return { status: undefined, reason: '' };
   if (responder === undefined) return { status: 200, reason: ', with the last result' };
-  return { status: responder.form?.block === 'respond' ? responder.form.status : undefined, reason: '' };
+  return {
+    status: responder.form?.block === 'respond' ? responder.form.status : undefined,
+    reason: '',
+  };
 }

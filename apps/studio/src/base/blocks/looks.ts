@@ -22,7 +22,7 @@ import {
 export interface Look {
   readonly title: string;
   readonly icon: LucideIcon;
-  readonly tone: 'key' | 'web' | 'value' | 'flow' | 'code';
+  readonly tone: 'start' | 'key' | 'web' | 'value' | 'flow' | 'code';
 }
 
 const EACH = { title: 'For each', icon: Copy, tone: 'flow' } as const;

@@ -1,5 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
-import { closedDocument, documentStore, getDocument, performGesture, undoGesture } from './document-store.ts';
+import {
+  closedDocument,
+  documentStore,
+  getDocument,
+  performGesture,
+  undoGesture,
+} from './document-store.ts';
 import { fromDagBody } from './document.ts';
 import { endTyping, typeGesture } from './typed-gesture.ts';
 import { startHistory } from './undo-history.ts';

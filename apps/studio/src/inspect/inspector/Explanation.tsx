@@ -43,7 +43,7 @@ export function Explanation({ access }: { readonly access: Access }) {
     <article
       aria-label={`Why ${access.node} ${deed === 'read' ? 'read' : 'wrote'} this version of ${key}`}
       data-testid="why"
- className={`${panelStyles['sections']} ${styles['why']}`}
+      className={`${panelStyles['sections']} ${styles['why']}`}
     >
       <p className={styles['sentence']}>
         <SentenceView sentence={stepSentence(timeline, head, key)} />

@@ -87,7 +87,8 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
         note={<Facts run={run} isEarlier={isEarlier} />}
         action={<Rerun run={outcome} from={node} />}
       >
-        {error && (sentence ? <BlockFailure sentence={sentence} run={run} /> : <Result run={run} />)}
+        {error &&
+          (sentence ? <BlockFailure sentence={sentence} run={run} /> : <Result run={run} />)}
         {isAlone && sentence && !hasSent && <FormRows rows={sentence.rows} />}
         <Exchanges requests={requests} rows={sentence?.rows} />
         {(omitted?.requests ?? 0) > 0 && (
@@ -122,9 +123,7 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
             <Fold
               row="sent-on"
               title="Sent on to"
-              summary={
-                onward.length === 0 ? 'no node' : `${namesText(onward)}, with its session`
-              }
+              summary={onward.length === 0 ? 'no node' : `${namesText(onward)}, with its session`}
             >
               <SentOn run={run} />
               <Edges run={run} edges={edges} />

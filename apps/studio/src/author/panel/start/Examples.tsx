@@ -85,7 +85,9 @@ function FromARun({ dag }: { readonly dag: string }) {
 function bodyText(body: unknown): string {
   if (body === null) return '';
   if (typeof body === 'string' && !parseJsonText(body).ok) return body;
-  return editorText(body).replace(/^([[{])\n /u, '$1').replace(/\n([\]}])$/u, ' $1');
+  return editorText(body)
+    .replace(/^([[{])\n /u, '$1')
+    .replace(/\n([\]}])$/u, ' $1');
 }
 
 function RequestFields({ example, route }: ExampleProps & { readonly route: Route | undefined }) {
@@ -108,7 +110,9 @@ function RequestFields({ example, route }: ExampleProps & { readonly route: Rout
       {hasBody && (
         <div className={styles['example']}>
           <LiveField
-            label={route === undefined ? 'The fields of the example' : 'Example of a request’s body'}
+            label={
+              route === undefined ? 'The fields of the example' : 'Example of a request’s body'
+            }
             isLabelHidden
             data-testid="example-body"
             placeholder='{ "id": 1042 }'

@@ -31,7 +31,12 @@ export function FieldPick({ label, fields, path, none, onChange }: FieldPickProp
     ...all.map((one) => ({ id: one.path, title: one.name, hint: valueText(one) })),
   ];
   return (
-    <Menu label={label} items={items} chosen={path ?? NONE} onChoose={(id) => onChange(id || undefined)}>
+    <Menu
+      label={label}
+      items={items}
+      chosen={path ?? NONE}
+      onChoose={(id) => onChange(id || undefined)}
+    >
       <Button className={styles['pick'] ?? ''} aria-label={`${label}: ${chosen?.name ?? none}`}>
         {chosen === undefined ? (
           <i>{none}</i>

@@ -10,7 +10,10 @@ import type { StartExample } from './use-start-example.ts';
 export function RunOptions({ example }: { readonly example: StartExample }) {
   const { dag, form, others } = example;
   const hasSession = useRun((run) => run.dag === dag.name && run.outcome?.session !== undefined);
-  const summary = [form.continuesSession ? 'The same session' : 'A new session', form.traces ? 'traced' : 'not traced'];
+  const summary = [
+    form.continuesSession ? 'The same session' : 'A new session',
+    form.traces ? 'traced' : 'not traced',
+  ];
   return (
     <Fold row="options" title="Run" summary={summary.join(', ')}>
       <Check

@@ -133,7 +133,11 @@ function Callers({ form, saved, change }: FieldsProps) {
         onChange={(auth) => change({ auth })}
       />
       {form.auth === 'api-key' &&
-        (saved ? <KeyChips trigger={saved.name} /> : <Hint>Make its keys here, once it is published.</Hint>)}
+        (saved ? (
+          <KeyChips trigger={saved.name} />
+        ) : (
+          <Hint>Make its keys here, once it is published.</Hint>
+        ))}
     </Section>
   );
 }
@@ -175,9 +179,7 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
   );
   const isEndpoint = http !== undefined && state !== 'deleted';
   return (
-    <PanelBody
-      foot={isEndpoint ? <EndpointCall drawn={drawn} example={example} /> : undefined}
-    >
+    <PanelBody foot={isEndpoint ? <EndpointCall drawn={drawn} example={example} /> : undefined}>
       {tabs}
       {state === 'deleted' ? (
         <PanelNotice asks actions={restore}>
@@ -185,7 +187,11 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
         </PanelNotice>
       ) : (
         <div className={styles['trigger']} onBlur={endTyping}>
-          {!trigger.enabled && <PanelNotice asks>It is switched off, under <i>More</i>.</PanelNotice>}
+          {!trigger.enabled && (
+            <PanelNotice asks>
+              It is switched off, under <i>More</i>.
+            </PanelNotice>
+          )}
           {form.kind === 'http' && <RouteFields {...fields} />}
           {form.kind === 'http' && <Callers {...fields} />}
           {form.kind === 'schedule' && <ScheduleFields {...fields} />}
@@ -220,7 +226,9 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
             </Button>
             {published && state === 'changed' && restore}
             {published && (
-              <Link href={triggersAddress({ kind: 'dag', name: example.dag.name }, { trigger: name })}>
+              <Link
+                href={triggersAddress({ kind: 'dag', name: example.dag.name }, { trigger: name })}
+              >
                 Its last runs
               </Link>
             )}

@@ -17,7 +17,11 @@ import styles from '../Panel.module.css';
 /** A text or a number that follows a name in JSON. */
 const VALUE = /(?<=": ?)("(?:[^"\\]|\\.)*"|-?\d[\d.e+-]*|true|false)/u;
 
-function Call(props: { readonly text: string; readonly isDraft: boolean; readonly children?: ReactNode }) {
+function Call(props: {
+  readonly text: string;
+  readonly isDraft: boolean;
+  readonly children?: ReactNode;
+}) {
   const { text, isDraft, children } = props;
   const [copied, setCopied] = useState<string>();
   const Icon = copied === text ? Check : Copy;
@@ -47,7 +51,10 @@ function Call(props: { readonly text: string; readonly isDraft: boolean; readonl
   );
 }
 
-export function EndpointCall(props: { readonly drawn: DrawnTrigger; readonly example: StartExample }) {
+export function EndpointCall(props: {
+  readonly drawn: DrawnTrigger;
+  readonly example: StartExample;
+}) {
   const { trigger, state } = props.drawn;
   const { origin } = useDrawnTriggers();
   const { status, reason } = useCallerGets(trigger.http);

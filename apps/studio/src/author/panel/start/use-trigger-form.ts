@@ -75,7 +75,9 @@ export function useTriggerForm(
   const [typed, setTyped] = useState<{ readonly form: TriggerForm; readonly beside: string }>();
   // An undo, or somebody else's change, replaces what was typed.
   const form =
-    typed?.beside === stored ? { ...typed.form, name: trigger.name } : formOf(trigger, nowOf(backend));
+    typed?.beside === stored
+      ? { ...typed.form, name: trigger.name }
+      : formOf(trigger, nowOf(backend));
 
   function apply(next: TriggerForm, isEnabled: boolean): void {
     if (Object.keys(allErrorsOf(next, hasBlocks)).length > 0)
@@ -95,7 +97,10 @@ export function useTriggerForm(
       ...(name === trigger.name ? [] : [{ type: 'set-trigger', name: trigger.name } as const]),
       { type: 'set-trigger', name, ...(!isPublished && { body, etag: base?.etag }) },
       ...(next.kind === 'schedule'
-        ? zoneCommands(getSketch(backend), (next.timing === 'cron' && next.timezone.trim()) || undefined)
+        ? zoneCommands(
+            getSketch(backend),
+            (next.timing === 'cron' && next.timezone.trim()) || undefined,
+          )
         : []),
     ];
     setTyped({ form: next, beside });

@@ -37,19 +37,17 @@ export function argumentFieldsOf(
     ports.some(({ node, name }) => node === id && name === REQUEST_PORT);
   const receiver = dag.nodes.find((node) => blockOf(node) === 'receive' && takesRequest(node));
   const parts = receiver && dag.nodes.find((node) => storedFormOf(node)?.block === 'parts');
-  return ports.flatMap(
-    ({ node, name, required }): ArgumentField | [] => {
-      if (node === parts?.id) return [];
-      const own = dag.nodes.find(({ id }) => id === node);
-      const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
-      if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];
-      const fixed = new Map(Object.entries(own.arguments ?? {}));
-      const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
-      if (fixed.has(name)) return { ...field, defaultText: typedText(fixed.get(name)) };
-      if (node === receiver?.id) return parts ? { ...field, also: parts.id } : field;
-      return receiver && required ? { ...field, request: fieldId(receiver.id, REQUEST_PORT) } : field;
-    },
-  );
+  return ports.flatMap(({ node, name, required }): ArgumentField | [] => {
+    if (node === parts?.id) return [];
+    const own = dag.nodes.find(({ id }) => id === node);
+    const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
+    if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];
+    const fixed = new Map(Object.entries(own.arguments ?? {}));
+    const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
+    if (fixed.has(name)) return { ...field, defaultText: typedText(fixed.get(name)) };
+    if (node === receiver?.id) return parts ? { ...field, also: parts.id } : field;
+    return receiver && required ? { ...field, request: fieldId(receiver.id, REQUEST_PORT) } : field;
+  });
 }
 
 export type Typed =
@@ -142,7 +140,7 @@ export function readArguments(
   for (const field of fields) {
     const own = readTyped(texts.get(field.id) ?? '');
     const typed =
- own.kind === 'empty' ? typedIn(texts.get(field.request ?? '') ?? '', field.parameter) : own;
+      own.kind === 'empty' ? typedIn(texts.get(field.request ?? '') ?? '', field.parameter) : own;
     if (typed.kind === 'empty') {
       if (field.isRequired)
         errors.set(field.id, `${field.parameter} of ${field.node} is required.`);

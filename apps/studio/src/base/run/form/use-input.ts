@@ -28,8 +28,7 @@ export function useInput() {
   // The start leaves out a fixed value, which its node shows, a wait's ports, and what a block can do without.
   const shown = fields.filter(
     ({ id, node, defaultText, isRequired }) =>
-      (defaultText === undefined &&
-        (isRequired || !(blocks.has(node) || waits.has(node)))) ||
+      (defaultText === undefined && (isRequired || !(blocks.has(node) || waits.has(node)))) ||
       (form.texts.get(id) ?? '').trim() !== '',
   );
   return { dag, functions, form, fields, shown, mocked };

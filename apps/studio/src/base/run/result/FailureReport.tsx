@@ -36,10 +36,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
         </details>
       )}
       {node !== undefined && (
-        <Button
-          size="small"
-          onPress={() => openPanel(node, 'code')}
-        >
+        <Button size="small" onPress={() => openPanel(node, 'code')}>
           <span className="ellipsis">Open the code of {topNodeOf(node)}</span>
         </Button>
       )}

@@ -1,0 +1,2 @@
+/** What the example will do, in one sentence. */
+export const ExampleHeadline = () => null;
