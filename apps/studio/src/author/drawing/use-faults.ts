@@ -3,6 +3,8 @@ import type { Backend } from '../../base/backend/backend.ts';
 import { documentStore, useOpenDocument } from '../../base/document/document-store.ts';
 import { type Fault, faultsOf } from './faults.ts';
 import { getSketch, useSketch } from './use-drawing.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
+import { selectNode } from '../../base/document/selection-store.ts';
 
 export const useFaults = (): readonly Fault[] =>
   faultsOf(
@@ -12,3 +14,7 @@ export const useFaults = (): readonly Fault[] =>
 
 export const getFaults = (backend: Backend): readonly Fault[] =>
   faultsOf(getSketch(backend), documentStore.getState().saved?.document);
+
+/** Shows the card, and gives the focus to the row that mends it. */
+export const leadTo = ({ card, row }: Fault): void =>
+  row === undefined ? selectNode(card) : openPanel(card, row);

@@ -1,2 +1,70 @@
-/** What the example will do, in one sentence. */
-export const ExampleHeadline = () => null;
+/** The headline while no run is shown: the first thing to mend, or else what the example will do. */
+import { openPanel } from '../../base/document/panel-store.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { commands } from '../../base/ui/commands.ts';
+import { Shortcut } from '../../base/ui/Shortcut.tsx';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { leadTo, useFaults } from '../drawing/use-faults.ts';
+import { usePaths } from '../paths/use-paths.ts';
+import { withCode } from '../paths/Words.tsx';
+import { usePreview } from './example-store.ts';
+import { exampleWordsOf } from './example-words.ts';
+import styles from './ExampleHeadline.module.css';
+
+/** A longer sentence gets smaller print, and two lines. */
+const SHORT_LENGTH_MAX = 72;
+
+interface WordsProps {
+  readonly tone: 'example' | 'plain' | 'amber' | 'fails';
+  readonly lead: string;
+  readonly rest: string;
+}
+
+const Words = ({ tone, lead, rest }: WordsProps) => (
+  <p
+    className={styles['words']}
+    data-tone={tone}
+    data-long={lead.length + rest.length > SHORT_LENGTH_MAX}
+    data-testid="example-headline"
+    title={`${lead} ${rest}`.replaceAll('`', '')}
+  >
+    <span>{withCode(lead)}</span> <span>{withCode(rest)}</span>
+  </p>
+);
+
+export function ExampleHeadline() {
+  const [sketch, preview, faults] = [useSketch(), usePreview(), useFaults()];
+  const [[fault], [mark]] = [faults, usePaths().marks];
+  const { lead, rest, failing } = exampleWordsOf(sketch, preview);
+  if (fault !== undefined)
+    return (
+      <div className={styles['line']}>
+        <Words tone="amber" lead={fault.headline[0]} rest={fault.headline[1]} />
+        <Button data-testid="show-fault" onPress={() => leadTo(fault)}>
+          {fault.kind === 'empty' ? 'Fill it in' : 'Show it'}
+          <Shortcut keys={commands['next-mark'].keys[0]} />
+        </Button>
+      </div>
+    );
+  if (failing !== undefined)
+    return (
+      <div className={styles['line']}>
+        <Words tone="fails" lead={lead} rest={rest} />
+        <Button
+          onPress={() => openPanel(failing, preview.cards.get(failing)?.error?.at?.join('.'))}
+        >
+          Show it
+        </Button>
+      </div>
+    );
+  if (mark === undefined)
+    return <Words tone={lead.endsWith('.') ? 'plain' : 'example'} lead={lead} rest={rest} />;
+  const [effect, situation] = mark.headline;
+  return (
+    <Words
+      tone="amber"
+      lead={situation === '' ? `${effect}.` : effect}
+      rest={situation && `${situation}.`}
+    />
+  );
+}

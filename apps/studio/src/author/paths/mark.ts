@@ -37,6 +37,9 @@ export interface Mark extends Intent {
     | 'two-values'
     | 'not-needed'
     | 'replaced'
+    | 'late-response'
+    | 'dropped'
+    | 'stale-put'
     | 'unchecked';
   /** The consequence, and when it arises. Together they are one sentence. */
   readonly headline: readonly [effect: string, rest: string];

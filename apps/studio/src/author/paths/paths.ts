@@ -10,6 +10,8 @@ import { notNeededMarks, replacedMarks, twoValuesMarks } from './rival-marks.ts'
 import { type Sentence, sentenceOf } from './sentence.ts';
 import { neverMarks, noLineMarks, noValueMarks, unusedMarks } from './skip-marks.ts';
 import { afterNoMarks, noYesMarks } from './wait-marks.ts';
+import { droppedMarks, lateResponseMarks, stalePutMarks } from './block-marks.ts';
+import { Precedence } from '../../base/document/field-edges.ts';
 
 export interface Paths {
   readonly sentences: ReadonlyMap<NodeId, Sentence>;
@@ -29,6 +31,9 @@ const FINDERS: readonly (readonly Finder[])[] = [
   [twoValuesMarks],
   [afterNoMarks, notNeededMarks],
   [noYesMarks],
+  [lateResponseMarks],
+  [droppedMarks],
+  [stalePutMarks],
 ];
 
 const uncheckedMark = (node: NodeId): Mark => ({
@@ -59,7 +64,8 @@ function marksOf(paths: PathAnalysis): Mark[] {
 
 function analyse(document: DagDocument, callees: Callees | undefined): Paths {
   if (callees === undefined || findCycles(document).length > 0) return NO_PATHS;
-  const paths = new PathAnalysis(document, callees);
+  // The edges of chips change no path.
+  const paths = new PathAnalysis({ ...document, edges: new Precedence(document).lines }, callees);
   const sentences = new Map(document.nodes.map((node) => [node.id, sentenceOf(paths, node)]));
   const intents = new Set(document.intents?.map(intentName));
   const { marks = [], intended = [] } = Object.groupBy(marksOf(paths), (mark) =>

@@ -7,6 +7,7 @@ import { type Mark, type Mend, removeCommand, sourceOf } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { carriedText, originKey, originsOf } from './value-origins.ts';
+import { storedFormOf } from '../../base/document/forms.ts';
 
 /** The first two lines that can bring different values in one run. A handler is meant for any failure. */
 function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
@@ -104,6 +105,8 @@ export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     const { by } = outvotedOf(paths.possible, line) ?? {};
     if (by === undefined) return [];
     const { from, parameter } = line;
+    // Among blocks, the panel asks whether a node needs all of its lines.
+    if (parameter === undefined && paths.document.nodes.some((one) => storedFormOf(one))) return [];
     const needed = parameter === undefined ? [line, by].filter(isOnlyAfter) : [line];
     if (needed.length === 0 || (parameter !== undefined && parameter === by.parameter)) return [];
     const situation = situationText(paths, line);
@@ -113,7 +116,7 @@ export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       title: `${node} does not need the line from ${from}`,
       text:
         parameter === undefined
-          ? `Any one dashed line is enough, and ${node} also runs ${situationText(paths, by)}.`
+          ? `Any one line is enough, and ${node} also runs ${situationText(paths, by)}.`
           : `If that line brings nothing, ${node} runs with the default of \`${parameter}\`.`,
       mends: [
         {

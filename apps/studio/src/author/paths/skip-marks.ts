@@ -17,6 +17,7 @@ import {
 import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { carriedText, questionLinesOf, questionPartOf } from './value-origins.ts';
+import { storedFormOf } from '../../base/document/forms.ts';
 
 const RUN_THEN = 'Run it then too';
 
@@ -27,6 +28,8 @@ const notRunText = (nodes: readonly NodeId[]): string =>
 export function noLineMarks(paths: PathAnalysis, loose: DagEdge): Mark[] {
   const { possible, document } = paths;
   const runs = possible.taken(loose);
+  // A block's outcome without a line is amber by itself.
+  if (storedFormOf(paths.node(loose.from)) !== undefined) return [];
   if (paths.node(loose.from)?.wait !== undefined || runs === NEVER) return [];
   const branches = paths
     .linesFrom(loose.from)
@@ -144,7 +147,7 @@ export function unusedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
         `${capital(situation)}, \`${edge.parameter}\` gets ${carriedText(edge)}, but ` +
         (ports.length > 0
           ? `nothing brings ${portsText(ports)}.`
-          : `no dashed line lets ${node} run.`),
+          : `no other line lets ${node} run.`),
       mends: [...defaults, mend],
     };
   });

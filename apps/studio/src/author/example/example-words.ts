@@ -1,0 +1,142 @@
+/** The sentence that says what the example will do. Backticks stand around keys and addresses. Pure. */
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { isChip } from '../../base/document/form-values.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { type CardPreview, type Deed, memberAt, type Preview, readable } from './preview.ts';
+import { stayingOf } from './shown-item.ts';
+
+export interface ExampleWords {
+  /** Such as `This example`. */
+  readonly lead: string;
+  readonly rest: string;
+  /** The card at which the example fails, if nothing handles that. */
+  readonly failing?: string | undefined;
+}
+
+const quoted = (text: string): string => `\`${readable(text).replaceAll('`', '’')}\``;
+
+function addressOf({ method, url }: Extract<Deed, { kind: 'request' }>): string {
+  const [host = '', ...path] = url.replaceAll(/^\w+:\/\/|[?#].*$/gsu, '').split('/');
+  return quoted(`${method} ${path.join('') === '' ? host : `/${path.slice(-2).join('/')}`}`);
+}
+
+function putsText(keys: readonly string[]): string[] {
+  const [first, second] = new Set(keys);
+  if (first === undefined) return [];
+  return [
+    second === undefined ? `puts ${quoted(first)}` : `puts ${countText(new Set(keys).size, 'key')}`,
+  ];
+}
+
+/** `for 3 of 24 customers` */
+function itemsText(sketch: Sketch, { form }: Card, { items, length }: CardPreview): string {
+  const list =
+    form?.block === 'each' && isChip(form.list)
+      ? chipNameOf(form.list, sketch.program).name
+      : 'items';
+  const name = /^\p{L}+s$/u.test(list) ? list : 'items';
+  if (items === undefined || length !== items.length) return 'for each item';
+  const { length: count } = stayingOf(items);
+  return count === length
+    ? `for ${count === 1 ? 'one item' : `${count} ${name}`}`
+    : `for ${count} of ${length} ${name}`;
+}
+
+function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
+  const sent = played.deeds.flatMap((deed) => {
+    if (deed.kind === 'request') return `sends ${addressOf(deed)}`;
+    return deed.kind === 'resume' ? `resumes ${quoted(`${deed.dag} ${String(deed.name)}`)}` : [];
+  });
+  if (card.kind === 'each') {
+    const items = itemsText(sketch, card, played);
+    const what = new Set(sent).size > 1 ? `sends ${countText(sent.length, 'request')}` : sent[0];
+    return [
+      what === undefined
+        ? `goes through a list ${items}`.replace('a list for ', '')
+        : `${what} ${items}`,
+    ];
+  }
+  if (card.kind === 'wait') {
+    const answer = card.outcomes.find(
+      ({ id, label }) => played.taken.has(id) && label !== '' && label !== 'Done',
+    );
+    if (card.node.wait?.timeoutMs === 0) return [];
+    return [
+      answer === undefined
+        ? `waits at ${card.id}`
+        : answer.label === 'Timed out'
+          ? 'waits in vain'
+          : `waits for ${answer.label}`,
+    ];
+  }
+  return sent;
+}
+
+const CLAUSES_MAX = 3;
+
+export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
+  const { cards, hasBlocks } = sketch.drawing;
+  if (cards.length === 0)
+    return { lead: 'A new DAG.', rest: 'Take its first node from the library.' };
+  const played = [...preview.cards].flatMap(([id, one]) => {
+    const card = id === START ? undefined : sketch.card(id);
+    return card === undefined || card.box !== undefined ? [] : { card, ...one };
+  });
+  const running = played.filter(({ way }) => way === 'runs');
+  const isHandled = ({ outcomes }: Card, taken: ReadonlySet<string>) =>
+    outcomes.some(({ id, end }) => end === undefined && taken.has(id));
+  const failed = running.find(
+    ({ card, error, taken }) => error !== undefined && !isHandled(card, taken),
+  );
+  if (failed?.error !== undefined)
+    return {
+      lead: `This example fails at ${failed.card.id}.`,
+      rest: readable(failed.error.message),
+      failing: failed.card.id,
+    };
+  const code = running.filter(({ card }) => card.form === undefined && card.kind !== 'wait');
+  if (!hasBlocks || played.length === 0)
+    return { lead: `${countText(cards.length, 'node')}.`, rest: 'Press Run to see what happens.' };
+  const status = memberAt(running.find(({ card }) => card.kind === 'respond')?.result, [
+    'statusCode',
+  ]);
+  const waits = running.some(({ card }) => card.kind === 'wait');
+  const keys = running.flatMap(({ deeds }) =>
+    deeds.flatMap((deed) => (deed.kind === 'put' ? deed.key : [])),
+  );
+  const all = [
+    ...(code.length === 0
+      ? []
+      : [
+          code.length === 1
+            ? `runs ${code[0]?.card.id}`
+            : `runs ${countText(code.length, 'function')}`,
+        ]),
+    ...running.flatMap((one) => clausesOf(sketch, one.card, one)),
+  ];
+  const sends = all.filter((clause) => clause.startsWith('sends'));
+  const requests = running.flatMap(({ deeds }) => deeds).filter(({ kind }) => kind === 'request');
+  const clauses = [
+    ...(all.length > CLAUSES_MAX && sends.length > 1
+      ? [
+          ...all.filter((clause) => !sends.includes(clause)),
+          `sends ${countText(requests.length, 'request')}`,
+        ]
+      : all),
+    ...(Number(status) >= 400 && !waits ? [] : putsText(keys)),
+    ...(status === undefined || waits ? [] : [`responds ${String(status)}`]),
+  ];
+  const open = played.find(({ way }) => way === 'maybe');
+  const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;
+  const none =
+    open === undefined
+      ? 'sends and puts nothing.'
+      : `cannot tell yet whether ${open.card.id} runs.`;
+  return {
+    lead: 'This example',
+    rest: clauses.length === 0 ? none : `${namesText(clauses)}.${doubt}`,
+  };
+}

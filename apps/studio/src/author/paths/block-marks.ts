@@ -1,0 +1,87 @@
+/** The marks of blocks whose effect a wait or a refusal undoes. Pure. */
+import type { NodeId } from '@stormglass/core';
+import { Precedence } from '../../base/document/field-edges.ts';
+import { chipsOf, type FormValue, isFieldChip, originOf } from '../../base/document/form-values.ts';
+import { type FormOf, slotsOf, type StoredForm, storedFormOf } from '../../base/document/forms.ts';
+import type { Mark } from './mark.ts';
+import type { PathAnalysis } from './path-analysis.ts';
+
+const formOf = (paths: PathAnalysis, node: NodeId) => storedFormOf(paths.node(node));
+
+const waitsOf = ({ document }: PathAnalysis): NodeId[] =>
+  document.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id));
+
+/** The caller of an endpoint is answered at the first wait. */
+export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const form = formOf(paths, node);
+  if (form?.block !== 'respond') return [];
+  const { possible } = paths;
+  return waitsOf(paths)
+    .filter((wait) => paths.can(possible.runs(node), possible.runs(wait)))
+    .slice(0, 1)
+    .map((wait) => ({
+      ...{ kind: 'late-response', node, subject: wait, mends: [] },
+      headline: ['Nobody gets this response', `in a run that waits at ${wait}`],
+      title: `The caller has 202 from ${wait} on`,
+      text: `An endpoint answers 202 as soon as its run waits, so the ${form.status} of ${node} is never sent then. Respond only on a way without a wait.`,
+    }));
+}
+
+const isCommitted = ({ block }: StoredForm): boolean => block === 'put' || block === 'resume';
+
+export function droppedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const form = formOf(paths, node);
+  if (form === undefined || !(form.block === 'row' ? form.row : [form]).some(isCommitted))
+    return [];
+  const { possible, formulas } = paths;
+  const isAtOnce = formulas.not(formulas.any(waitsOf(paths).map((wait) => possible.runs(wait))));
+  return paths.document.nodes.flatMap(({ id }): Mark | [] => {
+    const response = formOf(paths, id);
+    if (response?.block !== 'respond' || response.status < 400) return [];
+    if (!paths.can(isAtOnce, possible.runs(node), possible.runs(id))) return [];
+    return {
+      ...{ kind: 'dropped', node, subject: id, mends: [] },
+      headline: [`What ${node} does is dropped`, `if the run responds ${response.status}`],
+      title: `${id} refuses the request`,
+      text: `From 400 on, a run keeps none of its puts and resumes. To keep them, respond with a status below 400, or turn the endpoint’s rollback off.`,
+    };
+  });
+}
+
+/** The *Get*s from which a value is made, also through other blocks. */
+function getsBehind(paths: PathAnalysis, value: FormValue): (readonly [NodeId, FormOf<'get'>])[] {
+  const sourcesIn = (one: FormValue) =>
+    chipsOf(one)
+      .filter(isFieldChip)
+      .flatMap((chip) => originOf(chip).node ?? []);
+  const found = new Set(sourcesIn(value));
+  for (const id of found) {
+    const form = formOf(paths, id);
+    const slots = form === undefined || form.block === 'get' ? [] : slotsOf(form);
+    for (const source of slots.flatMap((slot) => sourcesIn(slot.value))) found.add(source);
+  }
+  return [...found].flatMap((id) => {
+    const form = formOf(paths, id);
+    return form?.block === 'get' ? [[id, form] as const] : [];
+  });
+}
+
+/** No level sees a change of the key during the wait, since the read belongs to an earlier commit. */
+export function stalePutMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+  const form = formOf(paths, node);
+  const waits = form?.block === 'put' ? waitsOf(paths) : [];
+  if (form?.block !== 'put' || waits.length === 0) return [];
+  const precedence = new Precedence(paths.document);
+  return getsBehind(paths, form.value).flatMap(([get, { key }]): Mark | [] => {
+    const wait = waits.find(
+      (one) => precedence.before(node).has(one) && !precedence.before(get).has(one),
+    );
+    if (wait === undefined || JSON.stringify(key) !== JSON.stringify(form.key)) return [];
+    return {
+      ...{ kind: 'stale-put', node, subject: get, mends: [] },
+      headline: [`${node} loses updates`, `that other runs make while this one waits at ${wait}`],
+      title: `${get} reads the key before the wait`,
+      text: `${node} then writes over whatever has changed since, at every level. Get the key again after ${wait}, and make the value from that.`,
+    };
+  });
+}
