@@ -100,7 +100,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
   // A typed text is whole only when its slot is left. The change joins the typing, so undo keeps no token.
   function settle({ target }: FocusEvent) {
     const next = withHeldTokens(withWholeUrl(form));
-    if (target.isContentEditable && !isSame(next, form)) props.edit(next, 'typed');
+    if (target.matches('[contenteditable]') && !isSame(next, form)) props.edit(next, 'typed');
   }
   function paste(event: ClipboardEvent) {
     const text = event.clipboardData.getData('text/plain');

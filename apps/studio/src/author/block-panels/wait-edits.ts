@@ -46,7 +46,7 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   const node = sketch.card(id)?.node;
   if (node?.wait === undefined) return `${id} is no longer there.`;
   const wait = { ...node.wait, ...changed };
-  const answersOf = (own: Wait) => {
+  const answersOf = (own: Wait): readonly (string | undefined)[] => {
     const whens = declaredWhensOf({ ...node, wait: own }).filter((when) => when !== 'timeout');
     return whens.length === 0 ? [undefined] : whens;
   };

@@ -200,9 +200,9 @@ function walk(event: KeyboardEvent<HTMLElement>): void {
 
 export function FieldColumn({ card: id }: { readonly card: string }) {
   const [card, { groups }] = [useDrawing().cardById.get(id), useCardFields(id)];
-  const zone = useDrawnTriggers().drawn.find(
-    ({ trigger, state }) => state !== 'deleted' && trigger.schedule,
-  )?.trigger.schedule?.timezone;
+  const [zone] = useDrawnTriggers().drawn.flatMap(({ trigger: { schedule }, state }) =>
+    state !== 'deleted' && schedule !== undefined && 'cron' in schedule ? [schedule.timezone] : [],
+  );
   useEffect(() => zoneStore.setState({ zone }), [zone]);
   if (card === undefined) return null;
   const listed = (isUsable: boolean) =>
