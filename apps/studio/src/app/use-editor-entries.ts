@@ -1,21 +1,23 @@
 /**
  * The editor's palette entries: nodes, functions to add, its triggers, levels.
  */
-import type { DagName, DagNode } from '@stormglass/core';
+import type { DagName } from '@stormglass/core';
 import { useLocation } from 'wouter';
 import { dagAddress, triggersAddress } from '../base/address/addresses.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
-import { addNodeOf } from '../author/canvas/gestures.ts';
+import { useSketch } from '../author/drawing/use-drawing.ts';
+import { pickEntry } from '../author/library/library-store.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
-import { usePlaceInView, useReveal } from '../author/canvas/viewport.ts';
-import { getDocument, setLevel } from '../base/document/document-store.ts';
+import { useReveal } from '../author/canvas/viewport.ts';
+import { setLevel } from '../base/document/document-store.ts';
 import { selectNode } from '../base/document/selection-store.ts';
 import { draftedFunctions, functionStoreOf } from '../base/document/function-store.ts';
 import { levels } from '../base/text/levels.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
 import { partsText } from '../base/blocks/parts.ts';
-import { sentenceOf } from '../base/blocks/sentence.ts';
+import type { Card } from '../base/blocks/drawing.ts';
+import { wordsOf } from '../author/canvas/cards/card-words.ts';
 import { isBlockFunction, useBlockSources } from '../base/blocks/use-block-functions.ts';
 
 export async function download(backend: Backend, dag: DagName): Promise<void> {
@@ -38,19 +40,19 @@ export function useDuplicate(): () => void {
 export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
   const reveal = useReveal();
-  const { next } = usePlaceInView();
   const [, navigate] = useLocation();
   const duplicate = useDuplicate();
   const functions = useBlockSources();
-  const nameOf = (node: DagNode): string => {
-    const sentence = sentenceOf(node, { ...getDocument(), functions });
-    return sentence === undefined ? node.id : `${node.id}: ${partsText(sentence.parts)}`;
+  const sketch = useSketch();
+  const nameOf = (card: Card): string => {
+    const { said } = wordsOf(sketch, card);
+    return said === undefined ? card.id : `${card.id}: ${partsText(said.parts)}`;
   };
   return () => [
     { kind: 'command', title: 'Duplicate the DAG', run: duplicate },
     { kind: 'command', title: 'Download as a bundle', run: () => void download(backend, dag) },
     { kind: 'command', title: 'Discard the draft', run: () => void discardDraft(backend) },
-    ...getDocument().nodes.map((node) => ({
+    ...[...sketch.drawing.cardById.values()].map((node) => ({
       kind: 'node' as const,
       title: `Go to ${nameOf(node)}`,
       run: () => {
@@ -63,10 +65,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
       .map((name) => ({
         kind: 'function' as const,
         title: `Add ${name}`,
-        run: () => {
-          const id = addNodeOf(backend, { function: name }, next());
-          requestAnimationFrame(() => reveal(id));
-        },
+        run: () => pickEntry({ function: name }),
       })),
     {
       kind: 'place' as const,

@@ -3,6 +3,7 @@ import type { DagName } from '@stormglass/core';
 import { type CSSProperties, lazy, useEffect } from 'react';
 import { Canvas } from '../../author/canvas/Canvas.tsx';
 import { showNote, showVerdict, useInteraction } from '../../author/canvas/interaction-store.ts';
+import { useDrawing } from '../../author/drawing/use-drawing.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { RunPicture } from '../../base/picture/RunPicture.tsx';
@@ -53,6 +54,7 @@ interface WorkspaceProps {
 export function Workspace({ dag, otherRun }: WorkspaceProps) {
   useArrivalNote();
   const hasWorkbench = useWorkbench();
+  const { hasBlocks } = useDrawing();
   const panel = usePanel(hasWorkbench);
   const library = useLibrary(panel.card === undefined ? 0 : panel.width, hasWorkbench);
   useCommandKeys({
@@ -87,7 +89,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
                 panel.card === undefined && !hasWorkbench ? awaitDoubleClick : undefined
               }
             >
-              <RunPicture className={styles['picture']}>
+              <RunPicture className={styles['picture']} inEdit={hasBlocks ? 'strips' : 'foldable'}>
                 <Canvas />
               </RunPicture>
             </section>

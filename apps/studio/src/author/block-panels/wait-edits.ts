@@ -5,7 +5,7 @@ import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { declaredWhensOf } from '../../base/text/wait-outcomes.ts';
-import { APPROVAL } from '../canvas/new-node.ts';
+import { APPROVAL } from '../library/blocks.ts';
 import { connectCommands, type Edit, removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 

@@ -2,7 +2,7 @@
  * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
 import { MiniMap, ReactFlow, type ReactFlowInstance, SelectionMode } from '@xyflow/react';
-import { type MouseEvent, type ReactNode, useRef, useState } from 'react';
+import { type MouseEvent, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
@@ -12,33 +12,32 @@ import {
   MIN_ZOOM,
   stopFittingOnUserMove,
   useDetail,
-  useFitWhenKnown,
   useIsFitted,
-  useNotesInView,
   useStartViewport,
   useSteadyView,
 } from './viewport.ts';
 import { EmptyCanvas } from './EmptyCanvas.tsx';
-import { FunctionEdge } from './edges/FunctionEdge.tsx';
+import { LineView } from './lines/LineView.tsx';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
 import { useInteraction } from './interaction-store.ts';
-import { useConnecting } from './interactions/use-connecting.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';
-import { FunctionNode } from './nodes/FunctionNode.tsx';
+import { CardView } from './cards/CardView.tsx';
+import { StartView } from './cards/StartView.tsx';
 import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useDocument } from '../../base/document/document-store.ts';
 import { menuHandlers } from './menu/open-menu.ts';
-import { openOnDoubleClick } from './open-on-double-click.ts';
+import { openOnDoubleClick } from './open-card.ts';
+import { useBackend } from '../../base/backend/backend.ts';
 import styles from './Canvas.module.css';
 
 const useTools = deferredModule(() => import('./CanvasTools.tsx'));
 
-const nodeTypes = { function: FunctionNode };
-const edgeTypes = { function: FunctionEdge };
+const nodeTypes = { card: CardView, start: StartView };
+const edgeTypes = { line: LineView };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
@@ -58,27 +57,25 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 const proOptions = { hideAttribution: true };
 const minimapColor = () => 'var(--edge)';
 
-export function Canvas({ children }: { readonly children?: ReactNode }) {
+export function Canvas() {
+  const backend = useBackend();
   const tools = useTools();
   const region = useRef<HTMLDivElement>(null);
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
-  const connecting = useConnecting();
   const paneClick = usePaneClick();
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
   const { notes } = useDocument();
-  const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
-  const isEmpty = flow.nodes.length + (notes?.length ?? 0) === 0 && !isWriting;
-  useNotesInView(notes);
-  const start = useStartViewport(region, flow.nodes);
+  const isEmpty =
+    flow.nodes.length + (notes?.length ?? 0) === 1 && !flow.scene.input.start.hasExamples;
+  const start = useStartViewport(region, flow.scene);
   const detail = useDetail(region, start);
   // A fitted or distant view is an overview itself, and the map would cover its nodes.
   const isFitted = useIsFitted();
   const hasMinimap = flow.nodes.length >= MINIMAP_NODES_MIN && !isFitted && !isBlock(detail.level);
-  useSteadyView(region);
+  useSteadyView(region, flow.scene, instance !== undefined);
   useNoPageZoom(region);
-  useFitWhenKnown();
   useRenamedSelection();
   return (
     <div
@@ -102,15 +99,14 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           onNodesChange={flow.onNodesChange}
           onEdgesChange={flow.onEdgesChange}
           onNodeDragStart={stopFitting}
-          // The first node in the box opens the inspector, and a refit would move the others away.
+          // The first node in the box opens the panel, and a refit would move the others away.
           onSelectionStart={stopFitting}
           onNodeDrag={flow.onDrag}
           onNodeDragStop={flow.onDragStop}
-          onSelectionDragStop={flow.onSelectionDragStop}
+          onSelectionDragStop={flow.onDragStop}
           onNodeClick={pickOne}
-          onNodeDoubleClick={openOnDoubleClick}
+          onNodeDoubleClick={(event, { id }) => openOnDoubleClick(backend, event, id)}
           {...paneClick}
-          {...connecting}
           {...menuHandlers}
           defaultViewport={start}
           minZoom={MIN_ZOOM}
@@ -120,11 +116,11 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           selectionOnDrag
           selectionMode={SelectionMode.Partial}
           panOnDrag={panButtons}
-          // The ports' own areas decide where a link ends.
-          connectionRadius={0}
-          connectionDragThreshold={4}
+          nodesConnectable={false}
+          // A selection opens the panel, which would move the canvas under the pointer.
+          selectNodesOnDrag={false}
           nodeDragThreshold={4}
-          connectOnClick
+          elevateNodesOnSelect={false}
           deleteKeyCode={null}
           selectionKeyCode={null}
           multiSelectionKeyCode={multiSelectionKeys}
@@ -142,22 +138,13 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
             <MiniMap
               pannable
               zoomable
-              position="bottom-right"
+              position="bottom-left"
               className={styles['minimap'] ?? ''}
               nodeColor={minimapColor}
               nodeBorderRadius={8}
             />
           )}
-          {children}
-          {tools && (
-            <tools.CanvasLayers
-              nodes={flow.nodes}
-              edges={flow.edges}
-              missing={flow.missing}
-              notes={notes}
-              isDragging={flow.isDragging}
-            />
-          )}
+          {tools && <tools.CanvasLayers scene={flow.scene} missing={flow.missing} notes={notes} />}
           <CanvasControls />
           {tools && <tools.CanvasTools region={region} />}
           <CanvasNote />

@@ -1,8 +1,8 @@
 /**
- * Zoom, fit and tidy, at the lower left of the canvas.
+ * Zoom, fit and tidy, at the lower right of the canvas.
  */
 import { Panel, useReactFlow, useViewport } from '@xyflow/react';
-import { ChevronDown, Maximize, Minus, Plus, Scan, Workflow } from 'lucide-react';
+import { Maximize, Minus, Plus, Scan, Workflow } from 'lucide-react';
 import { motionMs } from '../../base/design/motion.ts';
 import { NativeMenu } from '../../base/ui/NativeMenu.tsx';
 import { MenuCommand } from '../../base/ui/MenuCommand.tsx';
@@ -22,17 +22,13 @@ export function CanvasControls() {
   const { zoom } = useViewport();
   const tidyAll = useTidy();
   return (
-    <Panel position="bottom-left" className={styles['controls'] ?? ''}>
+    <Panel position="bottom-right" className={styles['controls'] ?? ''}>
       <NativeMenu
         label="View"
         className={styles['zoom']}
         aria-label={`Zoom ${Math.round(zoom * 100)} %`}
         data-testid="zoom"
-        face={
-          <>
-            {Math.round(zoom * 100)} %<ChevronDown size={14} aria-hidden />
-          </>
-        }
+        face={`${Math.round(zoom * 100)} %`}
       >
         <MenuCommand Icon={Plus} title="Zoom in" onChoose={() => zoomBy(zoomIn)} />
         <MenuCommand Icon={Minus} title="Zoom out" onChoose={() => zoomBy(zoomOut)} />

@@ -6,7 +6,14 @@ import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '@stormglass/core';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useCommandKeys } from '../../base/ui/commands.ts';
+import { START } from '../../base/blocks/drawing.ts';
 import { getDocument } from '../../base/document/document-store.ts';
+import { openPanel } from '../../base/document/panel-store.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { startNote } from './notes/note-gestures.ts';
+import { clearPlace } from './placement.ts';
+import { outerCards } from './scene.ts';
+import { getScene } from './scene-store.ts';
 import {
   clearSelection,
   selectionStore,
@@ -15,12 +22,17 @@ import {
   selectOutput,
 } from '../../base/document/selection-store.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
-import { openOptions } from '../../base/document/inspector-tab-store.ts';
-import { firstOutputOf, outputId, outputLabel, outputsOf } from '../../base/document/outputs.ts';
-import { atSelectedOutput, editOutput, selectedOutput } from './selected-output.ts';
-import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
-import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
-import { disconnectInputs, removeOutput, removeSelected, startNote } from './gestures.ts';
+import { leaveSubDag } from './sub-dag-navigation.ts';
+import { canvasElement, keepFitted, middleAnchor, useFit, useReveal } from './viewport.ts';
+import {
+  acceptOutcome,
+  disconnectInputs,
+  groupSelected,
+  removeOutcome,
+  removeSelected,
+  selectedOutcome,
+} from './gestures.ts';
+import { openCard } from './open-card.ts';
 import { openMenuByKey } from './menu/open-menu.ts';
 import {
   announce,
@@ -50,15 +62,9 @@ function focusedNode(region: HTMLElement | null): NodeId | undefined {
   return activeElement.closest('.react-flow__node')?.getAttribute('data-id') ?? undefined;
 }
 
-function startConnecting(backend: Backend): void {
-  const { selectedNode } = selectionStore.getState();
-  if (selectedNode === undefined) showNote('Select the function whose result you want to connect.');
-  else
-    startPicking(
-      backend,
-      selectedNode,
-      selectedOutput() ?? firstOutputOf(getDocument(), selectedNode),
-    );
+function startConnecting(backend: Backend, node: NodeId): void {
+  const outcome = selectedOutcome(backend) ?? getSketch(backend).card(node)?.outcomes[0];
+  startPicking(backend, node, outcome?.output ?? {});
 }
 
 /** Runs an action on the selected node, or says that it needs one. */
@@ -68,33 +74,42 @@ const onSelected = (action: (node: NodeId) => void) => (): void => {
   else action(selectedNode);
 };
 
-/** After the last output comes the node itself, whose output is its result. */
-function walkOutputs(node: NodeId): void {
-  const outputs = outputsOf(getDocument(), node);
-  const next = outputs[outputs.map(outputId).indexOf(outputId(selectedOutput() ?? {})) + 1];
-  selectOutput(node, next && outputId(next));
-  if (outputs.length === 1) showNote(`${node} has only its result. Press + to add an output.`);
-  else announce(`Output ${outputLabel(getDocument(), node, next ?? {})} of ${node}.`);
+/** After the last outcome comes the card itself. */
+function walkOutcomes(backend: Backend, node: NodeId): void {
+  const outcomes =
+    getSketch(backend)
+      .card(node)
+      ?.outcomes.filter(({ label }) => label !== '') ?? [];
+  const next = outcomes[outcomes.findIndex(({ id }) => id === selectedOutcome(backend)?.id) + 1];
+  selectOutput(node, next?.id);
+  if (outcomes.length === 0) showNote(`${node} has no outcomes. Press + to add one.`);
+  else if (next === undefined) announce(`${node}.`);
+  else
+    announce(
+      `Outcome ${next.label} of ${node}.${next.isOpen ? ' It has no line. Enter says that this is meant.' : ''}`,
+    );
 }
 
-function removeSelection(): void {
+function removeSelection(backend: Backend): void {
   const { selectedNode, nodes, edges } = selectionStore.getState();
-  const output = selectedOutput();
-  if (selectedNode !== undefined && output !== undefined) removeOutput(selectedNode, output);
-  else removeSelected(nodes, edges);
+  const outcome = selectedOutcome(backend);
+  if (selectedNode !== undefined && outcome !== undefined)
+    removeOutcome(backend, selectedNode, outcome);
+  else void removeSelected(backend, nodes, edges);
 }
 
 function selectAll(): void {
-  selectMany(new Set(getDocument().nodes.map(({ id }) => id)), new Set());
+  selectMany(new Set(outerCards(getScene()).flatMap(({ card }) => card?.id ?? [])), new Set());
 }
 
-function stepBack(): void {
+function stepBack(backend: Backend): void {
   const { interaction, refusal } = interactionStore.getState();
   const { selectedNode, nodes, edges, openFunction } = selectionStore.getState();
   clearRefusal();
   if (interaction.kind !== 'idle') stopInteraction();
   else if (markStore.getState().name !== undefined) closeMark();
-  else if (selectedNode !== undefined && selectedOutput() !== undefined) selectNode(selectedNode);
+  else if (selectedNode !== undefined && selectedOutcome(backend) !== undefined)
+    selectNode(selectedNode);
   else if (nodes.size + edges.size > 0 || openFunction !== undefined) clearSelection();
   else if (refusal === undefined) leaveSubDag();
 }
@@ -108,31 +123,20 @@ function nextMark(backend: Backend): void {
   else openNextMark(marks);
 }
 
-function groupSelected(): void {
-  const { nodes } = selectionStore.getState();
-  if (nodes.size < 2) showNote('Select at least two nodes first.');
-  else interact({ kind: 'grouping', ids: nodes });
-}
-
 function renameSelected(): void {
   const { selectedNode } = selectionStore.getState();
-  if (selectedNode !== undefined) interact({ kind: 'renaming', node: selectedNode });
+  if (selectedNode !== undefined && selectedNode !== START)
+    interact({ kind: 'renaming', node: selectedNode });
 }
 
-/** Opens the tab of options and focuses its first field. */
-function enterOptions(node: NodeId): void {
-  selectNode(node);
-  openOptions();
-}
-
-/** Opens what is selected: an output's condition, a wait's options, a sub-DAG, or a function's code. */
-function enter(): void {
-  const node = getDocument().nodes.find(({ id }) => id === selectionStore.getState().selectedNode);
-  const output = selectedOutput();
-  if (node !== undefined && output !== undefined) editOutput(node.id, output);
-  else if (node?.wait !== undefined) enterOptions(node.id);
-  else if (node?.dag === undefined) openWorkbench('focus');
-  else openSubDag(node);
+/** Opens what is selected: an outcome, a sub-DAG, a function's code, or else the card's panel. */
+function enter(backend: Backend, focused: NodeId | undefined): void {
+  const { selectedNode = focused } = selectionStore.getState();
+  const [card, outcome] = [getSketch(backend).card(selectedNode), selectedOutcome(backend)];
+  if (card !== undefined && outcome?.isOpen === true) acceptOutcome(card.id, outcome);
+  else if (card !== undefined && outcome !== undefined) openPanel(card.id, `outcome:${outcome.id}`);
+  else if (selectedNode === undefined) openWorkbench('focus');
+  else openCard(backend, selectedNode);
 }
 
 /** Arrow-key navigation: selects and focuses the next node, and pans only if that node is out of view. */
@@ -141,10 +145,9 @@ function useWalk(region: CanvasRef) {
   return (direction: WalkDirection) => {
     const { selectedNode } = selectionStore.getState();
     const focused = focusedNode(region.current);
-    const start = selectedNode ?? focused ?? getDocument().nodes[0]?.id;
-    if (start === undefined) return;
+    const start = selectedNode ?? focused ?? getScene().cards[1]?.id ?? START;
     const isHere = selectedNode !== undefined || focused !== undefined;
-    const there = isHere ? walk(getDocument(), start, direction) : start;
+    const there = isHere ? walk(getScene(), start, direction) : start;
     // With no neighbour in that direction, select the focused node.
     const next = there ?? (selectedNode === undefined ? start : undefined);
     if (next === undefined) return;
@@ -175,11 +178,15 @@ function useFocusReturn(): void {
 
 export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
   const backend = useBackend();
-  const { zoomTo } = useReactFlow();
+  const { zoomTo, screenToFlowPosition } = useReactFlow();
   const fit = useFit();
   const tidyAll = useTidy();
   const go = useWalk(region);
-  const { middle } = usePlaceInView();
+  function middle() {
+    const { x = 0, y = 0 } = canvasElement()?.getBoundingClientRect() ?? {};
+    const anchor = middleAnchor();
+    return clearPlace(getScene(), screenToFlowPosition({ x: x + anchor.x, y: y + anchor.y }));
+  }
   useFocusReturn();
   usePickingKeys(region);
   useClipboard(region);
@@ -190,30 +197,27 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       upstream: () => go('upstream'),
       above: () => go('above'),
       below: () => go('below'),
-      'nudge-right': () => nudge(1, 0),
-      'nudge-left': () => nudge(-1, 0),
-      'nudge-up': () => nudge(0, -1),
-      'nudge-down': () => nudge(0, 1),
-      'quick-add': () =>
-        interact({ kind: 'adding', ...middle(), link: undefined, ...atSelectedOutput() }),
-      'add-note': () => startNote(middle().place),
+      'nudge-right': () => nudge(backend, 1, 0),
+      'nudge-left': () => nudge(backend, -1, 0),
+      'nudge-up': () => nudge(backend, 0, -1),
+      'nudge-down': () => nudge(backend, 0, 1),
+      'quick-add': () => interact({ kind: 'adding', anchor: middleAnchor(), to: {} }),
+      'add-note': () => startNote(middle()),
       menu: () => openMenuByKey(region.current, focusedNode(region.current)),
-      connect: () => startConnecting(backend),
+      connect: onSelected((node) => startConnecting(backend, node)),
       rename: renameSelected,
-      disconnect: () => disconnectInputs(selectionStore.getState().nodes),
-      code: enter,
-      'next-output': onSelected(walkOutputs),
-      'add-output': onSelected((node) => interact({ kind: 'adding-output', node })),
-      'edit-port': onSelected((node) =>
-        interact({ kind: 'editing-port', node, parameter: undefined }),
-      ),
-      options: onSelected(enterOptions),
-      mock: onSelected((node) => interact({ kind: 'mocking', node })),
+      disconnect: () => disconnectInputs(backend, selectionStore.getState().nodes),
+      code: () => enter(backend, focusedNode(region.current)),
+      'next-output': onSelected((node) => walkOutcomes(backend, node)),
+      'add-output': onSelected((node) => openPanel(node, 'new-outcome')),
+      'edit-port': onSelected((node) => openPanel(node, 'ports')),
+      options: onSelected((node) => openPanel(node, 'fails')),
+      mock: onSelected((node) => openPanel(node, 'mock')),
       'next-mark': () => nextMark(backend),
-      remove: removeSelection,
+      remove: () => removeSelection(backend),
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),
-      group: groupSelected,
+      group: () => groupSelected(backend),
       tidy: () => void tidyAll(),
       fit: () => fit(),
       'fit-selection': () => fit(selectionStore.getState().nodes),
@@ -221,7 +225,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
         keepFitted(false);
         void zoomTo(1);
       },
-      escape: stepBack,
+      escape: () => stepBack(backend),
     },
     () => region.current,
   );

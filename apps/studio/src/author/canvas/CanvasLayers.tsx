@@ -1,11 +1,11 @@
-/** The parts of the canvas that its first view does without: routes, notes, marks and a run's overlays. */
+/** The parts of the canvas that its first view does without: notes, marks and a run's overlays. */
 import type { Note } from '@stormglass/core';
-import { useMemo } from 'react';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
-import { useRoutes } from './edges/use-routes.ts';
-import type { Flow } from './flow-model.ts';
+import type { Line } from '../../base/blocks/drawing.ts';
+import { CachePipes } from './lines/CachePipes.tsx';
+import { DraggedLine, FieldWay } from './lines/PassingLines.tsx';
+import type { Scene } from './scene.ts';
 import { useInteraction } from './interaction-store.ts';
-import { Legend } from './marks/Legend.tsx';
 import { MarkLayer } from './marks/MarkLayer.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
@@ -14,24 +14,23 @@ const StickyNotes = lazyComponent(
   async () => (await import('./notes/StickyNotes.tsx')).StickyNotes,
 );
 
-interface CanvasLayersProps extends Flow {
+interface CanvasLayersProps {
+  readonly scene: Scene;
+  /** The lines that marks miss. */
+  readonly missing: readonly Line[];
   readonly notes: readonly Note[] | undefined;
-  readonly isDragging: boolean;
 }
 
-export function CanvasLayers({ nodes, edges, missing, notes = [], isDragging }: CanvasLayersProps) {
+export function CanvasLayers({ scene, missing, notes = [] }: CanvasLayersProps) {
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
-  const lines = useMemo(() => [...edges, ...missing], [edges, missing]);
-  const hasBothKinds = nodes.some(
-    ({ data }) => data.after.length > 0 || data.outputs.some(({ kind }) => kind !== 'always'),
-  );
-  useRoutes({ nodes, edges: lines }, isDragging);
   return (
     <>
       <Suspense>{(notes.length > 0 || isWriting) && <StickyNotes notes={notes} />}</Suspense>
       <RunOverlays />
-      {hasBothKinds && <Legend />}
-      <MarkLayer nodes={nodes} edges={edges} missing={missing} />
+      <CachePipes scene={scene} />
+      <FieldWay scene={scene} />
+      <DraggedLine scene={scene} />
+      <MarkLayer scene={scene} missing={missing} />
     </>
   );
 }

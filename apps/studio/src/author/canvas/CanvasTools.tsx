@@ -3,9 +3,7 @@ import { type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
-import { HostOffer } from './interactions/HostOffer.tsx';
 import { LibraryDrop } from './interactions/LibraryDrop.tsx';
-import { ListOffer } from './interactions/ListOffer.tsx';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
 import { PickTargetHint } from './interactions/PickTargetHint.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
@@ -32,8 +30,6 @@ export function CanvasTools({ region }: ToolsProps) {
       <PickTargetHint />
       <SelectionBar />
       <QuickAdd />
-      <ListOffer />
-      <HostOffer />
     </>
   );
 }

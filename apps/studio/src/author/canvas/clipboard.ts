@@ -6,8 +6,13 @@ import { type DagEdge, freeNoteId, type NodeId, type NodePlace } from '@stormgla
 import type { Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
-import { unusedNodeId } from '../../base/document/unused-node-id.ts';
+import { isFieldEdge } from '../../base/document/field-edges.ts';
+import { formCommand } from '../../base/document/following.ts';
+import { renameInForm } from '../../base/document/form-renames.ts';
+import { storedFormOf } from '../../base/document/forms.ts';
+import { takenIds, unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { refusalOf } from './connection-rule.ts';
+import { movedNote } from './note-geometry.ts';
 import { freeShift } from './placement.ts';
 
 /** The given nodes, the connections among them, and their places. */
@@ -17,6 +22,7 @@ export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocu
     nodes: document.nodes.filter(({ id }) => ids.has(id)),
     edges: document.edges.filter(({ from, to }) => ids.has(from) && ids.has(to)),
     places: new Map([...document.places].filter(([id]) => ids.has(id))),
+    intents: document.intents?.filter(({ node }) => ids.has(node)),
   };
 }
 
@@ -28,6 +34,8 @@ export interface Paste {
   readonly commands: readonly Command[];
   /** The new nodes. */
   readonly ids: readonly NodeId[];
+  /** The number of connections that did not fit. */
+  readonly leftOut: number;
 }
 
 /**
@@ -53,7 +61,32 @@ export function pasteOf(
     names.set(node.id, id);
     perform({ ...node, type: 'add-node', id, place: shift(place) });
   }
-  const edges = part.edges.map((edge) => ({
+  for (const id of takenIds(part).difference(new Set(names.keys()))) {
+    const free = unusedNodeId(document, id);
+    names.set(id, free === id || !takenIds(after).has(free) ? free : unusedNodeId(after, id));
+  }
+  const rename = (id: NodeId) => names.get(id) ?? id;
+  const ids = part.nodes.map(({ id }) => rename(id));
+  for (const node of part.nodes) {
+    const form = storedFormOf(node);
+    if (form) perform(formCommand({ ...node, id: rename(node.id) }, renameInForm(form, rename)));
+  }
+  // The edges of chips follow from the forms.
+  const nodes = new Map(part.nodes.map((node) => [node.id, node]));
+  const lines = part.edges.filter((edge) => !isFieldEdge(edge, nodes));
+  // A block that was copied out of a drawing would otherwise run at once.
+  for (const node of document.nodes.length === 0 ? [] : part.nodes)
+    if (storedFormOf(node) !== undefined && lines.every(({ to }) => to !== node.id))
+      perform({ type: 'set-loose', node: rename(node.id), isLoose: true });
+  for (const intent of part.intents ?? [])
+    perform({
+      ...intent,
+      type: 'set-intent',
+      node: rename(intent.node),
+      subject: intent.kind === 'ends' ? intent.subject : rename(intent.subject),
+      isIntended: true,
+    });
+  const edges = lines.map((edge) => ({
     ...edge,
     from: names.get(edge.from) ?? edge.from,
     to: names.get(edge.to) ?? edge.to,
@@ -68,10 +101,14 @@ export function pasteOf(
   }
   for (const edge of edges) if (fitting.includes(edge)) perform({ type: 'connect', edge });
   for (const note of part.notes ?? [])
-    perform({ ...note, ...shift(note), type: 'set-note', id: freeNoteId(after.notes ?? []) });
+    perform({
+      ...movedNote(note, shift({ x: 0, y: 0 })),
+      type: 'set-note',
+      id: freeNoteId(after.notes ?? []),
+    });
   const { consistency, timeoutMs } = part;
   // On an empty canvas the paste is the whole DAG.
   if (document.nodes.length === 0 && names.size > 0)
     perform({ type: 'configure', consistency, timeoutMs });
-  return { commands, ids: [...names.values()] };
+  return { commands, ids, leftOut: edges.length - fitting.length };
 }

@@ -1,194 +1,165 @@
-/**
- * The edits that canvas gestures make to the document, each with its undo label.
- */
-import { type DagEdge, freeNoteId, type NodeId, type NodePlace, NOTES_MAX } from '@stormglass/core';
+/** The edits that gestures on the canvas make, each with its undo label. `adding.ts` has those that add. */
+import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import { applyGesture, type Command } from '../../base/document/command.ts';
-import { getCallees } from '../../base/document/callee-store.ts';
-import type { CalleeName } from '../../base/document/callees.ts';
-import { getDocument, performGesture } from '../../base/document/document-store.ts';
-import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import { START } from '../../base/blocks/drawing.ts';
+import type { Outcome } from '../../base/blocks/outcomes.ts';
+import type { Command } from '../../base/document/command.ts';
 import {
-  drawCommands,
-  edgeBetween,
-  isDashed,
-  linesOf,
-  type LinkSource,
-  type LinkTarget,
-} from '../../base/document/lines.ts';
-import {
-  nodeIn,
-  type Output,
-  outputId,
-  outputLabel,
-  outputOfEdge,
-} from '../../base/document/outputs.ts';
-import { clearSelection, selectNode, selectOutput } from '../../base/document/selection-store.ts';
-import { type Drop, dropOf, onlyPortOf, portsOf } from './drop.ts';
-import { insertionInto } from './insertion.ts';
-import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
-import { newNode } from './new-node.ts';
-import { freeShift, onGrid } from './placement.ts';
-import { whileBusy } from '../../base/ui/busy.ts';
+  amendGesture,
+  documentStore,
+  getDocument,
+  performGesture,
+} from '../../base/document/document-store.ts';
+import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
+import { outputId } from '../../base/document/outputs.ts';
+import { clearSelection, selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { edit, removeCards } from '../drawing/actions.ts';
+import { reorderCommands } from '../drawing/card-edits.ts';
+import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/line-edits.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { announce, interact, showNote } from './interaction-store.ts';
+import { nameOf, wayOf } from './links.ts';
+import { moveCommand, restackCommands } from './placement.ts';
+import { type Scene, sceneAfter } from './scene.ts';
+import { sceneNow } from './scene-store.ts';
 
-const documentAfter = (commands: readonly Command[]) =>
-  applyGesture(getDocument(), { label: '', commands });
-
-/** `place` is where the top left corner should be; the node steps aside when something is there. */
-export function addNodeOf(
+/** Draws a line, in place of the one that the drag has moved. That keeps its `required`. */
+export function drawLink(
   backend: Backend,
-  callee: CalleeName,
-  place: NodePlace,
-  link?: LinkEnd,
-): NodeId {
-  const wanted = onGrid(place);
-  const { id, commands } = newNode(
-    getDocument(),
-    callee,
-    freeShift(getDocument(), [wanted])(wanted),
-  );
-  const document = documentAfter(commands);
-  const isOutcome = link?.kind === 'result' && link.when !== undefined;
-  const end =
-    callee.preset && !isOutcome
-      ? ({ kind: 'parameter', node: id, parameter: callee.preset.port } as const)
-      : undefined;
-  const drop = link && dropOf(document, getCallees(backend), link, { node: id, end });
-  const isClear = drop?.targets.length === 1;
-  const lines = isClear ? linesOf(document, drop.source, drop.targets[0]) : [];
-  performGesture(`Add ${id}`, ...commands, ...drawCommands(lines));
-  selectNode(id);
-  announce(isClear ? `Added ${id}, connected.` : `Added ${id}.`);
-  if (drop !== undefined && !isClear) askForPortOfNew(id, drop.source);
-  return id;
-}
-
-/** The popover hangs on the node, which must be drawn first. */
-function askForPortOfNew(node: NodeId, source: LinkSource, moved?: EdgeKey): void {
-  requestAnimationFrame(() => interact({ kind: 'choosing-port', node, source, moved }));
-}
-
-export const edgeWithKey = (key: EdgeKey | undefined): DagEdge | undefined =>
-  getDocument().edges.find((edge) => edgeKey(edge) === key);
-
-/** Inserts a node without edges into an edge, or a new node if only a callee is given. */
-export function insertNode(
-  backend: Backend,
-  node: CalleeName & { readonly id?: NodeId },
-  wanted: NodePlace,
-  edge: DagEdge,
-): NodeId {
-  const place = onGrid(wanted);
-  const { id, commands } =
-    node.id === undefined ? newNode(getDocument(), node, place) : { id: node.id, commands: [] };
-  const [document, callees] = [documentAfter(commands), getCallees(backend)];
-  const parameter = node.preset ? node.preset.port : onlyPortOf(document, callees, id);
-  performGesture(
-    `Insert ${id}`,
-    ...commands,
-    ...insertionInto(document, edge, { id, place, parameter }),
-  );
-  if (parameter === undefined && !isDashed(edge) && portsOf(document, callees, id).length > 0) {
-    const source = { node: edge.from, ...outputOfEdge(nodeIn(document, edge.from), edge) };
-    askForPortOfNew(id, source, edgeKey(edgeBetween(document, source, { node: id, parameter })));
-  }
-  selectNode(id);
-  showNote(`Inserted ${id} between ${edge.from} and ${edge.to}.`);
-  return id;
-}
-
-/** Opens the field of a new note. */
-export function startNote(place: NodePlace): void {
-  const { notes = [] } = getDocument();
-  if (notes.length >= NOTES_MAX) showNote(`A DAG has at most ${NOTES_MAX} notes.`);
-  else
-    interact({ kind: 'writing-note', note: { id: freeNoteId(notes), text: '', ...onGrid(place) } });
-}
-
-/** Draws the lines of one drag, in place of the edge that it has moved. That keeps its `required`. */
-export function drawLink(source: LinkSource, target: LinkTarget, moved?: EdgeKey): void {
-  const [document, old] = [getDocument(), edgeWithKey(moved)];
-  const { node, parameter } = target;
-  const lines = linesOf(document, source, target).map((line) =>
-    old?.required !== undefined && isDashed(line) === isDashed(old)
-      ? { ...line, required: old.required }
-      : line,
-  );
-  const isKept = moved === undefined || lines.some((line) => edgeKey(line) === moved);
-  performGesture(
-    isKept ? `Connect ${source.node} to ${node}` : 'Move a connection',
-    { type: 'remove', nodes: [], edges: isKept ? [] : [moved] },
-    ...drawCommands(lines),
-  );
-  if (getDocument() !== document)
-    announce(
-      `Connected ${source.node} to ${parameter === undefined ? '' : `${parameter} of `}${node}.`,
-    );
-  else if (moved === undefined) showNote('That line is there already.');
-}
-
-/** Puts a field into a block's text or object. That code loads when it is first needed. */
-export const dropField = (backend: Backend, source: LinkSource, target: LinkTarget): void =>
-  void whileBusy(
-    import('./block-edits.ts').then((edits) => edits.putField(backend, source, target)),
-  );
-
-export function finishDrop(backend: Backend, drop: Drop, moved?: EdgeKey): void {
-  const { source, targets, use } = drop;
-  const [target, other] = targets;
-  const port = use === 'either' ? target.parameter : undefined;
-  if (other !== undefined || port !== undefined)
-    interact({ kind: 'choosing-port', node: target.node, source, moved, port });
-  else if (use === undefined) drawLink(source, target, moved);
-  else dropField(backend, source, target);
-}
-
-/** Adds an output, or changes `before`, and selects it. */
-export function putOutput(node: NodeId, before: Output | undefined, typed: Output): void {
-  const label = `${before === undefined ? 'Add' : 'Change'} an output of ${node}`;
-  const after = before === undefined ? outputOfEdge(nodeIn(getDocument(), node), typed) : typed;
-  performGesture(label, { type: 'set-output', node, before, after });
-  selectOutput(node, outputId(after));
-  announce(`Output ${outputLabel(getDocument(), node, after)} of ${node}.`);
-}
-
-export function removeOutput(node: NodeId, before: Output): void {
-  const label = `Delete the output ${outputLabel(getDocument(), node, before)} of ${node}`;
-  performGesture(label, { type: 'set-output', node, before });
-  selectNode(node);
-  showNote(`${label}. Undo brings it back.`);
-}
-
-export function moveTo(
-  places: readonly (readonly [NodeId, NodePlace])[],
-  others: typeof places = [],
+  source: LinkSource,
+  target: LinkTarget,
+  moved?: string,
 ): void {
-  const [first] = places;
-  if (first === undefined) return;
-  const name = places.length === 1 ? `Move ${first[0]}` : `Move ${places.length} nodes`;
-  performGesture(name, { type: 'move-nodes', places: [...places, ...others] });
+  const [before, { node, parameter }] = [sceneNow(backend), target];
+  const old = before.input.sketch.drawing.lines.find(({ key }) => key === moved);
+  if (old?.to === node && old.port === parameter) return;
+  const required = old?.edges[0]?.required;
+  const label = old ? 'Move a connection' : `Connect ${nameOf(source.node)} to ${node}`;
+  const refusal = edit(backend, label, (sketch) => {
+    const cut = old ? removeLineCommands(sketch, new Set([old.key])) : [];
+    const drawn = connectCommands(sketch.after(cut), wayOf(source), node, parameter);
+    if (typeof drawn === 'string') return drawn;
+    const asBefore = (one: Command): Command =>
+      one.type === 'connect' && required !== undefined
+        ? { ...one, edge: { ...one.edge, required } }
+        : one;
+    const commands = [...cut, ...drawn.map(asBefore)];
+    const after = sketch.after(commands);
+    if (after.document === sketch.document) return 'That line is there already.';
+    return [...commands, ...(restackCommands(before, sceneAfter(before, after)) ?? [])];
+  });
+  if (refusal !== undefined) showNote(refusal);
+  else
+    announce(
+      `Connected ${nameOf(source.node)} to ${parameter === undefined ? '' : `${parameter} of `}${node}.`,
+    );
 }
 
-export function removeSelected(nodes: ReadonlySet<NodeId>, edges: ReadonlySet<EdgeKey>): void {
-  if (nodes.size + edges.size === 0) return;
-  const [onlyNode] = nodes;
-  const label =
-    nodes.size === 0
-      ? `Delete ${edges.size === 1 ? 'a connection' : `${edges.size} connections`}`
-      : nodes.size === 1
-        ? `Delete ${onlyNode}`
-        : `Delete ${nodes.size} nodes`;
-  performGesture(label, { type: 'remove', nodes: [...nodes], edges: [...edges] });
+/** `undefined` also if an undo has taken the outcome away. */
+export function selectedOutcome(backend: Backend): Outcome | undefined {
+  const { selectedNode, output } = selectionStore.getState();
+  return getSketch(backend)
+    .card(selectedNode)
+    ?.outcomes.find(({ id }) => id === output);
+}
+
+export function acceptOutcome(card: NodeId, outcome: Outcome): void {
+  performGesture(`Let ${card} end at ${outcome.label}`, ...acceptCommands(card, outcome));
+  announce(
+    `${outcome.label} of ${card} ${outcome.end === 'ignored' ? 'is ignored' : 'ends here'}.`,
+  );
+}
+
+/** An outcome that its card always has loses only its lines. */
+export function removeOutcome(
+  backend: Backend,
+  node: NodeId,
+  { id, label, output }: Outcome,
+): void {
+  const [text, before] = [`Delete the outcome ${label} of ${node}`, getDocument()];
+  edit(backend, text, (sketch) => {
+    const lines = sketch.drawing.lines.filter(
+      (one) => one.from === node && outputId(one.output) === id,
+    );
+    const cut = removeLineCommands(sketch, new Set(lines.map(({ key }) => key)));
+    return [...cut, { type: 'set-output', node, before: output }];
+  });
+  selectNode(node);
+  showNote(
+    getDocument() === before ? `${node} always has ${label}.` : `${text}. Undo brings it back.`,
+  );
+}
+
+export function moveTo(scene: Scene, places: ReadonlyMap<string, NodePlace>): void {
+  const [first] = places.keys();
+  if (first === undefined) return;
+  const name = places.size === 1 ? `Move ${nameOf(first)}` : `Move ${places.size} nodes`;
+  performGesture(name, moveCommand(scene, places));
+}
+
+/** Moves a block up or down in the row of its box. */
+export function moveInBox(backend: Backend, id: NodeId, by: number): void {
+  edit(backend, `Move ${id}`, (sketch) => {
+    const row = sketch.card(sketch.card(id)?.box)?.row ?? [];
+    return reorderCommands(sketch, id, row.findIndex((one) => one.id === id) + by);
+  });
+}
+
+/** A column that the canvas has stacked closes its gap, as a part of the last step. */
+function closeGaps(backend: Backend, before: Scene): void {
+  const commands = restackCommands(before, sceneNow(backend));
+  const last = documentStore.getState().history.gestures.at(-1);
+  if (commands && last) amendGesture(last.label, ...last.commands, ...commands);
+}
+
+/** The lines around a deleted card are joined. */
+export async function removeSelected(
+  backend: Backend,
+  selected: ReadonlySet<NodeId>,
+  lines: ReadonlySet<string>,
+  verb = 'Delete',
+): Promise<void> {
+  const [nodes, before] = [selected.difference(new Set([START])), sceneNow(backend)];
+  if (nodes.size + lines.size === 0) {
+    if (selected.size > 0) showNote('Every DAG has a start. Its panel removes a trigger.');
+    return;
+  }
+  const [only] = nodes;
+  const ofLines = lines.size === 1 ? 'a connection' : `${lines.size} connections`;
+  const label = `${verb} ${nodes.size > 1 ? `${nodes.size} nodes` : (only ?? ofLines)}`;
+  const refusal = await removeCards(backend, label, nodes, lines);
+  if (refusal !== undefined) return showNote(refusal);
+  if (getDocument() === before.input.sketch.document)
+    return showNote('A node without another line hangs on the start.');
+  if (nodes.size > 0) closeGaps(backend, before);
   clearSelection();
   showNote(`${label}. Undo brings it back.`);
 }
 
-/** Removes the incoming edges of the nodes. */
-export function disconnectInputs(nodes: ReadonlySet<NodeId>): void {
-  const edges = getDocument().edges.filter((edge) => nodes.has(edge.to));
-  if (edges.length === 0) return;
+/** Removes the lines into the cards. */
+export function disconnectInputs(backend: Backend, nodes: ReadonlySet<NodeId>): void {
+  const lines = getSketch(backend).drawing.lines.filter(
+    ({ to, edges }) => nodes.has(to) && edges.length > 0,
+  );
+  if (lines.length === 0) return;
   const [only] = nodes;
   const label = nodes.size === 1 ? `Disconnect ${only}` : `Disconnect ${nodes.size} nodes`;
-  performGesture(label, { type: 'remove', nodes: [], edges: edges.map(edgeKey) });
+  edit(backend, label, (sketch) =>
+    removeLineCommands(sketch, new Set(lines.map(({ key }) => key))),
+  );
   showNote(`${label}. Undo brings it back.`);
+}
+
+export function groupSelected(backend: Backend): void {
+  const sketch = getSketch(backend);
+  const cards = [...selectionStore.getState().nodes].flatMap((id) => sketch.card(id) ?? []);
+  if (cards.filter(({ box }) => box === undefined).length < 2)
+    showNote('Select at least two nodes first.');
+  else interact({ kind: 'grouping', ids: new Set(cards.flatMap(({ nodes }) => nodes)) });
+}
+
+/** The panel then offers to repeat the nodes that the edge would close into a loop. */
+export function repeatAlong(backEdge: DagEdge): void {
+  selectNode(backEdge.from);
+  interact({ kind: 'repeating', node: backEdge.from, backEdge });
 }

@@ -3,20 +3,30 @@
  */
 import type { DagEdge, NodeId, NodePlace, Note } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import type { EdgeKey } from '../../base/document/document.ts';
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
 import type { BlockId } from '../library/blocks.ts';
 import type { Refusal } from './connection-rule.ts';
-import type { BlockTexts } from '../library/block-texts.ts';
 
-/** Where a link that is being drawn begins. */
+/** Where a link that is being drawn begins. Its `node` is a card, or the start. */
 export type LinkEnd =
   | ({ readonly kind: 'result' } & LinkSource)
   | ({ readonly kind: 'parameter' } & LinkTarget);
 
-/** Connecting by keyboard offers parameters, sentences, or the parameters to which a loop could lead back. */
+/** Connecting by keyboard offers ports and blocks, cards to come after, or the ports to which a loop could lead back. */
 export type TargetKind = 'parameter' | 'after' | 'back';
+
+/** What a new card is connected to. Without either, the canvas chooses. */
+export interface Destination {
+  /** Its top left corner, if the user has pointed there. */
+  readonly place?: NodePlace | undefined;
+  readonly link?: LinkEnd | undefined;
+  /** The key of the line that it goes into. */
+  readonly line?: string | undefined;
+  /** The box that it goes into, after the block `behind` or at the end. */
+  readonly box?: NodeId | undefined;
+  readonly behind?: NodeId | undefined;
+}
 
 export type Interaction =
   | { readonly kind: 'idle' }
@@ -29,51 +39,8 @@ export type Interaction =
       readonly targets: readonly LinkTarget[];
       readonly active: number;
     }
-  /** A value was dropped on a node with several ports. The line replaces the edge `moved`. */
-  | {
-      readonly kind: 'choosing-port';
-      readonly node: NodeId;
-      readonly source: LinkSource;
-      readonly moved: EdgeKey | undefined;
-      /** The port is known, and only the way in which it gets the field is open. */
-      readonly port?: string | undefined;
-    }
-  /** The form of a block. It begins with `texts` or with the command `curl` in place of the node's own. */
-  | {
-      readonly kind: 'editing-block';
-      readonly node: NodeId;
-      readonly port: string | undefined;
-      readonly texts?: BlockTexts;
-      readonly curl?: string | undefined;
-    }
-  /** The form of a trigger: one that the DAG has, or a new one of this kind. */
-  | { readonly kind: 'editing-trigger'; readonly trigger: string }
-  | { readonly kind: 'adding-trigger'; readonly of: 'http' | 'schedule'; readonly place: NodePlace }
-  | { readonly kind: 'adding-output'; readonly node: NodeId }
-  | { readonly kind: 'choosing-list'; readonly node: NodeId }
-  | { readonly kind: 'handling-error'; readonly node: NodeId }
-  | {
-      readonly kind: 'editing-output';
-      readonly node: NodeId;
-      /** `undefined` while the output is new. */
-      readonly output: Output | undefined;
-      readonly field: keyof Output;
-      /** The text to begin with, in place of the field's own. */
-      readonly text?: string;
-      /** The output `else` comes along with the new condition. */
-      readonly hasElse?: boolean;
-    }
-  /** Without a parameter, the node's ports are offered first. */
-  | {
-      readonly kind: 'editing-port';
-      readonly node: NodeId;
-      readonly parameter: string | undefined;
-      /** A block's port gets the form that any port has, in place of the block's own. */
-      readonly isPlain?: boolean;
-    }
   | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
   | { readonly kind: 'grouping'; readonly ids: ReadonlySet<NodeId> }
-  | { readonly kind: 'mocking'; readonly node: NodeId }
   | { readonly kind: 'renaming'; readonly node: NodeId }
   /** A new note has no text, and is not in the document yet. */
   | { readonly kind: 'writing-note'; readonly note: Note }
@@ -81,16 +48,11 @@ export type Interaction =
   | { readonly kind: 'menu'; readonly at: NodePlace; readonly note?: Note | undefined }
   | {
       readonly kind: 'adding';
-      /** Where the node goes, canvas pixels. */
-      readonly place: NodePlace;
+      readonly to: Destination;
       /** Where the list opens, pixels from the corner of the canvas region. */
       readonly anchor: NodePlace;
-      /** Connect the new node to this. */
-      readonly link: LinkEnd | undefined;
-      /** Insert the new node into this edge. */
-      readonly edge?: EdgeKey;
-      /** The list offers only what this block needs: a node, a DAG, or the name of a new function. */
-      readonly block?: BlockId;
+      /** The list offers only what this entry needs: a DAG, or the name of a new function. */
+      readonly block?: Extract<BlockId, 'dag' | 'new'>;
     };
 
 export interface ShownRefusal extends Refusal {
@@ -101,10 +63,10 @@ export interface ShownRefusal extends Refusal {
 
 interface CanvasState {
   readonly interaction: Interaction;
-  /** The connection that the dragged link will replace. */
-  readonly movedEdge: EdgeKey | undefined;
-  /** The edge into which the dragged node or function would be inserted. */
-  readonly dropEdge: EdgeKey | undefined;
+  /** The line that the dragged link will replace. */
+  readonly movedLine: string | undefined;
+  /** The line into which the dragged card or entry would be inserted. */
+  readonly dropLine: string | undefined;
   readonly refusal: ShownRefusal | undefined;
   /** The text of the live region for screen readers. */
   readonly announcement: string;
@@ -114,8 +76,8 @@ interface CanvasState {
 
 export const interactionStore = createStore<CanvasState>(() => ({
   interaction: { kind: 'idle' },
-  movedEdge: undefined,
-  dropEdge: undefined,
+  movedLine: undefined,
+  dropLine: undefined,
   refusal: undefined,
   announcement: '',
   note: undefined,
@@ -176,4 +138,8 @@ export function letRefusalFade(): void {
   window.addEventListener('pointerdown', clearRefusalUnlessTaken, true);
   const isOffer = interactionStore.getState().refusal?.backEdge !== undefined;
   refusalTimer = setTimeout(clearRefusal, isOffer ? OFFER_SHOWN_MS : REFUSAL_SHOWN_MS);
+}
+
+export function markDropLine(dropLine: string | undefined): void {
+  if (interactionStore.getState().dropLine !== dropLine) interactionStore.setState({ dropLine });
 }

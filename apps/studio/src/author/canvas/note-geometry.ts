@@ -1,5 +1,7 @@
-/** The room that notes take on the canvas. Pure. */
+/** The room that notes and frames take on the canvas. Pure. */
 import type { Note } from '@stormglass/core';
+import type { Rect } from '@xyflow/react';
+import { FRAME_INSET } from '../../base/graph/stack-layout.ts';
 import { GRID, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 
 /** In the largest type, which a note has when zoomed out. */
@@ -7,7 +9,7 @@ const LINE = { length: 18, height: 25 };
 const PADDING = 3 * GRID;
 
 /** An estimate. A note is as wide as a node, and its text wraps. */
-const heightOf = ({ text }: Note): number =>
+const heightOf = ({ text }: Pick<Note, 'text'>): number =>
   text
     .split('\n')
     .reduce(
@@ -15,14 +17,41 @@ const heightOf = ({ text }: Note): number =>
       PADDING,
     );
 
-export const noteBoxOf = (note: Note) => ({ ...note, width: NODE_WIDTH, height: heightOf(note) });
+export function noteBoxOf(note: Note): Rect {
+  const { x, y, corner = { x: x + NODE_WIDTH, y: y + heightOf(note) } } = note;
+  return { x, y, width: corner.x - x, height: corner.y - y };
+}
+
+/** A frame holds the cards whose icon is inside it. */
+export function holds({ x, y, corner }: Note, card: Rect): boolean {
+  const icon = { x: card.x + PADDING, y: card.y + PADDING };
+  return corner !== undefined && icon.x > x && icon.y > y && icon.x < corner.x && icon.y < corner.y;
+}
+
+/** The corners of a frame around these cards. */
+export const frameAround = (cards: readonly Rect[]) => ({
+  x: Math.min(...cards.map(({ x }) => x)) - FRAME_INSET.side,
+  y: Math.min(...cards.map(({ y }) => y)) - FRAME_INSET.top + GRID,
+  corner: {
+    x: Math.max(...cards.map(({ x, width }) => x + width)) + FRAME_INSET.side,
+    y: Math.max(...cards.map(({ y, height }) => y + height)) + FRAME_INSET.bottom,
+  },
+});
+
+export const movedNote = (note: Note, by: Pick<Note, 'x' | 'y'>): Note => ({
+  ...note,
+  x: note.x + by.x,
+  y: note.y + by.y,
+  ...(note.corner && { corner: { x: note.corner.x + by.x, y: note.corner.y + by.y } }),
+});
 
 /** The notes in a row above a tidy DAG, in their order from left to right. No node covers them there. */
-export const notesAbove = (notes: readonly Note[]): Note[] =>
+export const notesAbove = (notes: readonly Note[], top = 0): Note[] =>
   notes
     .toSorted((a, b) => a.x - b.x || a.y - b.y)
-    .map((note, at) => ({
-      ...note,
+    .map(({ id, text }, at) => ({
+      id,
+      text,
       x: at * (NODE_WIDTH + PADDING),
-      y: -GRID * Math.ceil((heightOf(note) + 2 * PADDING) / GRID),
+      y: top - GRID * Math.ceil((heightOf({ text }) + 2 * PADDING) / GRID),
     }));

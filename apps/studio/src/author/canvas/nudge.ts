@@ -1,14 +1,12 @@
 /**
  * Moving the selection by key: a burst of presses is one gesture.
  */
-import {
-  amendGesture,
-  documentStore,
-  getDocument,
-  undoLabelOf,
-} from '../../base/document/document-store.ts';
+import { amendGesture, documentStore, undoLabelOf } from '../../base/document/document-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
-import { moveTo } from './gestures.ts';
+import type { Backend } from '../../base/backend/backend.ts';
+import { moveInBox, moveTo } from './gestures.ts';
+import { moveCommand } from './placement.ts';
+import { sceneNow } from './scene-store.ts';
 import { GRID } from '../../base/graph/node-geometry.ts';
 
 /** Presses that follow one another within this time belong together. */
@@ -17,11 +15,13 @@ const BURST_MS = 600;
 let burst: { readonly nodes: ReadonlySet<string>; readonly untilMs: number } | undefined;
 
 /** `columns` and `rows` are steps of the grid. */
-export function nudge(columns: number, rows: number): void {
-  const { places } = getDocument();
-  const { nodes } = selectionStore.getState();
+export function nudge(backend: Backend, columns: number, rows: number): void {
+  const scene = sceneNow(backend);
+  const { nodes, selectedNode = '' } = selectionStore.getState();
+  if (nodes.size === 1 && scene.byId.get(selectedNode)?.box !== undefined)
+    return moveInBox(backend, selectedNode, rows);
   const moved = [...nodes].flatMap((id) => {
-    const place = places.get(id);
+    const place = scene.byId.get(id);
     if (place === undefined) return [];
     return [[id, { x: place.x + columns * GRID, y: place.y + rows * GRID }] as const];
   });
@@ -30,7 +30,7 @@ export function nudge(columns: number, rows: number): void {
   const label = undoLabelOf(documentStore.getState());
   const continues = burst !== undefined && burst.nodes === nodes && nowMs < burst.untilMs;
   if (continues && label?.startsWith('Move ') === true) {
-    amendGesture(label, { type: 'move-nodes', places: moved });
-  } else moveTo(moved);
+    amendGesture(label, moveCommand(scene, new Map(moved)));
+  } else moveTo(scene, new Map(moved));
   burst = { nodes, untilMs: nowMs + BURST_MS };
 }

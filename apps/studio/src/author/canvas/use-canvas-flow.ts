@@ -1,43 +1,60 @@
-/**
- * React Flow's nodes, edges and change handlers. A drag is local state until it ends as one command.
- */
-import { dagsCalledBy, type NodeId, type NodePlace } from '@stormglass/core';
-import { type EdgeChangeset, type NodeChangeset, useReactFlow } from '@xyflow/react';
-import { useCallback, useMemo, useRef, useState } from 'react';
+/** React Flow's nodes, edges and change handlers. A drag is no edit until it ends, as one command. */
+import { dagsCalledBy } from '@stormglass/core';
+import type { EdgeChangeset, NodeChangeset } from '@xyflow/react';
+import { useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useCallees, useDags } from '../../base/document/callee-store.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import { START } from '../../base/blocks/drawing.ts';
+import { useDags } from '../../base/document/callee-store.ts';
 import { calleeKey } from '../../base/document/callees.ts';
+import { useOpenDocument } from '../../base/document/document-store.ts';
 import type { DagDocument } from '../../base/document/document.ts';
-import { hasDraft } from '../../base/document/open-document.ts';
-import { useBackend } from '../../base/backend/backend.ts';
-import { getDocument, useDocument, useOpenDocument } from '../../base/document/document-store.ts';
-import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
+import { hasDraft } from '../../base/document/open-document.ts';
+import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
-import { createFlowModel, type FlowEdge, type FlowNode } from './flow-model.ts';
-import { boxOf } from './edges/wires.ts';
-import { insertNode, moveTo } from './gestures.ts';
-import { takeDropEdge, useAimAtEdge } from './interactions/use-drop-edge.ts';
+import { useFaults } from '../drawing/use-faults.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { insertCard, isAlone } from './adding.ts';
+import { useStartRows } from './cards/use-start.ts';
+import {
+  cardDataOf,
+  type FlowEdge,
+  flowEdgeOf,
+  type FlowNode,
+  flowNodeOf,
+  missingLinesOf,
+} from './flow-model.ts';
+import { moveTo } from './gestures.ts';
+import { interactionStore, markDropLine } from './interaction-store.ts';
+import { useRoutes } from './lines/use-routes.ts';
+import { routeOf, wireThrough } from './lines/wires.ts';
+import { obstaclesOf, type Scene, sceneOf, wireOf, withDragged } from './scene.ts';
+import { getScene, sceneStore, showDragged } from './scene-store.ts';
 
-type Places = ReadonlyMap<NodeId, NodePlace>;
-const NO_PLACES: Places = new Map();
-
-function applySelection(changes: NodeChangeset<FlowNode>): void {
+function onNodesChange(changes: NodeChangeset<FlowNode>): void {
+  const dragged = new Map(sceneStore.getState().dragged);
+  for (const { id, dragging, position } of changes.getByType('position'))
+    if (dragging === true && position !== undefined) dragged.set(id, position);
+  if (dragged.size > 0) showDragged(dragged);
   const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();
   const next = new Set(nodes);
-  let focus = selectedNode;
   for (const { id, selected } of picked) {
-    if (selected) {
-      next.add(id);
-      focus = id;
-    } else next.delete(id);
+    if (selected) next.add(id);
+    else next.delete(id);
   }
-  selectMany(next, edges, focus);
+  // Among others, a box stands for what it holds, and the start for nothing.
+  const outer = [...next].filter(
+    (id) => id !== START && getScene().byId.get(id)?.box === undefined,
+  );
+  const focus = picked.findLast(({ selected }) => selected)?.id ?? selectedNode;
+  selectMany(next.size > 1 && outer.length > 0 ? new Set(outer) : next, edges, focus);
 }
 
-function applyEdgeSelection(changes: EdgeChangeset<FlowEdge>): void {
+function onEdgesChange(changes: EdgeChangeset<FlowEdge>): void {
   const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();
@@ -49,50 +66,25 @@ function applyEdgeSelection(changes: EdgeChangeset<FlowEdge>): void {
   selectMany(nodes, next, selectedNode);
 }
 
-/** Places while a drag goes on; at its end they become one gesture of the document. */
-function useDraggedPlaces() {
-  const backend = useBackend();
-  const aimAt = useAimAtEdge();
-  const { getNodes } = useReactFlow();
-  const [dragged, setDragged] = useState<Places>(NO_PLACES);
-  const latest = useRef<Places>(NO_PLACES);
-  const show = useCallback((places: Places) => {
-    latest.current = places;
-    setDragged(places);
-  }, []);
-  const follow = useCallback(
-    (changes: NodeChangeset<FlowNode>) => {
-      const next = new Map(latest.current);
-      for (const { id, dragging, position } of changes.getByType('position'))
-        if (dragging === true && position !== undefined) next.set(id, position);
-      if (next.size > 0) show(next);
-    },
-    [show],
-  );
-  // A node with edges is only moved: in a dense DAG it is always over some edge.
-  const aim = useCallback(
-    (_event: unknown, node: FlowNode, all: readonly FlowNode[]) => {
-      const isLoose = getDocument().edges.every(
-        ({ from, to }) => from !== node.id && to !== node.id,
-      );
-      if (all.length === 1 && isLoose) aimAt(boxOf(node));
-    },
-    [aimAt],
-  );
-  const finish = useCallback(() => {
-    const [places, edge] = [[...latest.current], takeDropEdge()];
-    const [id, place] = places[0] ?? [];
-    const node = getDocument().nodes.find((one) => one.id === id);
-    // Nodes that were drawn apart keep the places that the user has seen.
-    const pushed = getNodes()
-      .filter((one) => one.position.y !== getDocument().places.get(one.id)?.y)
-      .filter((one) => !latest.current.has(one.id))
-      .map((one) => [one.id, one.position] as const);
-    if (edge && node && place) insertNode(backend, node, place, edge);
-    else moveTo(places, pushed);
-    show(NO_PLACES);
-  }, [backend, getNodes, show]);
-  return { dragged, follow, aim, finish };
+/** A card with lines is only moved: in a dense DAG it is always over some line. */
+function onDrag(_event: unknown, { id, position, data }: FlowNode, all: readonly FlowNode[]): void {
+  const { scene, routes } = sceneStore.getState();
+  const { sketch } = scene.input;
+  if (all.length > 1 || id === START || !isAlone(sketch, id)) return;
+  // A line from the start is no edge, and the cards that hang there are only being arranged.
+  const others = sketch.drawing.lines.filter(({ edges }) => edges.length > 0);
+  const theirs = new Map(others.map(({ key }) => [key, routes.get(key) ?? []]));
+  markDropLine(wireThrough({ ...data.placed, ...position }, theirs));
+}
+
+function endDrag(backend: Backend): void {
+  const [{ scene, dragged }, { dropLine }] = [sceneStore.getState(), interactionStore.getState()];
+  const [[id, place] = []] = dragged;
+  const card = scene.byId.get(id ?? '')?.card;
+  if (dropLine !== undefined && card && place) insertCard(backend, card, dropLine, place);
+  else moveTo(scene, dragged);
+  markDropLine(undefined);
+  showDragged(new Map());
 }
 
 /** A run brings only the open DAG, and would pass over the drafts of its sub-DAGs unnoticed. */
@@ -109,71 +101,79 @@ const subDagDrafts = (document: DagDocument) =>
 
 const useFlowProblems = deferredModule(() => import('./flow-problems.ts'));
 
-export function useCanvasFlow() {
+function useFindings({ input: { sketch } }: Scene) {
+  const { document, callees } = sketch;
   const problemsOf = useFlowProblems()?.flowProblemsOf;
   const published = useOpenDocument(({ saved }) => saved?.document);
-  const callees = useCallees();
-  const findProblems = useMemo(
-    () => problemsOf && ((drawn: DagDocument) => problemsOf(drawn, callees, published)),
-    [problemsOf, callees, published],
-  );
-  const [model] = useState(createFlowModel);
-  const { dragged, follow, aim, finish } = useDraggedPlaces();
-  const document = useDocument();
-  const selection = useStore(selectionStore);
   const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
   const problems = useFunctions((state) => state.problems);
-
-  const functionProblems = useMemo(
-    () =>
-      new Map([
-        ...[...problems].map(([name, problem]) => [name, problem.detail] as const),
-        ...subDagDrafts(document),
-      ]),
-    [problems, document],
-  );
-  const tabStop = selection.selectedNode ?? document.nodes[0]?.id;
+  const faults = useFaults();
   const flow = useMemo(
-    () =>
-      model({
-        document,
-        callees,
-        hasDags,
-        selectedNodes: selection.nodes,
-        selectedEdges: selection.edges,
-        dragged,
-        tabStop,
-        functionProblems,
-        findProblems,
+    () => problemsOf?.(document, callees, published),
+    [problemsOf, document, callees, published],
+  );
+  return useMemo(() => {
+    const ofFunctions = [...problems].map(([name, { detail }]) => [name, detail] as const);
+    return {
+      ...{ hasDags, flow, ofCallees: new Map([...ofFunctions, ...subDagDrafts(document)]) },
+      faults: new Map(
+        faults
+          // An outcome has its own colour, and a grey card too.
+          .filter(({ kind }) => kind !== 'outcome' && kind !== 'grey')
+          .toReversed()
+          .map(({ card, kind, headline }) => [
+            card,
+            (kind === 'empty' ? headline[1] : headline.join(' ')).replaceAll('`', ''),
+          ]),
+      ),
+    };
+  }, [hasDags, flow, problems, document, faults]);
+}
+
+export function useCanvasFlow() {
+  const backend = useBackend();
+  const [sketch, start] = [useSketch(), useStartRows()];
+  const hasRun = useRun(({ nodes }) => nodes.size > 0);
+  const scene = useMemo(() => sceneOf({ sketch, start, hasRun }), [sketch, start, hasRun]);
+  const findings = useFindings(scene);
+  const data = useMemo(() => cardDataOf(scene, findings), [scene, findings]);
+  const missing = useMemo(() => missingLinesOf(scene, findings.flow?.marks), [scene, findings]);
+  const { lines } = sketch.drawing;
+  const routes = useRoutes(
+    useMemo(
+      () => ({
+        boxes: obstaclesOf(scene),
+        wires: [...lines, ...missing].flatMap((line) => wireOf(scene, line) ?? []),
       }),
-    [
-      model,
-      document,
-      callees,
-      hasDags,
-      selection,
-      dragged,
-      tabStop,
-      functionProblems,
-      findProblems,
-    ],
+      [scene, lines, missing],
+    ),
   );
+  useLayoutEffect(() => sceneStore.setState({ scene, routes }), [scene, routes]);
+  useLayoutEffect(() => () => sceneStore.setState(sceneStore.getInitialState()), []);
 
-  const onNodesChange = useCallback(
-    (changes: NodeChangeset<FlowNode>) => {
-      applySelection(changes);
-      follow(changes);
-    },
-    [follow],
+  const dragged = useStore(sceneStore, (state) => state.dragged);
+  const selection = useStore(selectionStore);
+  const shown = useMemo(() => withDragged(scene, dragged), [scene, dragged]);
+  const nodes = useMemo(() => {
+    const tabStop = (shown.byId.get(selection.selectedNode ?? '') ?? shown.cards[1])?.id ?? START;
+    return shown.cards.flatMap((placed) => {
+      const own = data.get(placed.id);
+      return own
+        ? flowNodeOf(shown, placed, own, selection.nodes.has(placed.id), placed.id === tabStop)
+        : [];
+    });
+  }, [shown, data, selection]);
+  const edges = useMemo(
+    () =>
+      lines.flatMap((line) => {
+        const wire = wireOf(shown, line);
+        const route = wire && routeOf(wire, routes.get(line.key));
+        return wire && route
+          ? flowEdgeOf(shown, { line, wire, route }, findings.flow, selection.edges.has(line.key))
+          : [];
+      }),
+    [shown, lines, routes, findings, selection.edges],
   );
-
-  return {
-    ...flow,
-    isDragging: dragged.size > 0,
-    onNodesChange,
-    onEdgesChange: applyEdgeSelection,
-    onDrag: aim,
-    onDragStop: finish,
-    onSelectionDragStop: finish,
-  };
+  const onDragStop = () => endDrag(backend);
+  return { scene, nodes, edges, missing, onNodesChange, onEdgesChange, onDrag, onDragStop };
 }

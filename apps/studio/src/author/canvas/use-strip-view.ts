@@ -6,13 +6,12 @@
 import type { NodeId } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
-import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { canvasElement, isViewFitted, keepFitted, refitWithRoom } from './viewport.ts';
 
 /** The lowest zoom at which nodes show all their details. */
 const STRIP_ZOOM = 0.72;
-/** The run's band covers so many pixels at the top. */
-const BAND = 52;
+/** Pixels left free at the top. */
+const BAND = 12;
 const MARGIN = 24;
 
 export function useStripView(node: NodeId | undefined): void {
@@ -35,7 +34,7 @@ export function useStripView(node: NodeId | undefined): void {
     const zoom = STRIP_ZOOM;
     const all = flow.getNodesBounds(flow.getNodes());
     const spare = width - all.width * zoom;
-    const centred = width / 2 - (shown.position.x + NODE_WIDTH / 2) * zoom;
+    const centred = width / 2 - (shown.position.x + (shown.measured?.width ?? 0) / 2) * zoom;
     const atLeft = MARGIN - all.x * zoom;
     const atRight = atLeft + spare - 2 * MARGIN;
     const x =

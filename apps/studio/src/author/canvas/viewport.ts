@@ -1,22 +1,26 @@
 /**
  * The canvas viewport: fitting nodes into view, revealing a node, and the level of detail at each zoom.
  */
-import type { NodeId, NodePlace, Note } from '@stormglass/core';
-import { getViewportForBounds, type Rect, useReactFlow, type Viewport } from '@xyflow/react';
-import { type RefObject, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import type { NodeId, NodePlace } from '@stormglass/core';
+import { type Rect, useReactFlow, type Viewport } from '@xyflow/react';
+import {
+  type RefObject,
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useState,
+} from 'react';
 import { createStore, useStore } from 'zustand';
 import { motionMs } from '../../base/design/motion.ts';
-import { getDocument } from '../../base/document/document-store.ts';
-import { useFunctions } from '../../base/document/function-store.ts';
-import type { FlowEdge, FlowNode } from './flow-model.ts';
-import { INPUT_ROOM, inputCornerOf } from './input-geometry.ts';
+import { selectionStore } from '../../base/document/selection-store.ts';
 import { clearRefusal } from './interaction-store.ts';
-import { NODE_WIDTH, nodeHeight } from '../../base/graph/node-geometry.ts';
 import { noteBoxOf } from './note-geometry.ts';
-import { clearPlace, nextPlace } from './placement.ts';
+import type { Scene } from './scene.ts';
+import { getScene, sceneStore } from './scene-store.ts';
 
-/** Leaves room for the run's headline above and the zoom controls below. */
-const PADDING = { top: '60px', bottom: '64px', x: '28px' } as const;
+/** Pixels left free around the cards. The lower margin has room for a plus and the zoom's controls. */
+const MARGIN = { x: 24, top: 20, bottom: 56 };
 export const MIN_ZOOM = 0.1;
 
 interface Size {
@@ -24,63 +28,40 @@ interface Size {
   readonly height: number;
 }
 
-let roomAtLeft = 0;
-let isLeftFirst = false;
-/** Below this zoom the text in that room could not be read, so the last nodes are left out of view. */
-const LEFT_ZOOM_MIN = 0.62;
-
-/**
- * Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes.
- * @param isFirst that must stay legible, even if nodes are then out of view
- */
-export function keepRoomAtLeft(width: number, isFirst: boolean): void {
-  roomAtLeft = width;
-  isLeftFirst = isFirst;
+/** The box around the cards in `only`, or around all cards and notes. */
+export function boundsOf({ cards, input }: Scene, only: ReadonlySet<NodeId> = new Set()): Rect {
+  const chosen = cards.filter(({ id }) => only.has(id));
+  const boxes =
+    chosen.length > 0 ? chosen : [...cards, ...(input.sketch.document.notes ?? []).map(noteBoxOf)];
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
+  return {
+    ...{ x, y, width: Math.max(...boxes.map((box) => box.x + box.width)) - x },
+    height: Math.max(...boxes.map((box) => box.y + box.height)) - y,
+  };
 }
 
-let hasInput = false;
-
-/** Makes a fitted view include the card *Input*. */
-export function keepRoomForInput(isShown: boolean): void {
-  hasInput = isShown;
-}
-
-let shownNotes: readonly Note[] = [];
-
-/** Makes a fitted view include the notes. Must come before `useStartViewport`. */
-export function useNotesInView(notes: readonly Note[] | undefined): void {
-  useLayoutEffect(() => {
-    shownNotes = notes ?? [];
-  }, [notes]);
-}
-
+/** Blocks begin at the top, from where they grow. */
 function fittedViewport(
-  nodes: readonly FlowNode[],
-  { width, height }: Size,
-  notes = shownNotes,
+  scene: Scene,
+  size: Size,
+  only?: ReadonlySet<NodeId>,
+  zoomMin = MIN_ZOOM,
 ): Viewport {
-  if (nodes.length === 0 || width === 0 || height === 0) return { x: 0, y: 0, zoom: 1 };
-  const boxes = [
-    ...nodes.map(({ position, data }) => ({
-      ...position,
-      height: nodeHeight(data.rows),
-    })),
-    ...notes.map(noteBoxOf),
-  ];
-  const left = Math.min(...boxes.map(({ x }) => x)) - roomAtLeft;
-  const input = inputCornerOf(
-    nodes.map(({ position }) => position),
-    notes,
-  );
-  const top = Math.min(...boxes.map(({ y }) => y), hasInput ? input.y - INPUT_ROOM : Infinity);
-  const right = Math.max(...boxes.map(({ x }) => x)) + NODE_WIDTH;
-  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
-  const bounds = { x: left, y: top, width: right - left, height: bottom - top };
-  const all = getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
-  if (!isLeftFirst || all.zoom >= LEFT_ZOOM_MIN) return all;
-  const first = nodes.find(({ position }) => position.x - roomAtLeft === left)?.position.y ?? top;
-  const zoom = LEFT_ZOOM_MIN;
-  return { x: MARGIN.x - left * zoom, y: height / 2 - first * zoom, zoom };
+  if (size.width === 0 || size.height === 0) return { x: 0, y: 0, zoom: 1 };
+  const { x, y, width, height } = boundsOf(scene, only);
+  const room = {
+    width: size.width - 2 * MARGIN.x,
+    height: size.height - MARGIN.top - MARGIN.bottom,
+  };
+  const zoom = Math.max(zoomMin, Math.min(1, room.width / width, room.height / height));
+  const free = { x: room.width - width * zoom, y: room.height - height * zoom };
+  const above =
+    scene.isStacked && (only?.size ?? 0) === 0 ? Math.min(free.y / 2, MARGIN.top) : free.y / 2;
+  return {
+    x: Math.round(MARGIN.x + Math.max(0, free.x / 2) - x * zoom),
+    y: Math.round(MARGIN.top + Math.max(0, above) - y * zoom),
+    zoom,
+  };
 }
 
 /** While `isFitted`, the view is refitted on every resize. Panning, zooming or dragging ends that. */
@@ -99,7 +80,7 @@ export type Detail = 'near' | 'far' | 'farther' | 'farthest';
 /** Far out, a node is a block in the colour of its outcome. */
 export const isBlock = (detail: Detail): boolean => detail.startsWith('farthe');
 
-/** Below this zoom, a node leaves out its lesser words. */
+/** Below this zoom, a card leaves out the example and its lesser words. */
 const FAR_ZOOM = 0.7;
 /** Below this zoom, a node has no value. */
 const FARTHER_ZOOM = 0.4;
@@ -114,13 +95,19 @@ function detailAt(zoom: number): Detail {
 
 /** `--zoom` is quantised, so that a zoom gesture does not lay out every node on every frame. */
 const STEPS = 50;
-/** Below this zoom a long name needs the room of the ports. */
-const CRAMPED_ZOOM = 0.56;
+/** Below this zoom a sentence has no chips, and a name needs the room of the ports. */
+const CRAMPED_ZOOM = 0.54;
 /** Below this zoom a legible name no longer fits into its node, and is left out. */
 const PRINT_ZOOM_MIN = 0.2;
 
 const printZoomOf = (zoom: number): number =>
   Math.floor(Math.min(1, Math.max(PRINT_ZOOM_MIN, zoom)) * STEPS) / STEPS;
+
+/** The least size of type in canvas pixels, in whole ones so that few steps of a zoom change it. */
+export const leastPrintAt = (zoom: number): number => Math.ceil(12 / printZoomOf(zoom));
+
+export const isCramped = (zoom: number): boolean => zoom < CRAMPED_ZOOM;
+export const isFar = (zoom: number): boolean => zoom < FAR_ZOOM;
 
 /** The size of a node's value in canvas pixels, as the style sheets compute it from `--zoom`. */
 export const printAt = (zoom: number): number =>
@@ -135,67 +122,49 @@ function setPrintZoom(element: HTMLElement | null, zoom: number): void {
 }
 
 const MOVE_MS = 160;
+/** A lower canvas is the strip above a workbench, which has a view of its own. */
+const STRIP_HEIGHT = 240;
 
 export const canvasElement = (): Element | null => document.querySelector('[data-canvas]');
 
-/** Returns a function that fits the nodes in `only` into view, or all nodes if there are none in it. */
+/** Returns a function that fits the cards in `only` into view, or all of them if it has none. */
 export function useFit(): (only?: ReadonlySet<NodeId>) => void {
-  const { getNodes, setViewport } = useReactFlow<FlowNode, FlowEdge>();
+  const { setViewport } = useReactFlow();
   return useCallback(
     (only: ReadonlySet<NodeId> = new Set()) => {
       const canvas = canvasElement()?.getBoundingClientRect();
       if (canvas === undefined) return;
-      const nodes = getNodes().filter(({ id }) => only.size === 0 || only.has(id));
-      const viewport = fittedViewport(nodes, canvas, only.size === 0 ? shownNotes : []);
-      void setViewport(viewport, { duration: motionMs(MOVE_MS) });
+      void setViewport(fittedViewport(getScene(), canvas, only), { duration: motionMs(MOVE_MS) });
       keepFitted(only.size === 0);
     },
-    [getNodes, setViewport],
+    [setViewport],
   );
 }
 
-/**
- * The initial viewport; `undefined` until the canvas is measured. An empty canvas does not auto-fit, so
- * that its first node stays where it is dropped.
- */
+/** The initial viewport; `undefined` until the canvas is measured. */
 export function useStartViewport(
   region: RefObject<HTMLElement | null>,
-  nodes: readonly FlowNode[],
+  scene: Scene,
 ): Viewport | undefined {
   const [viewport, setViewport] = useState<Viewport>();
-  useLayoutEffect(() => {
+  const begin = useEffectEvent(() => {
     const { current } = region;
     if (current === null) return;
-    keepFitted(nodes.length > 0);
-    setViewport(fittedViewport(nodes, current.getBoundingClientRect()));
-    // eslint-disable-next-line react/exhaustive-deps
-  }, []);
+    keepFitted(true);
+    setViewport(fittedViewport(scene, current.getBoundingClientRect()));
+  });
+  useLayoutEffect(() => begin(), []);
   return viewport;
 }
 
-/** Fits again once the functions have loaded, because node heights depend on their parameters. */
-export function useFitWhenKnown(): void {
-  const isKnown = useFunctions((state) => state.functions !== undefined);
-  const { getNodes } = useReactFlow<FlowNode, FlowEdge>();
-  const fit = useFit();
-  const [wasKnown] = useState(isKnown);
-  useEffect(() => {
-    if (isKnown && !wasKnown && fittedStore.getState().isFitted && getNodes().length > 0) fit();
-  }, [isKnown, wasKnown, fit, getNodes]);
-}
-
-/** Whether the view leaves out a node that a fitted view would show with its value. */
-export function isCutOff(
-  nodes: readonly FlowNode[],
-  { x, y, zoom }: Viewport,
-  size: Size,
-): boolean {
-  const isOutside = ({ position, data }: FlowNode): boolean => {
-    const [left, top] = [x + position.x * zoom, y + position.y * zoom];
-    const [right, bottom] = [left + NODE_WIDTH * zoom, top + nodeHeight(data.rows) * zoom];
+/** Whether the view leaves out a card that a fitted view would show with its value. */
+export function isCutOff(scene: Scene, { x, y, zoom }: Viewport, size: Size): boolean {
+  const isOutside = (card: Rect): boolean => {
+    const [left, top] = [x + card.x * zoom, y + card.y * zoom];
+    const [right, bottom] = [left + card.width * zoom, top + card.height * zoom];
     return left < 0 || top < 0 || right > size.width || bottom > size.height;
   };
-  return nodes.some(isOutside) && fittedViewport(nodes, size).zoom >= FARTHER_ZOOM;
+  return scene.cards.some(isOutside) && fittedViewport(scene, size).zoom >= FARTHER_ZOOM;
 }
 
 let isRoomReturning = false;
@@ -206,37 +175,6 @@ export function refitWithRoom(): void {
 }
 
 /**
- * On resize, refits a fitted view. Any other view keeps its position on the screen, even if a panel opens.
- */
-export function useSteadyView(region: RefObject<HTMLElement | null>): void {
-  const { getNodes, getViewport, setViewport } = useReactFlow<FlowNode, FlowEdge>();
-  useEffect(() => {
-    const { current } = region;
-    if (current === null) return undefined;
-    let corner = current.getBoundingClientRect();
-    const observer = new ResizeObserver(() => {
-      const now = current.getBoundingClientRect();
-      const [dx, dy] = [now.left - corner.left, now.top - corner.top];
-      corner = now;
-      if (isRoomReturning && isCutOff(getNodes(), getViewport(), now)) keepFitted(true);
-      isRoomReturning = false;
-      if (fittedStore.getState().isFitted) {
-        void setViewport(fittedViewport(getNodes(), now));
-      } else if (dx !== 0 || dy !== 0) {
-        clearRefusal();
-        const { x, y, zoom } = getViewport();
-        void setViewport({ x: x - dx, y: y - dy, zoom });
-      }
-    });
-    observer.observe(current);
-    return () => observer.disconnect();
-  }, [region, getNodes, getViewport, setViewport]);
-}
-
-/** Pixels left free around a revealed node. The top margin clears the run's headline. */
-const MARGIN = { x: 24, top: 64, bottom: 72 };
-
-/**
  * The shift that brings `start`..`end` inside `from`..`to`. If the span is too long, its start stays
  * visible.
  */
@@ -245,50 +183,87 @@ function shiftInto(start: number, end: number, from: number, to: number): number
   return end > to ? Math.max(to - end, from - start) : 0;
 }
 
-/** Moves the view, at the same zoom, as little as it takes to have a node or a box in it. */
+function revealing({ x, y, zoom }: Viewport, box: Rect | undefined, size: Size): Viewport {
+  if (box === undefined) return { x, y, zoom };
+  const [left, top] = [x + box.x * zoom, y + box.y * zoom];
+  const dx = shiftInto(left, left + box.width * zoom, MARGIN.x - 1, size.width - MARGIN.x + 1);
+  const dy = shiftInto(
+    top,
+    top + box.height * zoom,
+    MARGIN.top - 1,
+    size.height - MARGIN.bottom + 1,
+  );
+  return { x: x + dx, y: y + dy, zoom };
+}
+
+/** While a card is worked on, a fitted view shrinks no further than this, among blocks and among functions. */
+const WORKING_ZOOM = { stacked: 0.8, row: 0.56 };
+
+/**
+ * Refits a fitted view when the canvas or the drawing changes its size. Any other view keeps its position on
+ * the screen, even if a panel opens. Either way the selected card stays in view.
+ */
+export function useSteadyView(
+  region: RefObject<HTMLElement | null>,
+  scene: Scene,
+  isReady: boolean,
+): void {
+  const { getViewport, setViewport } = useReactFlow();
+  const settle = useEffectEvent((view: Viewport, size: Size) => {
+    const now = getScene();
+    const selected = now.byId.get(selectionStore.getState().selectedNode ?? '');
+    const least = selected ? WORKING_ZOOM[now.isStacked ? 'stacked' : 'row'] : MIN_ZOOM;
+    const fitted = isViewFitted() ? fittedViewport(now, size, undefined, least) : view;
+    const isHeld = sceneStore.getState().dragged.size > 0 || size.height < STRIP_HEIGHT;
+    void setViewport(revealing(fitted, isHeld ? undefined : selected, size));
+  });
+  useEffect(() => {
+    const { current } = region;
+    if (current === null) return undefined;
+    let corner = current.getBoundingClientRect();
+    const observer = new ResizeObserver(() => {
+      const now = current.getBoundingClientRect();
+      const [dx, dy] = [now.left - corner.left, now.top - corner.top];
+      const hasShrunk = now.width < corner.width;
+      corner = now;
+      if (isRoomReturning && isCutOff(getScene(), getViewport(), now)) keepFitted(true);
+      isRoomReturning = false;
+      if (!isViewFitted() && !hasShrunk && dx === 0 && dy === 0) return;
+      const { x, y, zoom } = getViewport();
+      clearRefusal();
+      settle({ x: x - dx, y: y - dy, zoom }, now);
+    });
+    observer.observe(current);
+    return () => observer.disconnect();
+  }, [region, getViewport]);
+  const bounds = JSON.stringify(boundsOf(scene));
+  useLayoutEffect(() => {
+    const size = region.current?.getBoundingClientRect();
+    if (size !== undefined && isReady && isViewFitted()) settle(getViewport(), size);
+  }, [bounds, isReady, region, getViewport]);
+}
+
+/** Moves the view, at the same zoom, as little as it takes to have a card or a box in it. */
 export function useReveal(): (target: NodeId | Rect) => void {
-  const { getViewport, setViewport, getNode, getNodesBounds } = useReactFlow();
+  const { getViewport, setViewport } = useReactFlow();
   return useCallback(
     (target) => {
       const canvas = canvasElement()?.getBoundingClientRect();
-      if (canvas === undefined || (typeof target === 'string' && !getNode(target))) return;
-      const box = typeof target === 'string' ? getNodesBounds([target]) : target;
-      const { x, y, zoom } = getViewport();
-      const [left, top] = [x + box.x * zoom, y + box.y * zoom];
-      const dx = shiftInto(left, left + box.width * zoom, MARGIN.x, canvas.width - MARGIN.x);
-      const dy = shiftInto(top, top + box.height * zoom, MARGIN.top, canvas.height - MARGIN.bottom);
-      if (dx === 0 && dy === 0) return;
-      keepFitted(false);
-      void setViewport({ x: x + dx, y: y + dy, zoom }, { duration: motionMs(MOVE_MS) });
+      if (canvas === undefined) return;
+      const box = typeof target === 'string' ? getScene().byId.get(target) : target;
+      const [before, after] = [getViewport(), revealing(getViewport(), box, canvas)];
+      if (Math.hypot(after.x - before.x, after.y - before.y) < 2) return;
+      if (typeof target !== 'string') keepFitted(false);
+      void setViewport(after, { duration: motionMs(MOVE_MS) });
     },
-    [getViewport, setViewport, getNode, getNodesBounds],
+    [getViewport, setViewport],
   );
 }
 
-export interface PlaceInView {
-  /** A free place near the upper middle of the view, and the anchor for the quick-add list. */
-  readonly middle: () => { readonly place: NodePlace; readonly anchor: NodePlace };
-  /** Right of all nodes, or the middle of an empty canvas. */
-  readonly next: () => NodePlace;
-}
-
-export function usePlaceInView(): PlaceInView {
-  const { screenToFlowPosition } = useReactFlow();
-  return useMemo(() => {
-    const middle = () => {
-      const bounds = canvasElement()?.getBoundingClientRect() ?? new DOMRect(0, 0, 800, 600);
-      const x = bounds.width / 2;
-      const y = bounds.height / 3;
-      const point = screenToFlowPosition({ x: bounds.left + x, y: bounds.top + y });
-      return {
-        place: clearPlace(getDocument(), { x: point.x - NODE_WIDTH / 2, y: point.y }),
-        anchor: { x: x - 140, y: y - 20 },
-      };
-    };
-    const next = () =>
-      getDocument().nodes.length === 0 ? middle().place : nextPlace(getDocument());
-    return { middle, next };
-  }, [screenToFlowPosition]);
+/** Where a list opens that no pointer has asked for, from the corner of the canvas region. */
+export function middleAnchor(): NodePlace {
+  const { width, height } = canvasElement()?.getBoundingClientRect() ?? { width: 800, height: 600 };
+  return { x: width / 2 - 160, y: height / 3 - 20 };
 }
 
 /** Stops auto-fitting when the user pans or zooms. Programmatic moves have no event. */

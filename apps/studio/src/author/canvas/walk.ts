@@ -1,59 +1,39 @@
-/**
- * Walking the graph with the arrow keys: along edges, not along pixels, where there are edges.
- */
-import type { NodeId } from '@stormglass/core';
-import type { DagDocument } from '../../base/document/document.ts';
+/** Walking the drawing with the arrow keys: right and left along lines, up and down in a column. Pure. */
+import { START } from '../../base/blocks/drawing.ts';
+import { INDENT } from '../../base/graph/node-geometry.ts';
+import type { Placed, Scene } from './scene.ts';
 
 export type WalkDirection = 'downstream' | 'upstream' | 'above' | 'below';
 
-const byHeight = (document: DagDocument, ids: readonly NodeId[]): readonly NodeId[] =>
-  ids.toSorted((a, b) => (document.places.get(a)?.y ?? 0) - (document.places.get(b)?.y ?? 0));
+const byHeight = (cards: readonly Placed[]): Placed[] => cards.toSorted((a, b) => a.y - b.y);
 
-/** Nodes at about the same distance from the left: what "up" and "down" go through. */
-function column(document: DagDocument, node: NodeId): readonly NodeId[] {
-  const x = document.places.get(node)?.x ?? 0;
-  const near = document.nodes
-    .map(({ id }) => id)
-    .filter((id) => Math.abs((document.places.get(id)?.x ?? 0) - x) < 120);
-  return byHeight(document, near);
+/** The nearest card on one side, for moving to or from a card that has no lines of its own. */
+function beside({ cards, input }: Scene, here: Placed, side: 1 | -1): Placed | undefined {
+  const isAlone = ({ id }: Placed) =>
+    input.sketch.drawing.lines.every(
+      ({ from, to, edges }) => edges.length === 0 || (from !== id && to !== id),
+    );
+  const away = ({ x, y }: Placed) => Math.hypot(x - here.x, y - here.y);
+  return cards
+    .filter(
+      (one) => one.id !== START && (one.x - here.x) * side > 0 && (isAlone(here) || isAlone(one)),
+    )
+    .toSorted((a, b) => away(a) - away(b))[0];
 }
 
-const isAlone = (document: DagDocument, node: NodeId): boolean =>
-  document.edges.every(({ from, to }) => from !== node && to !== node);
-
-/** The nearest node on one side, for moving to or from a node that has no edges. */
-function beside(document: DagDocument, node: NodeId, side: 1 | -1): NodeId | undefined {
-  const here = document.places.get(node) ?? { x: 0, y: 0 };
-  const distances = document.nodes.flatMap(({ id }) => {
-    const place = document.places.get(id) ?? { x: 0, y: 0 };
-    const isThere = (place.x - here.x) * side > 0;
-    const isAbout = isAlone(document, node) || isAlone(document, id);
-    return isThere && isAbout ? [{ id, to: Math.hypot(place.x - here.x, place.y - here.y) }] : [];
-  });
-  return distances.toSorted((a, b) => a.to - b.to)[0]?.id;
-}
-
-/** The node to go to, or `undefined` when there is none that way. */
-export function walk(
-  document: DagDocument,
-  node: NodeId,
-  direction: WalkDirection,
-): NodeId | undefined {
-  switch (direction) {
-    case 'downstream': {
-      const next = document.edges.filter((edge) => edge.from === node).map((edge) => edge.to);
-      return byHeight(document, next)[0] ?? beside(document, node, 1);
-    }
-    case 'upstream': {
-      const before = document.edges.filter((edge) => edge.to === node).map((edge) => edge.from);
-      return byHeight(document, before)[0] ?? beside(document, node, -1);
-    }
-    case 'above':
-    case 'below': {
-      const siblings = column(document, node);
-      const step = direction === 'above' ? -1 : 1;
-      const index = siblings.indexOf(node) + step;
-      return index < 0 ? undefined : siblings[index];
-    }
+/** The card to go to, or `undefined` when there is none that way. */
+export function walk(scene: Scene, id: string, direction: WalkDirection): string | undefined {
+  const here = scene.byId.get(id);
+  if (here === undefined) return undefined;
+  if (direction === 'above' || direction === 'below') {
+    const reach = scene.isStacked ? 2 * INDENT : INDENT;
+    const column = byHeight(scene.cards.filter(({ x }) => Math.abs(x - here.x) <= reach + 16));
+    return column[column.indexOf(here) + (direction === 'above' ? -1 : 1)]?.id;
   }
+  const [own, other] =
+    direction === 'downstream' ? (['from', 'to'] as const) : (['to', 'from'] as const);
+  const lines = scene.input.sketch.drawing.lines.filter((line) => line[own] === (here.box ?? id));
+  const [next] = byHeight(lines.flatMap((line) => scene.byId.get(line[other]) ?? []));
+  const near = beside(scene, here, direction === 'downstream' ? 1 : -1);
+  return (next === undefined || next.id === START ? (near ?? next) : next)?.id;
 }

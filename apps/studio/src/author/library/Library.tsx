@@ -1,7 +1,7 @@
 /** The blocks and the functions: found by typing, and dragged or clicked onto the canvas. */
 import type { FunctionSummary } from '@stormglass/contract';
 import { PanelLeftClose, Search } from 'lucide-react';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useDocument } from '../../base/document/document-store.ts';
@@ -9,11 +9,9 @@ import { loadFunctions, useFunctions } from '../../base/document/function-store.
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
-import { Field } from '../../base/ui/Field.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { blockOf, isCodeBlock } from '../../base/picture/block-look.ts';
-import { type Block, BLOCKS, isTrigger, matchBlocks } from './blocks.ts';
+import { BLOCKS, matchBlocks } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
 import { foldFunctions, matchFunctions } from './match-functions.ts';
@@ -52,12 +50,7 @@ function FunctionList({ text }: { readonly text: string }) {
       </Notice>
     );
   }
-  if (functions.length === 0)
-    return (
-      <p className={styles['quiet']}>
-        A function is a few lines of JavaScript, TypeScript or Python. Its parameters become ports.
-      </p>
-    );
+  if (functions.length === 0) return null;
   const found = matchFunctions(functions, text);
   if (found.length === 0)
     return (
@@ -90,72 +83,54 @@ function FunctionList({ text }: { readonly text: string }) {
   );
 }
 
-function BlockList({
-  title,
-  blocks,
-}: {
-  readonly title: string;
-  readonly blocks: readonly Block[];
-}) {
-  if (blocks.length === 0) return null;
-  return (
-    <>
-      <h2 className={styles['title']}>{title}</h2>
-      <ul aria-label={title}>
-        {blocks.map((block) => (
-          <BlockItem key={block.id} block={block} onPress={() => pickEntry({ block: block.id })} />
-        ))}
-      </ul>
-    </>
-  );
-}
-
-/** Stands below the list while the DAG has a block without code, if the window is high enough. */
-function BlockTip() {
-  if (useDocument().nodes.every((node) => blockOf(node) === undefined)) return null;
-  return (
-    <p className={styles['tip']}>
-      <strong>A block is a function.</strong>
-      Enter opens its code.
-      <code>
-        {'(key, cloud) =>\n  '}
-        <b>cloud.get</b>(key)
-      </code>
-    </p>
-  );
-}
-
 export function Library({ onHide }: { readonly onHide: () => void }) {
   const [text, setText] = useState('');
   const [isCreating, setCreating] = useState(false);
   const blocks = matchBlocks(text).filter(({ id }) => id !== 'new');
+  const groups = Map.groupBy([...blocks, BLOCKS.new], ({ group }) => group);
   return (
     <nav className={styles['library']} aria-label="Library" data-region>
       <div className={styles['head']}>
-        <Field
-          label="Search the library"
-          isLabelHidden
-          placeholder="Add a node"
-          icon={<Search size={16} aria-hidden />}
-          value={text}
-          onChange={setText}
-          data-testid="library-search"
-        />
-        <IconButton label="Hide the library" onPress={onHide}>
-          <PanelLeftClose size={16} aria-hidden />
-        </IconButton>
+        <label className={styles['search']}>
+          <Search size={16} aria-hidden />
+          <input
+            aria-label="Search the library"
+            placeholder="Add a node"
+            spellCheck={false}
+            value={text}
+            onChange={(event) => setText(event.target.value)}
+            onKeyDown={({ key }) => {
+              if (key !== 'Enter' || text.trim() === '' || blocks[0] === undefined) return;
+              pickEntry({ block: blocks[0].id });
+              setText('');
+            }}
+            data-testid="library-search"
+          />
+          {text === '' && <kbd aria-hidden>N</kbd>}
+        </label>
+        <span className={styles['hide']}>
+          <IconButton label="Hide the library" onPress={onHide}>
+            <PanelLeftClose size={16} aria-hidden />
+          </IconButton>
+        </span>
       </div>
       <div className={styles['list']}>
-        <BlockList title="Without code" blocks={blocks.filter(({ id }) => isCodeBlock(id))} />
-        <BlockList
-          title="Flow"
-          blocks={blocks.filter(({ id }) => !isCodeBlock(id) && !isTrigger(id))}
-        />
-        <BlockList title="Triggers" blocks={blocks.filter(({ id }) => isTrigger(id))} />
-        <h2 className={styles['title']}>Functions</h2>
-        <ul>
-          <BlockItem block={BLOCKS.new} onPress={() => setCreating(true)} />
-        </ul>
+        {[...groups].map(([title, own]) => (
+          <Fragment key={title}>
+            <h2 className={styles['title']}>{title}</h2>
+            <ul aria-label={title}>
+              {own.map((block) => (
+                <BlockItem
+                  key={block.id}
+                  block={block}
+                  onPress={() =>
+                    block.id === 'new' ? setCreating(true) : pickEntry({ block: block.id })
+                  }
+                />
+              ))}
+            </ul>
+          </Fragment>
+        ))}
         {isCreating && (
           <NewFunction
             onDone={(name) => {
@@ -168,7 +143,6 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
         )}
         <FunctionList text={text} />
       </div>
-      <BlockTip />
     </nav>
   );
 }

@@ -1,5 +1,5 @@
 /** The rows of the library. Each is one control, which can also be dragged to the canvas. */
-import { Code, Database, Plus } from 'lucide-react';
+import { Database, Plus } from 'lucide-react';
 import { type ComponentProps, memo } from 'react';
 import { useStore } from 'zustand';
 import { useFunctions } from '../../base/document/function-store.ts';
@@ -8,6 +8,10 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import type { Block } from './blocks.ts';
 import { dragProps, type LibraryEntry, pickEntry } from './library-store.ts';
 import styles from './Library.module.css';
+import { LOOKS } from '../../base/blocks/looks.ts';
+import { BlockIcon } from '../../base/blocks/Sentence.tsx';
+
+const WITH_KEYS = { ...LOOKS.function, icon: Database };
 
 interface RowProps extends ComponentProps<'div'> {
   readonly entry: LibraryEntry;
@@ -40,7 +44,7 @@ export function BlockItem({
   readonly block: Block;
   readonly onPress: () => void;
 }) {
-  const { id, title, hint, icon: Icon } = block;
+  const { id, title, hint } = block;
   return (
     <li className={styles['item']} data-kind={id}>
       <Row
@@ -49,9 +53,7 @@ export function BlockItem({
         title={hint || undefined}
         data-testid={id === 'new' ? 'new-function' : `block-${id}`}
       >
-        <span className={styles['tile']}>
-          <Icon size={15} aria-hidden />
-        </span>
+        <BlockIcon look={block} />
         {title}
       </Row>
     </li>
@@ -78,17 +80,14 @@ function FunctionItemView({ name, ports }: { readonly name: string; readonly por
         aria-description="Opens the code"
         data-testid={`library-item-${name}`}
       >
-        <span className={styles['tile']}>
-          {usesCloud ? (
-            <Database size={15} aria-label="Uses keys of the store" />
-          ) : (
-            <Code size={15} aria-hidden />
-          )}
-        </span>
+        <BlockIcon look={usesCloud ? WITH_KEYS : LOOKS.function} />
         <span className={`${styles['name']} ellipsis`} title={`${name}(${ports})`}>
           {name}
         </span>
-        <span className="visually-hidden">{ports}</span>
+        <span className="visually-hidden">
+          {ports}
+          {usesCloud && ', uses keys of the store'}
+        </span>
         {state !== undefined && (
           <span className={styles['state']} data-problem={hasProblem}>
             {state}

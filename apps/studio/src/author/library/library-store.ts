@@ -1,12 +1,19 @@
 /** The entry that is on its way from the library to the canvas, by a drag or by a click. */
-import type { FunctionName } from '@stormglass/core';
+import type { DagName, FunctionName } from '@stormglass/core';
 import type { DragEvent } from 'react';
 import { createStore } from 'zustand';
 import type { BlockId } from './blocks.ts';
 
-export type LibraryEntry =
-  | { readonly block: BlockId; readonly function?: undefined }
-  | { readonly function: FunctionName; readonly isNew?: boolean; readonly block?: undefined };
+/** It has one of `block`, `function` and `dag`. */
+export interface LibraryEntry {
+  readonly block?: BlockId;
+  /** The command that an HTTP request begins with. */
+  readonly curl?: string | undefined;
+  readonly function?: FunctionName;
+  /** The function has just been made, so its code opens. */
+  readonly isNew?: boolean;
+  readonly dag?: DagName;
+}
 
 interface LibraryState {
   /** A browser shows the data of a drag only at its end, but the canvas needs it on the way. */
@@ -28,7 +35,7 @@ export const DRAG_TYPE = 'application/x-stormglass-library';
 export const dragProps = (dragged: LibraryEntry) => ({
   draggable: true,
   onDragStart({ dataTransfer, currentTarget }: DragEvent<HTMLElement>) {
-    dataTransfer.setData(DRAG_TYPE, dragged.block ?? dragged.function);
+    dataTransfer.setData(DRAG_TYPE, dragged.block ?? dragged.function ?? '');
     dataTransfer.effectAllowed = 'copy';
     dataTransfer.setDragImage(currentTarget.firstElementChild ?? currentTarget, 0, 0);
     libraryStore.setState({ dragged });

@@ -5,7 +5,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { type Chip, chipId, isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { showNote } from '../canvas/interaction-store.ts';
-import { APPROVAL } from '../canvas/new-node.ts';
+import { APPROVAL } from '../library/blocks.ts';
 import { edit } from '../drawing/actions.ts';
 import { addCommands } from '../drawing/card-edits.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';

@@ -1,6 +1,7 @@
 /** Draws a block's sentence. Its sizes are in em, so it takes the type of its place. */
 import { KeyRound, Lock } from 'lucide-react';
-import { chipId } from '../document/form-values.ts';
+import type { ComponentProps } from 'react';
+import { type Chip, chipId } from '../document/form-values.ts';
 import { filledText, type Part, partsText } from './parts.ts';
 import type { Row } from './ports.ts';
 import type { Look } from './looks.ts';
@@ -14,7 +15,9 @@ export function BlockIcon({ look: { icon: Icon, tone } }: { readonly look: Look 
   );
 }
 
-function PartView({ part }: { readonly part: Part }) {
+type ChipProps = ((chip: Chip) => ComponentProps<'span'>) | undefined;
+
+function PartView({ part, chipProps }: { readonly part: Part; readonly chipProps: ChipProps }) {
   const { kind, text } = part;
   if (kind === 'words') return text;
   if (kind === 'verb') return <b>{text}</b>;
@@ -41,6 +44,7 @@ function PartView({ part }: { readonly part: Part }) {
       data-kind={got === 'missing' ? 'missing' : (look?.tone ?? 'code')}
       data-chip={part.chip && chipId(part.chip)}
       title={source === undefined ? text : `${text}, from ${source}`}
+      {...(part.chip && chipProps?.(part.chip))}
     >
       {filled === undefined && Icon && <Icon aria-hidden />}
       {filled ?? text}
@@ -51,12 +55,14 @@ function PartView({ part }: { readonly part: Part }) {
 interface SentenceProps {
   readonly parts: readonly Part[];
   readonly className?: string | undefined;
+  /** Further props of each chip of a form. */
+  readonly chipProps?: ChipProps;
 }
 
-export const Sentence = ({ parts, className = '' }: SentenceProps) => (
+export const Sentence = ({ parts, className = '', chipProps }: SentenceProps) => (
   <span className={`${styles['sentence']} ${className}`} title={partsText(parts)} data-sentence>
     {parts.map((part, at) => (
-      <PartView key={at} part={part} />
+      <PartView key={at} part={part} chipProps={chipProps} />
     ))}
   </span>
 );

@@ -8,6 +8,9 @@ import { GRID, NODE_WIDTH } from './node-geometry.ts';
 interface Standing extends NodePlace {
   readonly id: NodeId;
   readonly height: number;
+  readonly width?: number;
+  /** The least room below it. */
+  readonly gap?: number;
 }
 
 /** Leaves room for the tag on a node's lower border. */
@@ -18,10 +21,12 @@ export function keepApart(nodes: readonly Standing[]): ReadonlyMap<NodeId, NodeP
   const moved = new Map<NodeId, NodePlace>();
   const above: Standing[] = [];
   for (const node of nodes.toSorted((a, b) => a.y - b.y)) {
-    const { id, x } = node;
+    const { id, x, width = NODE_WIDTH } = node;
     const free = above.reduce(
       (y, other) =>
-        Math.abs(other.x - x) < NODE_WIDTH ? Math.max(y, other.y + other.height + GAP) : y,
+        other.x < x + width && x < other.x + (other.width ?? NODE_WIDTH)
+          ? Math.max(y, other.y + other.height + (other.gap ?? GAP))
+          : y,
       node.y,
     );
     const y = free > node.y ? Math.ceil(free / GRID) * GRID : node.y;

@@ -23,8 +23,11 @@ interface PictureProps {
   readonly className?: string | undefined;
   readonly caches: readonly CacheCard[];
   readonly store: readonly StoreTile[];
-  /** Keeps the lower floors small, until the reader opens them. */
-  readonly floors?: 'strips' | undefined;
+  /**
+   * `strips` keeps the lower floors small, until the reader opens them. `foldable` does so in a low picture,
+   * and otherwise lets the reader fold them.
+   */
+  readonly floors?: 'strips' | 'foldable' | 'none' | undefined;
   /** It takes the height that its top floor asks for, up to two thirds of the window. */
   readonly grows?: boolean | undefined;
   /** Names the top floor, and stands below that name. */
@@ -64,14 +67,16 @@ export function Picture(props: PictureProps) {
   const { className = '', caches, store, floors, title, corner, grows, children } = props;
   const [{ width, height }, ref] = useBox();
   const [wanted, askFor] = useState(260);
-  const [isOpened, setOpened] = useState(false);
+  const [isChosen, setOpened] = useState<boolean>();
   const inset = (title ?? corner) === undefined ? 20 : 60;
   const room = useMemo(() => ({ inset, askFor }), [inset]);
   const isNarrow = width < NARROW;
   const fits = (form: keyof typeof FORMS) => height - FORMS[form].height >= wanted;
   const fitting = fits('tall') && !isNarrow ? 'tall' : fits('short') ? 'short' : 'strips';
-  const isFolded = (floors ?? fitting) === 'strips';
-  const opened = height > 2 * FORMS.tall.height && !isNarrow ? 'tall' : 'short';
+  const isFolded = floors !== undefined || fitting === 'strips';
+  const isHigh = height > 2 * FORMS.tall.height && !isNarrow;
+  const isOpened = isChosen ?? (floors === 'foldable' && isHigh);
+  const opened = isHigh && isChosen === true ? 'tall' : 'short';
   const form = isFolded ? (isOpened ? opened : 'strips') : fitting;
   const places = Math.max(2, Math.floor((width - (isNarrow ? 0 : TITLE_WIDTH)) / CARD_WIDTH));
   const cards = sharedCardsOf(caches, Math.min(4, places));
@@ -104,7 +109,7 @@ export function Picture(props: PictureProps) {
         )}
         {corner !== undefined && <div className={styles['corner']}>{corner}</div>}
       </div>
-      <div className={styles['caches']} role="group" aria-label="Caches">
+      <div className={styles['caches']} role="group" aria-label="Caches" hidden={floors === 'none'}>
         <p className={styles['floor']}>
           <b>Caches</b> <span>{props.cachesTitle ?? 'One on each worker'}</span>
         </p>
@@ -142,7 +147,13 @@ export function Picture(props: PictureProps) {
           </span>
         )}
       </div>
-      <div className={styles['store']} role="group" aria-label="Store" data-deep>
+      <div
+        className={styles['store']}
+        role="group"
+        aria-label="Store"
+        data-deep
+        hidden={floors === 'none'}
+      >
         <p className={styles['floor']}>
           <b>Store</b> <span>{props.storeTitle ?? 'Keeps every key'}</span>
         </p>

@@ -8,10 +8,12 @@ import { floorsOfRun } from './run-floors.tsx';
 interface RunPictureProps {
   readonly className?: string | undefined;
   readonly grows?: boolean;
+  /** In Edit the floors appear only once a run has touched a key. */
+  readonly inEdit?: 'strips' | 'foldable';
   readonly children: ReactNode;
 }
 
-export function RunPicture({ className, grows, children }: RunPictureProps) {
+export function RunPicture({ className, grows, inEdit, children }: RunPictureProps) {
   const nodes = useRun((run) => run.nodes);
   const records = useRun((run) => run.records);
   const hasRun = useRun(({ invocation }) => invocation !== undefined);
@@ -22,11 +24,12 @@ export function RunPicture({ className, grows, children }: RunPictureProps) {
     const saved = checkpointedNodes(records);
     return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node));
   }, [nodes, records, isCommitted]);
+  const hasKeys = floors.store.length > 0 || floors.caches.some(({ held = [] }) => held.length > 0);
   const isTraced = records.length > 0;
   return (
     <Picture
       className={className}
-      floors="strips"
+      floors={inEdit === undefined ? 'strips' : hasKeys ? inEdit : 'none'}
       grows={grows}
       {...floors}
       noCaches={

@@ -1,51 +1,16 @@
 /**
- * Follows a dragged link: says what its drop will do, or explains at the pointer why that is refused.
+ * Explains at the pointer why a link is refused.
  */
 import { Ban, Repeat } from 'lucide-react';
-import { type RefObject, useEffect } from 'react';
-import { useBackend } from '../../../base/backend/backend.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
+import type { RefObject } from 'react';
 import { Button } from '../../../base/ui/Button.tsx';
-import { dropText } from '../drop.ts';
-import {
-  clearRefusal,
-  interact,
-  interactionStore,
-  showRefusal,
-  useInteraction,
-} from '../interaction-store.ts';
-import { dropAt, dropHintStore } from './dragged-link.ts';
-import { pointInCanvas } from './use-connecting.ts';
+import { repeatAlong } from '../gestures.ts';
+import { clearRefusal, useInteraction } from '../interaction-store.ts';
 import styles from './ConnectionHint.module.css';
 
 export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivElement | null> }) {
-  const backend = useBackend();
   const refusal = useInteraction((state) => state.refusal);
   const isDragging = useInteraction(({ interaction }) => interaction.kind === 'dragging-link');
-
-  useEffect(() => {
-    if (!isDragging) return undefined;
-    const follow = (event: PointerEvent) => {
-      const { interaction, refusal: shown } = interactionStore.getState();
-      if (interaction.kind !== 'dragging-link') return;
-      const drop = dropAt(backend, event, interaction.from);
-      if (drop?.refusal !== undefined) showRefusal({ ...drop.refusal, ...pointInCanvas(event) });
-      else if (shown !== undefined) clearRefusal();
-      const [target, other] = drop?.targets ?? [];
-      const hint = drop && {
-        node: drop.node,
-        target: other ? undefined : target,
-        isLine: drop.use === undefined,
-        text: dropText(getDocument(), drop),
-      };
-      dropHintStore.setState(drop?.refusal === undefined ? hint : undefined, true);
-    };
-    window.addEventListener('pointermove', follow, true);
-    return () => {
-      window.removeEventListener('pointermove', follow, true);
-      dropHintStore.setState(undefined, true);
-    };
-  }, [backend, isDragging]);
 
   if (refusal === undefined) return null;
   const width = region.current?.clientWidth ?? 0;
@@ -68,7 +33,7 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
             <Button
               onPress={() => {
                 clearRefusal();
-                interact({ kind: 'repeating', node: backEdge.from, backEdge });
+                repeatAlong(backEdge);
               }}
             >
               <Repeat size={14} aria-hidden />

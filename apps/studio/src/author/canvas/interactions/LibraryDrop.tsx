@@ -1,101 +1,80 @@
 /** Takes what is clicked in the library or dropped from it, and says during a drag what the drop will do. */
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { NodePlace } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import { getDocument } from '../../../base/document/document-store.ts';
-import { edgeKey } from '../../../base/document/document.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
-import { type BlockId, BLOCKS, isForNode, isTrigger } from '../../library/blocks.ts';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
+import { BLOCKS, isTrigger } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
+import { MEASURES } from '../cards/face.ts';
+import { behind, completed, destinationText } from '../destination.ts';
 import { nodeElement } from '../focus-node.ts';
-import { useInteraction } from '../interaction-store.ts';
-import {
-  HEADER_HEIGHT,
-  NODE_WIDTH,
-  portMiddle,
-  SENTENCE_ROWS,
-} from '../../../base/graph/node-geometry.ts';
-import { atSelectedOutput, behindSelected } from '../selected-output.ts';
-import { keepFitted, usePlaceInView, useReveal } from '../viewport.ts';
-import { nodeUnder } from './pointer-targets.ts';
-import { takeDropEdge, useAimAtEdge } from './use-drop-edge.ts';
-import { useTakeEntry } from './use-take-entry.ts';
+import { type Destination, markDropLine } from '../interaction-store.ts';
+import { wireThrough } from '../lines/wires.ts';
+import { getScene, sceneStore } from '../scene-store.ts';
+import { keepFitted, middleAnchor } from '../viewport.ts';
+import { pointInCanvas } from './dragged-link.ts';
+import { aimOf, pointOf } from './pointer-targets.ts';
+import { additionOf, useTakeEntry } from './use-take-entry.ts';
 import styles from './LibraryDrop.module.css';
 
-/** An edge is hit within this many pixels of the pointer, on the screen. */
+/** A line is hit within this many pixels of the pointer, on the screen. */
 const REACH = 20;
 
-function dropText(block: BlockId, node: NodeId | undefined, isOnEdge: boolean): string {
-  if (isTrigger(block)) return 'Drop to put it before the first nodes';
-  if (node === undefined && isForNode(block)) return 'Drop it on a node';
-  if (node === undefined)
-    return isOnEdge ? 'Drop to insert it into this edge' : 'Drop to add it here';
-  if (block === 'if') return `Drop to branch on the result of ${node}`;
-  if (block === 'each') return `Drop to run ${node} for each item of a list`;
-  return block === 'wait'
-    ? `Drop to ask before ${node} runs`
-    : `Drop to handle the errors of ${node}`;
+/** What the entry is dropped on: a card or its outcome, a box, a line, or else the pane. */
+function destinationAt(
+  entry: LibraryEntry,
+  event: DragEvent,
+  { x, y }: NodePlace,
+  zoom: number,
+): Destination {
+  const [scene, what, aim] = [getScene(), additionOf(entry), aimOf(event)];
+  const card = scene.byId.get(aim?.node ?? '')?.card;
+  if (card?.kind === 'each' && aim?.outcome === undefined) return { box: card.id };
+  if (aim !== undefined) return behind(scene, what, aim.node, aim.outcome);
+  const reach = REACH / zoom;
+  const around = { x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach };
+  const line = wireThrough(around, sceneStore.getState().routes);
+  const place = { x: x - NODE_WIDTH / 2, y: y - MEASURES.rail };
+  return completed(scene, what, { place, line }, selectionStore.getState());
 }
 
-interface Aim extends NodePlace {
-  readonly node: NodeId | undefined;
+interface Hint extends NodePlace {
+  readonly to: Destination;
   readonly isRight: boolean;
 }
 
 export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElement | null> }) {
   const { screenToFlowPosition, getZoom } = useReactFlow();
-  const { middle, next } = usePlaceInView();
-  const { take } = useTakeEntry();
-  const reveal = useReveal();
-  const aimAtEdge = useAimAtEdge();
-  const block = useStore(libraryStore, ({ dragged }) => dragged?.block);
-  const isOnEdge = useInteraction(({ dropEdge }) => dropEdge !== undefined);
-  const [aim, setAim] = useState<Aim>();
+  const take = useTakeEntry();
+  const entry = useStore(libraryStore, ({ dragged }) => dragged);
+  const [hint, setHint] = useState<Hint>();
 
-  const onPick = useEffectEvent((entry: LibraryEntry) => {
+  const onPick = useEffectEvent((picked: LibraryEntry) => {
     libraryStore.setState({ picked: undefined });
-    const node = isForNode(entry.block) ? selectionStore.getState().selectedNode : undefined;
-    if (node !== undefined) reveal(node);
-    // Nobody chooses the places of clicked nodes, so they must all be in view when the workbench closes.
-    if (getDocument().nodes.length === 0) keepFitted(true);
-    take(
-      entry,
-      {
-        anchor: middle().anchor,
-        place: next(),
-        link: undefined,
-        ...(atSelectedOutput() ?? behindSelected(entry.block)),
-      },
-      node,
-    );
+    take(picked, {}, middleAnchor());
   });
 
   const onDrag = useEffectEvent((event: DragEvent) => {
     const { dragged } = libraryStore.getState();
-    const bounds = region.current?.getBoundingClientRect();
-    if (!dragged || !bounds || event.dataTransfer?.types.includes(DRAG_TYPE) !== true) return;
+    if (!dragged || event.dataTransfer?.types.includes(DRAG_TYPE) !== true) return;
     event.preventDefault();
-    const node =
-      isForNode(dragged.block) || dragged.block === 'wait' ? nodeUnder(event) : undefined;
-    const anchor = { x: event.clientX - bounds.x, y: event.clientY - bounds.y };
-    const { x, y } = screenToFlowPosition(
-      { x: event.clientX, y: event.clientY },
-      { snapToGrid: false },
+    const anchor = pointInCanvas(event);
+    const point = screenToFlowPosition(pointOf(event), { snapToGrid: false });
+    const to = isTrigger(dragged.block) ? {} : destinationAt(dragged, event, point, getZoom());
+    const isDrop = event.type === 'drop';
+    markDropLine(isDrop ? undefined : to.line);
+    setHint(
+      isDrop
+        ? undefined
+        : { ...anchor, to, isRight: anchor.x > (region.current?.clientWidth ?? 0) / 2 },
     );
-    const reach = REACH / getZoom();
-    if (node !== undefined || isForNode(dragged.block) || isTrigger(dragged.block)) takeDropEdge();
-    else aimAtEdge({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach });
-    setAim(
-      event.type === 'drop' ? undefined : { ...anchor, node, isRight: anchor.x > bounds.width / 2 },
-    );
-    if (event.type !== 'drop') return;
-    const edge = takeDropEdge();
-    const place = {
-      x: x - NODE_WIDTH / 2,
-      y: y - (edge ? portMiddle(SENTENCE_ROWS) : HEADER_HEIGHT / 2),
-    };
-    take(dragged, { place, anchor, link: undefined, ...(edge && { edge: edgeKey(edge) }) }, node);
+    if (!isDrop) return;
+    // A function stays where it is dropped.
+    if (dragged.block === undefined && !getScene().input.sketch.drawing.hasBlocks)
+      keepFitted(false);
+    take(dragged, to, anchor);
   });
 
   useEffect(() => {
@@ -103,8 +82,8 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
     const options = { signal: listening.signal };
     const leave = ({ relatedTarget }: DragEvent) => {
       if (relatedTarget instanceof Node && region.current?.contains(relatedTarget) === true) return;
-      takeDropEdge();
-      setAim(undefined);
+      markDropLine(undefined);
+      setHint(undefined);
     };
     for (const type of ['dragenter', 'dragover', 'drop'] as const)
       region.current?.addEventListener(type, (event) => onDrag(event), options);
@@ -117,23 +96,24 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
     return () => listening.abort();
   }, [region]);
 
-  const target = block && aim?.node;
+  const target = entry && (hint?.to.box ?? hint?.to.link?.node);
   useEffect(() => {
     const element = target === undefined ? null : nodeElement(target);
     element?.setAttribute('data-drop-target', '');
     return () => element?.removeAttribute('data-drop-target');
   }, [target]);
 
-  if (block === undefined || aim === undefined) return null;
+  if (entry === undefined || hint === undefined) return null;
+  const place = isTrigger(entry.block) ? 'to the start' : destinationText(getScene(), hint.to);
   return (
     <p
       className={styles['hint']}
-      style={{ left: aim.x, top: aim.y }}
-      data-right={aim.isRight}
+      style={{ left: hint.x, top: hint.y }}
+      data-right={hint.isRight}
       data-testid="drop-hint"
     >
-      <strong>{BLOCKS[block].title}</strong>
-      {dropText(block, aim.node, isOnEdge)}
+      <strong>{entry.block === undefined ? entry.function : BLOCKS[entry.block].title}</strong>
+      Drop to add it {place || 'here'}
     </p>
   );
 }

@@ -2,22 +2,23 @@
  * The hint while connecting by keyboard: source, current target, and the keys to use.
  */
 import { Panel } from '@xyflow/react';
-import { getDocument } from '../../../base/document/document-store.ts';
-import { outputLabel } from '../../../base/document/outputs.ts';
+import { useSketch } from '../../drawing/use-drawing.ts';
+import { labelOf, nameOf } from '../links.ts';
 import { useInteraction } from '../interaction-store.ts';
 import styles from './PickTargetHint.module.css';
 
 export function PickTargetHint() {
   const interaction = useInteraction((state) => state.interaction);
+  const sketch = useSketch();
   if (interaction.kind !== 'picking-target') return null;
   const { from, offers } = interaction;
-  const output = outputLabel(getDocument(), from, interaction.output);
+  const output = labelOf(sketch, { ...interaction.output, node: from });
   const target = interaction.targets[interaction.active];
   return (
     <Panel position="bottom-center" className={styles['hint'] ?? ''} data-testid="picking-target">
       <span>
-        {offers === 'back' ? 'Repeating up to' : 'Connecting from'} <strong>{from}</strong>
-        {output !== 'result' && (
+        {offers === 'back' ? 'Repeating up to' : 'Connecting from'} <strong>{nameOf(from)}</strong>
+        {output !== '' && (
           <>
             , <code>{output}</code>,
           </>
@@ -28,7 +29,7 @@ export function PickTargetHint() {
             <strong>{target.node}</strong>
           </>
         )}
-        {offers === 'after' && (
+        {target?.parameter === undefined && (
           <>
             {' '}
             to <strong>{target?.node}</strong>, which comes after it
@@ -39,8 +40,8 @@ export function PickTargetHint() {
         arrows, digits or a click choose · <kbd>Enter</kbd> connects · <kbd>Esc</kbd> leaves
       </span>
       <span className={styles['keys']}>
-        <kbd>0</kbd> {offers === 'after' ? 'to a parameter' : 'only says when, without a value'} ·{' '}
-        <kbd>R</kbd> {offers === 'back' ? 'to a parameter' : 'back, to repeat'}
+        <kbd>0</kbd> {offers === 'after' ? 'to a port' : 'only after, without a value'} ·{' '}
+        <kbd>R</kbd> {offers === 'back' ? 'to a port' : 'back, to repeat'}
       </span>
     </Panel>
   );

@@ -1,95 +1,43 @@
 /** Adding by typing: a name finds a block, a function or a DAG, or makes a new function. */
-import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
-import { openTab } from '../../../base/document/inspector-tab-store.ts';
-import { selectionStore, selectNode } from '../../../base/document/selection-store.ts';
-import { isCodeBlock } from '../../../base/picture/block-look.ts';
-import { type BlockId, BLOCKS, isForNode } from '../../library/blocks.ts';
+import { BlockIcon } from '../../../base/blocks/Sentence.tsx';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
-import { behindSelected } from '../selected-output.ts';
-import { useReveal } from '../viewport.ts';
-import { nodeUnder } from './pointer-targets.ts';
 import { type AddOption, useAddOptions } from './use-add-options.ts';
-import { openNewCode, useTakeEntry } from './use-take-entry.ts';
+import { useTakeEntry } from './use-take-entry.ts';
 import styles from './QuickAdd.module.css';
 
 type Adding = Extract<Interaction, { kind: 'adding' }>;
 
-function questionOf(block: BlockId | undefined): string {
-  if (block === undefined) return 'Type a name to add a node';
-  if (block === 'new') return 'Name of the new function';
-  if (block === 'dag') return 'Which DAG?';
-  if (block === 'get' || block === 'put') return `Which key to ${block}?`;
-  if (block === 'request') return 'Which URL? Or paste a curl command';
-  const { title } = BLOCKS[block];
-  return getDocument().nodes.length === 0
-    ? `${title} needs a function. Type a name`
-    : 'On which node?';
-}
+const QUESTIONS = {
+  any: 'Type a name to add a node',
+  new: 'Name of the new function',
+  dag: 'Which DAG?',
+};
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
   const backend = useBackend();
-  const { block } = adding;
+  const { block, to, anchor } = adding;
   const [text, setText] = useState('');
   const [active, setActive] = useState(0);
   const [error, setError] = useState<string>();
   const input = useRef<HTMLInputElement>(null);
-  const { add, take, takeBlock } = useTakeEntry();
-  const reveal = useReveal();
-  const options = useAddOptions(text.trim(), block, (adding.link ?? adding.edge) !== undefined);
-  useEffect(() => input.current?.focus(), []);
+  const take = useTakeEntry();
+  const options = useAddOptions(text.trim(), block, (to.link ?? to.line ?? to.box) !== undefined);
+  const question = QUESTIONS[block ?? 'any'];
+  useEffect(() => input.current?.focus({ preventScroll: true }), []);
   useEffect(() => {
     document.querySelector(`#quick-add-${active}`)?.scrollIntoView({ block: 'nearest' });
   }, [active]);
 
-  function applyTo(node: string | undefined) {
-    if (node === undefined || !isForNode(block)) return;
-    selectNode(node);
-    reveal(node);
-    take({ block }, adding, node);
-  }
-  // The node that a block asks for may also be clicked on the canvas.
-  const onClick = useEffectEvent((event: MouseEvent) => {
-    if (
-      event.detail > 0 &&
-      event.target instanceof Element &&
-      event.target.closest('.react-flow__node')
-    )
-      applyTo(nodeUnder(event));
-  });
-  useEffect(() => {
-    window.addEventListener('click', onClick, true);
-    return () => window.removeEventListener('click', onClick, true);
-  }, []);
-
   async function choose(option: AddOption | undefined) {
     if (option === undefined)
-      setError(
-        block === undefined || block === 'new' ? nameErrorOf(backend, text.trim()) : undefined,
-      );
-    else if (isCodeBlock(block)) await takeBlock(block, option.defaults, adding, option.curl);
-    else if (option.block !== undefined) {
-      const node = isForNode(option.block) ? selectionStore.getState().selectedNode : undefined;
-      const isLinked = (adding.link ?? adding.edge) !== undefined;
-      take(
-        { block: option.block },
-        { ...adding, ...(!isLinked && behindSelected(option.block)) },
-        node,
-      );
-    } else if (option.callee === undefined) applyTo(option.node);
-    else {
-      const problem =
-        option.isNew === true ? await createFunction(backend, option.name) : undefined;
-      setError(problem);
-      if (problem !== undefined) return;
-      const id = add(option.callee, adding);
-      // The block's form hangs on the node, which must be drawn first.
-      if (isForNode(block)) requestAnimationFrame(() => applyTo(id));
-      else if (option.isNew === true) openNewCode();
-      else if (option.callee.wait !== undefined) openTab('options');
-    }
+      return setError(block === 'dag' ? undefined : nameErrorOf(backend, text.trim()));
+    const { entry } = option;
+    const problem = entry.isNew === true ? await createFunction(backend, option.name) : undefined;
+    setError(problem);
+    if (problem === undefined) take(entry, to, anchor);
   }
 
   function onKeyDown(event: KeyboardEvent) {
@@ -108,11 +56,10 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       className={`nodrag nopan nowheel ${styles['box'] ?? ''}`}
       style={{
         left: `clamp(8px, ${adding.anchor.x}px, calc(100% - 328px))`,
-        top: `clamp(8px, ${adding.anchor.y}px, calc(100% - 340px))`,
+        top: `clamp(8px, ${adding.anchor.y}px, calc(100% - 420px))`,
       }}
       onBlur={(event) => {
-        const isToNode = isForNode(block) && event.relatedTarget?.closest('.react-flow__node');
-        if (!isToNode && !event.currentTarget.contains(event.relatedTarget)) stopInteraction();
+        if (!event.currentTarget.contains(event.relatedTarget)) stopInteraction();
       }}
     >
       <input
@@ -123,8 +70,8 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         aria-expanded
         aria-controls="quick-add-list"
         aria-activedescendant={options.length === 0 ? undefined : `quick-add-${active}`}
-        aria-label={questionOf(block)}
-        placeholder={questionOf(block)}
+        aria-label={question}
+        placeholder={question}
         spellCheck={false}
         value={text}
         onChange={(event) => {
@@ -148,26 +95,32 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       )}
       <div id="quick-add-list" role="listbox" aria-label="Choices" className={styles['list']}>
         {options.map((option, index) => (
-          <div
-            key={`${option.id} ${option.hint}`}
-            id={`quick-add-${index}`}
-            role="option"
-            tabIndex={-1}
-            aria-selected={index === active}
-            className={styles['option']}
-            data-testid={`quick-add-${option.id}`}
-            onPointerMove={() => setActive(index)}
-            onMouseDown={(event) => event.preventDefault()}
-            onClick={() => void choose(option)}
-          >
-            {option.icon && <option.icon size={14} aria-hidden />}
-            <span className={styles['name']} title={option.name}>
-              {option.name}
-            </span>
-            <span className={styles['hint']} title={option.hint}>
-              {option.hint}
-            </span>
-          </div>
+          <Fragment key={`${option.id} ${option.hint}`}>
+            {text === '' && option.group !== options[index - 1]?.group && (
+              <p aria-hidden className={styles['group']}>
+                {option.group}
+              </p>
+            )}
+            <div
+              id={`quick-add-${index}`}
+              role="option"
+              tabIndex={-1}
+              aria-selected={index === active}
+              className={styles['option']}
+              data-testid={`quick-add-${option.id}`}
+              onPointerMove={() => setActive(index)}
+              onMouseDown={(event) => event.preventDefault()}
+              onClick={() => void choose(option)}
+            >
+              <BlockIcon look={option.look} />
+              <span className={styles['name']} title={option.name}>
+                {option.name}
+              </span>
+              <span className={styles['hint']} title={option.hint}>
+                {option.hint}
+              </span>
+            </div>
+          </Fragment>
         ))}
       </div>
     </div>

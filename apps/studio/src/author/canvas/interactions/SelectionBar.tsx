@@ -2,14 +2,14 @@
  * The toolbar for a selection of several nodes.
  */
 import { Panel } from '@xyflow/react';
-import { CopyPlus, Scan, Trash2, Workflow } from 'lucide-react';
+import { CopyPlus, Frame, Scan, Trash2, Workflow } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { commands } from '../../../base/ui/commands.ts';
 import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { selectionStore } from '../../../base/document/selection-store.ts';
-import { removeSelected } from '../gestures.ts';
-import { interact } from '../interaction-store.ts';
+import { groupSelected, removeSelected } from '../gestures.ts';
+import { startFrame } from '../notes/note-gestures.ts';
 import { useFit } from '../viewport.ts';
 import { duplicateSelected } from './use-clipboard.ts';
 import styles from './SelectionBar.module.css';
@@ -30,13 +30,13 @@ export function SelectionBar() {
       aria-label="Selected nodes"
     >
       <span className={styles['count']}>{nodes.size} selected</span>
-      <Button
-        size="small"
-        variant="plain"
-        onPress={() => interact({ kind: 'grouping', ids: nodes })}
-      >
+      <Button size="small" variant="plain" onPress={() => groupSelected(backend)}>
         <Workflow size={16} aria-hidden />
         Make a sub-DAG
+      </Button>
+      <Button size="small" variant="plain" onPress={() => startFrame(nodes)}>
+        <Frame size={16} aria-hidden />
+        Frame
       </Button>
       <IconButton
         label="Duplicate"
@@ -55,7 +55,7 @@ export function SelectionBar() {
       <IconButton
         label="Delete"
         shortcut={commands.remove.keys[0]}
-        onPress={() => removeSelected(nodes, edges)}
+        onPress={() => void removeSelected(backend, nodes, edges)}
       >
         <Trash2 size={16} aria-hidden />
       </IconButton>

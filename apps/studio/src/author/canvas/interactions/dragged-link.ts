@@ -1,70 +1,148 @@
-/** A link that is being dragged, be it new or the end of a line: where it would end, and what it will do. */
-import type { MouseEvent as ReactMouseEvent } from 'react';
+/** Drawing a link with the pointer, be it new or the end of a line. The place of the drop decides what it makes. */
+import type { NodePlace } from '@stormglass/core';
+import { useReactFlow } from '@xyflow/react';
+import type { MouseEvent as ReactMouseEvent, PointerEvent as ReactPointerEvent } from 'react';
 import { createStore } from 'zustand';
-import type { Backend } from '../../../base/backend/backend.ts';
-import { getCallees } from '../../../base/document/callee-store.ts';
-import { remove } from '../../../base/document/commands/remove.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
-import type { DagDocument, EdgeKey } from '../../../base/document/document.ts';
-import type { LinkTarget } from '../../../base/document/lines.ts';
-import { dropOf, refusalOfDrop } from '../drop.ts';
-import { edgeWithKey } from '../gestures.ts';
-import { interactionStore, type LinkEnd } from '../interaction-store.ts';
-import { aimOf, type PointerLike } from './pointer-targets.ts';
+import { type Backend, useBackend } from '../../../base/backend/backend.ts';
+import type { Line } from '../../../base/blocks/drawing.ts';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
+import { removeLineCommands } from '../../drawing/line-edits.ts';
+import { getSketch } from '../../drawing/use-drawing.ts';
+import { MEASURES } from '../cards/face.ts';
+import { drawLink } from '../gestures.ts';
+import {
+  clearRefusal,
+  type Destination,
+  interact,
+  interactionStore,
+  letRefusalFade,
+  type LinkEnd,
+  showRefusal,
+  stopInteraction,
+} from '../interaction-store.ts';
+import { type Link, linkOf, linkText, refusalOfLink } from '../links.ts';
+import { getScene } from '../scene-store.ts';
+import { canvasElement } from '../viewport.ts';
+import { aimOf, isOverPane, type PointerLike, pointOf } from './pointer-targets.ts';
 
-interface DropHint {
-  /** The node under the pointer. */
-  readonly node: string;
-  /** Absent if the user will have to choose. */
-  readonly target: LinkTarget | undefined;
-  /** False for a field that goes into the port's text or object. */
-  readonly isLine: boolean;
-  readonly text: string;
+interface DraggedLink {
+  /** The pointer, in canvas pixels. */
+  readonly point?: NodePlace;
+  /** What a drop would draw, with the card under the pointer and the sentence that it shows. */
+  readonly hint?: (Link & { readonly node: string; readonly text: string }) | undefined;
 }
 
-export const dropHintStore = createStore<DropHint | undefined>(() => undefined);
+export const linkStore = createStore<DraggedLink>(() => ({}));
 
-/** The document that a dragged link is validated against: without the edge that is being moved. */
-export function documentForLink(): DagDocument {
-  const { movedEdge } = interactionStore.getState();
-  return movedEdge === undefined
-    ? getDocument()
-    : remove(getDocument(), { type: 'remove', nodes: [], edges: [movedEdge] });
+/** A press that moves less than this is a click. */
+const DRAG_MIN = 4;
+
+/** Where the pointer is, in pixels from the corner of the canvas region. */
+export function pointInCanvas(event: PointerLike): NodePlace {
+  const bounds = canvasElement()?.getBoundingClientRect();
+  const { x, y } = pointOf(event);
+  return { x: x - (bounds?.left ?? 0), y: y - (bounds?.top ?? 0) };
 }
 
-/** `undefined` beside all nodes, and on the link's own node unless it is on a port there. */
-export function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
+/** `undefined` beside all cards, and on the link's own card unless it is on a port there. */
+function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
   const aim = aimOf(event);
-  const isAtName = from.kind === 'result' && from.when === undefined && aim?.row?.isAtName === true;
-  const isOnEnd = isAtName || (aim?.end !== undefined && aim.end.kind !== from.kind);
+  const isOnEnd = from.kind === 'result' ? Boolean(aim?.port) : aim?.outcome !== undefined;
   if (aim === undefined || (aim.node === from.node && !isOnEnd)) return undefined;
-  const moved = edgeWithKey(interactionStore.getState().movedEdge);
-  // A dashed line stays one unless it is moved to a port.
-  const isDashed = moved !== undefined && moved.parameter === undefined && !isOnEnd;
-  const end = isDashed
-    ? ({ kind: 'parameter', node: aim.node, parameter: undefined } as const)
-    : aim.end;
-  const [document, callees] = [documentForLink(), getCallees(backend)];
-  const drop = dropOf(document, callees, from, {
-    ...aim,
-    end,
-    row: moved && !isAtName ? undefined : aim.row,
-  });
-  // A line that is moved stays a line.
-  const use = moved === undefined ? drop.use : undefined;
-  return { ...drop, use, node: aim.node, refusal: refusalOfDrop(document, callees, drop) };
+  const [{ movedLine }, now] = [interactionStore.getState(), getSketch(backend)];
+  const sketch =
+    movedLine === undefined ? now : now.after(removeLineCommands(now, new Set([movedLine])));
+  const link = linkOf(sketch, from, aim);
+  return {
+    ...link,
+    node: aim.node,
+    text: linkText(sketch, link),
+    refusal: refusalOfLink(sketch, link),
+  };
 }
 
-/** Hands a press on to the element that begins a drag in React Flow. */
-export function forwardPress(event: ReactMouseEvent, to: Element | null | undefined): void {
-  if (to === null || to === undefined || event.button !== 0) return;
+/** @param point where it ends on the canvas. On the empty pane, quick add then opens */
+export function endLink(
+  backend: Backend,
+  event: PointerLike,
+  link: LinkEnd,
+  point?: NodePlace,
+): void {
+  const { movedLine } = interactionStore.getState();
+  const drop = dropAt(backend, event, link);
+  stopInteraction();
+  clearRefusal();
+  if (drop?.refusal !== undefined) {
+    showRefusal({ ...drop.refusal, ...pointInCanvas(event) });
+    letRefusalFade();
+  } else if (drop !== undefined) drawLink(backend, drop.source, drop.target, movedLine);
+  else if (movedLine === undefined && point !== undefined && isOverPane(event)) {
+    const left = link.kind === 'parameter' ? NODE_WIDTH : getScene().isStacked ? MEASURES.rail : 0;
+    const place = { x: point.x - left, y: point.y - (getScene().isStacked ? 0 : MEASURES.title) };
+    interact({ kind: 'adding', anchor: pointInCanvas(event), to: { link, place } });
+  }
+}
+
+const swallow = (event: Event): void => event.stopPropagation();
+
+/** Returns the handler of a press that may begin a link, or take the end of the line `moved` along. */
+export function usePressLink(): (event: ReactPointerEvent, from: LinkEnd, moved?: Line) => void {
+  const backend = useBackend();
+  const { screenToFlowPosition } = useReactFlow();
+  return ({ button, clientX, clientY }, end, moved) => {
+    if (button !== 0) return;
+    const from: LinkEnd = moved ? { ...moved.output, kind: 'result', node: moved.from } : end;
+    const listening = new AbortController();
+    const options = { signal: listening.signal, capture: true };
+    const onCanvas = (event: MouseEvent) =>
+      screenToFlowPosition(pointOf(event), { snapToGrid: false });
+    const isOn = () => interactionStore.getState().interaction.kind === 'dragging-link';
+    let hasMoved = false;
+    function move(event: PointerEvent): void {
+      if (!hasMoved && Math.hypot(event.clientX - clientX, event.clientY - clientY) < DRAG_MIN)
+        return;
+      if (!hasMoved)
+        interactionStore.setState({
+          interaction: { kind: 'dragging-link', from },
+          movedLine: moved?.key,
+        });
+      hasMoved = true;
+      // Esc may have ended it.
+      const drop = isOn() ? dropAt(backend, event, from) : undefined;
+      if (drop?.refusal === undefined) clearRefusal();
+      else showRefusal({ ...drop.refusal, ...pointInCanvas(event) });
+      linkStore.setState({
+        point: onCanvas(event),
+        hint: drop?.refusal === undefined ? drop : undefined,
+      });
+    }
+    function release(event: PointerEvent): void {
+      listening.abort();
+      if (!hasMoved) return;
+      addEventListener('click', swallow, true);
+      setTimeout(() => removeEventListener('click', swallow, true));
+      if (isOn() && event.type === 'pointerup') endLink(backend, event, from, onCanvas(event));
+      else if (isOn()) stopInteraction();
+      linkStore.setState({}, true);
+      interactionStore.setState({ movedLine: undefined });
+    }
+    addEventListener('pointermove', move, options);
+    addEventListener('pointerup', release, options);
+    addEventListener('pointercancel', release, options);
+  };
+}
+
+/** Opens quick add beside the button that was pressed. */
+export function addFrom(event: ReactMouseEvent, to: Destination): void {
+  // React Flow would select the card, whose panel would move the canvas.
   event.stopPropagation();
-  to.dispatchEvent(new MouseEvent('mousedown', event.nativeEvent));
-}
-
-/** Forwards a press on a port to React Flow's reconnect handle, which lies beside the port. */
-export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey | undefined): void {
-  if (edge === undefined) return;
-  const grip = `.react-flow__edge[data-id="${CSS.escape(edge)}"] .react-flow__edgeupdater-target`;
-  forwardPress(event, document.querySelector(grip));
+  const [{ right, top }, corner] = [
+    event.currentTarget.getBoundingClientRect(),
+    canvasElement()?.getBoundingClientRect(),
+  ];
+  interact({
+    kind: 'adding',
+    to,
+    anchor: { x: right + 8 - (corner?.left ?? 0), y: top - 8 - (corner?.top ?? 0) },
+  });
 }

@@ -3,7 +3,6 @@ import type { DagBody, FunctionBody } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { offerBundle } from '../../bundles/bundle-store.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
 import { placedDocument } from '../../../base/document/open-document.ts';
 import { readTextFile } from '../../../base/ui/read-text-file.ts';
 import { createFunction } from '../../library/create-function.ts';
@@ -14,14 +13,11 @@ import {
   setDraft,
 } from '../../../base/document/function-store.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { addNodeOf } from '../gestures.ts';
-import { nextPlace } from '../placement.ts';
+import { addAt } from '../adding.ts';
 import { readPasted } from '../read-pasted.ts';
 import { placeNodes } from '../layout/tidy.ts';
-import { interact, showNote } from '../interaction-store.ts';
+import { type Destination, showNote } from '../interaction-store.ts';
 import { insertPart, nodesText } from './use-clipboard.ts';
-import { curlChoice } from '../../library/block-choices.ts';
-import { calleeOfBlock } from '../../library/code-blocks.ts';
 import { isCurl } from '../../library/pasted-text.ts';
 
 export interface PasteRefusal {
@@ -32,9 +28,7 @@ export interface PasteRefusal {
 
 async function pasteDag(backend: Backend, body: DagBody): Promise<undefined> {
   const part = await placedDocument(backend, body, placeNodes);
-  const edgesExpected = getDocument().edges.length + part.edges.length;
-  const ids = insertPart(backend, part, 'Paste');
-  const leftOut = edgesExpected - getDocument().edges.length;
+  const { ids, leftOut } = insertPart(backend, part, 'Paste');
   showNote(
     `Pasted ${nodesText(ids)}${leftOut === 0 ? '' : `, without ${countText(leftOut, 'connection')} that did not fit`}.`,
   );
@@ -63,13 +57,16 @@ async function takeFunction(
   return undefined;
 }
 
-async function pasteCurl(backend: Backend, curl: string): Promise<PasteRefusal | undefined> {
-  const callee = await calleeOfBlock(backend, 'request', curlChoice(curl).defaults);
-  if (typeof callee === 'string')
-    return { headline: 'The command was not pasted.', reason: callee, showsShape: false };
-  const node = addNodeOf(backend, callee, nextPlace(getDocument()));
-  interact({ kind: 'editing-block', node, port: undefined, curl });
-  return undefined;
+export async function pasteCommand(
+  backend: Backend,
+  curl: string,
+  to: Destination = {},
+): Promise<undefined> {
+  const [{ pasteCurl }, id] = await Promise.all([
+    import('../../block-panels/paste-curl.ts'),
+    addAt(backend, { block: 'request' }, to),
+  ]);
+  if (id !== undefined) await pasteCurl(backend, id, curl);
 }
 
 async function pasteOne(backend: Backend, item: string | File): Promise<PasteRefusal | undefined> {
@@ -81,7 +78,7 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   });
   const read = isText ? ({ ok: true, text: item } as const) : await readTextFile(item);
   if (!read.ok) return refuse(`It ${read.reason}`);
-  if (isCurl(read.text)) return pasteCurl(backend, read.text);
+  if (isCurl(read.text)) return pasteCommand(backend, read.text);
   const pasted = readPasted(read.text);
   if (pasted.kind === 'refused') return refuse(pasted.reason);
   if (pasted.kind === 'dag') return pasteDag(backend, pasted.body);
@@ -92,7 +89,8 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   const reason = await takeFunction(backend, pasted.name, pasted.body);
   if (reason !== undefined)
     return { headline: `The function ${pasted.name} was not pasted.`, reason, showsShape: false };
-  showNote(`Pasted ${addNodeOf(backend, { function: pasted.name }, nextPlace(getDocument()))}.`);
+  const id = await addAt(backend, { function: pasted.name }, {});
+  if (id !== undefined) showNote(`Pasted ${id}.`);
   return undefined;
 }
 

@@ -1,11 +1,8 @@
 /**
- * Hit testing for the end of a dragged link: a port, an output, a node, or the empty pane.
+ * Hit testing for the end of a dragged link: a port, an outcome, a card, or the empty pane.
  */
 import type { NodeId } from '@stormglass/core';
-import { outputOfId } from '../../../base/document/outputs.ts';
-import type { Aim } from '../drop.ts';
-import { AFTER_PORT } from '../flow-model.ts';
-import type { LinkEnd } from '../interaction-store.ts';
+import type { Aim } from '../links.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 
@@ -28,33 +25,11 @@ export const nodeUnder = (event: PointerLike): NodeId | undefined =>
 export const isOverPane = (event: PointerLike): boolean =>
   elementUnder(event)?.classList.contains('react-flow__pane') === true;
 
-export function linkEndOf(
-  node: string | null | undefined,
-  handle: string | null | undefined,
-  type: 'source' | 'target' | null,
-): LinkEnd | undefined {
-  if (typeof node !== 'string' || typeof handle !== 'string') return undefined;
-  return type === 'source'
-    ? { kind: 'result', node, ...outputOfId(handle) }
-    : { kind: 'parameter', node, parameter: handle === AFTER_PORT ? undefined : handle };
-}
-
-/** This share of a row's width belongs to its port, however long the port's words are. */
-const NAME_SHARE = 0.4;
-
-function rowOf(element: Element | null, x: number): Aim['row'] {
-  const row = element?.closest('[data-row]');
-  if (row === null || row === undefined) return undefined;
-  const { left, width } = row.getBoundingClientRect();
-  return { port: row.getAttribute('data-row') ?? '', isAtName: x - left < NAME_SHARE * width };
-}
-
-/** An element with `data-port` or `data-output` stands for the handle of that id. */
+/** An element with `data-port` stands for that port, or if that is empty for the card's way in. */
 export function aimOf(event: PointerLike): Aim | undefined {
   const [node, element] = [nodeUnder(event), elementUnder(event)];
-  const endAt = (name: string, type: 'source' | 'target') =>
-    linkEndOf(node, element?.closest(`[${name}]`)?.getAttribute(name), type);
-  if (node === undefined) return undefined;
-  const end = endAt('data-port', 'target') ?? endAt('data-output', 'source');
-  return { node, end, row: rowOf(element, pointOf(event).x) };
+  const valueOf = (name: string) => element?.closest(`[${name}]`)?.getAttribute(name) ?? undefined;
+  return node === undefined
+    ? undefined
+    : { node, port: valueOf('data-port'), outcome: valueOf('data-output') };
 }

@@ -3,16 +3,15 @@
  */
 import type { NodeId } from '@stormglass/core';
 import { type RefObject, useEffect, useEffectEvent } from 'react';
-import type { Backend } from '../../../base/backend/backend.ts';
+import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
-import {
-  clearSelection,
-  selectionStore,
-  selectMany,
-} from '../../../base/document/selection-store.ts';
+import { selectionStore, selectMany } from '../../../base/document/selection-store.ts';
 import { countText } from '../../../base/text/format-amount.ts';
+import { getSketch } from '../../drawing/use-drawing.ts';
+import { repeatCard } from '../adding.ts';
+import { removeSelected } from '../gestures.ts';
 import { copiedText, partOf, pasteOf } from '../clipboard.ts';
 import { showNote } from '../interaction-store.ts';
 
@@ -30,26 +29,35 @@ export function isAboutNodes(region: HTMLElement | null): boolean {
   return isHere && marked === '' && document.querySelector('[role="dialog"]') === null;
 }
 
-/** Duplicates the selected nodes and the connections among them. */
+/** The selected cards with all their nodes. A block in a box stands for the box. */
+export function selectedPart(backend: Backend): DagDocument {
+  const sketch = getSketch(backend);
+  const cards = [...selectionStore.getState().nodes].map((id) =>
+    sketch.card(sketch.card(id)?.box ?? id),
+  );
+  return partOf(getDocument(), new Set(cards.flatMap((card) => card?.nodes ?? [])));
+}
+
+/** Duplicates the selected cards and the lines among them. One block comes right after its original. */
 export function duplicateSelected(backend: Backend): void {
-  const { nodes } = selectionStore.getState();
-  const ids = insertPart(backend, partOf(getDocument(), nodes), 'Duplicate');
+  const { nodes, selectedNode } = selectionStore.getState();
+  const card = nodes.size === 1 ? getSketch(backend).card(selectedNode) : undefined;
+  if (card?.form !== undefined && card.kind !== 'each' && card.kind !== 'respond')
+    return void repeatCard(backend, card, card.form);
+  const { ids } = insertPart(backend, selectedPart(backend), 'Duplicate');
   if (ids.length > 0) showNote(`Duplicated as ${nodesText(ids)}.`);
 }
 
 export function useClipboard(region: RefObject<HTMLElement | null>): void {
+  const backend = useBackend();
   const copy = useEffectEvent((event: ClipboardEvent) => {
     const { nodes } = selectionStore.getState();
-    if (nodes.size === 0 || !isAboutNodes(region.current)) return;
+    const part = selectedPart(backend);
+    if (part.nodes.length === 0 || !isAboutNodes(region.current)) return;
     event.preventDefault();
-    event.clipboardData?.setData('text/plain', copiedText(partOf(getDocument(), nodes)));
-    if (event.type === 'copy') {
-      showNote(`Copied ${nodesText(nodes)}.`);
-      return;
-    }
-    performGesture(`Cut ${nodesText(nodes)}`, { type: 'remove', nodes: [...nodes], edges: [] });
-    clearSelection();
-    showNote(`Cut ${nodesText(nodes)}.`);
+    event.clipboardData?.setData('text/plain', copiedText(part));
+    if (event.type === 'copy') showNote(`Copied ${nodesText(nodes)}.`);
+    else void removeSelected(backend, nodes, new Set(), 'Cut');
   });
   useEffect(() => {
     document.addEventListener('copy', copy);
@@ -67,11 +75,14 @@ export const nodesText = (ids: Iterable<NodeId>): string => {
   return more.length === 0 && only !== undefined ? only : countText(more.length + 1, 'node');
 };
 
-/** Inserts a copied part into the open document and selects it. Returns the new node ids. */
-export function insertPart(backend: Backend, part: DagDocument, verb: string): readonly NodeId[] {
-  const { commands, ids } = pasteOf(getDocument(), part, getCallees(backend));
-  if (ids.length === 0) return ids;
-  performGesture(`${verb} ${nodesText(ids)}`, ...commands);
-  selectMany(new Set(ids), new Set());
-  return ids;
+/** Inserts a copied part into the open document and selects it. `ids` are the new cards. */
+export function insertPart(backend: Backend, part: DagDocument, verb: string) {
+  const { commands, ids: nodes, leftOut } = pasteOf(getDocument(), part, getCallees(backend));
+  const { ownerOf } = getSketch(backend).after(commands).drawing;
+  const ids = [...new Set(nodes.map((id) => ownerOf.get(id) ?? id))];
+  if (ids.length > 0) {
+    performGesture(`${verb} ${nodesText(ids)}`, ...commands);
+    selectMany(new Set(ids), new Set());
+  }
+  return { ids, leftOut };
 }

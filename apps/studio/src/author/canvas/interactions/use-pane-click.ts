@@ -27,7 +27,7 @@ export function usePaneClick() {
         const place = { x: point.x - NODE_WIDTH / 2, y: point.y - HEADER_HEIGHT / 2 };
         const corner = currentTarget.getBoundingClientRect();
         const anchor = { x: clientX - corner.left - FIELD.x, y: clientY - corner.top - FIELD.y };
-        interact({ kind: 'adding', place, anchor, link: undefined });
+        interact({ kind: 'adding', anchor, to: { place } });
       },
     }),
     [screenToFlowPosition],

@@ -1,17 +1,16 @@
 /**
- * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers dashed
- * lines in place of parameters, and R the parameters that a loop could lead back to. A click is a drop.
+ * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves. 0 offers whole
+ * cards in place of ports, and R the ports that a loop could lead back to. A click is a drop.
  */
 import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '@stormglass/core';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
-import { getCallees } from '../../../base/document/callee-store.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
 import { edgeBetween } from '../../../base/document/lines.ts';
-import { type Output, outputLabel } from '../../../base/document/outputs.ts';
+import type { Output } from '../../../base/document/outputs.ts';
 import { goesByCode } from '../../../base/ui/commands.ts';
-import { fieldUseAt } from '../drop.ts';
-import { finishDrop } from '../gestures.ts';
+import { getSketch } from '../../drawing/use-drawing.ts';
+import { drawLink, repeatAlong } from '../gestures.ts';
+import { labelOf, nameOf, targetsOf } from '../links.ts';
 import {
   announce,
   interact,
@@ -21,9 +20,8 @@ import {
   stopInteraction,
   type TargetKind,
 } from '../interaction-store.ts';
-import { targetsOf } from './link-targets.ts';
 import { nodeUnder } from './pointer-targets.ts';
-import { useEndLink } from './use-connecting.ts';
+import { endLink } from './dragged-link.ts';
 
 type Picking = Extract<Interaction, { kind: 'picking-target' }>;
 
@@ -34,19 +32,19 @@ export function startPicking(
   output: Output,
   kinds: readonly TargetKind[] = ['parameter', 'after', 'back'],
 ): boolean {
-  const callees = getCallees(backend) ?? new Map();
+  const [sketch, source] = [getSketch(backend), { ...output, node: from }];
   for (const offers of kinds) {
-    const targets = targetsOf(getDocument(), callees, { node: from, ...output }, offers);
+    const targets = targetsOf(sketch, source, offers);
     if (targets.length === 0) continue;
     interact({ kind: 'picking-target', from, output, offers, targets, active: 0 });
     const places = targets.length === 1 ? '1 place fits' : `${targets.length} places fit`;
-    const purpose = { parameter: '', after: ' for a dashed line', back: ' to repeat from' }[offers];
+    const purpose = { parameter: '', after: ' to come after it', back: ' to repeat from' }[offers];
     announce(
-      `Connecting from ${from}, ${outputLabel(getDocument(), from, output)}. ${places}${purpose}.`,
+      `Connecting from ${nameOf(from)}, ${labelOf(sketch, source) || 'result'}. ${places}${purpose}.`,
     );
     return true;
   }
-  showNote(`Nothing here can take the result of ${from}.`);
+  showNote(`Nothing here can come after ${nameOf(from)}.`);
   return false;
 }
 
@@ -58,7 +56,8 @@ function activate(picking: Picking, index: number): void {
   const active = (index + picking.targets.length) % picking.targets.length;
   const target = picking.targets[active];
   interact({ ...picking, active });
-  if (target !== undefined) announce(`${target.parameter ?? 'Sentence'} of ${target.node}.`);
+  if (target !== undefined)
+    announce(`${target.parameter === undefined ? '' : `${target.parameter} of `}${target.node}.`);
 }
 
 function finish(backend: Backend, picking: Picking, index: number): void {
@@ -66,12 +65,9 @@ function finish(backend: Backend, picking: Picking, index: number): void {
   if (target === undefined) return;
   stopInteraction();
   const source = { ...picking.output, node: picking.from };
-  const edge = edgeBetween(getDocument(), source, target);
-  if (picking.offers === 'back') interact({ kind: 'repeating', node: edge.from, backEdge: edge });
-  else {
-    const use = fieldUseAt(getDocument(), getCallees(backend), source, target);
-    finishDrop(backend, { source, targets: [target], use });
-  }
+  if (picking.offers === 'back')
+    repeatAlong(edgeBetween(getSketch(backend).document, source, target));
+  else drawLink(backend, source, target);
 }
 
 function press(backend: Backend, picking: Picking, key: string): boolean {
@@ -90,7 +86,6 @@ function press(backend: Backend, picking: Picking, key: string): boolean {
 
 export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
   const backend = useBackend();
-  const endLink = useEndLink();
   useEffect(() => {
     const element = region.current;
     if (element === null) return undefined;
@@ -111,12 +106,12 @@ export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
       )
         return;
       event.stopPropagation();
-      endLink(event, { ...interaction.output, kind: 'result', node: interaction.from });
+      endLink(backend, event, { ...interaction.output, kind: 'result', node: interaction.from });
     };
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
     element.addEventListener('keydown', onKeyDown, options);
     element.addEventListener('click', onClick, options);
     return () => listening.abort();
-  }, [backend, region, endLink]);
+  }, [backend, region]);
 }

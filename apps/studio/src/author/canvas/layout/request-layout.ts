@@ -1,13 +1,13 @@
 /**
  * Asks the layout's Web Worker for places or routes. Each request starts its own, so it can be abandoned.
  */
-import type { DagNode, NodePlace } from '@stormglass/core';
-import { calleeKey, type Callees } from '../../../base/document/callees.ts';
-import type { DagDocument } from '../../../base/document/document.ts';
-import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
+import type { NodePlace } from '@stormglass/core';
+import { calleeKey } from '../../../base/document/callees.ts';
+import type { Shape } from '../../../base/graph/fit-to-shape.ts';
+import { edgesByPort } from '../../../base/graph/graph-model.ts';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
-import { nodeFaceOf } from '../node-face.ts';
-import { nodeHeight } from '../../../base/graph/node-geometry.ts';
+import { facesOf, type Scene } from '../scene.ts';
 import type { Route, RouteRequest } from './route-wires.ts';
 import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
 
@@ -15,30 +15,26 @@ import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
  * The room for nodes on the canvas, estimated while there is none yet. A layout is saved for all screens,
  * so it is never made for a very small one.
  */
-function canvasShape() {
+export function canvasShape(): Shape {
   const { width, height } = document.querySelector('[data-canvas]')?.getBoundingClientRect() ?? {
     width: innerWidth * 0.76,
-    height: innerHeight * 0.61,
+    height: innerHeight * 0.8,
   };
-  return { width: Math.max(720, width - 40), height: Math.max(400, height - 124) };
+  return { width: Math.max(720, width - 48), height: Math.max(400, height - 76) };
 }
 
-export function layoutRequestOf(
-  document: DagDocument,
-  callees: Callees | undefined,
-): LayoutRequest {
-  const parametersOf = (node: DagNode) => callees?.get(calleeKey(node))?.parameters;
-  const edgesFrom = Map.groupBy(document.edges, ({ from }) => from);
-  const nodes = graphModelOf(document, () => undefined, parametersOf).map((model) => {
-    const { id } = model.node;
-    const callee = callees?.get(calleeKey(model.node));
-    const { rows } = nodeFaceOf(model, callee, {
-      outgoing: edgesFrom.get(id) ?? [],
-      added: document.outputs?.get(id),
-    });
-    return { id, height: nodeHeight(rows) };
-  });
-  return { nodes, edges: edgesByPort(document, parametersOf), shape: canvasShape() };
+/** For a DAG without blocks. Each function gets room for a run, and the start some above them. */
+export function layoutRequestOf({ input, cards: [start] }: Scene, shape: Shape): LayoutRequest {
+  const { document, drawing, callees } = input.sketch;
+  const facesAt = facesOf({ ...input, hasRun: true });
+  return {
+    nodes: drawing.cards.map((card) => ({
+      id: card.id,
+      height: facesAt(card, NODE_WIDTH).face.height,
+    })),
+    edges: edgesByPort(document, (node) => callees?.get(calleeKey(node))?.parameters),
+    shape: { ...shape, height: shape.height - (start?.height ?? 0) / 2 },
+  };
 }
 
 /** Never settles once `signal` has aborted. */

@@ -1,5 +1,5 @@
 /**
- * Leads edges round the nodes, wherever those stand. Dagre routes only between places of its own choosing,
+ * Leads lines round the cards, wherever those stand. Dagre routes only between places of its own choosing,
  * so this is an A* search over lanes beside the nodes. Pure.
  */
 import type { NodePlace } from '@stormglass/core';
@@ -7,11 +7,16 @@ import type { Rect } from '@xyflow/react';
 import TinyQueue from 'tinyqueue';
 import { GRID } from '../../../base/graph/node-geometry.ts';
 
-/** An edge from the right side of one node to the left side of another. */
+/** The direction in which a wire leaves its start, or arrives at its end. */
+export type Heading = 'right' | 'down';
+
+/** A line from the border of one card to that of another. */
 export interface Wire {
   readonly id: string;
   readonly start: NodePlace;
   readonly end: NodePlace;
+  readonly leaves: Heading;
+  readonly arrives: Heading;
 }
 
 /** A wire's start, its corners and its end. Every stretch is level or upright. */
@@ -23,16 +28,16 @@ export interface RouteRequest {
 }
 
 /** The distances of the lanes from a node. With several, edges can run side by side. */
-const LANES = { x: [24, 32, 40, 48], y: [12, 20, 28, 36] };
+const LANES = { x: [24, 32, 40, 48], y: [16, 24, 32, 40] };
 /** No route comes closer to a node. Its ports stand out at the sides. */
-const CLEARANCE = { x: 12, y: 6 };
+const CLEARANCE = { x: 12, y: 7 };
 /** A level stretch this close to a node's side would seem to come from a port there. */
 const PORT_REACH = 44;
 /** The least length of a route's first and last stretch. */
-const STUB = 10;
+const STUB = { first: 8, last: 14 };
 
 /** The costs of a pixel. A node can be crossed at a price, since it may cover a port. */
-const COST = { free: 1, besidePort: 4, shared: 6, covered: 60 };
+const COST = { free: 1, besidePort: 4, shared: 6, covered: 400 };
 /** In pixels of a free lane. */
 const BEND_COST = 48;
 /** Above 1 the search is much faster, and a route slightly longer. */
@@ -56,6 +61,10 @@ const HEADINGS = [
   [0, -1],
 ] as const;
 
+const TURNS: Readonly<Record<Heading, number>> = { right: 0, down: 1 };
+
+const isSame = (a: NodePlace, b: NodePlace): boolean => a.x === b.x && a.y === b.y;
+
 interface Step {
   readonly column: number;
   readonly row: number;
@@ -70,8 +79,8 @@ class Lanes {
   readonly #ys: readonly number[];
   /** For each crossing of two lanes: free, beside a port, or covered. */
   readonly #ground: Uint8Array;
-  /** The start of the wire that uses a crossing in one axis. Wires of one output may share their way. */
-  readonly #users = new Map<number, NodePlace>();
+  /** The wires that use a crossing in one axis. Those with one start, or one end, may share their way. */
+  readonly #users = new Map<number, readonly Wire[]>();
 
   constructor({ boxes, wires }: RouteRequest) {
     // A lane through the middle of each box keeps a step from jumping over it.
@@ -79,10 +88,17 @@ class Lanes {
       [from + length / 2, ...distances.flatMap((one) => [from - one, from + length + one])].map(
         onGrid,
       );
-    this.#xs = ascending(boxes.flatMap(({ x, width }) => around(x, width, LANES.x)));
+    const ends = wires.flatMap(({ start, end, leaves, arrives }) => [
+      { ...start, heading: leaves },
+      { ...end, heading: arrives },
+    ]);
+    this.#xs = ascending([
+      ...boxes.flatMap(({ x, width }) => around(x, width, LANES.x)),
+      ...ends.flatMap(({ x, heading }) => (heading === 'down' ? x : [])),
+    ]);
     this.#ys = ascending([
       ...boxes.flatMap(({ y, height }) => around(y, height, LANES.y)),
-      ...wires.flatMap(({ start, end }) => [start.y, end.y]),
+      ...ends.flatMap(({ y, heading }) => (heading === 'right' ? y : [])),
     ]);
     this.#ground = new Uint8Array(this.#xs.length * this.#ys.length);
     for (const box of boxes) this.#mark(box, PORT_REACH, BESIDE_PORT);
@@ -110,23 +126,27 @@ class Lanes {
   #priceOf(step: Pick<Step, 'column' | 'row' | 'heading'>, { start, end }: Wire): number {
     const ground = this.#ground[this.#cell(step)];
     if (ground === COVERED) return COST.covered;
-    const user = this.#users.get(this.#track(step)) ?? start;
-    if (user.x !== start.x || user.y !== start.y) return COST.shared;
+    const users = this.#users.get(this.#track(step)) ?? [];
+    const mayShare =
+      users.every((user) => isSame(user.start, start)) ||
+      users.every((user) => isSame(user.end, end));
+    if (!mayShare) return COST.shared;
     if (ground === FREE || step.heading % 2 === 1) return COST.free;
     const { x, y } = this.#placeOf(step);
     const isOwn = [start, end].some((port) => port.y === y && Math.abs(port.x - x) < PORT_REACH);
     return isOwn ? COST.free : COST.besidePort;
   }
 
-  #stepsFrom(before: Step, wire: Wire): Step[] {
+  #stepsFrom(before: Step, wire: Wire, goal: number): Step[] {
     const from = this.#placeOf(before);
     return HEADINGS.flatMap(([right, down], heading) => {
       const next = { column: before.column + right, row: before.row + down, heading };
       const { x, y } = this.#placeOf(next);
       const length = Math.abs(x - from.x) + Math.abs(y - from.y);
       if (Number.isNaN(length) || heading === (before.heading + 2) % 4) return [];
-      const bend = heading === before.heading ? 0 : BEND_COST;
-      const cost = before.cost + bend + length * this.#priceOf(next, wire);
+      const turnsLast = this.#cell(next) === goal && heading !== TURNS[wire.arrives];
+      const bends = Number(heading !== before.heading) + Number(turnsLast);
+      const cost = before.cost + bends * BEND_COST + length * this.#priceOf(next, wire);
       const left = Math.abs(wire.end.x - x) + Math.abs(wire.end.y - y);
       return {
         column: next.column,
@@ -141,22 +161,27 @@ class Lanes {
 
   /** The last step of a cheap way, which leads back to the first. */
   #search(wire: Wire): Step | undefined {
-    const column = this.#xs.findIndex((x) => x >= wire.start.x + STUB);
-    const row = this.#ys.indexOf(wire.start.y);
-    const goal = this.#cell({
-      column: this.#xs.findLastIndex((x) => x <= wire.end.x - STUB),
-      row: this.#ys.indexOf(wire.end.y),
-    });
+    const { start, end, leaves, arrives } = wire;
+    const [xs, ys] = [this.#xs, this.#ys];
+    const first =
+      leaves === 'right'
+        ? { column: xs.findIndex((x) => x >= start.x + STUB.first), row: ys.indexOf(start.y) }
+        : { column: xs.indexOf(start.x), row: ys.findIndex((y) => y >= start.y + STUB.first) };
+    const goal = this.#cell(
+      arrives === 'right'
+        ? { column: xs.findLastIndex((x) => x <= end.x - STUB.last), row: ys.indexOf(end.y) }
+        : { column: xs.indexOf(end.x), row: ys.findLastIndex((y) => y <= end.y - STUB.last) },
+    );
     const open = new TinyQueue<Step>(
-      [{ column, row, heading: 0, cost: 0, estimate: 0 }],
+      [{ ...first, heading: TURNS[leaves], cost: 0, estimate: 0 }],
       (a, b) => a.estimate - b.estimate,
     );
     const seen = new Set<number>();
     for (let step = open.pop(); step !== undefined && seen.size < STEPS_MAX; step = open.pop()) {
-      if (this.#cell(step) === goal && step.heading !== 2) return step;
+      if (this.#cell(step) === goal && step.heading !== TURNS[arrives] + 2) return step;
       if (seen.has(this.#track(step))) continue;
       seen.add(this.#track(step));
-      for (const next of this.#stepsFrom(step, wire))
+      for (const next of this.#stepsFrom(step, wire, goal))
         if (!seen.has(this.#track(next))) open.push(next);
     }
     return undefined;
@@ -167,9 +192,10 @@ class Lanes {
     const last = this.#search(wire);
     if (last === undefined) return undefined;
     const corners: NodePlace[] = [];
-    let heading = 0;
+    let heading = TURNS[wire.arrives];
     for (let step: Step | undefined = last; step !== undefined; step = step.before) {
-      this.#users.set(this.#track(step), wire.start);
+      const track = this.#track(step);
+      this.#users.set(track, [...(this.#users.get(track) ?? []), wire]);
       if (step.heading !== heading) corners.unshift(this.#placeOf(step));
       ({ heading } = step);
     }

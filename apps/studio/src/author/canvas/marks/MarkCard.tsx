@@ -14,10 +14,10 @@ import { SentenceBox, withCode } from '../../paths/Words.tsx';
 import { focusNode } from '../focus-node.ts';
 import { announce, interact } from '../interaction-store.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
-import { atOutput } from '../selected-output.ts';
 import { canvasElement } from '../viewport.ts';
 import { cardPlaceOf } from './card-place.ts';
 import styles from './Marks.module.css';
+import { openPanel } from '../../../base/document/panel-store.ts';
 
 interface MarkCardProps {
   readonly mark: Mark;
@@ -75,10 +75,13 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
     if (mend.kind === 'edit') {
       performGesture(mend.label, ...mend.commands);
       announce(`Changed the lines of ${mark.node}.`);
-    } else if (mend.kind === 'default')
-      interact({ kind: 'editing-port', node: mark.node, parameter: mend.parameter });
+    } else if (mend.kind === 'default') openPanel(mark.node, `port:${mend.parameter}`);
     else if (!startPicking(backend, mark.node, mend.source, ['after']))
-      interact({ kind: 'adding', anchor: { x: at.left, y: at.top }, ...atOutput(mend.source) });
+      interact({
+        kind: 'adding',
+        anchor: { x: at.left, y: at.top },
+        to: { link: { ...mend.source, kind: 'result' } },
+      });
   }
   function intend() {
     const { kind, node, subject } = mark;

@@ -8,42 +8,47 @@ import { clearSelection } from '../../../base/document/selection-store.ts';
 import { closeMark, markStore, openMark } from '../../paths/mark-store.ts';
 import { headlineOf, type Mark } from '../../paths/mark.ts';
 import { usePaths } from '../../paths/use-paths.ts';
-import { routeStore } from '../edges/route-store.ts';
-import { arrowAt, boxOf, lineOf, wiresOf } from '../edges/wires.ts';
-import type { Flow } from '../flow-model.ts';
+import type { Line } from '../../../base/blocks/drawing.ts';
+import { headOf, middleOf, pathOf, plainRoute } from '../lines/wires.ts';
+import { outerCards, type Scene, wireOf } from '../scene.ts';
+import { sceneStore } from '../scene-store.ts';
 import { interactionStore, useInteraction } from '../interaction-store.ts';
 import { canvasElement, useReveal } from '../viewport.ts';
 import { MarkCard } from './MarkCard.tsx';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import styles from './Marks.module.css';
 
-/** A shorter stretch has no room for the words. */
-const LABEL_ROOM = 130;
+/** A shorter line has no room for the words. */
+const LABEL_ROOM = 180;
 const CARD_ROOM = 280;
 
-function MissingLines({ nodes, missing }: Pick<Flow, 'nodes' | 'missing'>) {
-  const routes = useStore(routeStore);
-  const lines = wiresOf(nodes, missing).map((wire) => ({
-    ...wire,
-    ...lineOf(wire.start, wire.end, routes.get(wire.id)),
-  }));
+interface MarkLayerProps {
+  readonly scene: Scene;
+  readonly missing: readonly Line[];
+}
+
+function MissingLines({ scene, missing }: MarkLayerProps) {
+  const routes = useStore(sceneStore, (state) => state.routes);
+  const lines = missing
+    .flatMap((line) => wireOf(scene, line) ?? [])
+    .map((wire) => ({ ...wire, route: routes.get(wire.id) ?? plainRoute(wire) }));
   return (
     <ViewportPortal>
       <svg aria-hidden className={styles['missing']}>
-        {lines.map(({ id, path, end }) => (
-          <g key={id} data-testid="missing-line">
-            <path d={path} />
-            <path d={arrowAt(end)} />
+        {lines.map((line) => (
+          <g key={line.id} data-testid="missing-line">
+            <path d={pathOf(line.route)} />
+            <path d={headOf(line)} />
           </g>
         ))}
       </svg>
       {lines
-        .filter(({ from, to }) => to.x - from.x > LABEL_ROOM)
-        .map(({ id, from, to }) => (
+        .filter(({ start, end }) => Math.hypot(end.x - start.x, end.y - start.y) > LABEL_ROOM)
+        .map(({ id, route }) => (
           <span
             key={id}
             className={styles['label']}
-            style={{ left: (from.x + to.x) / 2, top: (from.y + to.y) / 2 }}
+            style={{ left: middleOf(route).x, top: middleOf(route).y }}
           >
             the missing line
           </span>
@@ -75,23 +80,28 @@ function useOpenAtEdit(marks: readonly Mark[]): void {
 const END = { outside: 40, height: 32 };
 
 /** Without a missing line, the mark is about those that lead into its node. */
-function endsOf(mark: Mark, { nodes, edges, missing }: Flow): Rect[] {
-  const lines = (mark.missing ? missing : edges).filter(({ target }) => target === mark.node);
+function endsOf(card: string, mark: Mark, { scene, missing }: MarkLayerProps): Rect[] {
+  const lines = (mark.missing ? missing : scene.input.sketch.drawing.lines).filter(
+    ({ to }) => to === card,
+  );
   const size = { width: NODE_WIDTH + END.outside, height: END.height };
-  return wiresOf(nodes, lines).flatMap(({ start, end }) => [
-    { x: start.x - NODE_WIDTH, y: start.y - END.height / 2, ...size },
-    { x: end.x - END.outside, y: end.y - END.height / 2, ...size },
-  ]);
+  return lines
+    .flatMap((line) => wireOf(scene, line) ?? [])
+    .flatMap(({ start, end }) => [
+      { x: start.x - NODE_WIDTH, y: start.y - END.height / 2, ...size },
+      { x: end.x - END.outside, y: end.y - END.height / 2, ...size },
+    ]);
 }
 
-export function MarkLayer({ nodes, edges, missing }: Flow) {
+export function MarkLayer({ scene, missing }: MarkLayerProps) {
   const { marks } = usePaths();
   const { name, isAsked } = useStore(markStore);
   const isIdle = useInteraction(({ interaction }) => interaction.kind === 'idle');
   const reveal = useReveal();
   const mark = marks.find((one) => intentName(one) === name);
-  const node = nodes.find(({ id }) => id === mark?.node);
-  const asked = isAsked ? mark?.node : undefined;
+  const node =
+    mark && scene.byId.get(scene.input.sketch.drawing.ownerOf.get(mark.node) ?? mark.node);
+  const asked = isAsked ? node?.id : undefined;
   const isGone = name !== undefined && mark === undefined;
   useEffect(() => {
     if (isGone) closeMark();
@@ -100,20 +110,20 @@ export function MarkLayer({ nodes, edges, missing }: Flow) {
   useEffect(() => {
     if (asked === undefined) return;
     const { width = 0, height = 0 } = canvasElement()?.getBoundingClientRect() ?? {};
-    // The inspector or the workbench has left no room for the card.
+    // The panel or the workbench has left no room for the card.
     if (Math.min(width, height) < CARD_ROOM) clearSelection();
     reveal(asked);
   }, [asked, reveal]);
   return (
     <>
-      {missing.length > 0 && <MissingLines nodes={nodes} missing={missing} />}
+      {missing.length > 0 && <MissingLines scene={scene} missing={missing} />}
       {mark && node && isIdle && (
         <MarkCard
           mark={mark}
           marks={marks}
-          box={boxOf(node)}
-          boxes={nodes.map(boxOf)}
-          ends={endsOf(mark, { nodes, edges, missing })}
+          box={node}
+          boxes={outerCards(scene)}
+          ends={endsOf(node.id, mark, { scene, missing })}
           isAsked={isAsked}
         />
       )}

@@ -16,8 +16,6 @@ const MARGIN = 8;
 const OWN_WEIGHT = 20;
 /** The ends of the line that the card speaks of are covered only if there is no other place. */
 const END_WEIGHT = 1_000;
-/** The canvas's headline may stand above this. */
-const HEADLINE = 60;
 /** The tip stays clear of the card's round corners. */
 const TIP_INSET = 24;
 
@@ -52,7 +50,7 @@ export function cardPlaceOf(
   ];
   const boxes = corners.map(({ x, y }) => ({
     x: within(x, MARGIN, room.width - width - MARGIN),
-    y: within(y, Math.min(HEADLINE, room.height - height), room.height - height - MARGIN),
+    y: within(y, Math.min(MARGIN, room.height - height), room.height - height - MARGIN),
     ...{ width, height },
   }));
   const upperHalf = { ...node, height: node.height / 2 };

@@ -17,8 +17,8 @@ function openAt(event: Click): void {
 
 export const menuHandlers = {
   onNodeContextMenu(event: Click, { id }: { readonly id: string }): void {
-    // A port has a popover of its own, and a field the browser's menu.
-    if (event.defaultPrevented || event.target instanceof HTMLInputElement) return;
+    // A field has the browser's menu.
+    if (event.target instanceof HTMLInputElement) return;
     const { nodes } = selectionStore.getState();
     if (nodes.size === 1 || !nodes.has(id)) selectNode(id);
     openAt(event);

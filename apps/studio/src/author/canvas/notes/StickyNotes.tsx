@@ -1,4 +1,4 @@
-/** The notes on the canvas, as plain text. They load only for a DAG that has any. */
+/** The notes and frames on the canvas, as plain text. They load only for a DAG that has any. */
 import { type NodePlace, type Note, NOTE_LENGTH_MAX } from '@stormglass/core';
 import { useReactFlow, ViewportPortal } from '@xyflow/react';
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
@@ -7,8 +7,9 @@ import { interact, stopInteraction, useInteraction } from '../interaction-store.
 import { GRID } from '../../../base/graph/node-geometry.ts';
 import { onGrid } from '../placement.ts';
 import { keepFitted, useReveal } from '../viewport.ts';
-import { noteBoxOf } from '../note-geometry.ts';
-import { deleteNote, putNote } from './note-gestures.ts';
+import { movedNote, noteBoxOf } from '../note-geometry.ts';
+import { showDragged } from '../scene-store.ts';
+import { deleteNote, heldPlaces, moveNote, putNote, resized } from './note-gestures.ts';
 import styles from './StickyNotes.module.css';
 
 const ARROWS: Readonly<Partial<Record<string, NodePlace>>> = {
@@ -17,6 +18,8 @@ const ARROWS: Readonly<Partial<Record<string, NodePlace>>> = {
   ArrowUp: { x: 0, y: -GRID },
   ArrowDown: { x: 0, y: GRID },
 };
+
+const STILL: NodePlace = { x: 0, y: 0 };
 
 const placed = ({ x, y }: NodePlace) => ({ transform: `translate(${x}px, ${y}px)` });
 
@@ -33,18 +36,18 @@ function NoteField({ note }: { readonly note: Note }) {
   const field = useRef<HTMLTextAreaElement>(null);
   const reveal = useReveal();
   useEffect(() => {
-    reveal(noteBoxOf(note));
+    reveal(noteBoxOf({ ...note, corner: undefined }));
     field.current?.focus({ preventScroll: true });
-    field.current?.setSelectionRange(NOTE_LENGTH_MAX, NOTE_LENGTH_MAX);
+    field.current?.setSelectionRange(note.corner ? 0 : NOTE_LENGTH_MAX, NOTE_LENGTH_MAX);
   }, [note, reveal]);
   return (
     <textarea
       ref={field}
-      className={`nodrag nopan nowheel ${styles['note'] ?? ''}`}
+      className={`nodrag nopan nowheel ${styles[note.corner ? 'title' : 'note'] ?? ''}`}
       style={placed(note)}
-      aria-label="Text of the note"
-      placeholder="Write a note. Esc ends it."
-      rows={Math.max(3, text.split('\n').length)}
+      aria-label={note.corner ? 'Title of the frame' : 'Text of the note'}
+      placeholder={note.corner ? 'Name the frame' : 'Write a note. Esc ends it.'}
+      rows={Math.max(note.corner ? 1 : 3, text.split('\n').length)}
       maxLength={NOTE_LENGTH_MAX}
       value={text}
       onChange={(event) => setText(event.target.value)}
@@ -53,7 +56,10 @@ function NoteField({ note }: { readonly note: Note }) {
         putNote(note.text === '' ? 'Add' : 'Change', { ...note, text: text.trim() });
       }}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape') return;
+        const endsTitle = note.corner !== undefined && event.key === 'Enter' && !event.shiftKey;
+        if (event.key !== 'Escape' && !endsTitle) return;
+        event.preventDefault();
+        event.stopPropagation();
         event.currentTarget.blur();
         focusNote(note);
       }}
@@ -65,7 +71,8 @@ function pressOn(note: Note, event: KeyboardEvent): void {
   const { key, altKey, shiftKey, ctrlKey, metaKey, currentTarget } = event;
   const step = altKey ? ARROWS[key] : undefined;
   if (ctrlKey || metaKey) return;
-  if (step !== undefined) putNote('Move', { ...note, x: note.x + step.x, y: note.y + step.y });
+  if (step !== undefined && shiftKey && note.corner) putNote('Resize', resized(note, step));
+  else if (step !== undefined) moveNote(note, step);
   else if (key === 'Enter' || key === 'F2') interact({ kind: 'writing-note', note });
   else if (key === 'Delete' || key === 'Backspace') deleteNote(note);
   else if (key === 'ContextMenu' || (key === 'F10' && shiftKey)) {
@@ -75,37 +82,52 @@ function pressOn(note: Note, event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-function StickyNote({ note }: { readonly note: Note }) {
+/** The props of something that is dragged by steps of the grid, and how far it is on its way. */
+function useDrag(onEnd: (by: NodePlace) => void, onMove?: (by: NodePlace) => void) {
   const { getZoom } = useReactFlow();
-  const [drag, setDrag] = useState<{ readonly grip: NodePlace; readonly place: NodePlace }>();
-  function grab({ button, clientX, clientY, currentTarget, pointerId }: PointerEvent) {
-    if (button !== 0) return;
-    clearSelection();
-    keepFitted(false);
-    currentTarget.setPointerCapture(pointerId);
-    setDrag({ grip: { x: clientX, y: clientY }, place: note });
-  }
-  function follow({ clientX, clientY }: PointerEvent) {
-    if (drag === undefined) return;
-    const { grip } = drag;
-    const by = onGrid({ x: (clientX - grip.x) / getZoom(), y: (clientY - grip.y) / getZoom() });
-    setDrag({ grip, place: { x: note.x + by.x, y: note.y + by.y } });
-  }
-  return (
+  const [drag, setDrag] = useState<{ readonly grip: NodePlace; readonly by: NodePlace }>();
+  const props = {
+    onPointerDown({ button, clientX, clientY, currentTarget, pointerId }: PointerEvent) {
+      if (button !== 0) return;
+      keepFitted(false);
+      clearSelection();
+      currentTarget.setPointerCapture(pointerId);
+      setDrag({ grip: { x: clientX, y: clientY }, by: STILL });
+    },
+    onPointerMove({ clientX, clientY }: PointerEvent) {
+      if (drag === undefined) return;
+      const { grip } = drag;
+      const by = onGrid({ x: (clientX - grip.x) / getZoom(), y: (clientY - grip.y) / getZoom() });
+      setDrag({ grip, by });
+      onMove?.(by);
+    },
+    onLostPointerCapture() {
+      if (drag !== undefined) onEnd(drag.by);
+      setDrag(undefined);
+    },
+  };
+  return { by: drag?.by ?? STILL, props };
+}
+
+function StickyNote({ note, isWritten }: { readonly note: Note; readonly isWritten: boolean }) {
+  const moving = useDrag(
+    (by) => moveNote(note, by),
+    (by) => showDragged(heldPlaces(note, by)),
+  );
+  const sizing = useDrag((by) => putNote('Resize', resized(note, by)));
+  const shown = resized(movedNote(note, moving.by), sizing.by);
+  const { width, height } = noteBoxOf(shown);
+  const [title, ...rest] = note.text.split('\n');
+  const words = (
     <button
       type="button"
-      className={`nodrag nopan ${styles['note'] ?? ''}`}
-      style={placed(drag?.place ?? note)}
-      aria-roledescription="note"
+      className={`nodrag nopan ${styles[note.corner ? 'title' : 'note'] ?? ''}`}
+      style={{ ...placed(shown), width }}
+      aria-roledescription={note.corner ? 'frame' : 'note'}
       title={note.text}
-      data-testid="sticky-note"
+      data-testid={note.corner ? 'frame' : 'sticky-note'}
       data-note={note.id}
-      onPointerDown={grab}
-      onPointerMove={follow}
-      onLostPointerCapture={() => {
-        if (drag !== undefined) putNote('Move', { ...note, x: drag.place.x, y: drag.place.y });
-        setDrag(undefined);
-      }}
+      {...moving.props}
       onDoubleClick={() => interact({ kind: 'writing-note', note })}
       onContextMenu={(event) => {
         event.preventDefault();
@@ -113,8 +135,24 @@ function StickyNote({ note }: { readonly note: Note }) {
       }}
       onKeyDown={(event) => pressOn(note, event)}
     >
-      {note.text}
+      {note.corner ? (
+        <>
+          <b>{title}</b> {rest.join(' ')}
+        </>
+      ) : (
+        note.text
+      )}
     </button>
+  );
+  return (
+    <>
+      {shown.corner && (
+        <div className={styles['frame']} style={{ ...placed(shown), width, height }}>
+          <span className={`nodrag nopan ${styles['corner'] ?? ''}`} {...sizing.props} />
+        </div>
+      )}
+      {!isWritten && words}
+    </>
   );
 }
 
@@ -124,7 +162,9 @@ export function StickyNotes({ notes }: { readonly notes: readonly Note[] }) {
   );
   return (
     <ViewportPortal>
-      {notes.map((note) => note.id !== written?.id && <StickyNote key={note.id} note={note} />)}
+      {notes.map((note) => (
+        <StickyNote key={note.id} note={note} isWritten={note.id === written?.id} />
+      ))}
       {written && <NoteField key={written.id} note={written} />}
     </ViewportPortal>
   );

@@ -1,12 +1,70 @@
-/** The edits of a note, each with its undo label. */
-import type { Note } from '@stormglass/core';
-import { performGesture } from '../../../base/document/document-store.ts';
-import { showNote } from '../interaction-store.ts';
+/** The edits of a note or a frame, each with its undo label. */
+import { freeNoteId, type NodePlace, type Note, NOTES_MAX } from '@stormglass/core';
+import { getDocument, performGesture } from '../../../base/document/document-store.ts';
+import { clearSelection } from '../../../base/document/selection-store.ts';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
+import { interact, showNote } from '../interaction-store.ts';
+import { frameAround, holds, movedNote } from '../note-geometry.ts';
+import { moveCommand, onGrid } from '../placement.ts';
+import { getScene, showDragged } from '../scene-store.ts';
+
+const FRAME_HEIGHT_MIN = 96;
+
+const nounOf = ({ corner }: Note): string => (corner === undefined ? 'a note' : 'a frame');
 
 export const putNote = (verb: string, note: Note): void =>
-  performGesture(`${verb} a note`, { ...note, type: 'set-note' });
+  performGesture(`${verb} ${nounOf(note)}`, { ...note, type: 'set-note' });
 
 export function deleteNote(note: Note): void {
   putNote('Delete', { ...note, text: '' });
-  showNote('Delete a note. Undo brings it back.');
+  showNote(`Delete ${nounOf(note)}. Undo brings it back.`);
+}
+
+function freeId(): number | undefined {
+  const { notes = [] } = getDocument();
+  if (notes.length < NOTES_MAX) return freeNoteId(notes);
+  showNote(`A DAG has at most ${NOTES_MAX} notes and frames.`);
+  return undefined;
+}
+
+/** Opens the field of a new note. */
+export function startNote(place: NodePlace): void {
+  const id = freeId();
+  if (id !== undefined)
+    interact({ kind: 'writing-note', note: { id, text: '', ...onGrid(place) } });
+}
+
+/** Draws a frame around the cards, and opens the field of its title. */
+export function startFrame(ids: ReadonlySet<string>): void {
+  const cards = getScene().cards.filter((card) => ids.has(card.id) && card.box === undefined);
+  const id = cards.length === 0 ? undefined : freeId();
+  if (id === undefined) return;
+  const note = { id, text: 'Frame', ...frameAround(cards) };
+  putNote('Add', note);
+  clearSelection();
+  interact({ kind: 'writing-note', note });
+}
+
+/** Where the cards of a frame stand once it has moved by so much. */
+export const heldPlaces = (note: Note, by: NodePlace): ReadonlyMap<string, NodePlace> =>
+  new Map(
+    getScene()
+      .cards.filter((card) => card.box === undefined && holds(note, card))
+      .map(({ id, x, y }) => [id, { x: x + by.x, y: y + by.y }]),
+  );
+
+export function moveNote(note: Note, by: NodePlace): void {
+  const places = by.x === 0 && by.y === 0 ? new Map() : heldPlaces(note, by);
+  performGesture(
+    `Move ${nounOf(note)}`,
+    { ...movedNote(note, by), type: 'set-note' },
+    moveCommand(getScene(), places),
+  );
+  showDragged(new Map());
+}
+
+export function resized(note: Note, by: NodePlace): Note {
+  if (note.corner === undefined) return note;
+  const x = Math.max(note.x + NODE_WIDTH, note.corner.x + by.x);
+  return { ...note, corner: { x, y: Math.max(note.y + FRAME_HEIGHT_MIN, note.corner.y + by.y) } };
 }

@@ -99,7 +99,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         run={run}
         room={room}
         status={status}
-        word={status === 'waiting' ? 'not run yet' : word}
+        word={word}
         note={answers ?? cause}
         timeline={timeline}
         conflictOf={conflictOf}

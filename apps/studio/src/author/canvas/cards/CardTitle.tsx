@@ -1,0 +1,128 @@
+/** The first row of a card: its icon, and its sentence or its name in as many words as the zoom has room for. */
+import { useViewportStore } from '@xyflow/react';
+import { TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import { type Part, partsText } from '../../../base/blocks/parts.ts';
+import { BlockIcon } from '../../../base/blocks/Sentence.tsx';
+import { withBreaks } from '../../../base/ui/with-breaks.tsx';
+import { openMark } from '../../paths/mark-store.ts';
+import type { CardData } from '../flow-model.ts';
+import { interact, useInteraction } from '../interaction-store.ts';
+import { isCramped, isFar, leastPrintAt } from '../viewport.ts';
+import { CardSentence } from './CardSentence.tsx';
+import { type Face, MEASURES, type Said } from './face.ts';
+import { NodeName } from './NodeName.tsx';
+import { linesOf, SENTENCE_SIZE } from './text-width.ts';
+import styles from './Card.module.css';
+
+/** How a sentence is drawn at this zoom, in canvas pixels. The style sheet has the same sizes. */
+export function usePrint() {
+  const print = useViewportStore(({ transform }) => leastPrintAt(transform[2]));
+  const far = useViewportStore(({ transform }) => isFar(transform[2]));
+  const cramped = useViewportStore(({ transform }) => isCramped(transform[2]));
+  const size = cramped ? print : Math.max(SENTENCE_SIZE, (13 / 12) * print);
+  const line = cramped ? 1.15 * size : Math.max(MEASURES.row, 1.36 * size);
+  return { print, far, cramped, size, line, indent: Math.min(56, Math.max(26, 1.75 * print)) + 20 };
+}
+
+/** The whole sentence, that with its subject shortened, or only verb and subject. */
+function fitting(
+  { parts, brief }: Said,
+  fits: (parts: readonly Part[]) => boolean,
+): readonly Part[] {
+  const rest = parts.findIndex(({ text }) => text === ' with');
+  const shorter = rest === -1 ? [] : [[...brief, ...parts.slice(rest)]];
+  return [parts, ...shorter].find(fits) ?? brief;
+}
+
+function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
+  const title = mark?.title.replaceAll('`', '');
+  if (problem !== undefined || mark === undefined) return null;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={`nodrag ${styles['problem'] ?? ''}`}
+      aria-label={title}
+      title={title}
+      onClick={(event) => {
+        // The panel would open, and move the card away.
+        event.stopPropagation();
+        openMark(mark);
+      }}
+    >
+      <TriangleAlert size={14} aria-hidden />
+    </button>
+  );
+}
+
+interface CardTitleProps extends Pick<CardData, 'mark' | 'problem'> {
+  readonly card: Card;
+  readonly face: Face;
+  /** A run's rows stand at the card's foot. */
+  readonly hasRun: boolean;
+  readonly children?: ReactNode;
+}
+
+export function CardTitle({
+  card: { id, kind },
+  face,
+  mark,
+  problem,
+  hasRun,
+  children,
+}: CardTitleProps) {
+  const { said, isNamed, isWide, aside, title, loop, width, height, foot, ports, exits, facts } =
+    face;
+  const { print, far, cramped, size, line, indent } = usePrint();
+  const isRenaming = useInteraction(
+    ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
+  );
+  // From afar, the words take the room of the rows that are left out.
+  const hasRows = ports.length + facts.length > 0 || exits.some(({ side }) => side === 'right');
+  const keepsFoot = hasRun && !(cramped && isWide);
+  const grows = kind !== 'each' && (cramped || (far && !hasRows));
+  const room = grows ? height - loop - (keepsFoot ? foot : 0) : title;
+  const lines = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
+  const free = width - indent - 12 - (kind === 'each' && !cramped ? 80 : 0);
+  const parts = cramped
+    ? said.brief
+    : fitting(said, (some) => print <= 12 || linesOf(some, free, size, print) <= lines);
+  return (
+    <div className={styles['title']} style={{ height: room }}>
+      <span data-port="">
+        <BlockIcon look={said.look} />
+      </span>
+      {isRenaming ? (
+        <NodeName node={id} />
+      ) : (
+        <span
+          className={styles['says']}
+          style={{ WebkitLineClamp: lines }}
+          title={isNamed ? id : partsText(said.parts)}
+        >
+          {isNamed ? (
+            <span data-name onDoubleClick={() => interact({ kind: 'renaming', node: id })}>
+              <b>{withBreaks(id)}</b>
+            </span>
+          ) : (
+            <CardSentence card={id} parts={parts} />
+          )}
+        </span>
+      )}
+      {aside !== '' && !isRenaming && (
+        <small className={styles['aside']}>
+          <span>{aside}</span>
+        </small>
+      )}
+      {children}
+      {problem !== undefined && isNamed && (
+        <span className={styles['problem']} title={problem}>
+          <TriangleAlert size={14} aria-hidden />
+        </span>
+      )}
+      <Warning mark={mark} problem={problem} />
+    </div>
+  );
+}

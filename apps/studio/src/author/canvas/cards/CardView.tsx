@@ -1,0 +1,262 @@
+/** A card: a block as its sentence over the example's values, or a function or a sub-DAG with its ports. */
+import { isErrorEdge } from '@stormglass/core';
+import { type NodeProps, useViewportStore } from '@xyflow/react';
+import { memo } from 'react';
+import { useStore } from 'zustand';
+import { useRun } from '../../../base/backend/run-store.ts';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import { LOOKS } from '../../../base/blocks/looks.ts';
+import { documentStore, useDocument } from '../../../base/document/document-store.ts';
+import { openPanel } from '../../../base/document/panel-store.ts';
+import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
+import { selectionStore } from '../../../base/document/selection-store.ts';
+import { runOfNode } from '../../../base/document/use-node-run.ts';
+import { deferredModule } from '../../../base/ui/deferred-module.ts';
+import { pointedStore } from '../../example/pointed-store.ts';
+import { readable } from '../../example/preview.ts';
+import { stayingOf } from '../../example/shown-item.ts';
+import { useCardPreview } from '../../example/example-store.ts';
+import type { CardData, FlowNode } from '../flow-model.ts';
+import { useInteraction } from '../interaction-store.ts';
+import { takesMore } from '../scene.ts';
+import { getScene, sceneStore } from '../scene-store.ts';
+import { printAt } from '../viewport.ts';
+import { sourceCardOf } from './card-words.ts';
+import { pointedCardStore } from './CardSentence.tsx';
+import { CardTitle, usePrint } from './CardTitle.tsx';
+import { exampleLineOf } from './example-line.ts';
+import { Exits, Next } from './Exits.tsx';
+import { type Face, hasPills, MEASURES } from './face.ts';
+import { LinkEnds, PickNumber } from './link-state.tsx';
+import { PortRow } from './PortRow.tsx';
+import styles from './Card.module.css';
+
+const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
+
+interface PartProps {
+  readonly card: Card;
+  readonly face: Face;
+}
+
+const footTopOf = (face: Face): number =>
+  face.height - face.foot - (hasPills(face) ? 8 : 0) - (face.loop > 0 ? 8 : 0);
+
+function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>) {
+  const preview = useCardPreview(card.id);
+  const { print, far, indent } = usePrint();
+  if (far) return null;
+  const room = Math.floor(
+    (face.width - (face.isWide ? indent : 12) - 12) / (0.58 * Math.max(12.5, print)),
+  );
+  const unreached =
+    card.isReached || card.box !== undefined
+      ? undefined
+      : 'No line leads here, so it does not run.';
+  const failure = preview?.way === 'skipped' ? undefined : preview?.error?.message;
+  const warning = unreached ?? problem ?? (failure && readable(failure));
+  const pieces =
+    warning === undefined ? exampleLineOf(card, preview, room) : [{ kind: 'words', text: warning }];
+  return (
+    <p
+      className={styles['shows']}
+      style={{ top: footTopOf(face) - 4 }}
+      title={pieces.map(({ text }) => text).join('')}
+      data-tone={warning !== undefined && unreached === undefined ? 'amber' : undefined}
+      data-testid={`example-${card.id}`}
+    >
+      {pieces.map(({ kind, text }, at) =>
+        kind === 'words' ? (
+          text
+        ) : kind === 'code' ? (
+          <code key={at}>{text}</code>
+        ) : (
+          <b key={at}>{text}</b>
+        ),
+      )}
+    </p>
+  );
+}
+
+function Ran({ card, face }: PartProps) {
+  const body = useRunBody();
+  const print = useViewportStore(({ transform }) => printAt(transform[2]));
+  const { node, kind } = card;
+  const edges = useDocument().edges.filter(({ from }) => from === node.id);
+  const isSink = edges.every((edge) => isErrorEdge(edge));
+  const place = kind === 'each' ? { bottom: 16, left: 64 } : { top: footTopOf(face) };
+  const width = face.isWide ? 0.6 * face.width : face.width;
+  return (
+    <div className={styles['ran']} style={place} data-rows={face.isWide ? 'one' : 'two'}>
+      {body && (
+        <body.NodeRunBody node={node} edges={edges} isSink={isSink} width={width} print={print} />
+      )}
+    </div>
+  );
+}
+
+function Count({ card }: Pick<PartProps, 'card'>) {
+  const items = useCardPreview(card.id)?.items;
+  if (items === undefined) return null;
+  const staying = stayingOf(items).length;
+  const text = staying === items.length ? `${staying}` : `${staying} of ${items.length}`;
+  return (
+    <span className={styles['count']}>
+      {card.node.concurrency === 1 ? `${text}, in turn` : text}
+    </span>
+  );
+}
+
+/** The lines between the cards in a box, and the plus after them. */
+function Row({ card, face, hasRun }: PartProps & { readonly hasRun: boolean }) {
+  const byId = useStore(sceneStore, ({ scene }) => scene.byId);
+  const [box, held] = [byId.get(card.id), card.row.flatMap(({ id }) => byId.get(id) ?? [])];
+  if (box === undefined) return null;
+  const x = 2 * MEASURES.rail;
+  return (
+    <>
+      <svg aria-hidden className={styles['between']} data-taken={card.isReached}>
+        {held.slice(1).map(({ id, y }) => (
+          <path key={id} d={`M${x} ${y - box.y - 32}v24m-4.5 0h9l-4.5 7z`} />
+        ))}
+      </svg>
+      {takesMore(card) && (
+        <Next
+          to={{ box: card.id }}
+          label={`Add a block to ${card.id}`}
+          testId={`into-${card.id}`}
+          at={{ x, y: face.height - 48, stem: held.length === 0 ? 0 : 20 }}
+        >
+          {!hasRun && 'for each item'}
+        </Next>
+      )}
+    </>
+  );
+}
+
+/** Whether nothing stands right below a card, where its plus would. */
+export const useHasRoom = (id: string): boolean =>
+  useStore(sceneStore, ({ scene: { byId, cards } }) => {
+    const { x = 0, y = 0, height = 0 } = byId.get(id) ?? {};
+    return cards.every(
+      (one) =>
+        one.y < y + height || one.y > y + height + 64 || one.x > x + 160 || one.x + one.width < x,
+    );
+  });
+
+/** A line is drawn from it, or a chip of its fields is pointed at. */
+export function useIsLit(id: string): boolean {
+  const isLinked = useInteraction(
+    ({ interaction }) =>
+      (interaction.kind === 'picking-target' && interaction.from === id) ||
+      (interaction.kind === 'dragging-link' && interaction.from.node === id),
+  );
+  const isSource = useStore(pointedStore, ({ chip }) => {
+    const user = pointedCardStore.getState().card ?? selectionStore.getState().selectedNode;
+    return sourceCardOf(getScene().input.sketch, chip, user) === id;
+  });
+  return isLinked || isSource;
+}
+
+function DrawnCard({
+  card,
+  face,
+  mark,
+  problem,
+  isSelected,
+}: PartProps & Pick<CardData, 'mark' | 'problem'> & { readonly isSelected: boolean }) {
+  const { id, kind, node, box, isReached } = card;
+  const { width, height, isWide, loop, ports, exits, facts, factsTop, foot } = face;
+  const isMocked = useStore(runFormStore, (forms) =>
+    forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
+  );
+  const isRunShown = useRun(({ nodes }) => nodes.size > 0);
+  const hasRun =
+    useRun((run) => runOfNode(run, node.id) !== undefined || run.outcome?.retryOf !== undefined) &&
+    box === undefined;
+  const hasRoom = useHasRoom(id);
+  const isMarked = mark !== undefined && card.nodes.includes(mark.node);
+  return (
+    <div
+      className={styles['card']}
+      style={{ width, height }}
+      data-testid={`node-${id}`}
+      data-selected={isSelected}
+      data-lit={useIsLit(id) || undefined}
+      data-amber={(isReached && problem !== undefined) || isMarked || undefined}
+      data-grey={!isReached || undefined}
+      data-loop={kind === 'each' || loop > 0 || undefined}
+      data-wide={isWide || undefined}
+    >
+      <LinkEnds node={id} />
+      <PickNumber node={id} parameter={undefined} />
+      {kind === 'wait' && <PickNumber node={id} parameter="question" />}
+      {isMocked === true && kind !== 'request' && kind !== 'wait' && (
+        <span className={styles['mock']}>mocked</span>
+      )}
+      {loop > 0 && (
+        <>
+          <p className={styles['loop']} style={{ height: loop }}>
+            <LOOKS.each.icon aria-hidden />
+            <b>For each</b>{' '}
+            <span className="ellipsis" title={node.each}>
+              {node.each}
+            </span>
+          </p>
+          <div className={styles['held']} style={{ top: loop }} />
+        </>
+      )}
+      <CardTitle card={card} face={face} mark={mark} problem={problem} hasRun={hasRun}>
+        {kind === 'each' && !isRunShown && <Count card={card} />}
+      </CardTitle>
+      {ports.map((port) => (
+        <PortRow
+          key={port.name}
+          card={card}
+          port={port}
+          isWide={isWide}
+          isShared={exits.some(({ y }) => y === port.y)}
+        />
+      ))}
+      {facts.map((text, at) => (
+        <div key={text} className={styles['row']} style={{ top: factsTop + at * MEASURES.row }}>
+          <button
+            type="button"
+            tabIndex={-1}
+            className={`ellipsis ${styles['fact'] ?? ''}`}
+            title={text}
+            onClick={() => openPanel(id, text.endsWith(' tries') ? 'fails' : 'more')}
+          >
+            {text}
+          </button>
+        </div>
+      ))}
+      {kind === 'each' && <Row card={card} face={face} hasRun={hasRun} />}
+      {hasRun && <Ran card={card} face={face} />}
+      {!isRunShown && foot > 0 && <Example card={card} face={face} problem={problem} />}
+      <Exits card={id} face={face} hasRoom={hasRoom} />
+    </div>
+  );
+}
+
+/** React Flow also passes the place, which changes in every frame of a drag. */
+export const CardView = memo(
+  ({
+    data: {
+      placed: { card, face },
+      mark,
+      problem,
+    },
+    selected,
+  }: NodeProps<FlowNode>) =>
+    card &&
+    face && (
+      <DrawnCard
+        card={card}
+        face={face}
+        mark={mark}
+        problem={problem}
+        isSelected={selected === true}
+      />
+    ),
+  (a, b) => a.data === b.data && a.selected === b.selected,
+);

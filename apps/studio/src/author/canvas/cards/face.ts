@@ -1,0 +1,203 @@
+/** The rows of a card, and where its ports and its ways out stand. Its size follows from those. Pure. */
+import { calleeOf, type DagEdge, type DagNode, hasDefault, portsNamedBy } from '@stormglass/core';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import type { Look } from '../../../base/blocks/looks.ts';
+import type { Outcome } from '../../../base/blocks/outcomes.ts';
+import { type Part, verb } from '../../../base/blocks/parts.ts';
+import type { Callee } from '../../../base/document/callees.ts';
+import { offeredPorts } from '../../../base/document/templates.ts';
+import { GRID, INDENT } from '../../../base/graph/node-geometry.ts';
+import { shortExpression } from '../../../base/text/conditions.ts';
+import { countText, ttlText } from '../../../base/text/format-amount.ts';
+import { emsOf, linesOf } from './text-width.ts';
+
+/** The style sheet takes these from the face. `rail` is the middle of the icon, where lines come and go. */
+export const MEASURES = { rail: 24, title: 48, row: 24, indent: 46, foot: 56, loop: 40, pill: 12 };
+
+/** A narrower card has its run in two rows, and its outcomes at its side. */
+const WIDE_MIN = 304;
+const TITLE_LINES_MAX = 4;
+const ASIDE_LENGTH_MAX = 20;
+
+export interface Said {
+  readonly look: Look;
+  readonly parts: readonly Part[];
+  readonly brief: readonly Part[];
+}
+
+export interface PortFace {
+  readonly name: string;
+  /** From the card's top, as all measures here. */
+  readonly y: number;
+  /** Those into it, whether drawn as a line or as a chip. */
+  readonly edges: readonly DagEdge[];
+  readonly isOptional: boolean;
+  /** Nothing in the DAG fills it, so the caller does. */
+  readonly isOpen: boolean;
+  /** An edge or an option names it, although the function has no such parameter any more. */
+  readonly isGone: boolean;
+}
+
+export interface ExitFace {
+  readonly outcome: Outcome;
+  readonly hasLine: boolean;
+  readonly side: 'bottom' | 'right';
+  /** Where its lines begin. */
+  readonly x: number;
+  readonly y: number;
+  /** At the bottom: the left end of its pill. */
+  readonly left: number;
+}
+
+export interface Face {
+  readonly width: number;
+  readonly height: number;
+  readonly isWide: boolean;
+  /** A card with code of its own has its name here. */
+  readonly said: Said;
+  readonly isNamed: boolean;
+  /** The height of the line *For each* above a node with `each`. */
+  readonly loop: number;
+  readonly title: number;
+  /** A few words at the title's right end. */
+  readonly aside: string;
+  readonly ports: readonly PortFace[];
+  readonly exits: readonly ExitFace[];
+  /** Options that have a row each, from `factsTop` on. */
+  readonly facts: readonly string[];
+  readonly factsTop: number;
+  /** The height of the last rows, with the example or the run. */
+  readonly foot: number;
+}
+
+export interface FaceInput {
+  readonly card: Card;
+  readonly look: Look;
+  /** Absent for a card with code of its own. */
+  readonly said: Said | undefined;
+  readonly callee: Callee | undefined;
+  readonly width: number;
+  readonly isStacked: boolean;
+  readonly hasRun: boolean;
+  /** The edges into the card's node. */
+  readonly edges: readonly DagEdge[];
+  /** The ids of its outcomes with a line, in the order in which those lines stand from the left. */
+  readonly leaving: readonly string[];
+}
+
+export const upToGrid = (value: number): number => Math.ceil(value / GRID) * GRID;
+
+export const hasPorts = ({ form, kind }: Card): boolean => form === undefined && kind !== 'wait';
+
+export const portNamesOf = (card: Card, callee: Callee | undefined): readonly string[] =>
+  hasPorts(card) ? offeredPorts(callee?.parameters ?? []) : [];
+
+function portsOf({ card, callee, edges }: FaceInput, top: number): PortFace[] {
+  if (!hasPorts(card)) return [];
+  const named = portsNamedBy(card.node).map(([, port]) => port);
+  const used = [...edges.flatMap(({ parameter }) => parameter ?? []), ...offeredPorts(named)];
+  return [...new Set([...portNamesOf(card, callee), ...used])].map((name, row) => {
+    const own = edges.filter(({ parameter }) => parameter === name);
+    return {
+      name,
+      y: top + (row + 0.5) * MEASURES.row,
+      edges: own,
+      isOptional: callee?.optional?.includes(name) === true,
+      isOpen: own.length === 0 && !hasDefault(card.node, name),
+      isGone: callee !== undefined && !callee.parameters.includes(name),
+    };
+  });
+}
+
+function factsOf({ retry, timeoutMs, repeat, wait }: DagNode, isNamed: boolean): string[] {
+  const patience = wait?.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
+  return [
+    wait !== undefined && isNamed && `waits up to ${patience}`,
+    retry !== undefined && countText(retry.maxRetries + 1, 'try', 'tries'),
+    timeoutMs !== undefined && `at most ${timeoutMs / 1000} s`,
+    repeat !== undefined && `while ${shortExpression(repeat.while)}`,
+    repeat?.waitMs !== undefined && `${ttlText(repeat.waitMs)} between rounds`,
+  ].filter((text) => text !== false);
+}
+
+const pillWidth = ({ label, end }: Outcome): number =>
+  20 + 13 * emsOf(label) + (end === undefined ? 0 : 5 + 12 * emsOf(end));
+
+/** The first line goes straight down, and each further one where a side branch has its icon. */
+function pillsOf({ card, leaving }: FaceInput) {
+  const rank = ({ id, label }: Outcome) =>
+    leaving.includes(id) ? leaving.indexOf(id) : label === '' ? -1 : leaving.length;
+  let right = -GRID / 2;
+  const pills = card.outcomes
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((outcome, at) => {
+      const hasLine = leaving.includes(outcome.id);
+      const width = outcome.label === '' ? 2 * MEASURES.rail - GRID : pillWidth(outcome);
+      const wanted = MEASURES.rail + at * INDENT;
+      const left = Math.max(right + GRID, hasLine ? wanted - width / 2 : 0);
+      const x = hasLine || at === 0 ? Math.max(wanted, upToGrid(left + 12)) : upToGrid(left + 16);
+      right = left + width;
+      return { outcome, hasLine, left, x };
+    });
+  return { pills, right };
+}
+
+/** @param inner the height of what a box holds */
+export function faceOf(input: FaceInput, inner = 0): Face {
+  const { card, width, isStacked, hasRun, leaving } = input;
+  const { node, outcomes, box, kind } = card;
+  const [isWide, isNamed] = [width >= WIDE_MIN, input.said === undefined];
+  const name = [verb(card.id)];
+  const said = input.said ?? { look: input.look, parts: name, brief: name };
+  const loop = node.each !== undefined && kind !== 'each' && box === undefined ? MEASURES.loop : 0;
+  const all = box === undefined ? factsOf(node, isNamed) : [];
+  const isAside = isWide && kind !== 'each' && all.join(', ').length <= ASIDE_LENGTH_MAX;
+  const callee =
+    isNamed && node.wait === undefined && calleeOf(node) !== card.id ? calleeOf(node) : '';
+  const aside = isAside && all.length > 0 ? all.join(', ') : callee;
+  const taken = kind === 'each' ? 80 : isAside ? 12.5 * emsOf(all.join(', ')) : 0;
+  const room = width - MEASURES.indent - 12 - taken - (loop > 0 ? 2 * GRID : 0);
+  const lines = Math.min(TITLE_LINES_MAX, linesOf(said.parts, room));
+  const title = MEASURES.title + (lines - 1) * MEASURES.row;
+  const top = loop + title - MEASURES.row / 6;
+  const ports = portsOf(input, top);
+  const { pills, right } = pillsOf(input);
+  const isBelow = isStacked && (right <= width || outcomes.every(({ label }) => label === ''));
+  // The plain result shares the first port's row.
+  const first = outcomes[0]?.label === '' ? 0 : -1;
+  const rowOf = (at: number) =>
+    at === first ? 0 : Math.max(first + 1, ports.length) + at - first - 1;
+  const rows = Math.max(ports.length, isBelow ? 0 : rowOf(outcomes.length - 1) + 1);
+  const facts = isAside || kind === 'each' ? [] : all;
+  const factsTop = top + rows * MEASURES.row;
+  const example = isStacked && kind !== 'each' ? MEASURES.row : 0;
+  const ofRun = isWide ? MEASURES.row : MEASURES.foot;
+  const foot = hasRun && box === undefined && kind !== 'each' ? ofRun : example;
+  const isPilled = isBelow && outcomes.some(({ label }) => label !== '');
+  const below = (isPilled && kind !== 'each' ? GRID : 0) + (loop > 0 ? GRID : 0);
+  const height = upToGrid(factsTop + facts.length * MEASURES.row + inner + foot + below + 4);
+  const exits = isBelow
+    ? pills.map((pill): ExitFace => ({ ...pill, side: 'bottom', y: height }))
+    : outcomes.map((outcome, at): ExitFace => ({
+        ...{ outcome, hasLine: leaving.includes(outcome.id), side: 'right', left: 0 },
+        ...{ x: width, y: top + (rowOf(at) + 0.5) * MEASURES.row },
+      }));
+  return {
+    width,
+    height,
+    isWide,
+    said,
+    isNamed,
+    loop,
+    title,
+    aside,
+    ports,
+    exits,
+    facts,
+    factsTop,
+    foot,
+  };
+}
+
+export const hasPills = ({ exits }: Pick<Face, 'exits'>): boolean =>
+  exits.some(({ side, outcome }) => side === 'bottom' && outcome.label !== '');

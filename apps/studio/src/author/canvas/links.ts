@@ -1,0 +1,137 @@
+/** Where a link can end, and what it will then do. Pure. */
+import { hasDefault, isErrorEdge, type NodeId } from '@stormglass/core';
+import { type Card, START } from '../../base/blocks/drawing.ts';
+import { calleeKey } from '../../base/document/callees.ts';
+import { edgeBetween, type LinkSource, type LinkTarget } from '../../base/document/lines.ts';
+import { outputId, outputOfId } from '../../base/document/outputs.ts';
+import { shortExpression } from '../../base/text/conditions.ts';
+import { QUESTION } from '../../base/text/wait-outcomes.ts';
+import { connectCommands, outerCard } from '../drawing/line-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { portNamesOf } from './cards/face.ts';
+import { type Refusal, refusalOfLine } from './connection-rule.ts';
+import type { LinkEnd, TargetKind } from './interaction-store.ts';
+
+/** The card under the pointer, with the port or the id of the outcome if the pointer is on one. */
+export interface Aim {
+  readonly node: NodeId;
+  /** Empty for the card's way in, which takes no value. */
+  readonly port?: string | undefined;
+  readonly outcome?: string | undefined;
+}
+
+export interface Link {
+  readonly source: LinkSource;
+  readonly target: LinkTarget;
+}
+
+export const nameOf = (id: string): string => (id === START ? 'the start' : id);
+
+export const wayOf = ({ node, when, value }: LinkSource) => ({
+  from: node,
+  output: outputOfId(outputId({ when, value })),
+});
+
+/** Empty for a plain way out. */
+export const labelOf = (sketch: Sketch, source: LinkSource): string =>
+  sketch.card(source.node)?.outcomes.find(({ id }) => id === outputId(source))?.label ?? '';
+
+const portsOf = ({ callees }: Sketch, card: Card): readonly string[] =>
+  portNamesOf(card, callees?.get(calleeKey(card.node)));
+
+const GIVE_NOTHING = new Set(['if', 'put', 'respond', 'resume']);
+
+/** Whether a line from here is meant to bring a value too. */
+export function bringsValue(sketch: Sketch, { node, when }: LinkSource): boolean {
+  if (sketch.exitOf(node) === undefined) return false;
+  return when === undefined && !GIVE_NOTHING.has(sketch.card(node)?.kind ?? '');
+}
+
+/** The port that a value gets unless it is aimed at one: the only one, or else the first that is empty. */
+function likelyPortOf(sketch: Sketch, card: Card, source: LinkSource): string | undefined {
+  const { document, drawing } = sketch;
+  if (card.kind === 'wait')
+    return drawing.hasBlocks || source.node === START ? undefined : 'question';
+  if (!bringsValue(sketch, source)) return undefined;
+  const ports = portsOf(sketch, card);
+  const isEmpty = (port: string) =>
+    !hasDefault(card.node, port) &&
+    document.edges.every(({ to, parameter }) => to !== card.node.id || parameter !== port);
+  return ports.length === 1 && !drawing.hasBlocks ? ports[0] : ports.find(isEmpty);
+}
+
+export function linkOf(sketch: Sketch, from: LinkEnd, aim: Aim): Link {
+  const card = outerCard(sketch, aim.node);
+  const node = card?.id ?? aim.node;
+  if (from.kind === 'parameter') {
+    const output = aim.outcome === undefined ? card?.outcomes[0]?.output : outputOfId(aim.outcome);
+    return { source: { node, ...output }, target: from };
+  }
+  const isAimed =
+    aim.port !== undefined && node === aim.node && sketch.exitOf(from.node) !== undefined;
+  const parameter = isAimed ? aim.port : card && likelyPortOf(sketch, card, from);
+  return { source: from, target: { node, parameter: parameter === '' ? undefined : parameter } };
+}
+
+export function refusalOfLink(sketch: Sketch, { source, target }: Link): Refusal | undefined {
+  const { document, callees } = sketch;
+  const isCode = [source, target].every(
+    ({ node }) => sketch.card(node)?.nodes.length === 1 && !sketch.card(node)?.form,
+  );
+  const ofPorts = isCode
+    ? refusalOfLine(document, callees, edgeBetween(document, source, target))
+    : undefined;
+  const commands = connectCommands(sketch, wayOf(source), target.node, target.parameter);
+  return ofPorts ?? (typeof commands === 'string' ? { reason: commands, path: [] } : undefined);
+}
+
+function valueWords({ node, when, value }: LinkSource): string {
+  if (node === START) return 'the request';
+  if (value === QUESTION) return `the question of ${node}`;
+  if (value !== undefined) return `the field \`${shortExpression(value)}\``;
+  return `the ${isErrorEdge({ when }) ? 'error' : 'result'} of ${node}`;
+}
+
+/** The sentence that says what the link will do. Backticks stand around ports and fields. */
+export function linkText(sketch: Sketch, { source, target: { node, parameter } }: Link): string {
+  const outcome =
+    source.when === undefined ? undefined : `${node} will run on ${labelOf(sketch, source)}`;
+  if (parameter === undefined)
+    return `${outcome ?? `${node} will run after ${nameOf(source.node)}`}.`;
+  const own = sketch.card(node)?.node;
+  const instead =
+    own !== undefined && hasDefault(own, parameter) ? ', in place of its fixed value' : '';
+  const gets = `\`${parameter}\` will get ${valueWords(source)}${instead}.`;
+  return outcome === undefined ? gets : `${outcome}, and ${gets}`;
+}
+
+/** What connecting by keyboard offers: in the order of cards and signatures, and last the ports with a line. */
+export function targetsOf(
+  sketch: Sketch,
+  source: LinkSource,
+  kind: TargetKind,
+): readonly LinkTarget[] {
+  const { cards, lines } = sketch.drawing;
+  const endsOf = (card: Card): readonly (string | undefined)[] => {
+    const ports = sketch.exitOf(source.node) === undefined ? [] : portsOf(sketch, card);
+    if (kind === 'after') return [undefined];
+    if (card.kind === 'wait') return [likelyPortOf(sketch, card, source)];
+    return card.form === undefined ? ports : [undefined];
+  };
+  const into = ({ node, parameter }: LinkTarget) =>
+    lines.filter(
+      ({ to, port }) => to === node && (port === parameter || sketch.card(to)?.kind === 'wait'),
+    );
+  const targets = cards
+    .flatMap((card) => endsOf(card).map((parameter) => ({ node: card.id, parameter })))
+    .filter((target) => {
+      const refusal = refusalOfLink(sketch, { source, target });
+      if (kind === 'back') return refusal?.backEdge !== undefined;
+      const isDrawn = into(target).some(
+        ({ from, output }) => from === source.node && outputId(output) === outputId(source),
+      );
+      return refusal === undefined && !isDrawn;
+    });
+  const isBound = (target: LinkTarget) => into(target).some(({ edges }) => edges.length > 0);
+  return [...targets.filter((target) => !isBound(target)), ...targets.filter(isBound)];
+}

@@ -1,0 +1,42 @@
+/** The scene that the canvas shows, for gestures and keys, with the places of a drag and the lines' routes. */
+import type { NodePlace } from '@stormglass/core';
+import { createStore } from 'zustand';
+import type { Backend } from '../../base/backend/backend.ts';
+import { EMPTY_DOCUMENT } from '../../base/document/document.ts';
+import { Sketch } from '../drawing/sketch.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { BY_HAND } from './cards/start-rows.ts';
+import type { Route } from './layout/route-wires.ts';
+import { type Scene, sceneAfter, sceneOf } from './scene.ts';
+
+interface SceneState {
+  readonly scene: Scene;
+  readonly dragged: ReadonlyMap<string, NodePlace>;
+  readonly routes: ReadonlyMap<string, Route>;
+}
+
+export const sceneStore = createStore<SceneState>(() => ({
+  scene: sceneOf({
+    sketch: new Sketch(EMPTY_DOCUMENT, undefined, []),
+    start: BY_HAND,
+    hasRun: false,
+  }),
+  dragged: new Map(),
+  routes: new Map(),
+}));
+
+export const showDragged = (dragged: SceneState['dragged']): void =>
+  sceneStore.setState({ dragged });
+
+export const getScene = (): Scene => sceneStore.getState().scene;
+
+/** With the last edit, which the canvas may not have drawn yet. */
+export function sceneNow(backend: Backend): Scene {
+  const [shown, sketch] = [getScene(), getSketch(backend)];
+  return shown.input.sketch === sketch ? shown : sceneAfter(shown, sketch);
+}
+
+export function startPlaceOf(sketch: Sketch): NodePlace {
+  const { x = 0, y = 0 } = sceneAfter(getScene(), sketch).cards[0] ?? {};
+  return { x, y };
+}

@@ -1,0 +1,254 @@
+/** The drawing with sizes and places: where each card stands, and where each line begins and ends. Pure. */
+import type { NodePlace } from '@stormglass/core';
+import type { Rect } from '@xyflow/react';
+import { type Card, type Drawing, type Line, START } from '../../base/blocks/drawing.ts';
+import { calleeKey } from '../../base/document/callees.ts';
+import { outputId } from '../../base/document/outputs.ts';
+import { keepApart } from '../../base/graph/keep-apart.ts';
+import {
+  BLOCK_WIDTH,
+  GRID,
+  INDENT,
+  INDENTED_WIDTH,
+  NODE_WIDTH,
+} from '../../base/graph/node-geometry.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { type Face, faceOf, hasPills, MEASURES } from './cards/face.ts';
+import { wordsOf } from './cards/card-words.ts';
+import { type StartRows, startHeightOf } from './cards/start-rows.ts';
+import type { Wire } from './layout/route-wires.ts';
+import { noteBoxOf } from './note-geometry.ts';
+
+export interface SceneInput {
+  readonly sketch: Sketch;
+  readonly start: StartRows;
+  /** A run is shown, for which a narrow card needs two more rows. */
+  readonly hasRun: boolean;
+}
+
+export interface Placed extends Rect {
+  /** That of its card, or `START`. */
+  readonly id: string;
+  /** Both are absent for the start. */
+  readonly card: Card | undefined;
+  readonly face: Face | undefined;
+  /** The box that holds it. */
+  readonly box: string | undefined;
+}
+
+export interface Scene {
+  readonly input: SceneInput;
+  readonly isStacked: boolean;
+  /** The start, and then each card before those that it holds. */
+  readonly cards: readonly Placed[];
+  readonly byId: ReadonlyMap<string, Placed>;
+}
+
+/** The room inside a box: beside its cards, between them, and for its plus. */
+const IN_BOX = { left: 24, right: 16, gap: 32, plus: 64 };
+/** Between two cards side by side, a line needs room to turn. */
+const SIDE_GAP = 56;
+const START_WIDTH = 304;
+
+/** The room below a card for its lines. */
+export const gapBelow = (face: Face | undefined): number => (face && hasPills(face) ? 48 : 32);
+
+/** The key under which a card has its place. A start without a node of its own has none. */
+export const placeKeyOf = ({ start }: Drawing, id: string): string | undefined =>
+  id === START ? start.receiver?.id : id;
+
+const isStackedOf = ({ hasBlocks, cards }: Drawing): boolean => hasBlocks || cards.length === 0;
+
+/** Returns a function that gives a card's face at a width, with those of the cards that it holds. */
+export function facesOf(input: SceneInput) {
+  const { sketch, hasRun } = input;
+  const { document, drawing, callees } = sketch;
+  const into = Map.groupBy(document.edges, ({ to }) => to);
+  const from = Map.groupBy(drawing.lines, (line) => line.from);
+  const placeOf = ({ to }: Line) => document.places.get(to) ?? { x: 0, y: 0 };
+  const one = (card: Card, width: number, inner?: number): Face => {
+    const lines = (from.get(card.id) ?? []).toSorted(
+      (a, b) => placeOf(a).x - placeOf(b).x || placeOf(b).y - placeOf(a).y,
+    );
+    return faceOf(
+      {
+        ...{ card, width, hasRun, isStacked: isStackedOf(drawing), ...wordsOf(sketch, card) },
+        callee: callees?.get(calleeKey(card.node)),
+        edges: into.get(card.node.id) ?? [],
+        leaving: [...new Set(lines.map(({ output }) => outputId(output)))],
+      },
+      inner,
+    );
+  };
+  return (card: Card, width: number) => {
+    const row = card.row.map((held) => one(held, width - IN_BOX.left - IN_BOX.right));
+    const heights = row.reduce((sum, { height }) => sum + height + IN_BOX.gap, 0);
+    const last = takesMore(card) ? IN_BOX.plus - (row.length > 0 ? IN_BOX.gap : GRID) : GRID;
+    return { row, face: one(card, width, card.kind === 'each' ? heights + last : 0) };
+  };
+}
+
+/** A box holds a row of blocks, or else one function or sub-DAG. */
+export const takesMore = ({ kind, row }: Card): boolean =>
+  kind === 'each' && row.every(({ form }) => form !== undefined);
+
+type Sized = Placed & { readonly row: readonly Face[] };
+
+/** Among blocks a card is as wide as its column, less its indent, but stops before a neighbour. */
+function sizedCards(input: SceneInput): Sized[] {
+  const { document, drawing } = input.sketch;
+  const facesAt = facesOf(input);
+  const sized = (id: string, place: NodePlace, width: number): Sized => {
+    const card = drawing.cardById.get(id);
+    const { face, row = [] } = card ? facesAt(card, width) : {};
+    const height = face?.height ?? startHeightOf(input.start, width);
+    return { id, x: place.x, y: place.y, width, height, card, face, row, box: undefined };
+  };
+  const places = new Map(
+    [START, ...drawing.cards.map(({ id }) => id)].flatMap((id) => {
+      const place = document.places.get(placeKeyOf(drawing, id) ?? '');
+      return place ? [[id, place] as const] : [];
+    }),
+  );
+  if (!isStackedOf(drawing)) return [...places].map(([id, place]) => sized(id, place, NODE_WIDTH));
+  const wide = [...places].map(([id, place]) => {
+    const isIndented = [...places.values()].some(
+      ({ x, y }) => y < place.y && [INDENT, 2 * INDENT].includes(place.x - x),
+    );
+    return sized(id, place, isIndented ? INDENTED_WIDTH : BLOCK_WIDTH);
+  });
+  const narrowed = (all: readonly Sized[]) =>
+    all.map((one) => {
+      const beside = all.filter(
+        ({ x, y, height }) =>
+          x >= one.x + NODE_WIDTH + GRID && y < one.y + one.height && one.y < y + height,
+      );
+      const free = Math.min(...beside.map(({ x }) => x - one.x - SIDE_GAP));
+      return free >= one.width ? one : sized(one.id, one, Math.max(NODE_WIDTH, free));
+    });
+  // A card that wraps grows, and may then have a further neighbour.
+  return narrowed(narrowed(wide));
+}
+
+/** A start without a place stands above the first card that hangs on it, and above all else there. */
+function looseStart(input: SceneInput, cards: readonly Sized[]): Sized {
+  const [{ start }, { drawing, document }] = [input, input.sketch];
+  const hanging = new Set(drawing.lines.filter(({ from }) => from === START).map(({ to }) => to));
+  const [first] = cards
+    .toSorted((a, b) => a.x - b.x || a.y - b.y)
+    .toSorted((a, b) => Number(hanging.has(b.id)) - Number(hanging.has(a.id)));
+  const x = Math.min(
+    first?.x ?? 0,
+    ...cards.filter((one) => first && first.x - one.x === INDENT).map((one) => one.x),
+  );
+  const narrow = start.titles[0]?.trigger === undefined ? NODE_WIDTH : START_WIDTH;
+  const width = isStackedOf(drawing)
+    ? Math.max(narrow, first && first.width < INDENTED_WIDTH ? first.width : BLOCK_WIDTH)
+    : narrow;
+  const height = startHeightOf(start, width);
+  const notes = (document.notes ?? []).map((note) => noteBoxOf(note));
+  const below = [...cards, ...notes].filter((one) => one.x < x + width && x < one.x + one.width);
+  const y = first ? Math.min(...below.map((one) => one.y)) - gapBelow(undefined) - height : 0;
+  return {
+    id: START,
+    x,
+    y,
+    width,
+    height,
+    card: undefined,
+    face: undefined,
+    row: [],
+    box: undefined,
+  };
+}
+
+function heldBy(box: Sized): Placed[] {
+  let y = box.y + (box.face?.factsTop ?? 0) + GRID / 2;
+  return box.row.map((face, at) => {
+    const card = box.card?.row[at];
+    const { width, height } = face;
+    const placed = { id: card?.id ?? '', x: box.x + IN_BOX.left, y, width, height, card, face };
+    y += height + IN_BOX.gap;
+    return { ...placed, box: box.id };
+  });
+}
+
+export function sceneOf(input: SceneInput): Scene {
+  const sized = sizedCards(input);
+  const isStacked = isStackedOf(input.sketch.drawing);
+  const apart = keepApart(sized.map((one) => ({ ...one, gap: gapBelow(one.face) })));
+  const standing = sized.map((one) => ({ ...one, ...apart.get(one.id) }));
+  const all = standing[0]?.id === START ? standing : [looseStart(input, standing), ...standing];
+  const cards = all.flatMap((one) => [one, ...heldBy(one)]);
+  return { input, isStacked, cards, byId: new Map(cards.map((one) => [one.id, one])) };
+}
+
+export const sceneAfter = ({ input }: Scene, sketch: Sketch): Scene =>
+  sceneOf({ ...input, sketch });
+
+/** Without the cards in boxes. */
+export const outerCards = ({ cards }: Scene): Placed[] =>
+  cards.filter(({ box }) => box === undefined);
+
+/** The scene during a drag, which changes no size and moves no other card. */
+export function withDragged(scene: Scene, dragged: ReadonlyMap<string, NodePlace>): Scene {
+  if (dragged.size === 0) return scene;
+  const cards = scene.cards.map((one) => {
+    const [from, to] = [scene.byId.get(one.box ?? one.id), dragged.get(one.box ?? one.id)];
+    return from && to ? { ...one, x: one.x + to.x - from.x, y: one.y + to.y - from.y } : one;
+  });
+  return { ...scene, cards, byId: new Map(cards.map((one) => [one.id, one])) };
+}
+
+/** The room that lines go round: a card with its pills. */
+export const obstaclesOf = (scene: Scene): Rect[] =>
+  outerCards(scene).map(({ x, y, width, height, face }) => ({
+    ...{ x, y, width },
+    height: height + (face && hasPills(face) ? GRID : 0),
+  }));
+
+/** Where a card's lines from one outcome begin, if they go down. */
+export function exitOf({ x, y, height, face }: Placed, outcome: string) {
+  const exit = face?.exits.find((one) => one.outcome.id === outcome);
+  return exit === undefined
+    ? { point: { x: x + MEASURES.rail, y: y + height }, side: 'bottom', isFree: true }
+    : {
+        point: {
+          x: x + exit.x,
+          y: y + exit.y + (exit.side === 'bottom' && exit.outcome.label !== '' ? GRID : 0),
+        },
+        side: exit.side,
+        isFree: exit.side === 'bottom' && exit.outcome.label === '',
+      };
+}
+
+export interface SceneWire extends Wire {
+  /** It ends at a port's dot, and so has no head. */
+  readonly isAtPort: boolean;
+}
+
+/** The port that a line fills. On a released block with ports, only its edges say that. */
+export const portOfLine = ({ port, edges }: Pick<Line, 'port' | 'edges'>): string | undefined =>
+  port ?? edges.find(({ parameter }) => parameter !== undefined)?.parameter;
+
+/** A line leaves towards its target: down to a card below, and otherwise to the right. */
+export function wireOf({ byId, isStacked }: Scene, line: Line): SceneWire | undefined {
+  const [from, to] = [byId.get(line.from), byId.get(line.to)];
+  if (from === undefined || to === undefined) return undefined;
+  const exit = exitOf(from, outputId(line.output));
+  const isBelow = to.y >= from.y + from.height + 2 * GRID && to.x < from.x + from.width;
+  const turnsRight = exit.side === 'right' || (exit.isFree && !isBelow);
+  const sideways = { x: from.x + from.width, y: from.y + (from.face?.loop ?? 0) + MEASURES.rail };
+  const port = to.face?.ports.find(({ name }) => name === portOfLine(line));
+  const isFromAbove = isBelow && (port === undefined || (isStacked && !turnsRight));
+  return {
+    id: line.key,
+    start: exit.side === 'bottom' && turnsRight ? sideways : exit.point,
+    leaves: turnsRight ? 'right' : 'down',
+    end: isFromAbove
+      ? { x: to.x + MEASURES.rail, y: to.y }
+      : { x: to.x, y: to.y + (port?.y ?? MEASURES.rail) },
+    arrives: isFromAbove ? 'down' : 'right',
+    isAtPort: !isFromAbove && port !== undefined,
+  };
+}
