@@ -163,6 +163,9 @@ def main(cloud):
       ...{ id: 'run1', node: 'node', attempt: 2, retry: 0 },
       key: keyFrom(undefined, 'run0', 'node'),
     });
+    expect(await f.result({ code: 'cloud.invocation.started_at' }, { nominalStartMs: 1_000 })).toBe(
+      '1970-01-01T00:00:01.000Z',
+    );
   });
 
   test('raises a TypeError for misuse, in the words of Python', async () => {

@@ -57,3 +57,36 @@ test('a space has a schedule at most every minute, which goes on after a restart
   expect(again.clock.delaysMs).toEqual([]);
   expect(await again.cluster.ownStore.count('space-data/')).toBe(0);
 });
+
+test('startedAt is the planned time, also after a wait, a restart and a retry', async () => {
+  const server = await startAt(0.5);
+  const source = `export default async (cloud) => {
+    if (cloud.invocation.node === 'last' && !(await cloud.get('ready'))) throw new Error('Not yet.');
+    await cloud.put(cloud.invocation.node, cloud.invocation.startedAt);
+  }`;
+  await server.send('PUT', '/functions/f', { source });
+  await server.send('PUT', '/dags/d', {
+    nodes: [
+      { id: 'first', function: 'f' },
+      { id: 'pause', wait: { timeoutMs: MINUTE } },
+      { id: 'last', function: 'f' },
+    ],
+    edges: [
+      { from: 'first', to: 'pause' },
+      { from: 'pause', to: 'last' },
+    ],
+  });
+  await server.send('PUT', '/triggers/t', { dag: 'd', schedule: { cron: '1 0 1 1 *' } });
+  await server.advance(MINUTE * 0.75);
+  await server.settled();
+  const again = await startAt(3, '/api/v1', server.cluster);
+  await again.advance(1_000);
+  await again.settled();
+  const [{ invocation, status }] = await again.runs();
+  expect(status).toBe('failed');
+  await again.send('PUT', '/keys/ready', { value: true });
+  await again.send('POST', '/dags/d/invocations', { rerun: { invocation } });
+  await again.settled();
+  const valueOf = async (key: string) => (await again.send('GET', `/keys/${key}`)).json().value;
+  expect([await valueOf('first'), await valueOf('last')]).toEqual([iso(1), iso(1)]);
+});

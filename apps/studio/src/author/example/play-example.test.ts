@@ -1,0 +1,209 @@
+import { expect, test } from 'vitest';
+import { dataValue } from '../../base/document/form-values.ts';
+import { Drawer } from '../drawing/testkit/drawer.ts';
+import { exampleWordsOf } from './example-words.ts';
+import { readable, TIMED_OUT } from './preview.ts';
+
+const field = (name: string, reading = {}) => ({ $field: `request.${name}`, ...reading });
+const BODY = {
+  n: 5,
+  digits: '40',
+  text: 'abc',
+  none: null,
+  yes: true,
+  blank: '',
+  list: [1, 2],
+  'a.b': 1,
+};
+
+async function played(form: object, rest?: object) {
+  const drawer = new Drawer();
+  drawer.add('it', form);
+  const { result, error, deeds } = (await drawer.play({ body: BODY }, rest)).cards.get('it');
+  return error?.message ?? deeds[0] ?? result;
+}
+
+test.each([
+  [field('n'), '>', 4, true],
+  [field('n'), '<=', 4, false],
+  [field('n'), 'is', 5, true],
+  [field('text'), 'is not', 'abc', false],
+  [field('list'), 'is', [1, 2], true],
+  [field('text'), 'contains', 'bc', true],
+  [field('list'), 'contains', 3, false],
+  [field('digits', { as: 'number' }), '>=', 40, true],
+  [field('list', { as: 'count' }), 'is', 2, true],
+  [field('gone'), 'is empty', undefined, true],
+  [field('blank'), 'is not empty', undefined, false],
+  [field('gone', { else: 0 }), '<', 1, true],
+  [field('gone'), 'is', 1, 'The field gone is missing.'],
+  [field('none'), 'is not', 1, 'The field none has no value to compare.'],
+  [
+    field('digits'),
+    'is',
+    40,
+    'The field digits is "40", which cannot be compared with 40. Read a text',
+  ],
+  [field('digits'), '>', '9', 'Read both as numbers.'],
+  [field('yes'), 'is', 'true', 'cannot be compared'],
+  [field('list'), 'contains', '1', 'cannot be compared'],
+])('If %j %s %j', async (left, name, right, expected) => {
+  const result = await played({
+    block: 'if',
+    match: 'all',
+    conditions: [{ left, test: name, right }],
+  });
+  expect(result).toEqual(
+    typeof expected === 'string' ? expect.stringContaining(expected) : { ok: expected },
+  );
+});
+
+test('conditions are tested in order, so an earlier one guards a later one', async () => {
+  const conditions = [
+    { left: field('gone'), test: 'is not empty' },
+    { left: field('gone'), test: '>', right: 1 },
+  ];
+  expect(await played({ block: 'if', match: 'all', conditions })).toEqual({ ok: false });
+  expect(await played({ block: 'if', match: 'any', conditions })).toBe(
+    'The field gone is missing.',
+  );
+});
+
+test.each([
+  [field('digits'), 41],
+  [field('gone', { else: 0 }), 1],
+  [field('blank'), 'The field blank is "", which is no number.'],
+  [field('yes'), 'The field yes is true, which is no number.'],
+  [field('list'), 'The field list is [1,2], which is no number.'],
+])('Add 1 to %j', async (number, expected) => {
+  expect(await played({ block: 'add', number, amount: 1 })).toEqual(expected);
+});
+
+test('a value keeps its type, leaves out what is missing, and data is never taken for a chip', async () => {
+  const value = {
+    ...{ n: field('n'), none: field('none'), gone: field('gone', { leaveOut: true }) },
+    list: [field('gone', { leaveOut: true }), field('gone', { else: field('text') })],
+    text: { $text: ['Sum: ', field('list', { as: 'lines' })] },
+    dotted: { $field: ['request', 'a.b'] },
+    data: dataValue({ $field: 'request.n', inner: { $text: [] } }),
+  };
+  expect(await played({ block: 'make', name: 'v', value })).toEqual({
+    ...{ n: 5, none: null, list: ['abc'], text: 'Sum: 1\n2', dotted: 1 },
+    data: { $field: 'request.n', inner: { $text: [] } },
+  });
+});
+
+test('the start day is that of its zone, and is shifted by calendar days', async () => {
+  const value = [
+    { $run: 'day' },
+    { $run: 'day', zone: 'Europe/Berlin' },
+    { $run: 'day', zone: 'Europe/Berlin', days: 1 },
+    { $run: 'time', days: -1 },
+  ];
+  // The next day has 23 hours in Berlin.
+  const startedAtMs = Date.parse('2027-03-26T23:30:00Z');
+  expect(await played({ block: 'make', name: 'v', value }, { startedAtMs })).toEqual([
+    '2027-03-26',
+    '2027-03-27',
+    '2027-03-28',
+    '2027-03-25T23:30:00.000Z',
+  ]);
+});
+
+const URL = 'https://mail.example/send';
+const sentence = async (drawer: Drawer, body: object, rest?: object) => {
+  const { lead, rest: words } = exampleWordsOf(drawer.sketch, await drawer.play({ body }, rest));
+  return `${lead} ${words}`;
+};
+
+test('the example takes its way, and a card that it passes by still shows what it would do', async () => {
+  const drawer = new Drawer();
+  drawer.add('big', {
+    block: 'if',
+    match: 'all',
+    conditions: [{ left: field('total'), test: '>', right: 500 }],
+  });
+  drawer.add('ask', { wait: { answer: 'yes-no' } }, 'big Yes');
+  drawer.add(
+    'pay',
+    { block: 'request', method: 'POST', url: URL, body: { amount: field('total') } },
+    'ask Yes',
+  );
+  expect(await sentence(drawer, { total: 640 })).toBe(
+    'This example waits for Yes and sends `POST /send`.',
+  );
+  expect(await sentence(drawer, { total: 40 })).toBe('This example sends and puts nothing.');
+  expect(await sentence(drawer, {})).toBe('This example fails at big. The field total is missing.');
+  const late = { known: (card: string) => (card === 'ask' ? { result: TIMED_OUT } : undefined) };
+  expect(await sentence(drawer, { total: 640 }, late)).toBe(
+    'This example fails at ask. ask has timed out.',
+  );
+  expect((await drawer.play({ body: { total: 40 } })).cards.get('pay')).toMatchObject({
+    way: 'skipped',
+    deeds: [{ body: '{"amount":40}' }],
+  });
+});
+
+test('an unknown answer reads as ?, and decides nothing', async () => {
+  const drawer = new Drawer();
+  drawer.add('load', { block: 'request', method: 'GET', url: URL });
+  drawer.add(
+    'big',
+    {
+      block: 'if',
+      match: 'all',
+      conditions: [{ left: { $field: 'load.n' }, test: '>', right: 1 }],
+    },
+    'load',
+  );
+  drawer.add(
+    'keep',
+    {
+      block: 'put',
+      key: { $text: ['n:', { $field: 'load.id' }] },
+      value: { n: { $field: 'load.n' } },
+    },
+    'big Yes',
+  );
+  const { way, deeds } = (await drawer.play({})).cards.get('keep');
+  expect([way, readable(JSON.stringify(deeds))]).toEqual([
+    'maybe',
+    '[{"kind":"put","key":"n:?","value":{"n":?}}]',
+  ]);
+});
+
+test('a For each filters, plays its row for each item, and counts two items of one key', async () => {
+  const [drawer, box] = [new Drawer(), { kind: 'box', box: 'all' }];
+  const key = { $text: ['sold:', { $item: 'sku' }] };
+  drawer.add('all', {
+    block: 'each',
+    list: field('lines'),
+    match: 'all',
+    conditions: [{ left: { $item: 'n' }, test: '>', right: 0 }],
+  });
+  drawer.add('get', { block: 'get', key }, box);
+  drawer.add(
+    'add',
+    { block: 'add', number: { $field: 'get', else: 0 }, amount: { $item: 'n' } },
+    box,
+  );
+  drawer.add('put', { block: 'put', key, value: { $field: 'add' } }, box);
+  drawer.add(
+    'many',
+    { block: 'if', match: 'all', conditions: [{ left: { $field: 'add' }, test: '>', right: 2 }] },
+    box,
+  );
+  drawer.add('mail', { block: 'request', method: 'POST', url: URL }, box);
+  const lines = [
+    { sku: 'tea', n: 2 },
+    { sku: 'pot', n: 0 },
+    { sku: 'tea', n: 3 },
+  ];
+  const { result, deeds } = (await drawer.play({ body: { lines } })).cards.get('all');
+  expect(result).toMatchObject({ items: [lines[2]], count: 1, failed: 0 });
+  expect(deeds.filter(({ kind }) => kind !== 'get').map(({ value, url }) => value ?? url)).toEqual([
+    2,
+    5,
+    URL,
+  ]);
+});

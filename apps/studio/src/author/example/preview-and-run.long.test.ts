@@ -1,0 +1,138 @@
+// What is drawn is what runs: on random drawings, a real run sends, puts and responds what the preview has shown.
+import {
+  getInvocation,
+  listKeys,
+  getKey,
+  putKey,
+  putOutboundHosts,
+  putTrigger,
+  resumeInvocation,
+  unwrap,
+} from '@stormglass/client';
+import fc from 'fast-check';
+import { beforeAll, expect, test } from 'vitest';
+import { startRealServer } from '../../base/backend/testkit/real-server.ts';
+import { toDagBody } from '../../base/document/document.ts';
+import { FUNCTIONS } from '../drawing/testkit/drawer.ts';
+import {
+  ANSWER,
+  choices,
+  drawLines,
+  fillForms,
+  knownIn,
+  REQUESTS,
+} from '../drawing/testkit/random-drawing.ts';
+import { startRecordingService } from '../library/testkit/recording-service.ts';
+import { exampleWordsOf } from './example-words.ts';
+import { hasUnknown } from './preview.ts';
+
+const { api } = await startRealServer();
+const { client } = api;
+const { host, ledger } = await startRecordingService();
+const URL_OF_SERVICE = `http://${host}/?type=application/json&answer=${Buffer.from(JSON.stringify(ANSWER)).toString('hex')}`;
+
+beforeAll(async () => {
+  for (const { name, source } of FUNCTIONS) await api.putFunction(name, source);
+  await unwrap(putOutboundHosts(client, [host]));
+});
+
+/** Says Yes at each wait. */
+async function ended(id: string) {
+  for (;;) {
+    await api.settled(id);
+    const run = await unwrap(getInvocation(client, id));
+    const [wait] = run.waits ?? [];
+    if (run.status !== 'suspended' && run.status !== 'running') return run;
+    if (wait !== undefined) await resumeInvocation(client, id, wait.node, { ok: true });
+  }
+}
+
+const sorted = (all: readonly unknown[]) => all.map((one) => JSON.stringify(one)).toSorted();
+
+test('a run does what its preview has shown', { timeout: 240_000 }, async () => {
+  const seen = { drawings: 0, succeeded: 0, failed: 0, requests: 0, puts: 0, responses: 0 };
+  await fc.assert(
+    fc.asyncProperty(choices, fc.constantFrom(...REQUESTS), async (draws, request) => {
+      const [drawn, name] = [drawLines(draws, false), `d${(seen.drawings += 1)}`];
+      const [{ drawer }, prefix] = [drawn, `${name}/`];
+      await fillForms(drawn, { url: URL_OF_SERVICE, prefix });
+      const preview = await drawer.play(request, {
+        known: knownIn(drawer),
+        read: (key) => (key === `${prefix}stored` ? 5 : undefined),
+      });
+      const running = [...preview.cards].filter(
+        ([id, { way }]) => way === 'runs' && drawer.sketch.card(id)?.box === undefined,
+      );
+      const deeds = running.flatMap(([, card]) => card.deeds);
+      // The editor would neither run nor publish these, or says that it cannot tell.
+      fc.pre(
+        drawer.faults.every((fault) => fault.endsWith('outcome')) &&
+          !hasUnknown(running.map(([, card]) => [card.deeds, card.error ? 0 : card.result])),
+      );
+
+      await api.putDag(name, toDagBody(drawer.sketch.document));
+      await unwrap(putKey(client, `${prefix}stored`, 5));
+      const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
+      const { url } = await unwrap(putTrigger(client, name, { dag: name, edition: 2027, http }));
+      ledger.splice(0);
+      const headers = { ...request.headers, 'content-type': 'application/json' };
+      const response = await fetch(`${url}?${new URLSearchParams(request.query)}`, {
+        method: 'POST',
+        headers,
+        body: JSON.stringify(request.body),
+      });
+      const text = await response.text();
+      const run = await ended(
+        response.headers.get('x-invocation-id') ?? JSON.parse(text).invocation,
+      );
+
+      const { failing } = exampleWordsOf(drawer.sketch, preview);
+      expect(run.status, JSON.stringify(run.error)).toBe(
+        failing === undefined ? 'succeeded' : 'failed',
+      );
+      seen[failing === undefined ? 'succeeded' : 'failed'] += 1;
+      // A failure ends the nodes beside it at any moment.
+      if (failing !== undefined) return;
+      const sent = deeds.filter((deed) => deed.kind === 'request');
+      expect(
+        sorted(
+          ledger.map((one) => [
+            `http://${host}${one.url}`,
+            one.headers['x-n'],
+            one.body.toString(),
+          ]),
+        ),
+      ).toEqual(
+        sorted(
+          sent.map((one) => [
+            new URL(one.url).href,
+            new Map(one.headers).get('x-n'),
+            one.body ?? '',
+          ]),
+        ),
+      );
+      const puts = new Map([
+        [`${prefix}stored`, 5],
+        ...deeds.flatMap((deed) => (deed.kind === 'put' ? [[deed.key, deed.value] as const] : [])),
+      ]);
+      const { keys } = await unwrap(listKeys(client, { prefix }));
+      const stored = await Promise.all(
+        keys.map(async ({ key }) => [key, (await unwrap(getKey(client, key))).value] as const),
+      );
+      expect(new Map(stored)).toEqual(puts);
+      const kinds = new Map(
+        running.map(([id, { result }]) => [drawer.sketch.card(id)?.kind, result]),
+      );
+      if (kinds.has('wait')) expect(response.status).toBe(202);
+      else if (kinds.has('respond')) {
+        expect(kinds.get('respond')).toMatchObject({ statusCode: response.status });
+        expect(kinds.get('respond').body).toEqual(JSON.parse(text));
+        seen.responses += 1;
+      }
+      seen.requests += sent.length;
+      seen.puts += puts.size - 1;
+    }),
+    { numRuns: 150, endOnFailure: true },
+  );
+  expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(5);
+});
