@@ -19,6 +19,15 @@ import { jsonPieces, pairPieces, type Piece, textPieces } from './tinting.ts';
 import chips from '../slots/Chips.module.css';
 import styles from './BlockPanels.module.css';
 
+/** Scrolls only the preview, and only while the pointer is elsewhere. */
+function reveal(value: HTMLElement | null): void {
+  const box = value?.closest('[data-deep]:not(:hover)');
+  if (!value || !box) return;
+  const [own, outer] = [value.getBoundingClientRect(), box.getBoundingClientRect()];
+  if (own.top < outer.top || own.bottom > outer.bottom)
+    box.scrollBy(0, own.top - (outer.top + outer.bottom) / 2);
+}
+
 function Filled({
   card,
   chip,
@@ -30,11 +39,13 @@ function Filled({
 }) {
   const { tone, title } = useCardFields(card).about(chip);
   const { onPointerEnter, onPointerLeave } = pointField(chip);
+  const isLit = useIsPointed(chip);
   return (
     <span
       className={chips['filled']}
       data-kind={tone}
-      data-lit={useIsPointed(chip)}
+      ref={isLit ? reveal : null}
+      data-lit={isLit}
       title={title}
       {...{ onPointerEnter, onPointerLeave }}
     >

@@ -86,7 +86,7 @@ function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview
   ));
 }
 
-export function Pager({
+function Pager({
   box,
   place,
   count,
@@ -185,10 +185,11 @@ function LastRows({ card }: { readonly card: Card }) {
 
 export function EachPanel(props: PanelProps<'each'>) {
   const { card, form, shown, preview, edit } = props;
-  const { items } = preview ?? {};
+  const { items, length } = preview ?? {};
   const staying = stayingOf(items);
   const place = Math.min(preview?.shown ?? 0, staying.length - 1);
   const item = staying[place];
+  const steps = item ?? (items === undefined ? preview?.standIn : undefined);
   const verbs = [...new Set(card.row.flatMap(({ kind }) => VERBS[kind] ?? []))];
   const name =
     card.node.eachKey && memberAt(item?.item, card.node.eachKey.split('.').filter(Boolean));
@@ -208,13 +209,15 @@ export function EachPanel(props: PanelProps<'each'>) {
           : preview
       }
     >
-      {item !== undefined && card.row.length > 0 && <Steps card={card} item={item} />}
       {item !== undefined && card.row.length === 0 && (
         <Pieces card={card.id} pieces={jsonPieces(item.item, { $item: '' })} />
       )}
       {item === undefined && preview?.error === undefined && (
-        <i>{items === undefined ? 'The example does not know the list.' : 'No item stays.'}</i>
+        <div>
+          <i>{items === undefined ? 'The example does not know the list.' : 'No item stays.'}</i>
+        </div>
       )}
+      {steps !== undefined && <Steps card={card} item={steps} />}
     </ExampleFoot>
   );
   return (
@@ -236,6 +239,11 @@ export function EachPanel(props: PanelProps<'each'>) {
         value={form}
         onEdit={(next, how) => edit({ ...form, ...next }, how)}
       />
+      {items !== undefined && items.length < (length ?? 0) && (
+        <Hint>
+          The example plays the first {items.length} of {length} items.
+        </Hint>
+      )}
       {items !== undefined && items.length > 0 && (
         <ItemTable
           items={items}

@@ -9,7 +9,7 @@ import styles from './BlockPanels.module.css';
 const SLOT_NAMES: Readonly<Partial<Record<string, string>>> = { url: 'URL', name: 'Named' };
 
 /** `Body, amount` or `Condition 2` */
-export function placeText([slot = '', ...rest]: SlotPath): string {
+function placeText([slot = '', ...rest]: SlotPath): string {
   if (slot === 'conditions') return `Condition ${Number(rest[0]) + 1}`;
   const name = SLOT_NAMES[slot] ?? slot.charAt(0).toUpperCase() + slot.slice(1);
   return [name, ...rest.map((one) => one || 'a new row')].join(', ');
@@ -71,10 +71,15 @@ export function ExampleFoot({
   const would = heading.replace(' will ', ' would ').replace(' says ', ' would say ');
   return (
     <PreviewFoot title={isSkipped ? would : heading} note={note} action={action}>
-      <PreviewBox>
+      <PreviewBox
+        style={{
+          maxHeight: `calc(42cqh - ${after ? 100 : 56}px - ${isSkipped ? 24 : 0}px)`,
+          overflow: 'auto',
+        }}
+      >
         {preview === undefined && !isEmpty && <i>…</i>}
-        {children}
         <Problem form={form} preview={preview} />
+        {children}
       </PreviewBox>
       {isSkipped && <Hint>This example does not come here.</Hint>}
       {after}

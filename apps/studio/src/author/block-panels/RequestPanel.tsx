@@ -141,6 +141,8 @@ export function RequestPanel(props: PanelProps<'request'>) {
     >
       <div className={styles['form']} onPasteCapture={paste} onBlurCapture={settle}>
         <SecretNotices form={form} onChange={changeLater} />
+        {pasted !== undefined && offers}
+        {pasted !== undefined && <Differences pasted={pasted} />}
         <Line>
           <Select
             label="Method"
@@ -163,8 +165,6 @@ export function RequestPanel(props: PanelProps<'request'>) {
         {(form.body !== undefined || !/^(?:GET|HEAD)$/u.test(form.method)) && (
           <BodyRows message={form} onEdit={edit} />
         )}
-        {pasted !== undefined && offers}
-        {pasted !== undefined && <Differences pasted={pasted} />}
       </div>
     </FormBody>
   );

@@ -4,7 +4,7 @@
  */
 import { type Chip, type FormValue, isChip, shapeOf } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { readable } from '../example/preview.ts';
+import { readable, UNKNOWN } from '../example/preview.ts';
 
 export interface Piece {
   readonly text: string;
@@ -46,7 +46,7 @@ export const textPieces = (made: string, value: FormValue | undefined): Piece[] 
 
 function leafPieces(made: unknown, value: FormValue | undefined): Piece[] {
   const json = made instanceof Uint8Array ? countText(made.length, 'byte') : JSON.stringify(made);
-  if (typeof made !== 'string' || isChip(value))
+  if (typeof made !== 'string' || made === UNKNOWN || isChip(value))
     return [{ text: cut(readable(json ?? 'nothing')), chip: isChip(value) ? value : undefined }];
   const inner = alignedText(made, value).map(({ text, chip }) => ({
     text: cut(readable(JSON.stringify(text).slice(1, -1))),

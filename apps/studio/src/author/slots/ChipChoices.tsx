@@ -3,12 +3,14 @@ import type { RefObject } from 'react';
 import { Dialog, Popover } from 'react-aria-components';
 import {
   type Chip,
+  chipId,
   EMPTY,
   type FieldChip,
   isFieldChip,
   type RunChip,
 } from '../../base/document/form-values.ts';
 import { Button } from '../../base/ui/Button.tsx';
+import { Menu } from '../../base/ui/Menu.tsx';
 import { LiveField } from '../panel/LiveField.tsx';
 import { Hint, Section, Segments } from '../panel/parts.tsx';
 import { useCardFields } from './card-fields.ts';
@@ -33,7 +35,7 @@ const IF_MISSING = [
 ] as const;
 
 const READ_AS = [
-  { id: 'itself', label: 'It is' },
+  { id: 'itself', label: 'Itself' },
   { id: 'number', label: 'A number' },
   { id: 'count', label: 'A count' },
   { id: 'lines', label: 'Lines' },
@@ -48,6 +50,10 @@ const READ_HINTS = {
 function FieldChoices({ card, chip, onChange, onClose }: Choosing<FieldChip>) {
   const { else: standIn, leaveOut, ...bare } = chip;
   const { as, ...unread } = chip;
+  const { groups, about, offer } = useCardFields(card);
+  const others = groups
+    .flatMap(({ isUsable, fields }) => (isUsable ? fields : []))
+    .filter((one) => chipId(one.chip) !== chipId(chip));
   const ways = {
     fail: bare,
     else: { ...bare, else: EMPTY },
@@ -63,16 +69,31 @@ function FieldChoices({ card, chip, onChange, onClose }: Choosing<FieldChip>) {
           onChange={(way) => onChange(ways[way], false)}
         />
         {standIn !== undefined && (
-          <Slot
-            card={card}
-            label="Or else"
-            mode="value"
-            placeholder="A value, or { for a field"
-            autoFocus
-            onEnter={onClose}
-            value={standIn}
-            onChange={(value, isTyped) => onChange({ ...chip, else: value }, isTyped)}
-          />
+          <div className={styles['standIn']}>
+            <Slot
+              card={card}
+              label="Or else"
+              mode="value"
+              placeholder="A value"
+              autoFocus
+              onEnter={onClose}
+              value={standIn}
+              onChange={(value, isTyped) => onChange({ ...chip, else: value }, isTyped)}
+            />
+            <Menu
+              label="Fields"
+              items={others.map(({ name, chip: own }, at) => ({
+                id: `${at}`,
+                title: name,
+                hint: about(own).source,
+              }))}
+              onChoose={(at) =>
+                onChange({ ...chip, else: offer(others[Number(at)]?.chip ?? chip) }, false)
+              }
+            >
+              <Button>A field</Button>
+            </Menu>
+          </div>
         )}
       </Section>
       <Section title="Read it as">
@@ -115,7 +136,7 @@ interface ChipChoicesProps extends Choosing<Chip> {
 
 export function ChipChoices({ anchor, isBare, onRemove, ...props }: ChipChoicesProps) {
   const { card, chip, onClose } = props;
-  const { name, title, fault, value } = useCardFields(card).about(chip);
+  const { name, source, fault, value } = useCardFields(card).about(chip);
   return (
     <Popover
       isOpen
@@ -132,7 +153,7 @@ export function ChipChoices({ anchor, isBare, onRemove, ...props }: ChipChoicesP
             {shortText(value)}
           </code>
         </header>
-        <Hint>{fault ?? title}</Hint>
+        <Hint>{fault ?? `From ${source}.`}</Hint>
         {!isBare && isFieldChip(chip) && <FieldChoices {...props} chip={chip} />}
         {!isBare && '$run' in chip && chip.$run !== 'key' && <DayChoices {...props} chip={chip} />}
         <footer>

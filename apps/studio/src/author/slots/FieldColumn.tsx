@@ -4,7 +4,11 @@ import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { type Chip, chipId, isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { Button } from '../../base/ui/Button.tsx';
+import { behind, whereOf } from '../canvas/destination.ts';
 import { showNote } from '../canvas/interaction-store.ts';
+import { nextPlace, roomCommands } from '../canvas/placement.ts';
+import { sceneNow } from '../canvas/scene-store.ts';
+import { sceneAfter } from '../canvas/scene.ts';
 import { APPROVAL } from '../library/blocks.ts';
 import { edit } from '../drawing/actions.ts';
 import { addCommands } from '../drawing/card-edits.ts';
@@ -85,19 +89,16 @@ const Group = ({ title, note, action, isGrey = false, children }: GroupProps) =>
 
 /** The wait follows the block, which gets its link. */
 function linkToNewWait(backend: Backend, { id, box }: Card): void {
+  const scene = sceneNow(backend);
+  const where = whereOf(scene, APPROVAL, behind(scene, APPROVAL, box ?? id));
   let wait = '';
+  // Unlike `addAt`, it leaves the block selected, so that its slot still takes the link.
   const refusal = edit(backend, 'Add a wait', (sketch) => {
-    const from = box ?? id;
-    const [line, other] = sketch.drawing.lines.filter((one) => one.from === from);
-    const { x, y } = sketch.document.places.get(from) ?? { x: 0, y: 0 };
-    const where =
-      line && other === undefined
-        ? ({ kind: 'line', key: line.key } as const)
-        : ({ kind: 'after', from } as const);
-    const added = addCommands(sketch, APPROVAL, where, { x, y: y + 110 }, String);
+    const added = addCommands(sketch, APPROVAL, where, nextPlace(scene), String);
     if (typeof added === 'string') return added;
     wait = added.id;
-    return added.commands;
+    const after = sceneAfter(scene, sketch.after(added.commands));
+    return [...added.commands, ...roomCommands(scene, after, wait, undefined)];
   });
   if (refusal === undefined) put({ $link: wait });
   else showNote(refusal);

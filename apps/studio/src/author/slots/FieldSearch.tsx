@@ -21,6 +21,12 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 
 export function FieldSearch({ id, card, anchor, found, active, onPick }: FieldSearchProps) {
   const { about } = useCardFields(card);
+  function textOf(chip: Chip): string {
+    const { name, source, value } = about(chip);
+    if ('$secret' in chip) return 'a secret';
+    const isOnly = found.every((one) => one.chip === chip || about(one.chip).name !== name);
+    return isOnly ? shortText(value) : `${source}: ${shortText(value)}`;
+  }
   return (
     <Popover
       isOpen
@@ -45,13 +51,13 @@ export function FieldSearch({ id, card, anchor, found, active, onPick }: FieldSe
               id={`${id}-${at}`}
               role="option"
               aria-selected={at === active}
-              aria-label={about(chip).title}
+
               className={styles['field']}
               onClick={() => onPick(chip)}
             >
-              <ChipView card={card} chip={chip} />
+              <ChipView card={card} chip={chip} isListed />{' '}
               <code className="ellipsis">
-                {isTyped ? `of ${about(chip).source}` : shortText(about(chip).value)}
+                {isTyped ? `if ${about(chip).source} has it` : textOf(chip)}
               </code>
             </div>
           ))}

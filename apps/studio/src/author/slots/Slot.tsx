@@ -241,7 +241,7 @@ export function Slot(props: SlotProps) {
       data-slot={label}
       data-empty={isEmpty(made) && props.isOptional !== true}
       data-fault={props.isAtFault === true && !isEmpty(made)}
-      data-drop={drop.isOver ? (isReplaced ? 'replaces' : 'inserts') : drop.dragged && 'takes'}
+      data-drop={drop.isOver ? (isReplaced ? 'replaces' : 'inserts') : undefined}
       data-multiline={props.isMultiline}
       onMouseDown={(event) => {
         if (!(event.target instanceof Element && event.target.matches('[data-slot] > small')))

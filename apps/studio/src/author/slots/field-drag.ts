@@ -22,6 +22,8 @@ interface DropTarget {
 type Registered = { readonly current: DropTarget };
 
 const START_PX = 4;
+const EDGE_PX = 12;
+const SCROLL_MS = 50;
 
 const targets = new WeakMap<Element, Registered>();
 
@@ -52,12 +54,26 @@ function carriedOf(source: HTMLElement): HTMLElement {
   return carried;
 }
 
+/** Scrolls a form whose upper or lower edge the field is held at. Returns whether it has moved. */
+function scrollAt({ x, y }: Point): boolean {
+  for (let at = document.elementFromPoint(x, y); at !== null; at = at.parentElement) {
+    if (getComputedStyle(at).overflowY !== 'auto' || at.querySelector('[data-slot]') === null)
+      continue;
+    const [{ top, bottom }, before] = [at.getBoundingClientRect(), at.scrollTop];
+    at.scrollBy(0, y < top + EDGE_PX ? -EDGE_PX : y > bottom - EDGE_PX ? EDGE_PX : 0);
+    return at.scrollTop !== before;
+  }
+  return false;
+}
+
 const swallow = (event: Event): void => event.stopPropagation();
 
 function carry(chip: Chip, source: HTMLElement, from: Point): void {
   const listening = new AbortController();
   const options = { signal: listening.signal, capture: true };
   let carried: HTMLElement | undefined;
+  let last = from;
+  const scrolling = setInterval(() => carried && scrollAt(last) && hover(last), SCROLL_MS);
   function hover(point: Point | undefined) {
     const [before, over] = [dragStore.getState().over, point && targetAt(point, chip)];
     if (before !== over) before?.current.onOver?.(chip, undefined);
@@ -66,6 +82,7 @@ function carry(chip: Chip, source: HTMLElement, from: Point): void {
   }
   function end(point?: Point) {
     listening.abort();
+    clearInterval(scrolling);
     if (carried === undefined) return;
     carried.remove();
     hover(undefined);
@@ -81,7 +98,8 @@ function carry(chip: Chip, source: HTMLElement, from: Point): void {
     carried.style.left = `${x}px`;
     carried.style.top = `${y}px`;
     pointAt(chip);
-    hover({ x, y });
+    last = { x, y };
+    hover(last);
   }
   function cancelOnEscape(event: KeyboardEvent) {
     if (event.key !== 'Escape' || carried === undefined) return;
