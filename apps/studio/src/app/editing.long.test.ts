@@ -10,7 +10,8 @@ import {
   unwrap,
 } from '@stormglass/client';
 import { afterAll, assert, beforeEach, describe, expect, test, vi } from 'vitest';
-import { addNodeOf, disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
+import { addAt } from '../author/canvas/adding.ts';
+import { disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
 import { paste } from '../author/canvas/interactions/paste.ts';
 import { groupNodes } from '../author/flow-forms/group-nodes.ts';
 import { calleeOfBlock } from '../author/library/code-blocks.ts';
@@ -47,6 +48,7 @@ import { startRun } from '../base/run/form/start-run.ts';
 import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 import { prepareDraft } from './use-run-form.ts';
 import type { CodeBlockId } from '../base/picture/block-look.ts';
+import { type Form } from '../base/document/forms.ts';
 
 const PAIR_SOURCE = 'export default (x = 0, y = 0) => [x, y]';
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';
@@ -256,8 +258,8 @@ describe('renaming', () => {
   });
 
   test('parameters on Run holds after undo, until the draft is discarded', async () => {
-    disconnectInputs(new Set(['b']));
-    drawLink({ node: 'a' }, { node: 'b', parameter: 'x' });
+    disconnectInputs(backend, new Set(['b']));
+    drawLink(backend, { node: 'a' }, { node: 'b', parameter: 'x' });
     await typeSource(pair, RENAMED_SOURCE);
     expect(await resultOfRun()).toEqual([1, 42]);
     undoGesture();
@@ -324,37 +326,26 @@ test('the body of a GET can be pasted unchanged', async () => {
   ]);
 });
 
-/** Adds a block, behind the node `from` if there is one. */
-async function addBlock(block: CodeBlockId, defaults: Record<string, unknown>, from?: string) {
-  const callee = await calleeOfBlock(backend, block, defaults);
-  assert(typeof callee !== 'string', JSON.stringify(callee));
-  return addNodeOf(
-    backend,
-    callee,
-    { x: 0, y: 0 },
-    from === undefined ? undefined : { kind: 'result', node: from },
-  );
-}
+/** Adds a block after the last one, as a click in the library does. */
+const addBlock = (form: Form) => addAt(backend, { block: form.block, form }, {});
 
 test('blocks count without code, also as a sub-DAG, and leave a function of their name alone', async () => {
-  await api.putFunction('putKey', 'export default () => 0');
+  await api.putFunction('blockPut', 'export default () => 0');
   await loadPage(await createDag(backend));
   const key = 'jar';
-  await addBlock(
-    'put',
-    { key },
-    await addBlock('add', { amount: 1 }, await addBlock('get', { key })),
-  );
-  await addBlock('add', { amount: 10 }, 'put-jar');
+  await addBlock({ block: 'get', key });
+  await addBlock({ block: 'add', number: { $field: 'get', else: 0 }, amount: 1 });
+  await addBlock({ block: 'put', key, value: { $field: 'add' } });
+  await addBlock({ block: 'add', number: { $field: 'put' }, amount: 10 });
   expect(getDocument().nodes.map((node) => node.function)).toEqual([
-    'getKey',
-    'addToNumber',
-    'putKey2',
-    'addToNumber',
+    'blockGet',
+    'blockAdd',
+    'blockPut2',
+    'blockAdd',
   ]);
   expect([await resultOfRun(), await resultOfRun()]).toEqual([11, 12]);
 
-  const ids = new Set(['get-jar', 'add', 'put-jar']);
+  const ids = new Set(['get', 'add', 'put']);
   const grouping = {
     document: getDocument(),
     ids,

@@ -52,6 +52,7 @@ import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
 import { useNoMiddlePaste } from './interactions/use-no-middle-paste.ts';
+import { getFaults, leadTo } from '../drawing/use-faults.ts';
 
 type CanvasRef = RefObject<HTMLDivElement | null>;
 
@@ -117,7 +118,10 @@ function stepBack(backend: Backend): void {
 function nextMark(backend: Backend): void {
   const { marks } = pathsOf(getDocument(), getCallees(backend));
   const { name, isAsked } = markStore.getState();
-  if (marks.length === 0) showNote('Nothing is marked.');
+  // What is amber or grey comes first, since it stops a run.
+  const [fault] = getFaults(backend);
+  if (fault !== undefined) leadTo(fault);
+  else if (marks.length === 0) showNote('Nothing is marked.');
   // A card that has opened by itself gets the focus first.
   else if (name !== undefined && !isAsked) markStore.setState({ isAsked: true });
   else openNextMark(marks);

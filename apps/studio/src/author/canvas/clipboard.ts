@@ -22,7 +22,7 @@ export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocu
     nodes: document.nodes.filter(({ id }) => ids.has(id)),
     edges: document.edges.filter(({ from, to }) => ids.has(from) && ids.has(to)),
     places: new Map([...document.places].filter(([id]) => ids.has(id))),
-    intents: document.intents?.filter(({ node }) => ids.has(node)),
+    ...(document.intents && { intents: document.intents.filter(({ node }) => ids.has(node)) }),
   };
 }
 

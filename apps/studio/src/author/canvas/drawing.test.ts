@@ -14,7 +14,6 @@ import { parseStored, printStored } from '../../base/document/stored-document.ts
 import { currentDocument, perform, startHistory } from '../../base/document/undo-history.ts';
 import { headlineOf } from '../paths/mark.ts';
 import { mendsOf, pathsOf } from '../paths/paths.ts';
-import { dropOf, dropText } from './drop.ts';
 import { CALLEES, canvasWith, drawn, edited, returned, runOf } from './testkit/drawing.ts';
 
 const marksOf = (document: DagDocument) => pathsOf(document, CALLEES).marks;
@@ -213,6 +212,7 @@ describe('a drop', () => {
 
   test.each<[string, Partial<DagEdge>[]]>([
     ['a -> c.y', [{ parameter: 'y' }]],
+    ['a -> c', [{ parameter: 'x' }]],
     ['a -> b', [{ parameter: 'x' }]],
     ['a -> n', [{}]],
     ['a -> b.after', [{}]],
@@ -222,7 +222,7 @@ describe('a drop', () => {
     ['a -> ask.until', [{ parameter: 'until' }]],
     ['a:else -> b', [{ when: 'else' }]],
     ['a:error -> b.x', [{ when: 'error' }, { when: 'error', parameter: 'x' }]],
-    ['a:else -> ask.after', [{ when: 'else' }, { when: 'else', parameter: 'question' }]],
+    ['a:else -> ask', [{ when: 'else' }, { when: 'else', parameter: 'question' }]],
     ['ask:Yes -> b', [{ when: 'result.ok' }]],
     [
       'ask:No -> b.x',
@@ -238,18 +238,6 @@ describe('a drop', () => {
     ).toStrictEqual(edges);
   });
 
-  test('of a value beside several ports asks, and says what it will do', () => {
-    const field = { kind: 'result', node: 'a', value: 'result.coins' } as const;
-    const { targets } = dropOf(canvas, CALLEES, field, { node: 'c' });
-    expect(targets.map(({ parameter }) => parameter)).toEqual(['x', 'y', undefined]);
-    const fixed = edited(canvas, [
-      { type: 'set-options', id: 'b', options: { arguments: { x: 1 } } },
-    ]);
-    expect(dropText(fixed, dropOf(fixed, CALLEES, field, { node: 'b' }))).toBe(
-      '`x` will get the field `coins`, in place of 1.',
-    );
-  });
-
   test('the same drags give the same DAG in every order, and stored edges stay as they are', () => {
     const ids = ['a', 'ask', 'b', 'c', 'n'];
     const outputs = { a: ['', ':id', ':else', ':error'], ask: [':Yes', ':No', ':Timed out'] };
@@ -259,7 +247,9 @@ describe('a drop', () => {
         .slice(at + 1)
         .flatMap((to) =>
           (outputs[from] ?? ['']).flatMap((output) =>
-            ['', '.after', ...(ports[to] ?? [])].map((port) => `${from}${output} -> ${to}${port}`),
+            [...(to === 'c' ? [] : ['']), '.after', ...(ports[to] ?? [])].map(
+              (port) => `${from}${output} -> ${to}${port}`,
+            ),
           ),
         ),
     );

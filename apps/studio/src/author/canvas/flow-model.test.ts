@@ -1,195 +1,118 @@
-import type { FunctionSummary } from '@stormglass/contract';
-import { describe, expect, test } from 'vitest';
-import type { DagDocument } from '../../base/document/document.ts';
-import { AFTER_PORT, createFlowModel, type FlowInput } from './flow-model.ts';
+import type { DagEdge } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/document.ts';
+import { BLOCK_WIDTH, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
+import { Sketch } from '../drawing/sketch.ts';
+import { APPROVAL } from '../library/blocks.ts';
+import { cardDataOf } from './flow-model.ts';
 import { flowProblemsOf } from './flow-problems.ts';
-import { RESULT_PORT } from '../../base/document/outputs.ts';
-import { NODE_WIDTH, nodeHeight, SENTENCE_ROWS } from '../../base/graph/node-geometry.ts';
+import { type Scene, sceneAfter, wireOf, withDragged } from './scene.ts';
+import { CALLEES, edited } from './testkit/drawing.ts';
+import { added, placeIn, sceneWith } from './testkit/scenes.ts';
 
-const summary = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
-  name,
-  version: 1,
-  language: 'javascript',
-  parameters,
-  optional,
-  usesCloud: false,
-  timeoutMs: 1_000,
-  memoryMb: 64,
+const edge = { from: 'a', to: 'b', parameter: 'x' };
+const documentWith = (...edges: DagEdge[]): DagDocument =>
+  fromDagBody({
+    nodes: [
+      { id: 'a', function: 'one' },
+      { id: 'b', function: 'two' },
+    ],
+    edges,
+  });
+
+function dataOf(scene: Scene, id: string) {
+  const { document, callees } = scene.input.sketch;
+  const findings = {
+    hasDags: true,
+    ofCallees: new Map(),
+    faults: new Map(),
+    flow: flowProblemsOf(document, callees),
+  };
+  return cardDataOf(scene, findings).get(id)!;
+}
+
+test('a screen reader hears a function with its ports, and a block as its sentence', () => {
+  expect(dataOf(sceneWith(documentWith(edge)), 'b').label).toBe(
+    'b, function two. x from a. y from the caller',
+  );
+  const form = { block: 'put', key: 'jar', value: 3 } as const;
+  const scene = added(added(sceneWith(), APPROVAL), { block: 'put', form });
+  expect(dataOf(scene, 'put').label).toContain('Put jar = 3. Named put. After Yes of approve');
+  expect(dataOf(scene, 'approve').label).toContain(
+    'Outcome Yes. Outcome No, ends. Outcome Timed out, fails',
+  );
 });
 
-const document: DagDocument = {
-  nodes: [
-    { id: 'inc', function: 'increment' },
-    { id: 'sq', function: 'square' },
-  ],
-  edges: [{ from: 'inc', to: 'sq', parameter: 'x' }],
-  places: new Map([
-    ['inc', { x: 0, y: 0 }],
-    ['sq', { x: 288, y: 0 }],
-  ]),
-};
+test('an edge to a parameter that is gone keeps its port, and says so', () => {
+  const scene = sceneWith(documentWith({ ...edge, parameter: 'z' }));
+  const ports = scene.byId.get('b')?.face?.ports.map(({ name, isGone }) => [name, isGone]);
+  expect(ports).toEqual([
+    ['x', false],
+    ['y', false],
+    ['z', true],
+  ]);
+  expect(dataOf(scene, 'b').problem).toBe('two has no parameter z any more.');
+});
 
-const input: FlowInput = {
-  document,
-  hasDags: true,
-  callees: new Map([
-    ['increment', summary('increment', ['x'])],
-    ['square', summary('square', ['x', 'limit'], ['limit'])],
-  ]),
-  selectedNodes: new Set(),
-  selectedEdges: new Set(),
-  dragged: new Map(),
-  tabStop: 'inc',
-  functionProblems: new Map(),
-  findProblems: (drawn) => flowProblemsOf(drawn, input.callees),
-};
+test('a function that is not registered is a problem, but not while functions are loading', () => {
+  const problems = [new Map(), undefined].map(
+    (callees) =>
+      dataOf(sceneAfter(sceneWith(), new Sketch(documentWith(edge), callees, [])), 'a').problem,
+  );
+  expect(problems).toEqual(['There is no function one yet.', undefined]);
+});
 
-describe('the flow model', () => {
-  test('a node has a port for each parameter, in order, and one for its result', () => {
-    const [, square] = createFlowModel()(input).nodes;
-    expect(square?.handles?.map(({ id, type }) => [id, type])).toStrictEqual([
-      ['x', 'target'],
-      ['limit', 'target'],
-      [RESULT_PORT, 'source'],
-      [AFTER_PORT, 'target'],
-    ]);
-    expect(
-      square?.data.ports.map(({ name, isOptional, from }) => [name, !isOptional, from]),
-    ).toStrictEqual([
-      ['x', true, ['inc']],
-      ['limit', false, []],
-    ]);
+test('a bad condition, and a join without any, show on their card', () => {
+  const bad = sceneWith(documentWith(edge, { ...edge, when: 'total > 1' }));
+  expect(dataOf(bad, 'a').problem).toContain('`total` is not known here. Say result.total.');
+  const twice = sceneWith(documentWith(edge, { ...edge, value: 'result.a' }));
+  expect(dataOf(twice, 'b').mark).toMatchObject({ kind: 'two-values', isRefused: true });
+});
+
+test('a mistake in a condition is a problem only if the published DAG lacks it', () => {
+  const drawn = documentWith({ from: 'a', to: 'b', when: 'error.status == 503' });
+  expect(flowProblemsOf(drawn, CALLEES, documentWith(edge)).edges.size).toBe(1);
+  expect(flowProblemsOf(drawn, CALLEES, drawn).edges.size).toBe(0);
+});
+
+test('else is not taken for a condition that has no edge', () => {
+  const small = edited(documentWith({ from: 'a', to: 'b', when: 'else' }), [
+    { type: 'set-output', node: 'a', after: { when: 'result > 500' } },
+  ]);
+  expect(toDagBody(small).edges?.map(({ when }) => when)).toEqual(['!(result > 500)']);
+});
+
+test('cards that were saved too close are drawn apart, and stand still during a drag', () => {
+  const places = new Map([
+    ['a', { x: 0, y: 0 }],
+    ['b', { x: 40, y: 40 }],
+  ]);
+  const scene = sceneWith({ ...documentWith(edge), places });
+  expect(placeIn(scene, 'b')).toEqual({ x: 40, y: 104 });
+  expect(placeIn(withDragged(scene, new Map([['a', { x: 40, y: 96 }]])), 'b')).toEqual({
+    x: 40,
+    y: 104,
   });
+});
 
-  test('size and handles are known without drawing', () => {
-    const [increment, square] = createFlowModel()(input).nodes;
-    expect(increment?.measured).toStrictEqual({ width: NODE_WIDTH, height: 174 });
-    expect(square?.measured?.height).toBe(nodeHeight(SENTENCE_ROWS + 2));
-    expect(square?.handles?.every(({ width, height }) => width === 12 && height === 12)).toBe(true);
-  });
-
-  test('the last node of a chain is the sink', () => {
-    const { nodes } = createFlowModel()(input);
-    expect(nodes.map(({ id, data }) => [id, data.isSink])).toStrictEqual([
-      ['inc', false],
-      ['sq', true],
-    ]);
-  });
-
-  test('unchanged nodes and edges keep their identity', () => {
-    const model = createFlowModel();
-    const before = model(input);
-    const moved = model({ ...input, dragged: new Map([['sq', { x: 300, y: 8 }]]) });
-    expect(moved.nodes[0]).toBe(before.nodes[0]);
-    expect(moved.nodes[1]).not.toBe(before.nodes[1]);
-    expect(moved.nodes[1]?.position).toStrictEqual({ x: 300, y: 8 });
-    expect(moved.edges[0]).toBe(before.edges[0]);
-  });
-
-  test('exactly one node is in the tab order', () => {
-    const { nodes } = createFlowModel()({ ...input, tabStop: 'sq' });
-    expect(nodes.map(({ domAttributes }) => domAttributes?.tabIndex)).toStrictEqual([-1, 0]);
-  });
-
-  test('an edge to a parameter that is gone stays visible and says so', () => {
-    const callees = new Map([...(input.callees ?? []), ['square', summary('square', ['y'])]]);
-    const [, square] = createFlowModel()({ ...input, callees }).nodes;
-    expect(square?.data.ports.map(({ name, isGone }) => [name, isGone])).toStrictEqual([
-      ['y', false],
-      ['x', true],
-    ]);
-    expect(square?.data.problem).toBe('square has no parameter x any more.');
-  });
-
-  test('a function that is not registered is a problem, but not while functions are loading', () => {
-    const none = createFlowModel()({ ...input, callees: new Map() });
-    expect(none.nodes[0]?.data.problem).toBe('There is no function increment yet.');
-    const loading = createFlowModel()({ ...input, callees: undefined });
-    expect(loading.nodes[0]?.data.problem).toBeUndefined();
-    expect(loading.nodes[1]?.data.ports.map(({ isGone }) => isGone)).toStrictEqual([false]);
-  });
-
-  const withEdges = (...edges: DagDocument['edges']) =>
-    createFlowModel()({ ...input, document: { ...document, edges } });
-
-  test('edges with one condition leave one output, in a row that has room for it', () => {
-    const when = "result.kind == 'result.long enough'";
-    const { nodes, edges } = withEdges(
-      { from: 'sq', to: 'inc', when: 'error' },
-      { from: 'sq', to: 'inc', when },
-      { from: 'sq', to: 'inc', parameter: 'x', when },
-    );
-    const outputs = nodes[1]?.data.outputs ?? [];
-    expect(outputs.map(({ text, row }) => [text, row - SENTENCE_ROWS])).toStrictEqual([
-      ["kind == 'result.long enough'", 2],
-      ['result', 3],
-      ['error', 4],
-    ]);
-    expect(edges.map((edge) => [edge.sourceHandle, edge.targetHandle])).toStrictEqual([
-      [outputs[2]?.id, AFTER_PORT],
-      [outputs[0]?.id, AFTER_PORT],
-      [outputs[0]?.id, 'x'],
-    ]);
-  });
-
-  test('a wait says what follows from an answer without a line, and both lines of Yes leave its tag', () => {
-    const yes = { from: 'inc', to: 'sq', when: 'result.ok' };
-    const { nodes, edges } = createFlowModel()({
-      ...input,
-      document: {
-        ...document,
-        nodes: document.nodes.with(0, { id: 'inc', wait: { answer: 'yes-no' } }),
-        edges: [yes, { ...yes, parameter: 'x', value: 'result.question' }],
-      },
+test('a block wraps before a neighbour, and its line leaves towards its target', () => {
+  const { document } = added(added(sceneWith(), { block: 'get' }), { block: 'put' }).input.sketch;
+  const seen = [
+    { x: 0, y: 200 },
+    { x: 264, y: 0 },
+  ].map((put) => {
+    const scene = sceneWith({
+      ...document,
+      places: new Map([
+        ['get', { x: 0, y: 0 }],
+        ['put', put],
+      ]),
     });
-    const outputs = nodes[0]?.data.outputs ?? [];
-    expect(outputs.map(({ text, note }) => [text, note])).toStrictEqual([
-      ['Yes', undefined],
-      ['No', 'ends here'],
-      ['Timed out', 'fails the run'],
-    ]);
-    expect(edges.map(({ sourceHandle }) => sourceHandle)).toStrictEqual([
-      outputs[0]?.id,
-      outputs[0]?.id,
-    ]);
+    const { leaves, arrives } = wireOf(scene, scene.input.sketch.drawing.lines.at(-1)!)!;
+    return [scene.byId.get('get')?.width, leaves, arrives];
   });
-
-  test('a bad condition, and a join without any, show on their node and edges', () => {
-    const edge = { from: 'inc', to: 'sq', parameter: 'x' };
-    const bad = withEdges(edge, { ...edge, when: 'total > 1' });
-    const text = 'The output of inc to sq is invalid. `total` is not known here. Say result.total.';
-    expect(bad.nodes.map(({ data }) => data.problem)).toStrictEqual([text, undefined]);
-    expect(bad.edges.map(({ data }) => data?.problem)).toStrictEqual([undefined, text]);
-    const twice = withEdges(edge, { ...edge, value: 'result.a' });
-    expect(twice.nodes[1]?.data.mark).toMatchObject({ kind: 'two-values', isRefused: true });
-  });
-
-  test('a mistake in a condition is a problem only if the published DAG lacks it', () => {
-    const drawn = { ...document, edges: [{ from: 'inc', to: 'sq', when: 'error.status == 503' }] };
-    expect(flowProblemsOf(drawn, input.callees, document).edges.size).toBe(1);
-    expect(flowProblemsOf(drawn, input.callees, drawn)).toMatchObject({
-      nodes: new Map(),
-      edges: new Map(),
-    });
-  });
-
-  test('nodes that were saved too close are drawn apart, and stand still during a drag', () => {
-    const places = new Map([
-      ['inc', { x: 0, y: 0 }],
-      ['sq', { x: 40, y: 88 }],
-    ]);
-    const [model, close] = [createFlowModel(), { ...input, document: { ...document, places } }];
-    const apart = { x: 40, y: 192 };
-    expect(model(close).nodes.map(({ position }) => position)).toEqual([{ x: 0, y: 0 }, apart]);
-    const dragged = new Map([['inc', { x: 40, y: 160 }]]);
-    expect(model({ ...close, dragged }).nodes[1]?.position).toEqual(apart);
-    expect(model(input).nodes[1]?.position).toEqual({ x: 288, y: 0 });
-  });
-
-  test('a screen reader hears the name, the function and where each input comes from', () => {
-    const [, square] = createFlowModel()(input).nodes;
-    expect(square?.ariaLabel).toBe(
-      'sq, function square. Always runs. x from inc. limit not connected',
-    );
-  });
+  expect(seen).toEqual([
+    [BLOCK_WIDTH, 'down', 'down'],
+    [NODE_WIDTH, 'right', 'right'],
+  ]);
 });

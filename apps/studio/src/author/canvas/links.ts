@@ -17,6 +17,8 @@ export interface Aim {
   readonly node: NodeId;
   /** Empty for the card's way in, which takes no value. */
   readonly port?: string | undefined;
+  /** An outcome brings a value only on a port's dot. */
+  readonly isOnDot?: boolean;
   readonly outcome?: string | undefined;
 }
 
@@ -40,6 +42,11 @@ const portsOf = ({ callees }: Sketch, card: Card): readonly string[] =>
   portNamesOf(card, callees?.get(calleeKey(card.node)));
 
 const GIVE_NOTHING = new Set(['if', 'put', 'respond', 'resume']);
+
+/** The answer of an *If*, and a start without fields, are of no use in a port. */
+const hasValue = (sketch: Sketch, source: LinkSource): boolean =>
+  sketch.exitOf(source.node) !== undefined &&
+  (sketch.card(source.node)?.kind !== 'if' || isErrorEdge(source));
 
 /** Whether a line from here is meant to bring a value too. */
 export function bringsValue(sketch: Sketch, { node, when }: LinkSource): boolean {
@@ -67,8 +74,9 @@ export function linkOf(sketch: Sketch, from: LinkEnd, aim: Aim): Link {
     const output = aim.outcome === undefined ? card?.outcomes[0]?.output : outputOfId(aim.outcome);
     return { source: { node, ...output }, target: from };
   }
+  const takesPort = from.when === undefined || aim.isOnDot === true || aim.port === '';
   const isAimed =
-    aim.port !== undefined && node === aim.node && sketch.exitOf(from.node) !== undefined;
+    aim.port !== undefined && takesPort && node === aim.node && hasValue(sketch, from);
   const parameter = isAimed ? aim.port : card && likelyPortOf(sketch, card, from);
   return { source: from, target: { node, parameter: parameter === '' ? undefined : parameter } };
 }
@@ -113,10 +121,9 @@ export function targetsOf(
 ): readonly LinkTarget[] {
   const { cards, lines } = sketch.drawing;
   const endsOf = (card: Card): readonly (string | undefined)[] => {
-    const ports = sketch.exitOf(source.node) === undefined ? [] : portsOf(sketch, card);
-    if (kind === 'after') return [undefined];
+    if (kind === 'after' || !hasValue(sketch, source)) return [undefined];
     if (card.kind === 'wait') return [likelyPortOf(sketch, card, source)];
-    return card.form === undefined ? ports : [undefined];
+    return card.form === undefined ? portsOf(sketch, card) : [undefined];
   };
   const into = ({ node, parameter }: LinkTarget) =>
     lines.filter(

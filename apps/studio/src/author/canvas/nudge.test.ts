@@ -1,3 +1,4 @@
+import { createClient } from '@stormglass/client';
 import { beforeEach, expect, test, vi } from 'vitest';
 import {
   closedDocument,
@@ -8,8 +9,10 @@ import {
   undoLabelOf,
 } from '../../base/document/document-store.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
+import { fakeBackend } from '../../base/backend/testkit/fake-backend.ts';
 import { nudge } from './nudge.ts';
 
+const backend = fakeBackend(createClient({ url: 'http://127.0.0.1' }));
 const placeOf = (id: string) => getDocument().places.get(id);
 const undoLabel = () => undoLabelOf(documentStore.getState());
 
@@ -22,13 +25,13 @@ beforeEach(() => {
 });
 
 test('a burst of presses is one gesture, a later press is another', () => {
-  nudge(1, 0);
+  nudge(backend, 1, 0);
   vi.advanceTimersByTime(200);
-  nudge(1, 0);
-  nudge(0, 1);
+  nudge(backend, 1, 0);
+  nudge(backend, 0, 1);
   expect(placeOf('a')).toStrictEqual({ x: 16, y: 8 });
   vi.advanceTimersByTime(1_000);
-  nudge(1, 0);
+  nudge(backend, 1, 0);
   undoGesture();
   expect(placeOf('a')).toStrictEqual({ x: 16, y: 8 });
   undoGesture();
@@ -36,9 +39,9 @@ test('a burst of presses is one gesture, a later press is another', () => {
 });
 
 test('a press after undo does not take back what came before', () => {
-  nudge(1, 0);
+  nudge(backend, 1, 0);
   undoGesture();
-  nudge(0, 1);
+  nudge(backend, 0, 1);
   expect([placeOf('a'), undoLabel()]).toStrictEqual([{ x: 0, y: 8 }, 'Move a']);
   undoGesture();
   expect(placeOf('a')).toStrictEqual({ x: 0, y: 0 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { FlowNode } from './flow-model.ts';
+import { fromDagBody } from '../../base/document/document.ts';
+import { sceneWith } from './testkit/scenes.ts';
 import { isCutOff } from './viewport.ts';
 
 const row = (length: number) =>
-  Array.from({ length }, (_, at) => ({
-    position: { x: 300 * at, y: 0 },
-    data: { rows: 1 },
-  })) as FlowNode[];
+  sceneWith(
+    fromDagBody({ nodes: Array.from({ length }, (_, at) => ({ id: `n${at}`, function: 'one' })) }),
+  );
 
 test('after the workbench a view is fitted if it leaves out nodes, unless they would be too small', () => {
   const [view, size] = [

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DagDocument } from '../../base/document/document.ts';
+import { sceneWith } from './testkit/scenes.ts';
 import { walk } from './walk.ts';
 
 const node = (id: string) => ({ id, function: 'f' });
@@ -25,10 +26,10 @@ test.each([
   ['b', 'above', 'c'],
   ['c', 'above', undefined],
   ['b', 'below', undefined],
-  ['a', 'upstream', undefined],
+  ['a', 'upstream', '@start'],
   ['d', 'downstream', undefined],
 ] as const)('from %s %s to %s', (from, direction, to) => {
-  expect(walk(document, from, direction)).toBe(to);
+  expect(walk(sceneWith(document), from, direction)).toBe(to);
 });
 
 test('an unconnected node is reached by its position', () => {
@@ -37,7 +38,7 @@ test('an unconnected node is reached by its position', () => {
     nodes: [...document.nodes, node('e')],
     places: new Map([...document.places, ['e', { x: 864, y: 40 }]]),
   };
-  expect(walk(more, 'd', 'downstream')).toBe('e');
-  expect(walk(more, 'e', 'upstream')).toBe('d');
-  expect(walk(more, 'e', 'downstream')).toBeUndefined();
+  expect(walk(sceneWith(more), 'd', 'downstream')).toBe('e');
+  expect(walk(sceneWith(more), 'e', 'upstream')).toBe('d');
+  expect(walk(sceneWith(more), 'e', 'downstream')).toBeUndefined();
 });

@@ -4,6 +4,7 @@ import { shownStatus, useRun } from '../backend/run-store.ts';
 import { checkpointedNodes } from '../run/marks/committed-nodes.ts';
 import { Picture } from './Picture.tsx';
 import { floorsOfRun } from './run-floors.tsx';
+import { useRunConflicts } from '../backend/run-conflicts.ts';
 
 interface RunPictureProps {
   readonly className?: string | undefined;
@@ -20,10 +21,11 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
   const isCommitted = useRun(
     (run) => shownStatus(run) === 'succeeded' && run.outcome?.isDryRun !== true,
   );
+  const timeline = useRunConflicts((state) => state.timeline);
   const floors = useMemo(() => {
     const saved = checkpointedNodes(records);
-    return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node));
-  }, [nodes, records, isCommitted]);
+    return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node), timeline);
+  }, [nodes, records, isCommitted, timeline]);
   const hasKeys = floors.store.length > 0 || floors.caches.some(({ held = [] }) => held.length > 0);
   const isTraced = records.length > 0;
   return (

@@ -3,6 +3,7 @@ import {
   type NodeRun,
   outcomeCountsOf,
   type ReadRecord,
+  type Timeline,
   type WriteRecord,
 } from '@stormglass/contract';
 import { Fragment } from 'react';
@@ -12,6 +13,8 @@ import type { MarkKind } from '../run/marks/mark-shapes.ts';
 import { countText } from '../text/format-amount.ts';
 import { shortValue } from '../text/short-value.ts';
 import type { CacheCard, StoreTile } from './floors.ts';
+import { versionsOfAccess } from '../run/marks/access-versions.ts';
+import { RunChips } from '../run/marks/AccessVersions.tsx';
 
 type Access = ReadRecord | WriteRecord;
 
@@ -63,8 +66,15 @@ const lastOfKeys = (accesses: readonly Access[]): Access[] =>
     .flatMap((ofKey) => ofKey.findLast(({ kind }) => kind === 'cache.write') ?? ofKey.at(-1) ?? [])
     .toSorted((a, b) => Number(b.kind === 'cache.write') - Number(a.kind === 'cache.write'));
 
-/** @param isCommitted whether the writes of a node are in the store, unless it has dropped them */
-export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeRun) => boolean) {
+/**
+ * @param isCommitted whether the writes of a node are in the store, unless it has dropped them
+ * @param timeline with it, each value has its version
+ */
+export function floorsOfRun(
+  nodes: readonly NodeRun[],
+  isCommitted: (node: NodeRun) => boolean,
+  timeline?: Timeline,
+) {
   const accesses = nodes
     .flatMap(({ reads, writes }) => [...reads, ...writes])
     .toSorted((a, b) => a.seq - b.seq);
@@ -84,6 +94,13 @@ export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeR
     // The preview of a merge is only its writer's share.
     value: !('operation' in access && access.operation === 'merge') &&
       access.preview !== undefined && <ShortValue preview={access.preview} />,
+    vector:
+      timeline &&
+      versionsOfAccess(access, timeline)
+        .slice(-1)
+        .map((shown) => (
+          <RunChips key={access.key} timeline={timeline} name={access.key} shown={shown} />
+        )),
   });
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
     ([worker, own]): CacheCard => ({
@@ -95,8 +112,8 @@ export function floorsOfRun(nodes: readonly NodeRun[], isCommitted: (node: NodeR
   );
   const reached = accesses.filter((one) => ['write', 'merge', 'miss'].includes(markOf(one)));
   const store = lastOfKeys(reached).map((access): StoreTile => {
-    const { value, ...row } = rowOf(access);
-    return { ...row, href: keyAddress(row.key), values: [{ value }] };
+    const { value, vector, ...row } = rowOf(access);
+    return { ...row, href: keyAddress(row.key), values: [{ value, vector }] };
   });
   return { caches, store };
 }

@@ -80,6 +80,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
     >
       <span
         className={`nodrag nopan ${styles['dot'] ?? ''}`}
+        data-dot
         data-open={edges.length === 0 || undefined}
         data-testid={`port-${card.id}-${name}`}
         onPointerDown={(event) => press(event, { ...target, kind: 'parameter' }, line)}

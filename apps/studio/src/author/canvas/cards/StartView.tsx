@@ -18,7 +18,7 @@ import type { FlowNode } from '../flow-model.ts';
 import { sceneStore } from '../scene-store.ts';
 import { usePrint } from './CardTitle.tsx';
 import { ExitDot, Next } from './Exits.tsx';
-import { MEASURES } from './face.ts';
+import { MEASURES, WIDE_MIN } from './face.ts';
 import { LinkEnds } from './link-state.tsx';
 import { footRowsOf, START_MEASURES, type StartField, titleHeightOf } from './start-rows.ts';
 import card from './Card.module.css';
@@ -27,7 +27,7 @@ import styles from './Start.module.css';
 const BY_HAND_LOOK = { title: 'By hand', icon: Play, tone: 'start' } as const;
 
 /** With more examples than these, the tabs leave out the earlier ones. The start's panel has all. */
-const tabsIn = (width: number): number => (width > 400 ? 3 : width > 300 ? 2 : 1);
+const tabsIn = (width: number): number => (width > 400 ? 3 : width >= WIDE_MIN ? 2 : 1);
 
 const opening = (row: string) => (event: MouseEvent) => {
   event.stopPropagation();
@@ -38,7 +38,7 @@ function Examples({ width, isSelected }: { readonly width: number; readonly isSe
   const { examples, current, choose } = useExamples();
   const at = examples.findIndex(({ name }) => name === current);
   const first = Math.max(0, Math.min(at, examples.length - tabsIn(width)));
-  const isAlone = examples.length === 1 && width <= 300;
+  const isAlone = examples.length === 1 && width < WIDE_MIN;
   return (
     <div className={styles['examples']} style={{ height: START_MEASURES.examples }}>
       {!isAlone && (
@@ -71,7 +71,7 @@ function Examples({ width, isSelected }: { readonly width: number; readonly isSe
         onClick={opening('new-example')}
       >
         <Plus aria-hidden />
-        {(isAlone || width > 300) && 'Example'}
+        {(isAlone || width >= WIDE_MIN) && 'Example'}
       </button>
     </div>
   );
@@ -113,7 +113,7 @@ export const StartView = memo(({ data: { placed }, selected = false }: NodeProps
       style={{ width, height }}
       data-testid="start"
       data-selected={selected}
-      data-wide={width > 300 || undefined}
+      data-wide={width >= WIDE_MIN || undefined}
     >
       <LinkEnds node={START} />
       {titles.map((title) => {

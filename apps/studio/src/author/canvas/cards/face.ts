@@ -15,7 +15,7 @@ import { emsOf, linesOf } from './text-width.ts';
 export const MEASURES = { rail: 24, title: 48, row: 24, indent: 46, foot: 56, loop: 40, pill: 12 };
 
 /** A narrower card has its run in two rows, and its outcomes at its side. */
-const WIDE_MIN = 304;
+export const WIDE_MIN = 304;
 const TITLE_LINES_MAX = 4;
 const ASIDE_LENGTH_MAX = 20;
 

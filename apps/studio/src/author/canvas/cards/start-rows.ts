@@ -2,7 +2,7 @@
 import { type Part, partsText, verb } from '../../../base/blocks/parts.ts';
 import { type Chip, chipId } from '../../../base/document/form-values.ts';
 import type { TriggerKind } from '../../triggers/trigger-texts.ts';
-import { MEASURES, upToGrid } from './face.ts';
+import { MEASURES, upToGrid, WIDE_MIN } from './face.ts';
 import { emsOf, linesOf } from './text-width.ts';
 
 export interface StartTitle {
@@ -54,13 +54,15 @@ const fieldsTopOf = ({ titles, hasExamples }: StartRows, width: number): number 
   titles.reduce(
     (sum, one) => sum + titleHeightOf(one, width) + (one.note === '' ? 0 : START_MEASURES.note),
     0,
-  ) + (hasExamples ? START_MEASURES.examples : 0);
+  ) + (hasExamples && width >= WIDE_MIN ? START_MEASURES.examples : 0);
 
 export function startHeightOf(rows: StartRows, width: number): number {
   const { field, padding, foot } = START_MEASURES;
   const count = rows.fields.length + Math.min(1, rows.more);
   const below = (count === 0 ? 0 : count * field + 2 * padding) + footRowsOf(rows, width) * foot;
-  return upToGrid(fieldsTopOf(rows, width) + below + (below === 0 ? 0 : 6));
+  // A narrow start has its examples below the fields.
+  const examples = rows.hasExamples && width < WIDE_MIN ? START_MEASURES.examples : 0;
+  return upToGrid(fieldsTopOf(rows, width) + examples + below + (below === 0 ? 0 : 6));
 }
 
 /** From the card's top; `undefined` if it does not list the field. */

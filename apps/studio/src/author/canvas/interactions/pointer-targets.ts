@@ -31,5 +31,10 @@ export function aimOf(event: PointerLike): Aim | undefined {
   const valueOf = (name: string) => element?.closest(`[${name}]`)?.getAttribute(name) ?? undefined;
   return node === undefined
     ? undefined
-    : { node, port: valueOf('data-port'), outcome: valueOf('data-output') };
+    : {
+        node,
+        port: valueOf('data-port'),
+        isOnDot: valueOf('data-dot') !== undefined,
+        outcome: valueOf('data-output'),
+      };
 }

@@ -52,8 +52,16 @@ function Pipes({ scene, floor }: { readonly scene: Scene; readonly floor: Floor 
     const cache = floor.caches.get(worker);
     if (cache === undefined || reads.length + writes.length === 0 || card.bottom > cache.top)
       return [];
+    // Where the card stands over its cache, the line runs straight down.
+    const [left, right] = [
+      Math.max(card.left + 12, cache.left + INSET),
+      Math.min(card.right - 12, cache.right - INSET),
+    ];
+    const isFree = (at: number) =>
+      cards.every((one) => one.top <= card.top || at < one.left - 8 || at > one.right + 8);
+    const straight = left > right ? undefined : [(left + right) / 2, left, right].find(isFree);
     const end = {
-      x: Math.min(cache.right - INSET, Math.max(cache.left + INSET, (card.left + card.right) / 2)),
+      x: Math.min(cache.right - INSET, Math.max(cache.left + INSET, card.left)),
       y: cache.top,
     };
     const kind =
@@ -62,7 +70,14 @@ function Pipes({ scene, floor }: { readonly scene: Scene; readonly floor: Floor 
         : reads.every(({ outcome }) => outcome === 'hit')
           ? 'hit'
           : 'miss';
-    return { node: card.ran?.node, kind, path: wayDown(card, cards, end) };
+    return {
+      node: card.ran?.node,
+      kind,
+      path:
+        straight === undefined
+          ? wayDown(card, cards, end)
+          : `M${straight} ${card.bottom}V${cache.top}`,
+    };
   });
   return createPortal(
     <g className={styles['pipes']} data-testid="cache-pipes">

@@ -16,6 +16,8 @@ const MARGIN = 8;
 const OWN_WEIGHT = 20;
 /** The ends of the line that the card speaks of are covered only if there is no other place. */
 const END_WEIGHT = 1_000;
+/** The start stands at the top of the canvas, and stays in sight. */
+const TOP = 60;
 /** The tip stays clear of the card's round corners. */
 const TIP_INSET = 24;
 
@@ -50,7 +52,7 @@ export function cardPlaceOf(
   ];
   const boxes = corners.map(({ x, y }) => ({
     x: within(x, MARGIN, room.width - width - MARGIN),
-    y: within(y, Math.min(MARGIN, room.height - height), room.height - height - MARGIN),
+    y: within(y, Math.min(TOP, room.height - height), room.height - height - MARGIN),
     ...{ width, height },
   }));
   const upperHalf = { ...node, height: node.height / 2 };

@@ -1,5 +1,6 @@
 /** Drawing without a browser, and running the drawing by the rules that executors use. */
 import {
+  assert,
   type DagNode,
   decideNode,
   type NodeOutcome,
@@ -9,10 +10,11 @@ import {
 import { calleeKey, calleesOf } from '../../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../../base/document/command.ts';
 import { type DagDocument, fromDagBody } from '../../../base/document/document.ts';
-import { drawCommands, linesOf } from '../../../base/document/lines.ts';
 import { edgesToSave, outputLabel, outputsOf } from '../../../base/document/outputs.ts';
-import { dropOf } from '../drop.ts';
-import { APPROVAL } from '../new-node.ts';
+import { connectCommands } from '../../drawing/line-edits.ts';
+import { Sketch } from '../../drawing/sketch.ts';
+import { linkOf, wayOf } from '../links.ts';
+import { APPROVAL } from '../../library/blocks.ts';
 
 const takes = (parameters: string[], optional: string[] = []) => ({ parameters, optional });
 
@@ -54,7 +56,7 @@ export function canvasWith(
 
 /**
  * Drags an output, by its words, or else a field: `basket:else -> pay` or `basket:seats -> holdSeat.seat`.
- * The port `after` is the arrow of the sentence. From a menu, the last choice is taken.
+ * The port `after` is the card's way in.
  */
 function drag(document: DagDocument, text: string): DagDocument {
   const [, from = '', label = 'result', node = '', port] =
@@ -63,10 +65,12 @@ function drag(document: DagDocument, text: string): DagDocument {
     (one) => outputLabel(document, from, one) === label,
   );
   const link = { kind: 'result', node: from, ...(output ?? { value: `result.${label}` }) } as const;
-  const parameter = port === 'after' ? undefined : port;
-  const end = port === undefined ? undefined : ({ kind: 'parameter', node, parameter } as const);
-  const { source, targets } = dropOf(document, CALLEES, link, { node, end });
-  return edited(document, drawCommands(linesOf(document, source, targets.at(-1) ?? targets[0])));
+  const sketch = new Sketch(document, CALLEES, []);
+  const aim = { node, port: port === 'after' ? '' : port, isOnDot: port !== undefined };
+  const { source, target } = linkOf(sketch, link, aim);
+  const commands = connectCommands(sketch, wayOf(source), target.node, target.parameter);
+  assert(typeof commands !== 'string', String(commands));
+  return edited(document, commands);
 }
 
 export const drawn = (document: DagDocument, ...drags: string[]): DagDocument =>
