@@ -226,7 +226,11 @@ function Sentence({ run }: { readonly run: RunState }) {
       <strong title={text}>
         {update?.change ? (
           <>
-            Done: <code>{update.key}</code> {update.change}.
+            Done: <code>{update.key}</code>{' '}
+            {update.change
+              .split(/(^went from | to |^stays )/u)
+              .map((part, at) => (at % 2 === 0 ? part : <span key={at}>{part}</span>))}
+            .
           </>
         ) : (
           text

@@ -45,7 +45,7 @@ export function usePanel(hasWorkbench: boolean) {
 
   const room = useWindowWidth();
   const kind = cardById.get(card ?? '')?.kind;
-  const size = card !== START && (hasBlocks || kind === 'wait') ? 'wide' : 'narrow';
+  const size = hasBlocks || kind === 'wait' ? 'wide' : 'narrow';
   const usual = size === 'wide' ? wideIn(room) : NARROW;
   const [chosen, setChosen] = useState<Partial<Record<typeof size, number | undefined>>>({});
   const width = Math.max(WIDTH_MIN, Math.min(chosen[size] ?? usual, room - REST_MIN));

@@ -2,28 +2,23 @@
 import { getKey } from '@stormglass/client';
 import { parseJsonText } from '@stormglass/core';
 import { type Backend, nowOf } from '../../base/backend/backend.ts';
-import { runStoreOf } from '../../base/backend/run-store.ts';
+import { type RunState, runStoreOf } from '../../base/backend/run-store.ts';
 import { applyGesture } from '../../base/document/command.ts';
 import { documentStore } from '../../base/document/document-store.ts';
 import { followingOf } from '../../base/document/following.ts';
 import { FORM_FUNCTIONS } from '../../base/document/forms.ts';
 import { functionStoreOf } from '../../base/document/function-store.ts';
-import {
-  fieldId,
-  formOf,
-  mockId,
-  type RunForm,
-  runFormStore,
-} from '../../base/document/run-form-store.ts';
+import { formOf, mockId, type RunForm, runFormStore } from '../../base/document/run-form-store.ts';
+import { toDagDetail } from '../../base/document/document.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { runOfNode } from '../../base/document/use-node-run.ts';
-import { readTyped } from '../../base/run/form/invocation-form.ts';
+import { argumentFieldsOf, readArguments } from '../../base/run/form/invocation-form.ts';
 import { beginWork } from '../../base/ui/busy.ts';
 import { formCommands } from '../drawing/form-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { triedKey, triedStoreOf } from '../fields/tried-store.ts';
-import { savedNameOf } from '../inputs/saved-name.ts';
+import { exampleLabelOf } from '../inputs/examples.ts';
 import { choiceStore, previewStore } from './example-store.ts';
 import { type Example, playExample } from './play-example.ts';
 import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from './preview.ts';
@@ -51,8 +46,8 @@ function knownResults(
   dag: string,
   form: RunForm,
   sketch: Sketch,
+  run: RunState,
 ): Example['known'] {
-  const run = runStoreOf(backend).state.getState();
   return (card) => {
     const tried = triedStoreOf(backend).getState().get(triedKey(dag, card));
     // A wait's last answer says nothing about this example, and a try's requests were never answered.
@@ -71,15 +66,6 @@ function knownResults(
     }
     return undefined;
   };
-}
-
-/** The example's own name, or else its first field, as in `id 1042`. */
-function labelOf(form: RunForm, start: CardPreview | undefined): string {
-  const fields = isRecord(start?.result) ? Object.entries(start.result) : [];
-  const first = fields.find(
-    ([, value]) => typeof value === 'number' || (typeof value === 'string' && value.length <= 24),
-  );
-  return savedNameOf(form.saved, form.texts) ?? first?.join(' ') ?? '';
 }
 
 const textOf = (card: CardPreview | undefined): string | undefined =>
@@ -102,6 +88,8 @@ export function followExample(backend: Backend): () => void {
   const [stored, fresh] = [new Map<string, unknown>(), new Set<string>()];
   const startedAtMs = nowOf(backend).setMilliseconds(0);
   let [round, isEnded] = [0, false];
+  // An edit takes the run off the canvas, and its results still count.
+  let last: { readonly name: string; readonly run: RunState } | undefined;
   let cancelLoading: (() => void) | undefined;
 
   async function load(keys: readonly string[]): Promise<void> {
@@ -131,15 +119,17 @@ export function followExample(backend: Backend): () => void {
       wanted.add(key),
       stored.has(key) ? stored.get(key) : UNKNOWN
     );
+    const dag = toDagDetail(sketch.document, name, 0);
+    const fields = argumentFieldsOf(dag, sketch.callees ?? new Map());
+    const { arguments: args } = readArguments(fields, form.texts);
     const given = (node: string, port: string): unknown => {
-      const typed = readTyped(form.texts.get(fieldId(node, port)) ?? '');
-      return typed.kind === 'reference'
-        ? read(typed.key)
-        : 'value' in typed
-          ? typed.value
-          : undefined;
+      const value = args[node]?.[port];
+      const key = isRecord(value) && Object.keys(value).length === 1 ? value['$ref'] : undefined;
+      return typeof key === 'string' ? read(key) : value;
     };
-    const known = knownResults(backend, name, form, sketch);
+    const shown = runStoreOf(backend).state.getState();
+    if (shown.invocation !== undefined) last = { name, run: shown };
+    const known = knownResults(backend, name, form, sketch, last?.name === name ? last.run : shown);
     const preview = await playExample(sketch, {
       ...choiceStore.getState(),
       label: '',
@@ -149,7 +139,7 @@ export function followExample(backend: Backend): () => void {
       known,
     });
     if (mine !== round || isEnded) return;
-    show({ ...preview, label: labelOf(form, preview.cards.values().next().value) });
+    show({ ...preview, label: exampleLabelOf(dag, fields, form) });
     cancelLoading?.();
     const missing = [...wanted].slice(0, KEYS_MAX).filter((key) => !fresh.has(key));
     if (missing.length === 0) return;

@@ -13,6 +13,7 @@ import {
   type FieldErrors,
   readArguments,
 } from '../../base/run/form/invocation-form.ts';
+import { isUntitled } from '../../base/document/new-dag.ts';
 import { useInput } from '../../base/run/form/use-input.ts';
 import { runLabelOf } from '../../base/text/run-label.ts';
 import { areSame, savedNameOf, withoutEmpty } from './saved-name.ts';
@@ -97,17 +98,34 @@ export function nameExample(dag: DagName, typed: string | undefined): void {
   changeForm(dag, { chosen, saved });
 }
 
+interface Named {
+  readonly name: DagName;
+  readonly runName?: string | null | undefined;
+}
+
 /** As a run with this input would be called: `order 1042`, or `id 1042`. */
 function labelByData(
-  dag: { readonly name: DagName; readonly runName?: string | null | undefined },
+  dag: Named,
   fields: readonly ArgumentField[],
   texts: Texts,
 ): string | undefined {
   const { arguments: given } = readArguments(fields, texts);
-  const named = dag.runName ? valueAtSteps(given, dag.runName.split('.')) : undefined;
+  // `untitled 1042` would say less than `id 1042`.
+  const path = isUntitled(dag.name) ? undefined : dag.runName;
+  const named = path ? valueAtSteps(given, path.split('.')) : undefined;
   const run = { invocation: '', dag: dag.name, arguments: given, name: runNameOf(named) };
   const { text, isId } = runLabelOf(run);
   return isId ? undefined : text;
+}
+
+/** The current example's name, or else what its data call it. Empty if it has neither. */
+export function exampleLabelOf(
+  dag: Named,
+  fields: readonly ArgumentField[],
+  form: RunForm,
+): string {
+  const { current } = examplesOf(form);
+  return NUMBERED.test(current) ? (labelByData(dag, fields, form.texts) ?? '') : current;
 }
 
 export interface Example {

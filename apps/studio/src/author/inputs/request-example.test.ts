@@ -56,7 +56,6 @@ test('the call sends the example, without the headers that curl makes itself', (
     `curl -X PUT 'http://localhost:4601/o?a=1'`,
     '-H "authorization: Bearer $API_KEY"',
     `-H 'x-event: paid'`,
-    `-H 'content-type: application/json'`,
-    String.raw`-d '{"note":"it'\''s"}'`,
+    String.raw`--json '{"note": "it'\''s"}'`,
   ]);
 });

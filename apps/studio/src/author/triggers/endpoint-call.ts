@@ -6,6 +6,12 @@ import { type ExampleRequest, headerLines, queryText } from '../inputs/request-e
 const OWN_HEADERS =
   /^(?:host|content-length|content-type|accept|accept-encoding|user-agent|connection):/u;
 
+const word = (text: string): string => (/^[\w:/.%-]+$/u.test(text) ? text : quoted(text));
+
+/** With blanks, at which a narrow box can break the line. */
+const spaced = (value: unknown): string =>
+  JSON.stringify(value, undefined, 1).replaceAll(/(,?)\n */gu, (_, comma: string) => comma && ', ');
+
 /** @param origin absent until the server has an endpoint, and so an address for them */
 export function callOf(
   origin: string | undefined,
@@ -15,7 +21,7 @@ export function callOf(
   const { method, path, query, headers, body } = request;
   const search = queryText(query);
   const rest = search === '' ? path : `${path}?${search}`;
-  const address = origin === undefined ? `"$ENDPOINTS_URL"${quoted(rest)}` : quoted(origin + rest);
+  const address = origin === undefined ? `$ENDPOINTS_URL${word(rest)}` : word(origin + rest);
   // curl infers GET, and POST from a body. With `-X HEAD` it would wait for a body.
   const isInferred = method === (body === null ? 'GET' : 'POST');
   const option = method === 'HEAD' ? '-I ' : isInferred ? '' : `-X ${method} `;
@@ -26,11 +32,7 @@ export function callOf(
     ...headerLines(headers)
       .filter((line) => !OWN_HEADERS.test(line))
       .map((line) => `-H ${quoted(line)}`),
-    ...(body === null
-      ? []
-      : [
-          `-H 'content-type: ${isText ? 'text/plain' : 'application/json'}'`,
-          isText ? `--data-raw ${quoted(body)}` : `-d ${quoted(JSON.stringify(body))}`,
-        ]),
+    ...(isText ? [`-H 'content-type: text/plain' --data-raw ${quoted(body)}`] : []),
+    ...(isText || body === null ? [] : [`--json ${quoted(spaced(body))}`]),
   ].join(' \\\n  ');
 }

@@ -107,19 +107,23 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
         {skipped && <Edges run={run} edges={edges} />}
         {logs.length > 0 && <Log logs={logs} />}
         <div>
-          {skipped === undefined && (
+          {skipped === undefined && !(isAlone && sentence) && (
             <Fold
               row="values"
               title="Values"
-              summary="Its arguments and its result, in full"
-              isOpenAtFirst={isAlone && sentence === undefined}
+              summary="What it got and gave, in full"
+              isOpenAtFirst={isAlone}
             >
-              <Arguments node={node} run={run} edges={edges} />
+              {sentence ? (
+                <FormRows rows={sentence.rows} />
+              ) : (
+                <Arguments node={node} run={run} edges={edges} />
+              )}
               {error === undefined && <h4 className={styles['heading']}>Result</h4>}
               {error === undefined && <Result run={run} />}
             </Fold>
           )}
-          {skipped === undefined && run.triggers.length > 0 && (
+          {skipped === undefined && run.triggers.length > 0 && !(isAlone && sentence) && (
             <Fold
               row="sent-on"
               title="Sent on to"

@@ -203,8 +203,10 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
         </div>
       )}
       <Examples example={example} route={http} />
-      <RunName example={example} />
-      {isEndpoint && <Repeats {...fields} example={example} />}
+      <div className={styles['columns']}>
+        <RunName example={example} />
+        {isEndpoint && <Repeats {...fields} example={example} />}
+      </div>
       {state !== 'deleted' && (
         <Fold
           row="more"

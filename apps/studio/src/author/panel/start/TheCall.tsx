@@ -64,6 +64,7 @@ export function EndpointCall(props: {
       text={callOf(origin, props.example.request, trigger.http?.auth === 'api-key')}
       isDraft={isDraft || state !== 'published'}
     >
+      {origin === undefined && <Hint>Publishing gives it its address.</Hint>}
       {status !== undefined && (
         <Hint>
           The caller gets <b>{status}</b>
