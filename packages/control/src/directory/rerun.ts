@@ -28,7 +28,7 @@ import {
 import * as z from 'zod';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
-import { hasRunFailed, type RunRecord } from '../protocol/run-record.ts';
+import { hasRunFailed, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
@@ -219,6 +219,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     cut,
     given,
     related,
+    nominalStartMs: nominalStartOf(run),
     family: end?.family,
     senders: sendersIn(events),
     requestLog: end && hasRunFailed(run) ? end.requestLog || requestLogOf(run, events) : undefined,

@@ -131,6 +131,10 @@ const headText = (run: RunRecord): string =>
   `${Number(run.isAccepted)}${optionalText(run)}` +
   `${UNIT}${run.program.text}${UNIT}`;
 
+/** `cloud.invocation.startedAt` of a run, in milliseconds since 1970. */
+export const nominalStartOf = (run: Pick<RunRecord, 'startedAtMs' | 'nominalStartMs'>): number =>
+  run.nominalStartMs ?? run.startedAtMs;
+
 export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status !== 'running' && status !== 'suspended';
 

@@ -132,6 +132,8 @@ const pastRun = z.object({
   cancellationPending: z.boolean().optional(),
   /** For a failed run: its DAGs, the `family` of its end, and the calls with a traced unsafe request. */
   dags: z.array(storedDag).optional(),
+  /** `cloud.invocation.startedAt`, which its retry takes over. A machine of 1.2.0 does not tell it. */
+  nominalStartMs: z.number().optional(),
   family: z.string().optional(),
   senders: z.array(z.string()).optional(),
   /** For a failed run: the log of its requests; absent if the history lacks some of them. */

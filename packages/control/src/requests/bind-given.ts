@@ -36,7 +36,6 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { isRecord, isReference, shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
 import { type ResponseRules, responseRulesOf } from './response-rules.ts';
-import { nominalStartOf } from '../runs/bound-request.ts';
 
 export interface TargetName {
   readonly kind: PastRun['kind'];
@@ -360,7 +359,7 @@ function bindEarlier(
     given,
     only: rerun?.only && [...new Set(rerun.only)],
     firstRun,
-    nominalStartMs: retried && nominalStartOf(retried),
+    nominalStartMs: retried?.nominalStartMs,
     family: fitted?.value.family,
     requestLog: retried && requestLogOf(context, dag, retried),
     keyedRequests: retried?.keyedRequests,

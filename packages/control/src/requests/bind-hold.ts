@@ -17,7 +17,7 @@ import { parseArchived } from '../responses/kept-responses.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
-import { nominalStartOf } from '../runs/bound-request.ts';
+import { nominalStartOf } from '../protocol/run-record.ts';
 
 /** The traces and the archived responses of earlier runs, which only a server keeps. */
 export interface PastTraces {

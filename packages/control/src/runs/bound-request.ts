@@ -22,6 +22,7 @@ import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invo
 import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
+import { nominalStartOf } from '../protocol/run-record.ts';
 
 interface Surroundings {
   readonly cluster: ControlCluster;
@@ -61,11 +62,6 @@ export interface BoundRequest extends Omit<
 
 /** An answer on its way to a caller, with the keys of `cloud.watch`. */
 export type CallAnswer = InvocationAnswer & { readonly watched?: readonly string[] | undefined };
-
-/** `cloud.invocation.startedAt` of a run, in milliseconds since 1970. */
-export const nominalStartOf = (
-  run: Pick<InvocationRecord, 'startedAtMs' | 'nominalStartMs'>,
-): number => run.nominalStartMs ?? run.startedAtMs;
 
 export const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };

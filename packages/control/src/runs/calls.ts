@@ -10,13 +10,7 @@ import {
 } from '@stormglass/runtime';
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
-import {
-  type BoundRequest,
-  type CallAnswer,
-  forClient,
-  requestOf,
-  nominalStartOf,
-} from './bound-request.ts';
+import { type BoundRequest, type CallAnswer, forClient, requestOf } from './bound-request.ts';
 import {
   type Arrival,
   BUG,
@@ -29,6 +23,7 @@ import { isMarked, withoutMarks } from './concerns.ts';
 import { lineOfMark, logLines } from './keyed-account.ts';
 import { segmentOf } from './run.ts';
 import type { RunRecords } from './run-records.ts';
+import { nominalStartOf } from '../protocol/run-record.ts';
 
 export interface CallOptions {
   /** A call whose caller hangs up before it has begun is dropped. */

@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: '68eaed17',
   16: 'bccd839f',
   17: 'fd1a5147',
-  18: '30458f02',
+  18: '53e9ee9d',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { type Change, type DagChanges, edgeText } from '../../base/diff/dag-changes.ts';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';
-import { blockOf } from '../../base/picture/block-look.ts';
+import { isBlockNode } from '../../base/document/block-functions.ts';
 import styles from '../../base/diff/Diff.module.css';
 
 const LOOKS = {
@@ -26,7 +26,7 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
       <DagGraph
         dag={dag}
         label="Changes of the graph"
-        rowsHeight={nodes.every(({ node }) => node.wait ?? blockOf(node)) ? 8 : 34}
+        rowsHeight={nodes.every(({ node }) => node.wait ?? isBlockNode(node)) ? 8 : 34}
         focus={nodes.find(({ change }) => change !== 'same')?.node.id}
         nodeLook={(node) => {
           const { id } = node;
@@ -36,7 +36,7 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
             tone,
             testId: `change-${id}`,
             badge: words && <span>{words}</span>,
-            rows: node.wait === undefined && blockOf(node) === undefined && (
+            rows: node.wait === undefined && !isBlockNode(node) && (
               <code className={`${styles['note']} ellipsis`} title={note}>
                 {note}
               </code>

@@ -46,6 +46,10 @@ const LABELS = new Map([
   ['each', new Map([[SOME_FAILED.when, 'Some failed']])],
 ]);
 
+/** `Yes`, `No` or `Some failed`. The node of a box's items stands for the box. */
+export const blockOutcomeOf = (block: string | undefined, { when }: Output): string | undefined =>
+  LABELS.get(block === 'row' ? 'each' : (block ?? ''))?.get(when);
+
 interface Subject {
   readonly id: NodeId;
   readonly kind: string;

@@ -9,11 +9,7 @@ import {
   loadSource,
   useFunctions,
 } from '../document/function-store.ts';
-import { blockOf, stemOf } from '../document/block-functions.ts';
-import { FORM_FUNCTIONS } from '../document/forms.ts';
-
-const hasBlockName = (name: FunctionName): boolean =>
-  blockOf({ function: name }) !== undefined || Object.values(FORM_FUNCTIONS).includes(stemOf(name));
+import { hasBlockName } from '../document/block-functions.ts';
 
 /** The known sources of the functions that have a block's name, drafts first. */
 export const blockSourcesOf = ({ drafts, details }: Pick<FunctionState, 'drafts' | 'details'>) =>

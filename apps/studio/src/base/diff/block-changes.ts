@@ -37,6 +37,9 @@ function rowChangesOf(earlier: readonly Row[], later: readonly Row[]): readonly 
     .filter(({ before, after }) => contentOf(before) !== contentOf(after));
 }
 
+/** A wait has no form, and those of the other two follow from the blocks. */
+const UNTOLD = new Set<string | undefined>(['wait', 'count', 'parts']);
+
 /** A node that is a block in only one version counts as removed or added. */
 export function blockChangesOf(before: Program, after: Program): readonly BlockChange[] {
   const sentencesOf = (program: Program) =>
@@ -44,7 +47,7 @@ export function blockChangesOf(before: Program, after: Program): readonly BlockC
   const [earlier, later] = [sentencesOf(before), sentencesOf(after)];
   return [...new Set([...later.keys(), ...earlier.keys()])].flatMap((id): BlockChange[] => {
     const [was, is] = [earlier.get(id), later.get(id)];
-    if (was?.kind === 'wait' || is?.kind === 'wait') return [];
+    if ([was, is].some((one) => UNTOLD.has(one?.kind))) return [];
     if (was !== undefined && is?.kind === was.kind) {
       const rows = rowChangesOf(was.rows, is.rows);
       return rows.length === 0 ? [] : [{ id, change: 'changed', sentence: is, rows }];
@@ -67,6 +70,7 @@ export function withoutForms<Dag extends Program>(
   const formOf = (node: DagNode | undefined) => canonicalJson(node?.arguments ?? {});
   const isTold = (node: DagNode): boolean =>
     changes.some(({ id }) => id === node.id) ||
+    (node.wait === undefined && UNTOLD.has(sentenceOf(node, dag)?.kind)) ||
     (node.wait === undefined &&
       sentenceOf(node, dag) !== undefined &&
       formOf(node) === formOf(other.nodes.find(({ id }) => id === node.id)));

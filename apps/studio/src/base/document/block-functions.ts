@@ -1,6 +1,6 @@
 /** Knows a block's node by the name of its function. Pure. */
 import type { DagNode } from '@stormglass/core';
-import { storedFormOf } from './forms.ts';
+import { FORM_FUNCTIONS, storedFormOf } from './forms.ts';
 
 export type CodeBlockId = 'get' | 'put' | 'add' | 'request' | 'receive';
 
@@ -35,3 +35,7 @@ export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefine
 /** Of today's kind, with a form, or of a released one. */
 export const isBlockNode = (node: DagNode): boolean =>
   blockOf(node) !== undefined || storedFormOf(node) !== undefined;
+
+/** Whether a function is named as a block's, of either kind. Only its source tells whether it is one. */
+export const hasBlockName = (name: string): boolean =>
+  blockOf({ function: name }) !== undefined || Object.values(FORM_FUNCTIONS).includes(stemOf(name));

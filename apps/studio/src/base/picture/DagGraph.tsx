@@ -36,6 +36,7 @@ import { partsText } from '../blocks/parts.ts';
 import { type BlockSentence, sentenceOf } from '../blocks/sentence.ts';
 import { columnOf } from './column.ts';
 import styles from './DagGraph.module.css';
+import { foldedDagOf } from './folded-dag.ts';
 
 interface DagGraphProps {
   /** Must keep its identity while the DAG stays the same. */
@@ -121,7 +122,8 @@ export function DagGraph(props: DagGraphProps) {
       ),
     [dag, calls],
   );
-  const drawing = useDrawing(dag, rowsHeight, box.width < NARROW, sentences);
+  const { shown, indexes } = useMemo(() => foldedDagOf(dag), [dag]);
+  const drawing = useDrawing(shown, rowsHeight, box.width < NARROW, sentences);
   const [side, top, bottom] = [box.width < NARROW ? 12 : 24, floor?.inset ?? 20, 20];
   const room = useMemo(
     () => ({ x: side, y: top, width: box.width - 2 * side, height: box.height - top - bottom }),
@@ -275,6 +277,7 @@ export function DagGraph(props: DagGraphProps) {
                 labelOf={
                   hasRows(arranged.form) || arranged.form === 'row' ? drawing?.labelOf : undefined
                 }
+                indexOf={(at) => indexes[at] ?? at}
                 wireLook={wireLook}
               />
             </EdgeLabelRenderer>

@@ -23,6 +23,8 @@ interface WiresProps {
   readonly boxes: readonly Placed[];
   /** Absent if there is no room for labels. */
   readonly labelOf: ((edge: DagEdge) => string | undefined) | undefined;
+  /** The place among the DAG's own edges of each that is drawn. */
+  readonly indexOf: (drawn: number) => number;
   readonly wireLook: ((edge: DagEdge, index: number) => WireLook) | undefined;
 }
 
@@ -31,9 +33,9 @@ function useLabelPlaces(wires: readonly WirePath[], texts: string, boxes: readon
   return useMemo(() => labelPlacesOf(wires, texts.split('\0'), boxes), [wires, texts, boxes]);
 }
 
-export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
+export function Wires({ wires, boxes, labelOf, indexOf, wireLook }: WiresProps) {
   const drawn = wires.map((wire) => {
-    const { edge, index } = wire;
+    const [{ edge }, index] = [wire, indexOf(wire.index)];
     const { isUntaken, tone, label, title, mark } = wireLook?.(edge, index) ?? {};
     const says = edge.when !== undefined || wire.isOnlyAfter ? 'when' : undefined;
     const kind = isErrorEdge(edge) ? 'error' : says;
@@ -44,7 +46,15 @@ export function Wires({ wires, boxes, labelOf, wireLook }: WiresProps) {
       'data-untaken': isUntaken === true || undefined,
     };
     const text = mark === undefined ? [labelOf?.(edge), label].filter(Boolean).join(' · ') : '';
-    return { ...wire, mark, state, rule, text, title: [rule, title].filter(Boolean).join('\n') };
+    return {
+      ...wire,
+      index,
+      mark,
+      state,
+      rule,
+      text,
+      title: [rule, title].filter(Boolean).join('\n'),
+    };
   });
   const places = useLabelPlaces(wires, drawn.map(({ text }) => text).join('\0'), boxes);
   return (

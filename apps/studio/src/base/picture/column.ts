@@ -6,7 +6,7 @@ import { type Arrangement, type Drawing, linesOf, type Placed, textWidthOf } fro
 import { labelBoxOf } from './label-places.ts';
 import { type WirePath, wirePathsOf } from './wire-paths.ts';
 
-const NODES_MAX = 10;
+const NODES_MAX = 12;
 /** `NodeCard.module.css` has the same measures. `beside` is for the icon, the mark and the time. */
 const ROW = { type: 14, beside: 148, widthMin: 240, widthMax: 460, height: 42, line: 20 };
 const GAP = { plain: 22, labelled: 38 };

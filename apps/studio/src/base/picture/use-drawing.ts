@@ -9,6 +9,8 @@ import { waitOutcomeOf } from '../text/wait-outcomes.ts';
 import { type Drawing, LABEL_LENGTH_MAX } from './arrange.ts';
 import { filledText, type Part } from '../blocks/parts.ts';
 import type { BlockSentence, Program } from '../blocks/sentence.ts';
+import { storedFormOf } from '../document/forms.ts';
+import { blockOutcomeOf } from '../blocks/outcomes.ts';
 
 export interface ShownDag extends Program {
   readonly layout?: Readonly<Record<string, NodePlace>> | undefined;
@@ -22,7 +24,8 @@ function labelOf({ nodes, edges }: ShownDag, edge: DagEdge): string | undefined 
   if (edge.when === undefined) return edge.required === true ? 'required' : undefined;
   const wait = nodes.find((node) => node.id === edge.from && node.wait !== undefined);
   const whens = wait && edges.flatMap(({ from, when }) => (from === edge.from && when) || []);
-  const answer = waitOutcomeOf(wait, edge.when, whens ?? [])?.label;
+  const { block } = storedFormOf(nodes.find(({ id }) => id === edge.from)) ?? {};
+  const answer = waitOutcomeOf(wait, edge.when, whens ?? [])?.label ?? blockOutcomeOf(block, edge);
   const text =
     outputKindOf(edge) === 'error' ? 'on error' : (answer ?? shortExpression(edge.when.trim()));
   return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;

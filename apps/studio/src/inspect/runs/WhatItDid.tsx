@@ -1,10 +1,11 @@
 /** The cell of a list that says what a run did, where it failed, or what it waits for. */
 import { getProgram } from '@stormglass/client';
+import { topNodeOf } from '@stormglass/core';
 import type { InvocationStatus } from '@stormglass/contract';
 import type { ReactNode } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useSnapshot } from '../../base/backend/queries.ts';
-import { blockOf } from '../../base/picture/block-look.ts';
+import { hasBlockName } from '../../base/document/block-functions.ts';
 import { Sentence } from '../../base/blocks/Sentence.tsx';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { Clauses } from '../../base/run/result/Clauses.tsx';
@@ -36,7 +37,7 @@ function FailedBlock({ run, failure }: Props & { readonly failure: RunFailure })
     isDraft === true || deleted === true ? invocation : [name, dagVersion, functionVersions];
   const { dag, functions } =
     useSnapshot(['program of', version], () => getProgram(backend, invocation)).value ?? {};
-  const node = dag?.nodes.find(({ id }) => id === failure.node);
+  const node = dag?.nodes.find(({ id }) => id === topNodeOf(failure.node ?? ''));
   const sentence = dag && node && sentenceOf(node, { ...dag, functions });
   const text = (sentence && failure.thrown?.message) ?? outputText(run);
   return (
@@ -63,7 +64,7 @@ export function WhatItDid({ run }: Props) {
       </Cell>
     );
   const failure = runFailureOf(undefined, run, new Map());
-  if (failure?.function !== undefined && blockOf(failure) !== undefined)
+  if (failure?.function !== undefined && hasBlockName(failure.function))
     return <FailedBlock run={run} failure={failure} />;
   if (run.error !== undefined)
     return (
@@ -72,9 +73,7 @@ export function WhatItDid({ run }: Props) {
       </Cell>
     );
   const clauses = run.summary === undefined ? [] : clausesOf(run.summary);
-  const hasCode = Object.keys(run.functionVersions ?? {}).some(
-    (name) => !blockOf({ function: name }),
-  );
+  const hasCode = Object.keys(run.functionVersions ?? {}).some((name) => !hasBlockName(name));
   const isReturnTold = output !== '' && (clauses.length === 0 || hasCode);
   const returned = isReturnTold ? [{ verb: 'returned', object: output, isCode: true }] : [];
   return (

@@ -3,12 +3,14 @@ import type { Moment, RecordOf, Timeline } from '@stormglass/contract';
 import { type DagNode, topNodeOf, topologicalOrder } from '@stormglass/core';
 import { code, words } from '../../../base/blocks/parts.ts';
 import { BlockIcon, Sentence } from '../../../base/blocks/Sentence.tsx';
-import { lookOf, type Program, sentenceOf } from '../../../base/blocks/sentence.ts';
+import { lookOf, type Program, sentenceOf, gotIn } from '../../../base/blocks/sentence.ts';
 import type { CodeLine } from '../../../base/step-picture/CodePane.tsx';
 import type { Deed } from '../../../base/step-picture/Tags.tsx';
 import { fetchOutcomeText } from '../../../base/text/fetch-text.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 import { callViewOf } from './call-view.ts';
+import { storedFormOf } from '../../../base/document/forms.ts';
+import { type FormValue, isChip, isFieldChip } from '../../../base/document/form-values.ts';
 
 /** A run as far as it has come. */
 export interface BlockRun {
@@ -38,6 +40,21 @@ const isEnd = ({ record }: Moment): boolean =>
 
 const answerText = (fetch: RecordOf<'fetch.finished'>): string =>
   `${fetch.status === undefined ? '' : 'got '}${fetchOutcomeText(fetch)}`;
+
+/** The JSON texts of both numbers. A released block has them as its ports. */
+function summandsOf(node: DagNode, values: Readonly<Record<string, string>>) {
+  const form = storedFormOf(node);
+  if (form?.block !== 'add') return values;
+  const textOf = (slot: FormValue): string => {
+    if (!isChip(slot) || !isFieldChip(slot)) return JSON.stringify(slot);
+    const got = gotIn(form, values)(slot);
+    const value = typeof got === 'object' ? (got.value ?? slot.else) : slot.else;
+    return slot.as === undefined && ['number', 'string'].includes(typeof value)
+      ? JSON.stringify(value)
+      : '…';
+  };
+  return { number: textOf(form.number), amount: textOf(form.amount) };
+}
 
 function sumText(
   { number = '0', amount = '0' }: Readonly<Record<string, string>>,
@@ -69,12 +86,13 @@ export function blockLinesOf(
     if (record.kind === 'fetch.finished') return { text: answerText(record) };
     if (record.kind === 'function.finished' && record.status === 'succeeded') {
       const kind = sentenceOf(node, program)?.kind;
-      if (kind === 'receive') return { text: 'done' };
+      if (kind === 'receive' || kind === 'respond') return { text: 'done' };
+      if (kind === 'if') return { text: record.result?.includes('true') === true ? 'Yes' : 'No' };
       if (kind === 'wait') return { text: record.timedOut === true ? 'timed out' : 'answered' };
       const started = lastOf(node.id, 'function.started');
       const values = started?.kind === 'function.started' ? started.arguments : undefined;
       if (kind === 'add' && node.each === undefined && values !== undefined)
-        return { text: sumText(values, record.result) };
+        return { text: sumText(summandsOf(node, values), record.result) };
     }
     return tagOf(deed, deed === current.head, call.status === 'committed');
   }
@@ -84,6 +102,7 @@ export function blockLinesOf(
     const node = byId.get(id);
     if (node === undefined) return [];
     const isHere = id === topNodeOf(current.node);
+    if (!isHere && ['count', 'parts'].includes(storedFormOf(node)?.block ?? '')) return [];
     const parts = sentenceOf(node, program)?.parts ?? [words('Call '), code(id)];
     const deed = deedOf(node, isHere);
     return {
