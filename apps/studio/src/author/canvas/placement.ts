@@ -95,12 +95,15 @@ export function withFrames(
 }
 
 /** Column by column, each from its top. */
-export const inReadingOrder = (cards: readonly Placed[]): Placed[] => {
-  const left = Math.min(...cards.map(({ x }) => x));
-  const columnOf = ({ x }: Placed) =>
-    Math.floor((x - left + INDENT) / (BLOCK_WIDTH + INDENT - 3 * GRID));
-  return cards.toSorted((a, b) => columnOf(a) - columnOf(b) || a.y - b.y);
-};
+export function inReadingOrder(cards: readonly Placed[]): Placed[] {
+  const columns: Placed[][] = [];
+  for (const card of cards.toSorted((a, b) => a.x - b.x)) {
+    const last = columns.at(-1);
+    if (last !== undefined && card.x - (last[0]?.x ?? 0) <= 2 * INDENT) last.push(card);
+    else columns.push([card]);
+  }
+  return columns.flatMap((column) => column.toSorted((a, b) => a.y - b.y));
+}
 
 /** @param order by default the layout chooses which branch is indented */
 export function stackedPlaces(

@@ -44,8 +44,8 @@ export interface Scene {
   readonly byId: ReadonlyMap<string, Placed>;
 }
 
-/** The room inside a box: beside its cards, between them, and for its plus. */
-const IN_BOX = { left: 24, right: 16, gap: 32, plus: 64 };
+/** The room inside a box: beside its cards, between them, and for its plus. It is so much wider. */
+const IN_BOX = { left: 24, right: 16, gap: 32, plus: 64, wider: 64 };
 /** Between two cards side by side, a line needs room to turn. */
 const SIDE_GAP = 56;
 const START_WIDTH = 304;
@@ -115,7 +115,12 @@ function sizedCards(input: SceneInput): Sized[] {
     const isIndented = [...places.values()].some(
       ({ x, y }) => y < place.y && [INDENT, 2 * INDENT].includes(place.x - x),
     );
-    return sized(id, place, isIndented ? INDENTED_WIDTH : BLOCK_WIDTH);
+    return sized(
+      id,
+      place,
+      (isIndented ? INDENTED_WIDTH : BLOCK_WIDTH) +
+        (drawing.cardById.get(id)?.kind === 'each' ? IN_BOX.wider : 0),
+    );
   });
   const narrowed = (all: readonly Sized[]) =>
     all.map((one) => {
@@ -204,7 +209,7 @@ export function withDragged(scene: Scene, dragged: ReadonlyMap<string, NodePlace
 export const obstaclesOf = (scene: Scene): Rect[] =>
   outerCards(scene).map(({ x, y, width, height, face }) => ({
     ...{ x, y, width },
-    height: height + (face && hasPills(face) ? GRID : 0),
+    height: height + (face && hasPills(face) ? 2 * GRID : 0),
   }));
 
 /** Where a card's lines from one outcome begin, if they go down. */

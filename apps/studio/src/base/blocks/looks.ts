@@ -38,7 +38,7 @@ export const LOOKS = {
   each: EACH,
   row: EACH,
   count: EACH,
-  respond: { title: 'Respond', icon: Reply, tone: 'key' },
+  respond: { title: 'Respond', icon: Reply, tone: 'start' },
   resume: { title: 'Resume a run', icon: StepForward, tone: 'flow' },
   receive: REQUEST,
   parts: REQUEST,

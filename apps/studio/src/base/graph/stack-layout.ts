@@ -4,7 +4,7 @@
  */
 import type { NodePlace } from '@stormglass/core';
 import type { Shape } from './fit-to-shape.ts';
-import { BLOCK_WIDTH, COLUMN_GAP, INDENT, INDENTED_WIDTH } from './node-geometry.ts';
+import { BLOCK_WIDTH, COLUMN_GAP, GRID, INDENT, INDENTED_WIDTH } from './node-geometry.ts';
 
 interface StackedCard {
   readonly id: string;
@@ -125,25 +125,28 @@ const pitchOf = (column: readonly Unit[]): number =>
     ...column.flatMap(({ rows }) => rows.map(({ depth }) => depth * INDENT + widthAt(depth))),
   );
 
-function columnsOf(units: readonly Unit[], shape: Shape | undefined): Unit[][] {
+/** `spare` is the room that is left for each gap between two columns. */
+function columnsOf(units: readonly Unit[], shape: Shape | undefined) {
   const whole = heightOf(units);
-  let best = { columns: cutAt(units, whole), zoom: 0 };
+  let best = { columns: cutAt(units, whole), zoom: 0, spare: 0 };
   // From the fewest columns to the most. Of cuts into equally many, the last is the most even.
   for (let limit = whole; shape !== undefined && limit > 1; limit *= 0.97) {
     const columns = cutAt(units, limit);
     const width = columns.reduce((sum, column) => sum + pitchOf(column), -COLUMN_GAP);
     const height = Math.max(...columns.map(heightOf));
     const zoom = Math.min(READABLE_ZOOM, shape.width / width, shape.height / height);
-    if (columns.length === best.columns.length || zoom > best.zoom) best = { columns, zoom };
+    const spare = (shape.width / zoom - width) / Math.max(1, columns.length - 1);
+    if (columns.length === best.columns.length || zoom > best.zoom) best = { columns, zoom, spare };
   }
-  return best.columns;
+  return best;
 }
 
 /** The first column begins at 0, 0. */
 export function stackLayout(request: StackRequest): ReadonlyMap<string, NodePlace> {
   const places = new Map<string, NodePlace>();
   let left = 0;
-  for (const column of columnsOf(unitsOf(rowsOf(request)), request.shape)) {
+  const { columns, spare } = columnsOf(unitsOf(rowsOf(request)), request.shape);
+  for (const column of columns) {
     let y = 0;
     for (const unit of column) {
       const end = y + unit.height;
@@ -154,7 +157,7 @@ export function stackLayout(request: StackRequest): ReadonlyMap<string, NodePlac
       }
       y = end;
     }
-    left += pitchOf(column);
+    left += pitchOf(column) + GRID * Math.floor(Math.min(spare, COLUMN_GAP) / GRID);
   }
   return places;
 }

@@ -11,9 +11,9 @@ import type { CardData } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
 import { isCramped, isFar, leastPrintAt } from '../viewport.ts';
 import { CardSentence } from './CardSentence.tsx';
-import { type Face, MEASURES, type Said } from './face.ts';
+import { type Face, hasPills, MEASURES, type Said } from './face.ts';
 import { NodeName } from './NodeName.tsx';
-import { linesOf, SENTENCE_SIZE } from './text-width.ts';
+import { emsOf, linesOf, PRINT_MIN, SENTENCE_SIZE } from './text-width.ts';
 import styles from './Card.module.css';
 
 /** How a sentence is drawn at this zoom, in canvas pixels. The style sheet has the same sizes. */
@@ -26,14 +26,17 @@ export function usePrint() {
   return { print, far, cramped, size, line, indent: Math.min(56, Math.max(26, 1.75 * print)) + 20 };
 }
 
-/** The whole sentence, that with its subject shortened, or only verb and subject. */
+/** The whole sentence, that with its subject shortened, or only verb and subject. One line is tried first. */
 function fitting(
   { parts, brief }: Said,
-  fits: (parts: readonly Part[]) => boolean,
+  lines: number,
+  count: (parts: readonly Part[]) => number,
 ): readonly Part[] {
   const rest = parts.findIndex(({ text }) => text === ' with');
-  const shorter = rest === -1 ? [] : [[...brief, ...parts.slice(rest)]];
-  return [parts, ...shorter].find(fits) ?? brief;
+  const long = rest === -1 ? [parts] : [parts, [...brief, ...parts.slice(rest)]];
+  return (
+    long.find((some) => count(some) === 1) ?? long.find((some) => count(some) <= lines) ?? brief
+  );
 }
 
 function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
@@ -83,12 +86,12 @@ export function CardTitle({
   const hasRows = ports.length + facts.length > 0 || exits.some(({ side }) => side === 'right');
   const keepsFoot = hasRun && !(cramped && isWide);
   const grows = kind !== 'each' && (cramped || (far && !hasRows));
-  const room = grows ? height - loop - (keepsFoot ? foot : 0) : title;
+  const room = grows ? height - loop - (keepsFoot ? foot : 0) - (hasPills(face) ? 8 : 0) : title;
   const lines = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
-  const free = width - indent - 12 - (kind === 'each' && !cramped ? 80 : 0);
-  const parts = cramped
-    ? said.brief
-    : fitting(said, (some) => print <= 12 || linesOf(some, free, size, print) <= lines);
+  const free = width - indent - 12 - (isNamed || !isWide ? 0 : print * emsOf(aside));
+  const count = (some: readonly Part[]) => linesOf(some, free, size, print);
+  const isWhole = !far && (print <= PRINT_MIN || count(said.parts) <= lines);
+  const parts = cramped ? said.brief : isWhole ? said.parts : fitting(said, lines, count);
   return (
     <div className={styles['title']} style={{ height: room }}>
       <span data-port="">

@@ -16,11 +16,14 @@ import { shortExpression } from '../../../base/text/conditions.ts';
 import type { Sketch } from '../../drawing/sketch.ts';
 import type { PortFace } from './face.ts';
 
-/** `said` is absent for a card with code of its own. */
-export const wordsOf = ({ program }: Sketch, card: Card) => ({
-  look: lookOf(card.node, program),
-  said: sentenceOfCard(card, program),
-});
+/** `said` is absent for a card with code of its own. The filter of a *For each* begins a line. */
+export function wordsOf({ program }: Sketch, card: Card) {
+  const said = sentenceOfCard(card, program);
+  const parts = said?.parts.map((part) =>
+    part.kind === 'words' && part.text === ' where ' ? words('\nwhere ') : part,
+  );
+  return { look: lookOf(card.node, program), said: said && { ...said, parts: parts ?? [] } };
+}
 
 function chipPartOf(chip: FieldChip, program: Sketch['program']): Part {
   const { name: text, look } = chipNameOf(chip, program);

@@ -155,7 +155,7 @@ export function faceOf(input: FaceInput, inner = 0): Face {
   const callee =
     isNamed && node.wait === undefined && calleeOf(node) !== card.id ? calleeOf(node) : '';
   const aside = isAside && all.length > 0 ? all.join(', ') : callee;
-  const taken = kind === 'each' ? 80 : isAside ? 12.5 * emsOf(all.join(', ')) : 0;
+  const taken = isAside ? 12.5 * emsOf(all.join(', ')) : 0;
   const room = width - MEASURES.indent - 12 - taken - (loop > 0 ? 2 * GRID : 0);
   const lines = Math.min(TITLE_LINES_MAX, linesOf(said.parts, room));
   const title = MEASURES.title + (lines - 1) * MEASURES.row;

@@ -39,7 +39,15 @@ export function linesOf(
   print = PRINT_MIN,
 ) {
   let [lines, used] = [1, 0];
-  for (const piece of parts.flatMap((part) => piecesOf(part, size, print))) {
+  const pieces = parts.flatMap((part) => [
+    ...(part.text.startsWith('\n') ? [undefined] : []),
+    ...piecesOf(part, size, print),
+  ]);
+  for (const piece of pieces) {
+    if (piece === undefined) {
+      [lines, used] = [lines + 1, 0];
+      continue;
+    }
     if (used > 0 && used + piece > width) [lines, used] = [lines + 1, 0];
     used += piece;
     for (; used > width; used -= width) lines += 1;

@@ -12,7 +12,7 @@ import { scheduleText } from '../../../base/text/schedule-text.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
-import { kindOf, triggerText } from '../../triggers/trigger-texts.ts';
+import { kindOf, nearestRunText, triggerText } from '../../triggers/trigger-texts.ts';
 import { useCallerGets } from '../../triggers/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
@@ -42,7 +42,7 @@ function titleOf({ trigger, state }: DrawnTrigger, now: Date): StartTitle {
     : http
       ? [verb('When'), words(' '), code(text), words(' is called')]
       : [verb('On'), words(failure ? ` ${text}` : ` changes of ${text}`)];
-  const next = nextRunAt === undefined ? '' : `Next: ${timeText(nextRunAt, now)}`;
+  const next = nextRunAt === undefined ? '' : `Next run ${nearestRunText(trigger, undefined, now)}`;
   const pending = schedule && state === 'changed' ? 'Begins when it is published' : next;
   const note =
     state === 'deleted' ? 'Goes when it is published' : enabled ? pending : 'Switched off';
@@ -55,8 +55,11 @@ function useFields(): StartField[] {
   const { shown, form } = useInput();
   const request = useCardPreview(START)?.result;
   const ports = shown.filter(
-    ({ node, request: filled }) =>
-      node !== receiver?.id && node !== parts?.id && filled === undefined,
+    ({ id, node, request: filled, isRequired }) =>
+      (isRequired || receiver === undefined || form.texts.has(id)) &&
+      node !== receiver?.id &&
+      node !== parts?.id &&
+      filled === undefined,
   );
   const members = receiver !== undefined && isRecord(request) ? Object.entries(request) : [];
   return [
