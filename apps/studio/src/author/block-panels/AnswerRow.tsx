@@ -2,7 +2,6 @@
 import { invokeFunction } from '@stormglass/client';
 import { useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { documentStore } from '../../base/document/document-store.ts';
 import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
 import {
   chipsInForm,
@@ -13,20 +12,20 @@ import {
   mapFormChips,
 } from '../../base/document/forms.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
+import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { setAnswer } from '../example/example-store.ts';
 import { type CardPreview, hasUnknown, readable, type SentRequest } from '../example/preview.ts';
-import { noteTriedResult } from '../fields/tried-store.ts';
 import { useCardFields } from '../slots/card-fields.ts';
-import { shortText } from '../slots/field-texts.ts';
 import styles from './BlockPanels.module.css';
 
 type Request = FormOf<'request'>;
 
-const ORIGINS = { mock: 'mocked', pasted: 'pasted', tried: 'as it came', run: 'from the last run' };
+const ORIGINS = { mock: 'Mocked: ', pasted: '', tried: '', run: 'In the last run: ' };
+const ANSWER_LENGTH_MAX = 32;
 
 /** Runs the block's code on the server, with the example's values as the fields of an item. */
 async function send(
@@ -51,13 +50,7 @@ async function send(
     draft: { functions: [{ name, source: sourceOfCode('form-request') }] },
   });
   if (!response.ok) return response.problem.detail;
-  setAnswer(card, undefined);
-  noteTriedResult(
-    backend,
-    documentStore.getState().name,
-    card,
-    JSON.stringify(response.value.result ?? null),
-  );
+  setAnswer(card, response.value.result ?? null);
   return undefined;
 }
 
@@ -135,9 +128,14 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
       <b>Its answer</b>
       <span role="status" className={reason === undefined ? undefined : styles['error']}>
         {reason ??
-          (origin === undefined
-            ? 'gives the next blocks their fields.'
-            : `${shortText(preview?.result).slice(0, 40)}, ${ORIGINS[origin]}`)}
+          (origin === undefined ? (
+            'gives the next blocks their fields.'
+          ) : (
+            <>
+              {ORIGINS[origin]}
+              <code>{valueWithin(JSON.stringify(preview?.result) ?? '', ANSWER_LENGTH_MAX)}</code>
+            </>
+          ))}
       </span>
       <Button onPress={() => setDialog('paste')}>Paste an answer</Button>
       <Button onPress={press}>{isSafe ? 'Send it' : 'Send it…'}</Button>

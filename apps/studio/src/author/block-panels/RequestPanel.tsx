@@ -119,11 +119,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
     <ExampleFoot
       title="It will send"
       note={note}
-      action={
-        preview?.origin === undefined || preview.origin === 'pasted'
-          ? 'Nothing has been sent.'
-          : undefined
-      }
+      action={preview?.origin === undefined ? 'Nothing has been sent.' : undefined}
       form={shown}
       preview={preview}
       after={<AnswerRow card={card.id} form={form} preview={preview} />}

@@ -3,6 +3,7 @@ import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useS
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { type Chip, chipId, isFieldChip, originOf } from '../../base/document/form-values.ts';
+import { selectNode } from '../../base/document/selection-store.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { behind, whereOf } from '../canvas/destination.ts';
 import { showNote } from '../canvas/interaction-store.ts';
@@ -104,11 +105,26 @@ function linkToNewWait(backend: Backend, { id, box }: Card): void {
   else showNote(refusal);
 }
 
-function adviceOf(source: Card | undefined): string {
-  if (source?.kind === 'request') return 'Give it an answer to see its fields.';
-  return source?.kind === 'function' || source?.kind === 'dag'
-    ? 'Run it once to see its fields.'
-    : 'The example does not know its fields.';
+/** For a source whose fields the example does not have. */
+function Advice({ source }: { readonly source: Card | undefined }) {
+  if (source?.kind === 'request')
+    return (
+      <Button variant="link" size="small" onPress={() => selectNode(source.id)}>
+        Get its answer for its fields
+      </Button>
+    );
+  const isCode = source?.kind === 'function' || source?.kind === 'dag';
+  return (
+    <p className={styles['advice']}>
+      {source?.kind === 'get' ? (
+        <>
+          The key is not there yet. For a field of it, type <code>{`{${source.id}.name`}</code>.
+        </>
+      ) : (
+        `${isCode ? 'A run shows' : 'The example lacks'} its fields.`
+      )}
+    </p>
+  );
 }
 
 function Fields({ card, group }: { readonly card: Card; readonly group: FieldGroup }) {
@@ -131,7 +147,12 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
     ['request', 'put', 'make'].includes(card.kind) &&
     fields.every(({ chip }) => !('$link' in chip));
   const isUnknown =
-    isUsable && fields.length === 1 && fields[0]?.value === UNKNOWN && fields[0].depth === 0;
+    isUsable &&
+    fields.length === 1 &&
+    fields[0]?.depth === 0 &&
+    (drawing.cardById.get(source)?.kind === 'get'
+      ? (fields[0].value ?? null) === null
+      : fields[0].value === UNKNOWN);
   return (
     <Group
       title={title}
@@ -157,7 +178,7 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
           {fields.length - listed.length} more
         </Button>
       )}
-      {isUnknown && <p className={styles['advice']}>{adviceOf(drawing.cardById.get(source))}</p>}
+      {isUnknown && <Advice source={drawing.cardById.get(source)} />}
       {canLink && (
         <AddButton onPress={() => linkToNewWait(backend, card)}>Link to a new wait</AddButton>
       )}
