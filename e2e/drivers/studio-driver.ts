@@ -19,7 +19,7 @@ export interface Mark {
 
 /** Steps of one drag: the page sees the pointer move, not jump. */
 const DRAG_STEPS = 10;
-const FIRST_CELL = { x: 150, y: 90 };
+const FIRST_CELL = { x: 150, y: 260 };
 const CELL = { width: 300, height: 210 };
 const TAB_PRESSES_MAX = 80;
 const MARKS_MAX = 5;
@@ -204,6 +204,7 @@ export class StudioDriver {
     await page.mouse.move(x, y, { steps: DRAG_STEPS });
     await page.mouse.up();
     await expect(page.getByTestId(`node-${name}`)).toBeVisible();
+    await this.#clearSelection();
   }
 
   /** Draws from the result of one node to a parameter of another. */
@@ -259,7 +260,7 @@ export class StudioDriver {
   }
 
   async deleteNode(node: string): Promise<void> {
-    await this.page.getByTestId(`node-${node}`).click({ position: { x: 60, y: 20 } });
+    await this.selectNode(node);
     await this.page.keyboard.press('Delete');
   }
 
@@ -304,7 +305,7 @@ export class StudioDriver {
   async expectNodes(...nodes: readonly string[]): Promise<void> {
     await expect
       .poll(async () => {
-        const all = this.page.getByTestId('canvas').locator('.react-flow__node');
+        const all = this.page.getByTestId('canvas').locator('.react-flow__node-card');
         const ids = await all.evaluateAll((found) =>
           found.map((node) => node.getAttribute('data-id')),
         );
@@ -322,8 +323,9 @@ export class StudioDriver {
     await expect(this.page.getByTestId('refusal')).toHaveText(sentence);
   }
 
+  /** Without those by which a node only hangs on the start. */
   #edges(): Locator {
-    return this.page.getByTestId('canvas').locator('.react-flow__edge');
+    return this.page.getByTestId('canvas').locator('.react-flow__edge:has([data-stored])');
   }
 
   // Writing functions

@@ -131,6 +131,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
       await expect(edge(`${node} feeds b, parameter x`)).toBeAttached();
       await studio.undo();
       await studio.expectLinks(1);
+      await page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
     };
     await studio.moveNode('loose', 0, -240);
     await expectInserted('loose');
@@ -142,7 +143,9 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await page.mouse.up();
     await expectInserted(pass);
 
-    await page.mouse.click(middle.x, middle.y, { button: 'right' });
+    await idle(page);
+    const again = await middleOf(only);
+    await page.mouse.click(again.x, again.y, { button: 'right' });
     await choose('Insert a node');
     await page.getByTestId('quick-add').fill(pass);
     await studio.press('Enter');
@@ -152,9 +155,9 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.press('Shift+F10');
     await expect(page.getByRole('menu', { name: 'Node b' })).toBeVisible();
     await expectAccessible(page, 'the menu of a node');
-    await page.getByRole('menuitem', { name: 'Edge from a' }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Line from a' }).press('Enter');
     await page
-      .getByRole('menu', { name: 'Edge from a to b' })
+      .getByRole('menu', { name: 'Line from a to b' })
       .getByRole('menuitem')
       .last()
       .press('Enter');
@@ -178,6 +181,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await page.getByTestId('value-of-a').filter({ hasText: 'x: 0' }).click();
     await expect(page.getByTestId('whole-value')).toContainText(`"${'n'.repeat(300)}"`);
     await studio.answer('Close');
+    await page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
 
     const a = await studio.placeOf('a');
     await page.mouse.click(a.x, a.y + 220, { button: 'right' });
@@ -212,7 +216,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     });
     await studio.switchToDag(dag);
     const [a, b] = [await studio.placeOf('a'), await studio.placeOf('b')];
-    await page.mouse.move(a.x - 160, a.y - 120);
+    await page.mouse.move(a.x - 160, a.y + 120);
     await page.mouse.down();
     await page.mouse.move(b.x, b.y, { steps: 10 });
     await page.mouse.up();
@@ -233,6 +237,24 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.press('Enter');
     await studio.expectNodes('a', 'b', pass);
     expect(Math.abs((await studio.placeOf(pass)).x - a.x)).toBeLessThan(40);
+  });
+
+  await test.step('a frame moves its nodes, and is published with the layout', async () => {
+    await studio.press('ControlOrMeta+a');
+    await page.getByTestId('selection-bar').getByRole('button', { name: 'Frame' }).click();
+    await page.getByLabel('Title of the frame').fill('Both');
+    await studio.press('Enter');
+    await expect(page.getByTestId('frame')).toBeFocused();
+    const before = await studio.placeOf('b');
+    await studio.press('Alt+ArrowDown');
+    expect((await studio.placeOf('b')).y).toBeGreaterThan(before.y);
+    await studio.save();
+    await studio.expectSaved();
+    const dag = await page.getByTestId('dag-name').textContent();
+    const saved = await api.http.get<{ layout: object }>(`/api/v1/dags/${dag}`);
+    expect(Object.keys(saved.body.layout)).toEqual(
+      expect.arrayContaining(['#1 Both', '#1:corner']),
+    );
   });
 
   await test.step('the palette runs, goes, adds, opens and chooses', async () => {

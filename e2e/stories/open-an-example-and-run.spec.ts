@@ -30,7 +30,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.expectResult(100);
     expect(await studio.executorOf('square')).toMatch(/^w[12]\/e[12]$/u);
 
-    await expect(page.getByTestId('input-card')).toHaveText(/x\s*9/u);
+    await expect(page.getByTestId('start-field-x')).toHaveText(/x\s*9/u);
     const kinds = await studio.eventKinds();
     expect(kinds[0]).toBe('invocation.started');
     expect(kinds).toEqual(
@@ -42,11 +42,11 @@ test('an example runs, and its runs can be watched and reloaded', async ({
 
   await test.step('the editor has at most 40 controls, and 60 % of the window for its canvas', async () => {
     await studio.withArgument('increment', 'x', async () => {
-      await studio.answer('Save these inputs');
-      await page.getByLabel('Name of these inputs').fill('Nine');
-      await studio.answer('Save');
+      await page.getByRole('button', { name: 'Name or delete this example' }).click();
+      await page.getByRole('menuitem', { name: 'Name this example' }).click();
+      await page.getByLabel('Name of this example').fill('Nine');
     });
-    await expect(page.getByTestId('saved-inputs')).toHaveText('Nine');
+    await expect(page.getByTestId('start').getByRole('button', { name: 'Nine' })).toBeVisible();
     await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();
     for (const size of [
       { width: 1_280, height: 720 },

@@ -54,12 +54,9 @@ test('things are renamed, here and elsewhere', async ({ api, page, saved, studio
     await studio.expectArgument('b', 'right', '42');
     await studio.drag(page.getByTestId('port-b-x'), page.getByTestId('port-b-left'));
     await expect(page.getByTestId('port-b-x')).toHaveCount(0);
-    await expect(page.getByTestId('port-b-left')).toHaveAttribute('data-bound', 'true');
+    await expect(page.getByTestId('port-b-left')).not.toHaveAttribute('data-open');
     await studio.dragToCanvas(saved.one, 0, 0);
-    await studio.drag(
-      page.locator('.react-flow__edgeupdater-source'),
-      page.getByTestId(`port-${saved.one}-result`),
-    );
+    await studio.drag(page.getByTestId('line-start'), page.getByTestId(`port-${saved.one}-result`));
     await studio.deleteNode('a');
     await studio.run();
     await studio.expectResult([1, 42]);

@@ -53,7 +53,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.renameDag(dag);
     await studio.reload();
     await studio.press('Control+z');
-    await studio.expectLinks(12);
+    await studio.expectLinks(9);
     await studio.press('Control+y', 'Control+s');
     await studio.confirmPublish();
     await studio.expectSaved();
@@ -70,9 +70,9 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await expect(page.getByTestId('node-settle-flow')).toHaveText('3 rounds');
     await studio.selectNode('take');
     await studio.press('o', 'o', 'Enter');
-    await expect(page.getByRole('dialog').getByTestId('would-have')).toContainText('870taken');
-    await page.getByTestId('expression').fill('result.total = 5');
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('At character 14');
+    await expect(studio.panel.getByTestId('would-have')).toContainText('870taken');
+    await studio.panel.getByLabel('Condition').fill('result.total = 5');
+    await expect(studio.panel.getByRole('alert')).toContainText('At character 14');
     await expectAccessible(page, 'a condition with its error');
   });
 

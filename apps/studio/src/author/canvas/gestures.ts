@@ -32,7 +32,8 @@ export function drawLink(
 ): void {
   const [before, { node, parameter }] = [sceneNow(backend), target];
   const old = before.input.sketch.drawing.lines.find(({ key }) => key === moved);
-  if (old?.to === node && old.port === parameter) return;
+  const isSame = old?.from === source.node && outputId(old.output) === outputId(source);
+  if (isSame && old.to === node && old.port === parameter) return;
   const required = old?.edges[0]?.required;
   const label = old ? 'Move a connection' : `Connect ${nameOf(source.node)} to ${node}`;
   const refusal = edit(backend, label, (sketch) => {

@@ -11,7 +11,7 @@ import { useSketch } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { useFieldDrop } from '../../slots/field-drag.ts';
 import { showNote } from '../interaction-store.ts';
-import { usePressLink } from '../interactions/dragged-link.ts';
+import { startOf, usePressLink } from '../interactions/dragged-link.ts';
 import { portOfLine } from '../scene.ts';
 import { portPartsOf } from './card-words.ts';
 import { CardSentence } from './CardSentence.tsx';
@@ -83,7 +83,9 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
         data-dot
         data-open={edges.length === 0 || undefined}
         data-testid={`port-${card.id}-${name}`}
-        onPointerDown={(event) => press(event, { ...target, kind: 'parameter' }, line)}
+        onPointerDown={(event) =>
+          press(event, line ? startOf(line) : { ...target, kind: 'parameter' }, line)
+        }
       />
       <button
         type="button"

@@ -38,7 +38,7 @@ function Examples({ width, isSelected }: { readonly width: number; readonly isSe
   const { examples, current, choose } = useExamples();
   const at = examples.findIndex(({ name }) => name === current);
   const first = Math.max(0, Math.min(at, examples.length - tabsIn(width)));
-  const isAlone = examples.length === 1 && width < WIDE_MIN;
+  const isAlone = examples.length === 1 && examples[0]?.isNamed !== true && width < WIDE_MIN;
   return (
     <div className={styles['examples']} style={{ height: START_MEASURES.examples }}>
       {!isAlone && (

@@ -85,13 +85,12 @@ export function endLink(
 
 const swallow = (event: Event): void => event.stopPropagation();
 
-/** Returns the handler of a press that may begin a link, or take the end of the line `moved` along. */
+/** Returns the handler of a press that may begin a link, or move the other end of the line `moved`. */
 export function usePressLink(): (event: ReactPointerEvent, from: LinkEnd, moved?: Line) => void {
   const backend = useBackend();
   const { screenToFlowPosition } = useReactFlow();
-  return ({ button, clientX, clientY }, end, moved) => {
+  return ({ button, clientX, clientY }, from, moved) => {
     if (button !== 0) return;
-    const from: LinkEnd = moved ? { ...moved.output, kind: 'result', node: moved.from } : end;
     const listening = new AbortController();
     const options = { signal: listening.signal, capture: true };
     const onCanvas = (event: MouseEvent) =>
@@ -146,3 +145,10 @@ export function addFrom(event: ReactMouseEvent, to: Destination): void {
     anchor: { x: right + 8 - (corner?.left ?? 0), y: top - 8 - (corner?.top ?? 0) },
   });
 }
+
+/** The end that stays while the line's head is dragged. */
+export const startOf = ({ from, output }: Line): LinkEnd => ({
+  ...output,
+  kind: 'result',
+  node: from,
+});

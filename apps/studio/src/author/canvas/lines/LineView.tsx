@@ -10,11 +10,12 @@ import { carriedText } from '../../../base/run/marks/carried-versions.ts';
 import type { FlowEdge } from '../flow-model.ts';
 import { removeSelected } from '../gestures.ts';
 import { useInteraction } from '../interaction-store.ts';
-import { addFrom, usePressLink } from '../interactions/dragged-link.ts';
+import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts';
 import { nameOf } from '../links.ts';
 import { useIsTaken } from './use-is-taken.ts';
 import { headOf, middleOf, pathOf } from './wires.ts';
 import styles from './LineView.module.css';
+import { portOfLine } from '../scene.ts';
 
 const liesOn = (path: readonly string[], from: string, to: string): boolean => {
   const index = path.indexOf(from);
@@ -78,7 +79,19 @@ function DrawnLine({
             cy={back(6).y}
             r={8}
             className={`nopan ${styles['grip'] ?? ''}`}
-            onPointerDown={(event) => press(event, { kind: 'result', node: from }, line)}
+            onPointerDown={(event) => press(event, startOf(line), line)}
+          />
+        )}
+        {edges.length > 0 && (
+          <circle
+            cx={wire.start.x + (wire.leaves === 'right' ? 20 : 0)}
+            cy={wire.start.y + (wire.leaves === 'down' ? 8 : 0)}
+            r={7}
+            className={`nopan ${styles['grip'] ?? ''}`}
+            data-testid="line-start"
+            onPointerDown={(event) =>
+              press(event, { kind: 'parameter', node: to, parameter: portOfLine(line) }, line)
+            }
           />
         )}
       </g>
