@@ -28,13 +28,20 @@ test('fields, a branch that joins again, an error and an approval', async ({
   const at = (id: string) => page.getByTestId(id);
   const drag = (from: string, to: string) => studio.drag(at(from), at(to));
   const leave = () => page.locator('.react-flow__pane').click({ position: { x: 8, y: 120 } });
+  async function takeField(node: string, port: string, field: string) {
+    await studio.selectNode(node);
+    await page.getByLabel(`Port ${port}`, { exact: true }).click();
+    await studio.press('ControlOrMeta+a', 'Backspace');
+    await studio.type(`{${field}`);
+    await page.getByRole('option').first().click();
+  }
   const resultOf = async (name: string, total: number, ok?: boolean) => {
     const run = await api.startDag(name, { cart: { order: { total } } });
     if (ok !== undefined) await unwrap(resumeInvocation(api.client, run, 'approve', { ok }));
     return (await api.awaitInvocation(run)).result;
   };
 
-  await test.step('a known field makes the condition, and is dragged to a port', async () => {
+  await test.step('a known field makes the condition, and goes into a port', async () => {
     const layout = {
       cart: { x: 0, y: 160 },
       discount: { x: 296, y: 0 },
@@ -45,20 +52,19 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await studio.openDag(dag);
     await studio.selectNode('cart');
     await studio.press('p');
-    await page
-      .getByLabel('Mock the result of cart')
-      .fill('{"total": 600, "customer": {"name": "Ann"}, "seats": ["a1"]}');
-    await press(page, 'Mock');
-    await drag('field-cart-total', 'node-discount');
-    await drag('field-cart-customer.name', 'node-charge');
-    await page.getByRole('menuitem', { name: 'name' }).click();
-    await expectAccessible(page, 'the fields of a node');
-    await studio.holdBlock('If', 'cart');
-    await studio.release();
+    await expect(page.getByLabel('Mock the result of cart')).toBeFocused();
+    await studio.type('{"total": 600, "customer": {"name": "Ann"}, "seats": ["a1"]}');
+    await studio.press('Escape', '+');
     await page.getByRole('option', { name: 'result.total' }).click();
     await press(page, '>');
     await studio.type('500');
-    await press(page, 'Keep');
+    await expectAccessible(page, 'an outcome in the panel');
+    await leave();
+    await drag('port-cart-result', 'port-discount-total');
+    await drag('port-cart-result', 'port-charge-name');
+    await takeField('discount', 'total', 'total');
+    await takeField('charge', 'name', 'name');
+    await expect(at('port-row-name')).toContainText('"Ann"');
     await page.getByRole('button', { name: 'Remove the mocks' }).click();
     await leave();
   });
@@ -73,7 +79,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await studio.answer('Mend…');
     await expect(page.getByRole('button', { name: 'Run it then too' })).toBeFocused();
     await studio.press('Escape');
-    await drag('port-cart-total', 'port-charge-amount');
+    await drag('port-cart-result', 'port-charge-amount');
     await expect(at('mark')).toContainText('Two lines lead to amount');
     await press(page, 'From cart only when total ≤ 500');
     await expect(at('when-charge')).toHaveText('Always runs');
@@ -82,11 +88,12 @@ test('fields, a branch that joins again, an error and an approval', async ({
 
   await test.step('a result and an error reach one port, and every path ends right', async () => {
     await drag('port-charge-result', 'node-tell');
-    await studio.holdBlock('On error', 'charge');
-    await studio.release();
-    await page.getByRole('menuitem', { name: 'Branch' }).click();
+    await studio.selectNode('charge');
+    await studio.press('r');
+    await expect(page.getByLabel('Tries')).toBeFocused();
+    await page.getByRole('radio', { name: 'Go on from Failed' }).click();
     await leave();
-    await drag('output-charge-error', 'port-tell-news');
+    await drag('output-charge-Failed', 'port-tell-news');
     await expect(at('marks')).toContainText('tell does not run after charge.');
     await studio.press('m');
     await expect(page.getByRole('button', { name: 'Run it then too' })).toBeFocused();

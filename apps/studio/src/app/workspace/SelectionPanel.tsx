@@ -43,7 +43,7 @@ function CardPanel({ card }: { readonly card: Card }) {
   const backEdge = interaction.kind === 'repeating' ? interaction.backEdge : undefined;
   const top = (
     <>
-      {isWaiting && <OpenWaits node={run?.node ?? node.id} />}
+      {isWaiting && kind !== 'wait' && <OpenWaits node={run?.node ?? node.id} />}
       {backEdge?.from === id && <RepeatOffer backEdge={backEdge} />}
       <JoinRow card={card} />
     </>

@@ -1,0 +1,143 @@
+/** The start's panel and a function's: what is typed there applies at once, and is what runs. */
+import { getDag, getTrigger, putTrigger, unwrap } from '@stormglass/client';
+import type { Page } from '@playwright/test';
+import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
+import { expectLegible } from '../drivers/legibility.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
+
+const press = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true }).click();
+
+test('an endpoint has its examples, and Run sends what a caller would', async ({
+  api,
+  page,
+  studio,
+  unique,
+}) => {
+  const name = unique('hook');
+  const { panel } = studio;
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await studio.open();
+  await studio.startEmpty();
+  await studio.renameDag(name);
+  await page.getByTestId('block-endpoint').click();
+  await expect(panel.getByLabel('Path', { exact: true })).toBeFocused();
+  await studio.type(`/${name}/{shop}`);
+  await panel.getByRole('radio', { name: 'Everybody' }).click();
+  await panel.getByLabel('The parameter shop of the path').fill('north');
+  await press(page, 'Add: Query and headers');
+  await panel.getByLabel('Query').fill('lang=de');
+  await press(page, /^A run’s name/u);
+  await page.getByRole('menuitemradio', { name: /^id/u }).click();
+  await press(page, /^Drop by header/u);
+  await page.getByRole('option', { name: 'Drop by a field' }).click();
+  await expect(page.getByTestId('trigger-curl')).toContainText(`/${name}/north?lang=de`);
+  await expectAccessibleInBothThemes(page, 'the panel of an endpoint');
+  await expectLegible(page, 'the panel of an endpoint');
+
+  await test.step('Run only leads to what is amber, and then gives the blocks the query', async () => {
+    await page.getByTestId('block-put').click();
+    await studio.pressRun();
+    await studio.expectNote(/Say which key to put/u);
+    await expect(panel.getByRole('textbox', { name: 'Key' })).toBeFocused();
+    await studio.type(`${name}:`);
+    for (const field of ['shop', 'lang']) {
+      await studio.type(`{${field}`);
+      await studio.press('Enter');
+    }
+    await studio.run();
+    await expect(panel.getByTestId('access')).toContainText(`put ${name}:northde`);
+    expect((await api.key(`${name}:northde`)).value).toMatchObject({ id: 1042, shop: 'north' });
+  });
+
+  await test.step('the next edit takes the run away, and a run becomes an example', async () => {
+    await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
+    await page.getByTestId('example-body').fill('{"id": 7}');
+    await expect(page.getByTestId('provenance')).toHaveCount(0);
+    await expect(page.getByTestId('example-headline')).toContainText('This example');
+    await press(page, 'From a run');
+    await page.getByRole('menuitem').click();
+    await expect(panel.getByRole('radiogroup', { name: 'Examples' }).getByRole('radio')).toHaveText([
+      `${name} 7`,
+      `${name} 1042`,
+    ]);
+  });
+
+  await test.step('it is published with its name and its repeats', async () => {
+    await studio.save();
+    await studio.expectSaved();
+    const { url = '' } = await unwrap(getTrigger(api.client, name));
+    const call = (total: number) =>
+      fetch(`${url.replace('{shop}', 'south')}?lang=it`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ id: 9, total }),
+      });
+    expect([(await call(1)).status, (await call(2)).status]).toEqual([200, 200]);
+    expect((await api.key(`${name}:southit`)).value).toMatchObject({ total: 1 });
+    await expect(page.getByTestId('provenance')).toContainText(`${name}:southit`);
+  });
+
+  await test.step('an endpoint that leaves the ports of blocks open is not published so', async () => {
+    const trigger = await unwrap(getTrigger(api.client, name));
+    await unwrap(putTrigger(api.client, name, { ...trigger, open: '*' }));
+    await studio.chooseLevel('serializable');
+    await studio.pressPublish();
+    await expect(page.getByTestId('confirm-publish')).toHaveCount(0);
+    await studio.answer('Close the ports');
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    expect(await unwrap(getTrigger(api.client, name))).toMatchObject({ open: [] });
+  });
+});
+
+test('a function’s settings apply at once, by keyboard, and each field is one step of undo', async ({
+  api,
+  page,
+  studio,
+  unique,
+}) => {
+  const name = unique('priced');
+  const { panel } = studio;
+  await api.putKey(name, 4);
+  await api.putFunction(name, 'export default (price, count) => price * count');
+  await api.putDag(name, { nodes: [{ id: 'sum', function: name }] });
+
+  await test.step('the address of the former dialog leads to the example', async () => {
+    await studio.openDag(`${name}?open=input`);
+    await expect(page.getByTestId('argument-sum-price')).toBeFocused();
+    await page.getByTestId('argument-sum-count').fill('[1, 2]');
+  });
+
+  await studio.selectNode('sum');
+  await studio.press('r');
+  await studio.type('3');
+  await panel.getByLabel('First pause (ms)').pressSequentially('250');
+  await studio.press('Escape');
+  await studio.expectKeyboardAt('node-sum');
+  await studio.press('ControlOrMeta+z');
+  await expect(panel.getByLabel('First pause (ms)')).toHaveValue('');
+  await expect(panel.getByTestId('fold-fails')).toContainText('3 tries, then the run fails');
+  await press(page, 'A fixed value, a key or a list for price');
+  await panel.getByLabel('Or the value of a key').fill(name);
+  await press(page, 'A fixed value, a key or a list for count');
+  await page.getByTestId('port-row-count').getByLabel('Run for each item of a list').check();
+  await (await studio.unfold('more')).getByLabel('Time limit of a call (ms)').fill('9x');
+  await studio.pressPublish();
+  await studio.expectNote(/Correct this field first/u);
+  await studio.press('Backspace', '0', '0', '0');
+  await studio.run();
+  await studio.expectResult([4, 8]);
+  await studio.save();
+  await studio.expectSaved();
+  expect((await unwrap(getDag(api.client, name))).nodes).toMatchObject([
+    { arguments: { price: { $ref: name } }, each: 'count', retry: { maxRetries: 2 }, timeoutMs: 9_000 },
+  ]);
+
+  await page.setViewportSize({ width: 390, height: 740 });
+  await studio.selectNode('sum');
+  await expect(page.getByTestId('it-ran')).toContainText('2 of 2 items done');
+  await expect(page.getByTestId('node-sum')).toBeInViewport();
+  await expectLegible(page, 'the panel on a phone');
+  await expectAccessibleInBothThemes(page, 'the panel on a phone');
+});
