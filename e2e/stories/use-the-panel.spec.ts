@@ -20,7 +20,7 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
   await studio.open();
   await studio.startEmpty();
   await studio.renameDag(name);
-  await page.getByTestId('block-endpoint').click();
+  await page.getByTestId('block-http').click();
   await expect(panel.getByLabel('Path', { exact: true })).toBeFocused();
   await studio.type(`/${name}/{shop}`);
   await panel.getByRole('radio', { name: 'Everybody' }).click();
@@ -57,10 +57,9 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
     await expect(page.getByTestId('example-headline')).toContainText('This example');
     await press(page, 'From a run');
     await page.getByRole('menuitem').click();
-    await expect(panel.getByRole('radiogroup', { name: 'Examples' }).getByRole('radio')).toHaveText([
-      `${name} 7`,
-      `${name} 1042`,
-    ]);
+    await expect(panel.getByRole('radiogroup', { name: 'Examples' }).getByRole('radio')).toHaveText(
+      [`${name} 7`, `${name} 1042`],
+    );
   });
 
   await test.step('it is published with its name and its repeats', async () => {
@@ -131,7 +130,12 @@ test('a function’s settings apply at once, by keyboard, and each field is one 
   await studio.save();
   await studio.expectSaved();
   expect((await unwrap(getDag(api.client, name))).nodes).toMatchObject([
-    { arguments: { price: { $ref: name } }, each: 'count', retry: { maxRetries: 2 }, timeoutMs: 9_000 },
+    {
+      arguments: { price: { $ref: name } },
+      each: 'count',
+      retry: { maxRetries: 2 },
+      timeoutMs: 9_000,
+    },
   ]);
 
   await page.setViewportSize({ width: 390, height: 740 });

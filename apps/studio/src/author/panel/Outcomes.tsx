@@ -63,7 +63,7 @@ function withWhen(output: Output | undefined, when: string | undefined): Output 
   return outputProblem(next, 'value') === undefined ? next : { when };
 }
 
-/** Two outcomes that became equal would merge their lines for good. */
+/** Two outcomes that became equal on the way to another text would have merged their lines. */
 function isTaken(node: NodeId, before: Output | undefined, after: Output): boolean {
   const id = outputId(after);
   const isOwn = before !== undefined && outputId(before) === id;
@@ -193,8 +193,7 @@ function OutcomeForm({ node, output }: OutcomeProps) {
     setWanted(isTyped ? next : undefined);
     if (isTyped) return;
     endTyping();
-    if (next !== 'always' && isTaken(node, output, after)) selectOutput(node, outputId(after));
-    else put(node, output, after);
+    put(node, output, after);
     endTyping();
   }
   return (
