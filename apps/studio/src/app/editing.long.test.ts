@@ -47,7 +47,7 @@ import { changeForm, formOf, openForm, runFormStore } from '../base/document/run
 import { startRun } from '../base/run/form/start-run.ts';
 import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 import { prepareDraft } from './use-run-form.ts';
-import type { CodeBlockId } from '../base/picture/block-look.ts';
+import type { CodeBlockId } from '../base/document/block-functions.ts';
 import { type Form } from '../base/document/forms.ts';
 
 const PAIR_SOURCE = 'export default (x = 0, y = 0) => [x, y]';

@@ -9,7 +9,7 @@ import {
   shapeOf,
 } from '../../base/document/form-values.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
-import { blockNameOf } from '../../base/picture/block-look.ts';
+import { looksRandom } from '../../base/text/looks-random.ts';
 
 /** Until its form says more. */
 export const FIRST_NAMES: Readonly<Record<FormBlock, string>> = {
@@ -23,6 +23,25 @@ export const FIRST_NAMES: Readonly<Record<FormBlock, string>> = {
   respond: 'respond',
   resume: 'resume',
 };
+
+/** With its verb and a number, the name still fits its node. */
+const SUBJECT_LENGTH_MAX = 14;
+
+const wordsIn = (text: string): string[] =>
+  text
+    .normalize('NFKD')
+    .replaceAll(/\p{M}/gu, '')
+    .match(/[A-Za-z\d_]+/gu) ?? [];
+
+/** The last words that fit, since keys and paths differ at their end. */
+function lastWordsOf(words: readonly string[]): string {
+  const fitting = words.filter((_, at) => words.slice(at).join('-').length <= SUBJECT_LENGTH_MAX);
+  return fitting.join('-') || (words.at(-1) ?? '').slice(0, SUBJECT_LENGTH_MAX);
+}
+
+/** A node's name is shown everywhere, so it must not begin a token. */
+const isIdOrToken = (segment: string): boolean =>
+  looksRandom(segment) || /^(?=.*\d)[A-Z\d]{5,}$/u.test(segment);
 
 function typedText(value: FormValue): string {
   const shape = shapeOf(value);
@@ -44,15 +63,23 @@ function subjectOf(form: Form): string {
   return form.block === 'respond' ? `${form.status}` : '';
 }
 
+/** The last telling part of the path, or else of the host. */
+function addressWordsOf(url: string): string[] {
+  const [host = '', ...path] = url.replaceAll(/^\w+:\/\/|[?#].*$/gu, '').split('/');
+  const last = path.findLast((segment) => /[A-Za-z]/u.test(segment) && !isIdOrToken(segment));
+  return wordsIn(last ?? host.split('.').at(-2)?.replace(/^\d+$/u, '') ?? '');
+}
+
 /** Such as `put-order`; `undefined` unless the card still has its first name, and its form has a better one. */
-export function betterNameOf({ id, form }: Card): string | undefined {
+export function betterNameOf({ id, form }: Pick<Card, 'id' | 'form'>): string | undefined {
   if (form === undefined || stemOf(id) !== FIRST_NAMES[form.block]) return undefined;
-  const url = form.block === 'request' ? typedText(form.url) : '';
-  if (form.block === 'request')
-    return url === '' ? undefined : blockNameOf('request', { url, method: form.method });
-  const name = blockNameOf('get', { key: subjectOf(form) }).replace(
-    /^get/u,
-    FIRST_NAMES[form.block],
-  );
-  return name === FIRST_NAMES[form.block] ? undefined : name;
+  if (form.block !== 'request') {
+    const subject = lastWordsOf(wordsIn(subjectOf(form)));
+    return subject === '' ? undefined : `${FIRST_NAMES[form.block]}-${subject}`;
+  }
+  const [url, verb] = [
+    typedText(form.url),
+    wordsIn(form.method).join('').toLowerCase().slice(0, 7),
+  ];
+  return url === '' ? undefined : `${verb || 'send'}-${lastWordsOf(addressWordsOf(url)) || 'url'}`;
 }

@@ -2,7 +2,7 @@
 import { type DagNode, parseJsonText } from '@stormglass/core';
 import { fieldId, type Texts } from '../../base/document/run-form-store.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
-import { blockOf } from '../../base/picture/block-look.ts';
+import { blockOf } from '../../base/document/block-functions.ts';
 
 export const receiverIn = (nodes: readonly DagNode[]): DagNode | undefined =>
   nodes.find((node) => blockOf(node) === 'receive');

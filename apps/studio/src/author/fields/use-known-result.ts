@@ -13,7 +13,7 @@ import { exampleOf } from './example-request.ts';
 import { type KnownSubject, namedFieldsOf } from './fields.ts';
 import { triedKey, triedStoreOf } from './tried-store.ts';
 import { usePastOutcomes } from './use-past-outcomes.ts';
-import { blockOf } from '../../base/picture/block-look.ts';
+import { blockOf } from '../../base/document/block-functions.ts';
 
 interface KnownResult {
   readonly result: unknown;

@@ -7,11 +7,11 @@ import {
   putTrigger,
   unwrap,
 } from '@stormglass/client';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
+import { formOfReleased } from '../../base/document/released-forms.ts';
 import { RUN_KEY, type Template } from '../../base/document/templates.ts';
-import { sourceOfCode, SOURCES, SOURCES_WITH_FIELDS } from './block-sources.ts';
-import { argumentsWith } from './block-texts.ts';
+import { sourceOfCode } from './block-sources.ts';
 import { startRecordingService } from './testkit/recording-service.ts';
 import released from './testkit/released-blocks.json' with { type: 'json' };
 
@@ -19,9 +19,11 @@ const { api } = await startRealServer();
 const { host, ledger } = await startRecordingService();
 
 beforeAll(async () => {
-  await api.putFunction('request', SOURCES.request);
-  await api.putFunction('put', SOURCES_WITH_FIELDS.put ?? '');
-  await api.putFunction('add', SOURCES.add);
+  await api.putFunction('request', sourceOfCode('request'));
+  await api.putFunction('put', sourceOfCode('put-by-fields'));
+  await api.putFunction('add', sourceOfCode('add'));
+  await api.putFunction('form-request', sourceOfCode('form-request'));
+  await api.putFunction('form-put', sourceOfCode('form-put'));
   await api.putFunction('plain', sourceOfCode('plain-request'));
   await unwrap(putOutboundHosts(api.client, [host]));
   await unwrap(putSecret(api.client, 'PAY', { value: 'made-up', hosts: [host] }));
@@ -29,128 +31,157 @@ beforeAll(async () => {
 
 const field = (...path: string[]) => ({ port: 'fields', path });
 
-/** Resolves to the error's detail, if the call fails. */
-async function call(name: string, templates: Record<string, Template>, given: object) {
-  const fixed = argumentsWith({ id: name, function: name }, new Map(Object.entries(templates)));
-  const response = await invokeFunction(api.client, name, { arguments: { ...fixed, ...given } });
-  return response.ok ? undefined : response.problem.detail;
+const portsOf = (templates: Record<string, Template>, given: object) => ({
+  ...Object.fromEntries(Object.keys(templates).map((port) => [port, { $template: true }])),
+  ...(Object.keys(templates).length > 0 && { templates }),
+  ...given,
+});
+
+/** The arguments of today's function for what those of the released one say. */
+function asForm(block: string, { fields, ...fixed }: object) {
+  const node = { id: block, function: block, arguments: { body: null, ...fixed } };
+  const form = formOfReleased(node, block, {
+    edges: [{ from: 'request', to: block, parameter: 'fields' }],
+  });
+  return { form: { ...form, from: ['request'] }, from1: fields };
 }
 
-const post = (templates: Record<string, Template>, given: object) =>
-  call(
-    'request',
-    { url: { text: [`http://${host}/`] }, ...templates },
-    { method: 'POST', ...given },
-  );
+function callsOf(kind: 'released' | 'form') {
+  /** Resolves to the error's detail, if the call fails. */
+  async function call(block: string, templates: Record<string, Template>, given: object) {
+    const ports = portsOf(templates, given);
+    const [name, args] = kind === 'form' ? [`form-${block}`, asForm(block, ports)] : [block, ports];
+    const response = await invokeFunction(api.client, name, { arguments: args });
+    return response.ok ? undefined : response.problem.detail;
+  }
+  const post = (templates: Record<string, Template>, given: object) =>
+    call(
+      'request',
+      { url: { text: [`http://${host}/`] }, ...templates },
+      { method: 'POST', ...given },
+    );
+  return { call, post };
+}
+
+const { call, post } = callsOf('released');
 
 const ODD = 'a"b/../c?d=&#\\ é';
 
-test('a field is encoded in a URL, and keeps its type in JSON', async () => {
-  const fields = { odd: ODD, lines: 'a\r\nb', total: 5, none: null, buyer: { tags: ['x'] } };
-  const names = ['odd', 'lines', 'total', 'none'].map(
-    (name) => [name, { text: [field(name)] }] as const,
-  );
-  const templates = {
-    url: { text: [`http://${host}/orders/`, field('odd'), '?note=', field('lines')] },
-    headers: {
-      members: [
-        ['Authorization', { text: ['Bearer ', { secret: 'PAY' }] }],
-        ['X-Total', { text: [field('total')] }],
-      ],
-    },
-    body: {
-      members: [
-        ...names,
-        ['tags', { text: [field('buyer', 'tags')] }],
-        ['label', { text: ['no. ', field('total')] }],
-      ],
-    },
-  } as const;
-  expect(await post(templates, { fields })).toBeUndefined();
-  expect(ledger).toMatchObject([
-    {
-      url: `/orders/${encodeURIComponent(ODD)}?note=a%0D%0Ab`,
+describe.each(['released', 'form'] as const)('a %s block', (kind) => {
+  const block = callsOf(kind);
+
+  test('a field is encoded in a URL, and keeps its type in JSON', async () => {
+    const fields = { odd: ODD, lines: 'a\r\nb', total: 5, none: null, buyer: { tags: ['x'] } };
+    const names = ['odd', 'lines', 'total', 'none'].map(
+      (name) => [name, { text: [field(name)] }] as const,
+    );
+    const templates = {
+      url: { text: [`http://${host}/orders/`, field('odd'), '?note=', field('lines')] },
       headers: {
-        authorization: 'Bearer made-up',
-        'x-total': '5',
-        'idempotency-key': expect.any(String),
+        members: [
+          ['Authorization', { text: ['Bearer ', { secret: 'PAY' }] }],
+          ['X-Total', { text: [field('total')] }],
+        ],
       },
-      body: Buffer.from(
-        JSON.stringify({
-          odd: ODD,
-          lines: 'a\r\nb',
-          total: 5,
-          none: null,
-          tags: ['x'],
-          label: 'no. 5',
-        }),
-      ),
-    },
-  ]);
-});
-
-test('a form is encoded as one', async () => {
-  const headers = {
-    members: [['Content-Type', { text: ['application/x-www-form-urlencoded'] }]],
-  } as const;
-  await post(
-    { headers, body: { members: [['a', { text: [field('odd')] }]] } },
-    { fields: { odd: ODD } },
-  );
-  await post({ headers, body: { text: ['a=', field('odd')] } }, { fields: { odd: ODD } });
-  expect(ledger.map(({ body }) => [...new URLSearchParams(String(body))])).toEqual([
-    [['a', ODD]],
-    [['a', ODD]],
-  ]);
-});
-
-const IN_PATH = { url: { text: [`http://${host}/orders/`, field('id')] } };
-
-test.each<[Record<string, Template>, unknown, string]>([
-  [IN_PATH, undefined, 'The field id is missing'],
-  [IN_PATH, null, 'no text or number'],
-  [IN_PATH, { a: 1 }, 'no text or number'],
-  [IN_PATH, '..', 'cannot stand in a path'],
-  [IN_PATH, '', 'cannot stand in a path'],
-  [{ url: { text: [`http://${host}`, field('id')] } }, '/', 'part of the host'],
-  [{ headers: { members: [['X-Id', { text: [field('id')] }]] } }, '1\r\nX-Other: 2', 'line end'],
-  [{ body: { members: [['id', { text: [field('id')] }]] } }, undefined, 'is missing'],
-  [{ body: { members: [['id', { text: [field('id', 'constructor')] }]] } }, {}, 'is missing'],
-])('with %j, the id %j fails the node and sends nothing', async (templates, id, reason) => {
-  expect(await post(templates, { fields: { id } })).toContain(reason);
-  expect(ledger).toEqual([]);
-});
-
-test('data that looks like a template is sent as it is', async () => {
-  const body = { $template: true, text: [{ secret: 'PAY' }] };
-  await post({}, { body });
-  expect(ledger.map((entry) => String(entry.body))).toEqual([JSON.stringify(body)]);
-});
-
-test('a key has its field as it is, and none is written without it', async () => {
-  const key = { text: ['order:', field('id')] };
-  expect(await call('put', { key }, { value: 1, fields: { id: 17 } })).toBeUndefined();
-  expect(await unwrap(getKey(api.client, 'order:17'))).toMatchObject({ value: 1 });
-  expect(await call('put', { key }, { value: 1, fields: {} })).toContain('is missing');
-  expect(await call('put', { key }, { value: 1, fields: { id: '' } })).toContain('is empty');
-});
-
-test('a field stands at any depth of a list, and stays data', async () => {
-  const message = { members: [['content', { text: ['Sum up: ', field('odd')] }]] } as const;
-  const lists = { items: [message, { items: [{ text: [field('total')] }, { value: null }] }] };
-  await post({ body: { members: [['messages', lists]] } }, { fields: { odd: ODD, total: 5 } });
-  expect(JSON.parse(String(ledger[0]?.body))).toEqual({
-    messages: [{ content: `Sum up: ${ODD}` }, [5, null]],
+      body: {
+        members: [
+          ...names,
+          ['tags', { text: [field('buyer', 'tags')] }],
+          ['label', { text: ['no. ', field('total')] }],
+        ],
+      },
+    } as const;
+    expect(await block.post(templates, { fields })).toBeUndefined();
+    expect(ledger).toMatchObject([
+      {
+        url: `/orders/${encodeURIComponent(ODD)}?note=a%0D%0Ab`,
+        headers: {
+          authorization: 'Bearer made-up',
+          'x-total': '5',
+          'idempotency-key': expect.any(String),
+        },
+        body: Buffer.from(
+          JSON.stringify({
+            odd: ODD,
+            lines: 'a\r\nb',
+            total: 5,
+            none: null,
+            tags: ['x'],
+            label: 'no. 5',
+          }),
+        ),
+      },
+    ]);
   });
-});
 
-test('each run has a key of its own', async () => {
-  const headers = { members: [['PayPal-Request-Id', { text: [RUN_KEY] }]] } as const;
-  await post({ headers }, {});
-  await post({ headers }, {});
-  const keys = ledger.map((one) => one.headers['paypal-request-id']);
-  expect(keys).toEqual(ledger.map((one) => one.headers['idempotency-key']));
-  expect(new Set(keys).size).toBe(2);
+  test('a form is encoded as one', async () => {
+    const headers = {
+      members: [['Content-Type', { text: ['application/x-www-form-urlencoded'] }]],
+    } as const;
+    await block.post(
+      { headers, body: { members: [['a', { text: [field('odd')] }]] } },
+      { fields: { odd: ODD } },
+    );
+    await block.post({ headers, body: { text: ['a=', field('odd')] } }, { fields: { odd: ODD } });
+    expect(ledger.map(({ body }) => [...new URLSearchParams(String(body))])).toEqual([
+      [['a', ODD]],
+      [['a', ODD]],
+    ]);
+  });
+
+  const IN_PATH = { url: { text: [`http://${host}/orders/`, field('id')] } };
+
+  test.each<[Record<string, Template>, unknown, string]>([
+    [IN_PATH, undefined, 'The field id is missing'],
+    [IN_PATH, null, 'no text or number'],
+    [IN_PATH, { a: 1 }, 'no text or number'],
+    [IN_PATH, '..', 'cannot stand in a path'],
+    [IN_PATH, '', 'cannot stand in a path'],
+    [{ url: { text: [`http://${host}`, field('id')] } }, '/', 'part of the host'],
+    [{ headers: { members: [['X-Id', { text: [field('id')] }]] } }, '1\r\nX-Other: 2', 'line end'],
+    [{ body: { members: [['id', { text: [field('id')] }]] } }, undefined, 'is missing'],
+    [{ body: { members: [['id', { text: [field('id', 'constructor')] }]] } }, {}, 'is missing'],
+  ])('with %j, the id %j fails the node and sends nothing', async (templates, id, reason) => {
+    expect(await block.post(templates, { fields: { id } })).toContain(reason);
+    expect(ledger).toEqual([]);
+  });
+
+  test('data that looks like a template is sent as it is', async () => {
+    const body = { $template: true, text: [{ secret: 'PAY' }] };
+    await block.post({}, { body });
+    expect(ledger.map((entry) => String(entry.body))).toEqual([JSON.stringify(body)]);
+  });
+
+  test('a key has its field as it is, and none is written without it', async () => {
+    const key = { text: ['order:', field('id')] };
+    expect(await block.call('put', { key }, { value: 1, fields: { id: 17 } })).toBeUndefined();
+    expect(await unwrap(getKey(api.client, 'order:17'))).toMatchObject({ value: 1 });
+    expect(await block.call('put', { key }, { value: 1, fields: {} })).toContain('is missing');
+    expect(await block.call('put', { key }, { value: 1, fields: { id: '' } })).toContain(
+      'is empty',
+    );
+  });
+
+  test('a field stands at any depth of a list, and stays data', async () => {
+    const message = { members: [['content', { text: ['Sum up: ', field('odd')] }]] } as const;
+    const lists = { items: [message, { items: [{ text: [field('total')] }, { value: null }] }] };
+    await block.post(
+      { body: { members: [['messages', lists]] } },
+      { fields: { odd: ODD, total: 5 } },
+    );
+    expect(JSON.parse(String(ledger[0]?.body))).toEqual({
+      messages: [{ content: `Sum up: ${ODD}` }, [5, null]],
+    });
+  });
+
+  test('each run has a key of its own', async () => {
+    const headers = { members: [['PayPal-Request-Id', { text: [RUN_KEY] }]] } as const;
+    await block.post({ headers }, {});
+    await block.post({ headers }, {});
+    const keys = ledger.map((one) => one.headers['paypal-request-id']);
+    expect(keys).toEqual(ledger.map((one) => one.headers['idempotency-key']));
+    expect(new Set(keys).size).toBe(2);
+  });
 });
 
 const JSON_TYPE = 'application/json';

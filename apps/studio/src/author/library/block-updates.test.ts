@@ -9,7 +9,7 @@ import {
 } from '../../base/document/document.ts';
 import { parseStored, printStored } from '../../base/document/stored-document.ts';
 import { currentDocument, perform, startHistory, undo } from '../../base/document/undo-history.ts';
-import { SOURCES } from './block-sources.ts';
+import { sourceOfCode } from './block-sources.ts';
 import { blockUpdateOf } from './block-updates.ts';
 import released from './testkit/released-blocks.json' with { type: 'json' };
 
@@ -49,7 +49,7 @@ test('a block whose code a user has changed stays, and may respond', () => {
 
 test('today’s blocks and DAGs of functions get no offer', () => {
   expect(
-    blockUpdateOf({ ...chain('httpRequest'), respondWith: [] }, () => SOURCES.request),
+    blockUpdateOf({ ...chain('httpRequest'), respondWith: [] }, () => sourceOfCode('request')),
   ).toBeUndefined();
   expect(blockUpdateOf(chain('a', 'b'), () => 'export default () => 1')).toBeUndefined();
 });

@@ -9,7 +9,7 @@ import {
 } from '@stormglass/core';
 import type { TriggerChange } from '../../base/document/document.ts';
 import { templatesOf } from '../../base/document/templates.ts';
-import { blockOf } from '../../base/picture/block-look.ts';
+import { blockOf } from '../../base/document/block-functions.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
 

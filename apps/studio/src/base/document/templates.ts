@@ -1,5 +1,5 @@
 /**
- * The texts and objects of a block that have fields or secrets in them. They stand in the node's port
+ * The texts and objects of a released block that have fields or secrets in them. They stand in the node's port
  * `templates`, apart from all data, so no value that a line or a caller brings is ever taken for one. Pure.
  */
 import type { DagNode } from '@stormglass/core';
@@ -102,9 +102,6 @@ export const chipsIn = (template: Template): Chip[] =>
     ? template.text.filter((part) => typeof part !== 'string')
     : innerOf(template).flatMap((one) => chipsIn(one));
 
-export const fieldPartsIn = (templates: Iterable<Template>): FieldPart[] =>
-  [...templates].flatMap((one) => chipsIn(one)).filter((chip) => 'port' in chip);
-
 /** `customer.name`, `result` or `PAY_KEY` */
 export function chipText(chip: Chip): string {
   if ('run' in chip) return 'this run’s key';
@@ -130,30 +127,6 @@ export function templateOf(value: unknown): Template {
   if (!isRecord(value) || !Object.keys(value).every(isRowName)) return { value };
   return { members: Object.entries(value).map(([name, one]) => [name, templateOf(one)]) };
 }
-
-/** The value of a template without chips. */
-export function plainValueOf(template: Template): unknown {
-  if ('value' in template) return template.value;
-  if ('items' in template) return template.items.map((one) => plainValueOf(one));
-  if ('text' in template) return template.text.filter((part) => typeof part === 'string').join('');
-  return Object.fromEntries(template.members.map(([name, one]) => [name, plainValueOf(one)]));
-}
-
-/** A list without chips is stored as a value, which the blocks of every release fill in. */
-export function storedTemplateOf(template: Template): Template {
-  if ('members' in template)
-    return { members: template.members.map(([name, one]) => [name, storedTemplateOf(one)]) };
-  if (!('items' in template)) return template;
-  return chipsIn(template).length === 0
-    ? { value: plainValueOf(template) }
-    : { items: template.items.map((one) => storedTemplateOf(one)) };
-}
-
-/** Whether the code of a block of 1.2.0 could not fill it in. */
-export const isNewerTemplate = (template: Template): boolean =>
-  'items' in template ||
-  chipsIn(template).some((chip) => 'run' in chip) ||
-  innerOf(template).some(isNewerTemplate);
 
 /** Such as `order:‹id›`. */
 export function templateText(template: Template): string {

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { betterNameOf, FIRST_NAMES } from './card-names.ts';
+
+const request = (method: string, url: string) => ({ block: 'request', method, url });
+
+test.each([
+  [{ block: 'get', key: 'cart' }, 'get-cart'],
+  [{ block: 'put', key: { $text: ['order:', { $field: 'request.id' }] } }, 'put-order'],
+  [{ block: 'put', key: 'shop:orders:2027:Zürich' }, 'put-2027-Zurich'],
+  [{ block: 'put', key: '注文' }, undefined],
+  [{ block: 'if', conditions: [{ left: { $field: 'request.total' } }] }, 'if-total'],
+  [request('POST', 'http://127.0.0.1:22100/charge'), 'post-charge'],
+  [request('POST', 'http://127.0.0.1:22100/hold/7?a=b'), 'post-hold'],
+  [request('GET', 'https://api.pay.example'), 'get-pay'],
+  [request('GET', ''), undefined],
+])('a new block with %j is called %s', (form, name) => {
+  expect(betterNameOf({ id: `${FIRST_NAMES[form.block]}2`, form })).toBe(name);
+  expect(betterNameOf({ id: 'mine', form })).toBeUndefined();
+});
