@@ -80,8 +80,8 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
     await studio.open();
     await studio.tabTo('start-empty');
     await studio.press('Enter');
-    await studio.tabTo('add-first');
-    await studio.press('Enter');
+    await studio.tabTo('start');
+    await studio.press('n');
     await studio.expectKeyboardAt('quick-add');
     await studio.type(source);
     await studio.press('Enter');
@@ -109,7 +109,7 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
       await studio.tabTo('example-composition');
       await studio.press('Enter');
       await studio.expectNodes('increment', 'square');
-      await studio.tabTo('node-@start');
+      await studio.tabTo('start');
       await studio.press('Enter');
       await studio.expectKeyboardAt('argument-increment-x');
       await studio.press('ControlOrMeta+a', '6', 'Escape');

@@ -31,9 +31,15 @@ test('fields, a branch that joins again, an error and an approval', async ({
   async function takeField(node: string, port: string, field: string) {
     await studio.selectNode(node);
     await page.getByLabel(`Port ${port}`, { exact: true }).click();
-    await studio.press('ControlOrMeta+a', 'Backspace');
+    await studio.press('ControlOrMeta+a');
     await studio.type(`{${field}`);
     await page.getByRole('option').first().click();
+  }
+  async function expectWhen(node: string, sentence: string) {
+    await studio.selectNode(node);
+    const when = (await studio.unfold('more')).getByRole('group', { name: 'When it runs' });
+    await expect(when.locator('p').first()).toHaveText(sentence);
+    await leave();
   }
   const resultOf = async (name: string, total: number, ok?: boolean) => {
     const run = await api.startDag(name, { cart: { order: { total } } });
@@ -63,7 +69,12 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await drag('port-cart-result', 'port-discount-total');
     await drag('port-cart-result', 'port-charge-name');
     await takeField('discount', 'total', 'total');
-    await takeField('charge', 'name', 'name');
+    await studio.selectNode('charge');
+    await press(page, 'Add: Field');
+    await studio.drag(
+      at('field-column').getByText('name', { exact: true }),
+      page.getByLabel('Port name', { exact: true }),
+    );
     await expect(at('port-row-name')).toContainText('"Ann"');
     await page.getByRole('button', { name: 'Remove the mocks' }).click();
     await leave();
@@ -79,26 +90,26 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await studio.answer('Mend…');
     await expect(page.getByRole('button', { name: 'Run it then too' })).toBeFocused();
     await studio.press('Escape');
-    await drag('port-cart-result', 'port-charge-amount');
+    await drag('output-cart-total', 'port-charge-amount');
     await expect(at('mark')).toContainText('Two lines lead to amount');
     await press(page, 'From cart only when total ≤ 500');
-    await expect(at('when-charge')).toHaveText('Always runs');
+    await expectWhen('charge', 'Always runs');
     await leave();
   });
 
   await test.step('a result and an error reach one port, and every path ends right', async () => {
-    await drag('port-charge-result', 'node-tell');
+    await drag('port-charge-result', 'port-tell-news');
     await studio.selectNode('charge');
     await studio.press('r');
     await expect(page.getByLabel('Tries')).toBeFocused();
     await page.getByRole('radio', { name: 'Go on from Failed' }).click();
     await leave();
     await drag('output-charge-Failed', 'port-tell-news');
-    await expect(at('marks')).toContainText('tell does not run after charge.');
+    await expect(at('example-headline')).toContainText('tell does not run after charge.');
     await studio.press('m');
     await expect(page.getByRole('button', { name: 'Run it then too' })).toBeFocused();
     await studio.press('Enter');
-    await expect(at('when-tell')).toHaveText('Runs when charge fails, or after charge');
+    await expectWhen('tell', 'Runs when charge fails, or after charge');
     await expect(at('marks')).toHaveCount(0);
     await studio.save();
     await studio.expectSaved();
@@ -129,7 +140,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
       },
     });
     await studio.switchToDag(asking);
-    await expect(at('marks')).toContainText('Yes leads nowhere');
+    await expect(at('example-headline')).toContainText('Yes leads nowhere');
     await drag('port-cart-result', 'node-approve');
     await drag('output-approve-No', 'port-no-order');
     await drag('output-approve-Timed out', 'port-late-order');
@@ -137,7 +148,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await press(page, 'Connect Yes…');
     await at('port-yes-order').click();
     await drag('output-approve-Yes', 'node-no');
-    await expect(at('when-no')).toHaveText('Runs when approve says No');
+    await expectWhen('no', 'Runs when approve says No');
     await expect(at('mark')).toContainText('order lacks a value on one path');
     for (const _ of ['lacks a value', 'runs after No']) {
       await at('marks').getByRole('button').click();

@@ -18,17 +18,20 @@ import { templatesOf, templateText } from '../../base/document/templates.ts';
 import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 import { shortExpression } from '../../base/text/conditions.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
-import { setPortField } from '../drawing/actions.ts';
-import { portFieldsOf } from '../drawing/form-edits.ts';
-import { getSketch, useSketch } from '../drawing/use-drawing.ts';
+import { edit } from '../drawing/actions.ts';
+import { portFieldCommands, portFieldsOf } from '../drawing/form-edits.ts';
+import type { Edit } from '../drawing/line-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import { portErrorsOf, type PortForm, portFormOf, withPortForm } from '../flow-forms/port-form.ts';
 import { usePorts } from '../flow-forms/use-ports.ts';
 import { shortText } from '../slots/field-texts.ts';
+import { FieldColumn } from '../slots/FieldColumn.tsx';
 import { Slot } from '../slots/Slot.tsx';
 import { changeOptions } from './change-options.ts';
 import { LiveField } from './LiveField.tsx';
-import { Check, Hint, LabelledRow, Section } from './parts.tsx';
+import { AddButton, Check, Hint, LabelledRow, Section } from './parts.tsx';
 import { focusIn, useAskedRow } from './use-asked-row.ts';
 import styles from './Panel.module.css';
 
@@ -43,6 +46,28 @@ function dataOf(value: FormValue): unknown {
   if (shape.kind === 'list') return shape.items.map(dataOf);
   if (shape.kind !== 'rows') return value;
   return Object.fromEntries(shape.rows.map(([name, one]) => [name, dataOf(one)]));
+}
+
+/** A field, or else a fixed value in place of any field. Without either, the caller gives the value. */
+function portCommands(sketch: Sketch, id: string, port: string, value: FormValue): Edit {
+  const [shape, card] = [shapeOf(value), sketch.card(id)];
+  if (shape.kind === 'chip' && isFieldChip(shape.chip))
+    return portFieldCommands(sketch, id, port, shape.chip);
+  if (chipsOf(value).length > 0) return 'A port takes one field, or a fixed value.';
+  if (card === undefined) return [];
+  const hadField = portFieldsOf(sketch, card, port).length > 0;
+  const emptied = hadField ? portFieldCommands(sketch, id, port, undefined) : [];
+  if (typeof emptied === 'string' || (hadField && shape.kind === 'empty')) return emptied;
+  const { node } = card;
+  const fixed = shape.kind === 'empty' ? '' : typedText(dataOf(value));
+  const form = { ...portFormOf(node, port), fixed };
+  const options = withPortForm(node, port, form);
+  return (
+    portErrorsOf(node, port, form).fixed ?? [
+      ...emptied,
+      { type: 'set-options', id: node.id, options },
+    ]
+  );
 }
 
 function PortOptions({ card: { node, box }, port }: PortProps) {
@@ -131,24 +156,22 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
   const brought = portFieldsOf(sketch, card, port);
   const [only] = brought;
   const template = templatesOf(node).get(port);
+  // The keystrokes of one visit are one edit of the document before them, and so is the field that ends a search.
+  const visit = useRef({ key: '', isSearching: false });
   function change(value: FormValue, isTyped: boolean): string | undefined {
-    const shape = shapeOf(value);
-    if (shape.kind === 'chip' && isFieldChip(shape.chip))
-      return setPortField(backend, id, port, shape.chip);
-    if (chipsOf(value).length > 0) return 'A port takes one field, or a fixed value.';
-    if (only !== undefined) {
-      const refused = setPortField(backend, id, port, undefined);
-      if (refused !== undefined || shape.kind === 'empty') return refused;
-    }
-    const now = getSketch(backend).card(id)?.node ?? node;
-    const form = {
-      ...portFormOf(now, port),
-      fixed: shape.kind === 'empty' ? '' : typedText(dataOf(value)),
+    const { key, isSearching } = visit.current;
+    const goesOn = key !== '' && (isTyped || isSearching);
+    const mergeKey = goesOn ? key : `${id} ${port} ${performance.now()}`;
+    visit.current = {
+      key: isTyped ? mergeKey : '',
+      isSearching: JSON.stringify(value).lastIndexOf('{') > 0,
     };
-    const error = portErrorsOf(now, port, form).fixed;
-    if (error === undefined)
-      changeOptions(now, port, withPortForm(now, port, form), isTyped ? 'typed' : 'once');
-    return error;
+    return edit(
+      backend,
+      `Change ${port} of ${id}`,
+      (now) => portCommands(now, id, port, value),
+      mergeKey,
+    );
   }
   // Lines with conditions or expressions say more than a chip can.
   if (template !== undefined || brought.length > 1 || (only && only.chip === undefined)) {
@@ -170,7 +193,7 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
   const open = placeholder ?? (isOptional ? 'its default' : 'from the caller');
   const fixed = node.arguments?.[port];
   return (
-    <div className={styles['stack']}>
+    <div className={styles['stack']} onBlur={() => (visit.current.key = '')}>
       <Slot
         card={id}
         label={label}
@@ -184,6 +207,11 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
       />
       {only === undefined && isRecord(fixed) && typeof fixed['$ref'] === 'string' && (
         <Hint>It gets the value of that key.</Hint>
+      )}
+      {only !== undefined && hasDefault(node, port) && (
+        <Hint>
+          Without it: <code>{shortText(fixed)}</code>
+        </Hint>
       )}
       {refusal !== undefined && (
         <p role="alert" className={styles['refusal']}>
@@ -231,11 +259,30 @@ export function Port({ card, port }: PortProps) {
 
 export function Ports({ card }: Pick<PortProps, 'card'>) {
   const ports = usePorts(card.node);
+  const { hasBlocks, precedence } = useSketch().drawing;
+  const [isListed, setListed] = useState(false);
+  // Among blocks, the fields have their column.
+  const mayList = !hasBlocks && ports.length > 0 && precedence.linesInto(card.entry).length > 0;
+  const toggle = (
+    <AddButton aria-expanded={isListed} onPress={() => setListed(!isListed)}>
+      Field
+    </AddButton>
+  );
   return (
-    <Section title="Ports" row="ports" note={ports.length === 0 ? 'It has none.' : undefined}>
+    <Section
+      title="Ports"
+      row="ports"
+      note={ports.length === 0 ? 'It has none.' : undefined}
+      action={mayList ? toggle : undefined}
+    >
       {ports.map((port) => (
         <Port key={port} card={card} port={port} />
       ))}
+      {mayList && isListed && (
+        <div className={styles['listed']}>
+          <FieldColumn card={card.id} />
+        </div>
+      )}
     </Section>
   );
 }
