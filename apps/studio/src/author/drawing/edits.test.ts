@@ -13,6 +13,7 @@ import { portFieldCommands } from './form-edits.ts';
 import { joinOf } from './join.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from './line-edits.ts';
 import { Drawer } from './testkit/drawer.ts';
+import { groupRefusal } from '../flow-forms/group-plan.ts';
 
 const field = (path: string) => ({ $field: path });
 const put = (value = 1, key = 'k') => ({ block: 'put', key, value });
@@ -349,4 +350,18 @@ describe('the marks of blocks', () => {
       ),
     ).toEqual([]);
   });
+});
+
+test('blocks become a sub-DAG only if no chip passes its border', () => {
+  const { sketch } = drawn(
+    ['a', put(field('request.id'))],
+    ['b', put(), 'a'],
+    ['c', put(field('b')), 'b'],
+    ['d', put(), 'c'],
+  );
+  const refusalOf = (...ids: string[]) =>
+    groupRefusal({ ...sketch, ids: new Set(ids), dags: undefined, texts: new Map() });
+  expect(refusalOf('a', 'b', 'c')).toContain('a uses a field of the request');
+  expect(refusalOf('c', 'd')).toContain('c uses a field of b');
+  expect(refusalOf('b', 'c', 'd')).toBeUndefined();
 });

@@ -23,6 +23,7 @@ import { fieldId, type Texts } from '../../base/document/run-form-store.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { partOf } from '../canvas/clipboard.ts';
+import { blockRefusal } from './block-refusal.ts';
 
 export interface Grouping {
   readonly document: DagDocument;
@@ -175,6 +176,7 @@ export function groupRefusal(grouping: Grouping): string | undefined {
   const exits = edges.filter(({ from, to }) => ids.has(from) && !ids.has(to));
   const entries = edges.filter(({ from, to }) => !ids.has(from) && ids.has(to));
   return (
+    blockRefusal(document.nodes, ids) ??
     exitRefusal(inner, exits) ??
     portRefusal(grouping, inner, entries) ??
     waitRefusal(grouping) ??

@@ -8,6 +8,7 @@ import type { Command } from '../../base/document/command.ts';
 import { type DagDocument, edgeKey, optionsOf } from '../../base/document/document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { groupCommands } from './group-plan.ts';
+import { blockRefusal } from './block-refusal.ts';
 
 function reached(start: NodeId, edges: readonly DagEdge[], near: 'from' | 'to'): Set<NodeId> {
   const nodes = new Set([start]);
@@ -67,6 +68,8 @@ export function loopRefusal(
     return loop.nodes[0]?.each === undefined
       ? undefined
       : `${last} goes through a list, so it cannot also repeat.`;
+  const ofBlocks = blockRefusal(document.nodes, new Set(loop.places.keys()));
+  if (ofBlocks !== undefined) return ofBlocks;
   const gate = document.edges.find(
     ({ from, to, parameter }) =>
       parameter === undefined &&

@@ -24,10 +24,15 @@ export interface Scope {
 
 // The list form.from names the node whose result comes into each of from1 to from8.
 export function scopeOf(
-  { from = [] }: StoredForm,
+  form: StoredForm | string,
   item: unknown,
   sources: readonly unknown[],
   cloud: FormCloud,
 ): Scope {
+  if (typeof form === 'string')
+    throw new TypeError(
+      'The endpoint’s path has a parameter {form}, which blocks need. Rename it.',
+    );
+  const { from = [] } = form;
   return { cloud, item, results: new Map(from.map((name, at) => [name, sources[at]])) };
 }
