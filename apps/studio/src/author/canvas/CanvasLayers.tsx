@@ -9,6 +9,7 @@ import { useInteraction } from './interaction-store.ts';
 import { MarkLayer } from './marks/MarkLayer.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
 
 const StickyNotes = lazyComponent(
   async () => (await import('./notes/StickyNotes.tsx')).StickyNotes,
@@ -25,7 +26,9 @@ export function CanvasLayers({ scene, missing, notes = [] }: CanvasLayersProps) 
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   return (
     <>
-      <Suspense>{(notes.length > 0 || isWriting) && <StickyNotes notes={notes} />}</Suspense>
+      <Suspense fallback={isWriting && <TypeAhead />}>
+        {(notes.length > 0 || isWriting) && <StickyNotes notes={notes} />}
+      </Suspense>
       <RunOverlays />
       <CachePipes scene={scene} />
       <FieldWay scene={scene} />

@@ -28,6 +28,14 @@ describe('among blocks', () => {
     expect(fromTop(scene)).toEqual(['@start', 'get', 'add', 'put']);
   });
 
+  test('one that is dropped below the last comes after that, whatever is selected', () => {
+    const scene = clicked('get', 'put');
+    const { x, y } = placeIn(scene, 'put');
+    expect(
+      linesIn(added(scene, { block: 'add' }, { place: { x: x + 96, y: y + 160 } }, 'get')),
+    ).toContain('put > add');
+  });
+
   test('an If fills Yes and then No, whose branch is indented and stays on its side', () => {
     const both = added(clicked('if', 'put'), { block: 'make' }, {}, 'if');
     expect(linesIn(both)).toEqual(['@start > if', 'if:No > make', 'if:Yes > put']);

@@ -1,5 +1,5 @@
 /** What a new card is connected to, if the user has not said all of that. Pure. */
-import type { NodeId } from '@stormglass/core';
+import type { NodeId, NodePlace } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
@@ -12,6 +12,8 @@ import type { Destination } from './interaction-store.ts';
 import { bringsValue, labelOf, nameOf, wayOf } from './links.ts';
 import { inReadingOrder } from './placement.ts';
 import { outerCards, type Scene, takesMore } from './scene.ts';
+import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
+import { MEASURES } from './cards/face.ts';
 
 export type Addition = { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName;
 
@@ -63,7 +65,20 @@ function lastOf(scene: Scene): NodeId {
   return (cards.findLast(isEnd) ?? cards.at(-1))?.id ?? START;
 }
 
-/** After the selected card or the last one. Among functions, a further one hangs on the start. */
+/** The way out without a line that is nearest to a place, among those above it. */
+function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: string } | undefined {
+  const point = { x: place.x + NODE_WIDTH / 2, y: place.y + MEASURES.rail };
+  const ends = outerCards(scene).flatMap(({ id, x, y, card, face }) =>
+    (card?.isReached === true ? (face?.exits ?? []) : [])
+      .filter(({ hasLine, outcome }, at) => !hasLine && (at === 0 || outcome.end === 'ends'))
+      .map((exit) => ({ id, outcome: exit.outcome.id, x: x + exit.x, y: y + exit.y })),
+  );
+  // The user aims below a card, and anywhere across its width.
+  const away = ({ x, y }: NodePlace) => Math.hypot((point.x - x) / 3, point.y - y);
+  return ends.filter(({ y }) => y < point.y).toSorted((a, b) => away(a) - away(b))[0];
+}
+
+/** After the end above the pointer, or else after the selected card or the last one. Among functions, a further one hangs on the start. */
 export function completed(
   scene: Scene,
   what: Addition,
@@ -77,6 +92,8 @@ export function completed(
     nodes.size === 0 && edges.size === 1 ? lines.find(({ key }) => edges.has(key)) : undefined;
   if (line !== undefined && to.place === undefined) return { line: line.key };
   if (isCode(what) && !hasBlocks && output === undefined) return to;
+  const end = to.place && scene.isStacked ? nearestEnd(scene, to.place) : undefined;
+  if (end !== undefined) return { ...to, ...behind(scene, what, end.id, end.outcome) };
   const selected = scene.byId.get(selectedNode);
   const isRespond = selected?.card?.outcomes.length === 0 && selected.box === undefined;
   const id = selected === undefined || isRespond ? lastOf(scene) : selectedNode;

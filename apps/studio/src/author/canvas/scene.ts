@@ -48,6 +48,8 @@ export interface Scene {
 const IN_BOX = { left: 24, right: 16, gap: 32, plus: 64, wider: 64 };
 /** Between two cards side by side, a line needs room to turn. */
 const SIDE_GAP = 56;
+/** Cards whose tops are closer than this stand side by side. */
+const LEVEL = 160;
 const START_WIDTH = 304;
 
 /** The room below a card for its lines. */
@@ -124,10 +126,11 @@ function sizedCards(input: SceneInput): Sized[] {
   });
   const narrowed = (all: readonly Sized[]) =>
     all.map((one) => {
-      const beside = all.filter(
-        ({ x, y, height }) =>
-          x >= one.x + NODE_WIDTH + GRID && y < one.y + one.height && one.y < y + height,
-      );
+      // A box leaves the whole gap between two columns to the lines.
+      const isLevel = ({ x, y, height }: Sized) =>
+        (one.width > BLOCK_WIDTH && x >= one.x + BLOCK_WIDTH) ||
+        (y < one.y + Math.max(LEVEL, one.height) && one.y < y + Math.max(LEVEL, height));
+      const beside = all.filter((other) => other.x >= one.x + NODE_WIDTH + GRID && isLevel(other));
       const free = Math.min(...beside.map(({ x }) => x - one.x - SIDE_GAP));
       return free >= one.width ? one : sized(one.id, one, Math.max(NODE_WIDTH, free));
     });

@@ -197,7 +197,7 @@ function revealing({ x, y, zoom }: Viewport, box: Rect | undefined, size: Size):
 }
 
 /** While a card is worked on, a fitted view shrinks no further than this, among blocks and among functions. */
-const WORKING_ZOOM = { stacked: 0.8, row: 0.56 };
+const WORKING_ZOOM = { stacked: 0.72, row: 0.56 };
 
 /**
  * Refits a fitted view when the canvas or the drawing changes its size. Any other view keeps its position on

@@ -26,7 +26,7 @@ import { pointedCardStore } from './CardSentence.tsx';
 import { CardTitle, usePrint } from './CardTitle.tsx';
 import { exampleLineOf } from './example-line.ts';
 import { Exits, Next } from './Exits.tsx';
-import { type Face, hasPills, MEASURES } from './face.ts';
+import { type Face, MEASURES } from './face.ts';
 import { LinkEnds, PickNumber } from './link-state.tsx';
 import { PortRow } from './PortRow.tsx';
 import styles from './Card.module.css';
@@ -37,9 +37,6 @@ interface PartProps {
   readonly card: Card;
   readonly face: Face;
 }
-
-const footTopOf = (face: Face): number =>
-  face.height - face.foot - (hasPills(face) ? 8 : 0) - (face.loop > 0 ? 8 : 0);
 
 function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>) {
   const preview = useCardPreview(card.id);
@@ -59,7 +56,7 @@ function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>)
   return (
     <p
       className={styles['shows']}
-      style={{ top: footTopOf(face) - 4 }}
+      style={{ top: face.footTop - 4 }}
       title={pieces.map(({ text }) => text).join('')}
       data-tone={warning !== undefined && unreached === undefined ? 'amber' : undefined}
       data-testid={`example-${card.id}`}
@@ -83,7 +80,7 @@ function Ran({ card, face }: PartProps) {
   const { node, kind } = card;
   const edges = useDocument().edges.filter(({ from }) => from === node.id);
   const isSink = edges.every((edge) => isErrorEdge(edge));
-  const place = kind === 'each' ? { bottom: 16, left: 64 } : { top: footTopOf(face) };
+  const place = kind === 'each' ? { bottom: 16, left: 64 } : { top: face.footTop };
   const width = face.isWide ? 0.6 * face.width : face.width;
   return (
     <div className={styles['ran']} style={place} data-rows={face.isWide ? 'one' : 'two'}>

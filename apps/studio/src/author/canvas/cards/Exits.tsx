@@ -108,6 +108,7 @@ function Pill({ card, exit: { outcome, hasLine } }: ExitProps) {
       data-output={id}
       data-state={hasLine ? 'connected' : isOpen ? 'open' : 'loose'}
       data-taken={isTaken || undefined}
+      data-field={output.when === undefined && output.value !== undefined ? '' : undefined}
       data-selected={isSelected}
       data-testid={`output-${card}-${label}`}
       onPointerDown={(event) => press(event, { ...output, kind: 'result', node: card })}
@@ -163,7 +164,7 @@ export function Exits({
     ({ outcome, hasLine }, at) =>
       !hasLine &&
       (outcome.id === selected ||
-        outcome.label === '' ||
+        (outcome.label === '' && exits.length <= 2) ||
         (outcome.isOpen && outcome.end === 'ends') ||
         (isLast && at === 0)),
   );

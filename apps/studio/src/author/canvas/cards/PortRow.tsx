@@ -3,7 +3,7 @@ import type { MouseEvent } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { type Card, START } from '../../../base/blocks/drawing.ts';
 import { LOOKS } from '../../../base/blocks/looks.ts';
-import type { Part } from '../../../base/blocks/parts.ts';
+import { type Part, partsText } from '../../../base/blocks/parts.ts';
 import { isFieldChip } from '../../../base/document/form-values.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { setPortField } from '../../drawing/actions.ts';
@@ -19,6 +19,8 @@ import { briefValue } from './example-line.ts';
 import { MEASURES, type PortFace } from './face.ts';
 import { PickNumber, useIsAimedAt, useLinkFit } from './link-state.tsx';
 import styles from './Card.module.css';
+import { usePrint } from './CardTitle.tsx';
+import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 
 interface PortRowProps {
   readonly card: Card;
@@ -27,9 +29,6 @@ interface PortRowProps {
   /** The plain result stands in its row. */
   readonly isShared: boolean;
 }
-
-/** The characters that a narrow card has for a port's name and its value, beside the result. */
-const SHARED_LENGTH = 13;
 
 export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   const { name, y, edges, isOpen, isOptional, isGone } = port;
@@ -47,8 +46,12 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   const line = sketch.drawing.lines.findLast(
     (one) => one.to === card.id && portOfLine(one) === name,
   );
-  const room = isWide ? 24 : (isShared ? SHARED_LENGTH : 20) - name.length;
-  const text = value === undefined ? '?' : briefValue(value, Math.max(6, room));
+  const { print, far } = usePrint();
+  // In characters, beside the name, the word "result" and a chip's icon.
+  const letters = (isWide ? 280 : NODE_WIDTH - 24) / (0.58 * Math.max(12.5, print));
+  const room = Math.floor(letters - name.length - (isShared && !far ? 7 : 0) - 4);
+  const whole = value === undefined ? '?' : briefValue(value, Math.max(13, room));
+  const text = whole.length <= room ? whole : '';
   const given: Part = {
     kind: 'field',
     text,
@@ -56,9 +59,9 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
     look: LOOKS.receive,
     isInText: false,
   };
-  // Among functions, the line itself says where a whole result comes from.
-  const isPlain = !isWide && line !== undefined && edges.every((edge) => edge.value === undefined);
-  const parts = isPlain ? [] : portPartsOf(sketch, card, port);
+  // In a narrow card, the line itself says what comes.
+  const all = !isWide && line !== undefined ? [] : portPartsOf(sketch, card, port);
+  const parts = isWide || partsText(all).length <= room + 4 || room >= 8 ? all : [];
   const isGiven = isOpen && (value !== undefined || !isOptional);
   function edit(event: MouseEvent) {
     if (event.shiftKey || event.ctrlKey || event.metaKey) return;
@@ -91,14 +94,18 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
         type="button"
         tabIndex={-1}
         className={styles['port']}
-        title={isOpen ? `${name}, from the caller${isOptional ? ', optional' : ''}` : name}
+        title={
+          isOpen
+            ? `${name}, from the caller${isOptional ? ', optional' : ''}`
+            : `${name}: ${partsText(portPartsOf(sketch, card, port))}`
+        }
         data-testid={`port-name-${card.id}-${name}`}
         onClick={edit}
       >
         <code>{name}</code>
         {parts.length > 0 && <CardSentence card={card.id} parts={parts} />}
-        {isGiven && room >= 3 && <CardSentence card={card.id} parts={[given]} />}
-        {isOpen && (isWide || (!isGiven && room >= 8)) && (
+        {isGiven && room >= 0 && <CardSentence card={card.id} parts={[given]} />}
+        {isOpen && (isWide || (!isGiven && room >= 5)) && (
           <small>{isGiven ? 'from the caller' : 'optional'}</small>
         )}
       </button>

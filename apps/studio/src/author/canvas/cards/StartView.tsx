@@ -94,7 +94,11 @@ function FieldRow({ field: { name, value, chip } }: { readonly field: StartField
           { kind: 'field', text: name, source: undefined, look: LOOKS.receive, isInText: false },
         ]}
       />
-      <code data-value data-missing={value === undefined || undefined}>
+      <code
+        data-value
+        data-missing={value === undefined || undefined}
+        style={{ flexBasis: `${Math.min((value ?? 'fill in').length, 12)}ch` }}
+      >
         {value ?? 'fill in'}
       </code>
     </button>
@@ -106,12 +110,13 @@ export const StartView = memo(({ data: { placed }, selected = false }: NodeProps
   const rows = useStore(sceneStore, ({ scene }) => scene.input.start);
   const { titles, hasExamples, fields, more, foot } = rows;
   const isLast = useDrawing().lines.every(({ from }) => from !== START);
-  const { cramped, line } = usePrint();
+  const { cramped, line, print } = usePrint();
   return (
     <div
       className={`${card['card'] ?? ''} ${styles['start'] ?? ''}`}
       style={{ width, height }}
       data-testid="start"
+      data-tight={(width < WIDE_MIN && print > 15) || undefined}
       data-selected={selected}
       data-wide={width >= WIDE_MIN || undefined}
     >

@@ -68,6 +68,7 @@ export interface Face {
   readonly factsTop: number;
   /** The height of the last rows, with the example or the run. */
   readonly foot: number;
+  readonly footTop: number;
 }
 
 export interface FaceInput {
@@ -162,7 +163,8 @@ export function faceOf(input: FaceInput, inner = 0): Face {
   const top = loop + title - MEASURES.row / 6;
   const ports = portsOf(input, top);
   const { pills, right } = pillsOf(input);
-  const isBelow = isStacked && (right <= width || outcomes.every(({ label }) => label === ''));
+  const isBelow =
+    isStacked && ((isWide && right <= width) || outcomes.every(({ label }) => label === ''));
   // The plain result shares the first port's row.
   const first = outcomes[0]?.label === '' ? 0 : -1;
   const rowOf = (at: number) =>
@@ -174,7 +176,9 @@ export function faceOf(input: FaceInput, inner = 0): Face {
   const ofRun = isWide ? MEASURES.row : MEASURES.foot;
   const foot = hasRun && box === undefined && kind !== 'each' ? ofRun : example;
   const isPilled = isBelow && outcomes.some(({ label }) => label !== '');
-  const below = (isPilled && kind !== 'each' ? GRID : 0) + (loop > 0 ? GRID : 0);
+  const below =
+    (isPilled && kind !== 'each' ? (hasRun && kind === 'wait' ? 2 : 1) * GRID : 0) +
+    (loop > 0 ? GRID : 0);
   const height = upToGrid(factsTop + facts.length * MEASURES.row + inner + foot + below + 4);
   const exits = isBelow
     ? pills.map((pill): ExitFace => ({ ...pill, side: 'bottom', y: height }))
@@ -196,6 +200,7 @@ export function faceOf(input: FaceInput, inner = 0): Face {
     facts,
     factsTop,
     foot,
+    footTop: height - foot - below,
   };
 }
 

@@ -98,7 +98,11 @@ export function useStartRows(): StartRows {
       further > 0 && [words(countText(further, 'more trigger'))],
       repeats !== undefined && [words('Drops repeats of '), verb(repeats)],
       http !== undefined &&
-        status !== undefined && [words('The caller gets '), verb(`${status}`), words(reason)],
+        status !== undefined && [
+          words('The caller gets '),
+          verb(`${status}`),
+          words(reason.replace('this example', 'it')),
+        ],
     ].filter((parts) => parts !== false),
   };
   // The scene is made anew only if these differ.
