@@ -10,7 +10,7 @@ import { selectNode } from '../base/document/selection-store.ts';
 export function leadToFault(backend: Backend): boolean {
   // The draft does not have what such a field shows.
   const invalid = document.querySelector<HTMLElement>(
-    '[data-testid="panel"] :is(input, textarea)[aria-invalid="true"]',
+    '[data-testid="panel"] :is(input, textarea)[aria-invalid="true"]:not([data-of-run="true"] *)',
   );
   if (invalid !== null) {
     invalid.focus();

@@ -1,8 +1,8 @@
 /** Whether the editor shows the workbench, which then takes the room of the panel. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { useDrawing } from '../../author/drawing/use-drawing.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
-import { getDocument, useOpenDocument } from '../../base/document/document-store.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { openWorkbench, useIsWorkbenchOpen } from '../../base/document/workbench-store.ts';
 
@@ -12,9 +12,10 @@ export function useWorkbench(): boolean {
   const node = useStore(selectionStore, ({ selectedNode, output }) =>
     output === undefined ? selectedNode : undefined,
   );
-  const isFunction = useOpenDocument(() =>
-    getDocument().nodes.some((one) => one.id === node && one.function !== undefined),
-  );
+  const card = useDrawing().cardById.get(node ?? '');
+  // A block's function is the studio's own, unless an earlier release has made it.
+  const isFunction =
+    card?.node.function !== undefined && (card.form === undefined || card.isReleased);
   const isShown = isOfLibrary || (isOpen && isFunction);
 
   const linked = useAddressQuery()['node'];

@@ -8,7 +8,8 @@ import { openPanel } from '../../base/document/panel-store.ts';
 import { fieldId, formOf } from '../../base/document/run-form-store.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { startPlaceOf } from '../canvas/scene-store.ts';
-import { addReceiver } from '../drawing/actions.ts';
+import { addReceiver, edit } from '../drawing/actions.ts';
+import { removeReceiverCommands } from '../drawing/card-edits.ts';
 import { zoneCommands } from '../drawing/form-edits.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { editExample } from '../inputs/examples.ts';
@@ -31,6 +32,9 @@ export async function giveFields(
   const request = requestIn(texts.get(id) || JSON.stringify({ body: FIRST_BODY }));
   editExample(name, new Map(texts).set(id, JSON.stringify(fittedTo(request, route))));
 }
+
+export const removeFields = (backend: Backend): void =>
+  void edit(backend, 'Remove the fields of the start', removeReceiverCommands);
 
 export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<void> {
   const listed = await listTriggers(backend);

@@ -1,6 +1,6 @@
 /** The status with which an endpoint will answer the current example. */
 import type { HttpTrigger } from '@stormglass/contract';
-import { isErrorEdge } from '@stormglass/core';
+import { isErrorEdge, sinksOf } from '@stormglass/core';
 import { useDocument } from '../../base/document/document-store.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
@@ -15,7 +15,8 @@ export interface CallerGets {
 export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   const { cards } = useDrawing();
   const preview = usePreview();
-  const { respondWith } = useDocument();
+  const document = useDocument();
+  const { respondWith } = document;
   const on = (way: 'runs' | 'maybe') =>
     cards.filter(({ id }) => preview.cards.get(id)?.way === way);
   const [runs, maybe] = [on('runs'), on('maybe')];
@@ -34,7 +35,15 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   const responder = runs.find(({ id }) => respondWith?.includes(id));
   if (isOpen || respondWith === undefined || stop !== undefined || runs.length === 0)
     return { status: undefined, reason: '' };
-  if (responder === undefined) return { status: 200, reason: ', with the last result' };
+  if (responder === undefined) {
+    const [sink = '', other] = sinksOf(document);
+    const { way, result } = preview.cards.get(sink) ?? {};
+    if (other !== undefined) return { status: 200, reason: ', with the last results' };
+    if (way === 'maybe') return { status: undefined, reason: '' };
+    return way === 'runs' && result !== undefined
+      ? { status: 200, reason: ', with the last result' }
+      : { status: 204, reason: ', with no body' };
+  }
   return {
     status: responder.form?.block === 'respond' ? responder.form.status : undefined,
     reason: '',

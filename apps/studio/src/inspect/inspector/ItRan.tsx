@@ -81,7 +81,12 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
   const hasSent = requests.length > 0;
   const onward = run.triggers.filter(({ taken }) => taken !== false).map(({ to }) => to);
   return (
-    <div ref={box} className={styles['ran']} data-testid="it-ran">
+    <div ref={box} className={styles['ran']} data-alone={isAlone} data-testid="it-ran">
+      {sentence && hasSent && (
+        <div className={styles['sent']}>
+          <Exchanges requests={requests} rows={sentence.rows} />
+        </div>
+      )}
       <PreviewFoot
         title={TITLES[run.status] ?? 'In this run'}
         note={<Facts run={run} isEarlier={isEarlier} />}
@@ -90,7 +95,7 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
         {error &&
           (sentence ? <BlockFailure sentence={sentence} run={run} /> : <Result run={run} />)}
         {isAlone && sentence && !hasSent && <FormRows rows={sentence.rows} />}
-        <Exchanges requests={requests} rows={sentence?.rows} />
+        {sentence === undefined && <Exchanges requests={requests} />}
         {(omitted?.requests ?? 0) > 0 && (
           <Hint>The trace leaves out {countText(omitted?.requests ?? 0, 'further request')}.</Hint>
         )}

@@ -41,7 +41,7 @@ import {
   queryText,
   type Route,
 } from '../../inputs/request-example.ts';
-import { giveFields } from '../../triggers/add-trigger.ts';
+import { giveFields, removeFields } from '../../triggers/add-trigger.ts';
 import { LiveField, useTypedText } from '../LiveField.tsx';
 import { AddButton, Hint, LabelledRow, PanelNotice, Section, Segments } from '../parts.tsx';
 import { focusIn, useAskedRow } from '../use-asked-row.ts';
@@ -175,7 +175,11 @@ export function PortField({ example, field }: ExampleProps & { readonly field: A
     offeredCommands().get(lastWay.current)?.();
   }
   return (
-    <div className={styles['example']} onKeyDownCapture={runOnEnter}>
+    <div
+      className={styles['example']}
+      data-of-run={error === refusal}
+      onKeyDownCapture={runOnEnter}
+    >
       <Field
         label={`${node}.${parameter}`}
         note={type === '' ? undefined : type}
@@ -196,7 +200,13 @@ export function PortField({ example, field }: ExampleProps & { readonly field: A
   );
 }
 
-export function Examples({ example, route }: ExampleProps & { readonly route: Route | undefined }) {
+interface ExamplesProps extends ExampleProps {
+  readonly route: Route | undefined;
+  /** Its trigger brings no request, so the start cannot get the fields of one. */
+  readonly hasNoCaller?: boolean;
+}
+
+export function Examples({ example, route, hasNoCaller = false }: ExamplesProps) {
   const backend = useBackend();
   const { hasBlocks, cards } = useDrawing();
   const { examples, current, choose, add } = useExamples();
@@ -206,7 +216,7 @@ export function Examples({ example, route }: ExampleProps & { readonly route: Ro
   // Typed text that is not valid belongs to one example, and its name may change under it.
   const at = examples.findIndex((one) => one.name === current);
   const isEmpty = own === undefined && ports.length === 0;
-  const mayTakeFields = own === undefined && (hasBlocks || cards.length === 0);
+  const mayTakeFields = own === undefined && !hasNoCaller && (hasBlocks || cards.length === 0);
   function addOne() {
     if (isEmpty && mayTakeFields) void giveFields(backend, route).then(enter);
     else if (!isEmpty) add();
@@ -239,10 +249,14 @@ export function Examples({ example, route }: ExampleProps & { readonly route: Ro
               items={[
                 { id: 'name', title: 'Name this example' },
                 { id: 'delete', title: 'Delete this example' },
+                ...(own !== undefined && route === undefined
+                  ? [{ id: 'none', title: 'Take no input' }]
+                  : []),
               ]}
               onChoose={(id) => {
                 setNaming(id === 'name');
                 if (id === 'delete') removeExample(dag.name);
+                else if (id === 'none') removeFields(backend);
                 else setTimeout(() => focusIn(name), 50);
               }}
             >

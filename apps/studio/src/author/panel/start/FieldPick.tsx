@@ -37,7 +37,8 @@ export function FieldPick({ label, fields, path, none, onChange }: FieldPickProp
       chosen={path ?? NONE}
       onChoose={(id) => onChange(id || undefined)}
     >
-      <Button className={styles['pick'] ?? ''} aria-label={`${label}: ${chosen?.name ?? none}`}>
+      <Button className={styles['pick'] ?? ''}>
+        <span className="visually-hidden">{label}: </span>
         {chosen === undefined ? (
           <i>{none}</i>
         ) : (
@@ -45,7 +46,7 @@ export function FieldPick({ label, fields, path, none, onChange }: FieldPickProp
             <span className={styles['chip']}>
               <Zap size={12} aria-hidden />
               {chosen.name}
-            </span>
+            </span>{' '}
             <code className="ellipsis" title={JSON.stringify(chosen.value)}>
               {valueText(chosen)}
             </code>

@@ -13,10 +13,11 @@ import { Select } from '../../../base/ui/Select.tsx';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { changeExamples } from '../../inputs/examples.ts';
 import { fittedTo, requestIn, type Route } from '../../inputs/request-example.ts';
-import { addTrigger } from '../../triggers/add-trigger.ts';
+import { addTrigger, removeFields } from '../../triggers/add-trigger.ts';
 import { ClosedPorts, EditionRow } from '../../triggers/EditionRows.tsx';
 import { Gives } from '../../triggers/Gives.tsx';
 import { KeyChips } from '../../triggers/KeyChips.tsx';
+import { sourceOf } from '../../triggers/open-ports.ts';
 import { kindOf, triggerText } from '../../triggers/trigger-texts.ts';
 import {
   CallerFields,
@@ -158,6 +159,11 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
   const example = useStartExample(http);
   const { receiver } = useDrawing().start;
   const ports = useDrawnPorts();
+  const others = ports.filter(({ node }) => node !== receiver?.id);
+  const lacksRequest = ports.some(
+    (one) => one.node === receiver?.id && sourceOf(one, trigger) === 'none',
+  );
+  const backend = useBackend();
   function follow(route: Route) {
     const id = fieldId(receiver?.id ?? '', 'request');
     const fit = (texts: Texts) =>
@@ -197,12 +203,26 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
           {form.kind === 'schedule' && <ScheduleFields {...fields} />}
           {form.kind === 'key' && <KeyFields {...fields} />}
           {form.kind === 'failure' && <FailureFields {...fields} />}
-          {form.kind !== 'http' && ports.some((one) => one.isRequired || one.isEvent) && (
-            <Gives form={form} ports={ports} warning={undefined} />
+          {lacksRequest && (
+            <PanelNotice
+              asks
+              actions={
+                <Button size="small" onPress={() => removeFields(backend)}>
+                  Remove the fields
+                </Button>
+              }
+            >
+              <b>This trigger brings no request,</b> so it could start no run. The start has the
+              fields of one.
+            </PanelNotice>
           )}
+          {form.kind !== 'http' &&
+            others.some((one) => one.isRequired || sourceOf(one, trigger) !== 'none') && (
+              <Gives form={form} ports={others} warning={undefined} />
+            )}
         </div>
       )}
-      <Examples example={example} route={http} />
+      <Examples example={example} route={http} hasNoCaller={http === undefined} />
       <div className={styles['columns']}>
         <RunName example={example} />
         {isEndpoint && <Repeats {...fields} example={example} />}

@@ -38,7 +38,8 @@ export function useStartExample(route: Route | undefined) {
       ...named.filter(([name]) => !inPath.has(name) && name !== 'request'),
     ]),
   };
-  const request = fittedTo(own ?? sent, route);
+  const whole = values.find(({ parameter }) => parameter === 'request');
+  const request = fittedTo(own ?? (whole ? requestIn(JSON.stringify(whole.value)) : sent), route);
   return {
     dag,
     form,
