@@ -1,6 +1,7 @@
 /** Fills in the panel of a block. */
 import type { Locator, Page } from '@playwright/test';
 import { idle } from './idle.ts';
+import { StudioDriver } from './studio-driver.ts';
 
 export class BlockDriver {
   readonly page: Page;
@@ -63,6 +64,35 @@ export class BlockDriver {
       .first()
       .click();
     await this.page.getByRole('option', { name: option, exact: true }).click();
+  }
+
+  async addRow(section: string, name: string, text: string): Promise<void> {
+    await this.button(`Add: Row of ${section}`).click();
+    await this.page.keyboard.type(name);
+    await this.page.keyboard.press('Tab');
+    await this.page.keyboard.type(text);
+  }
+
+  async fit(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Fit everything in view' }).click();
+    await idle(this.page);
+  }
+
+  /** Draws a line from an outcome of one card to another card. */
+  async lead(from: string, outcome: string, to: string): Promise<void> {
+    await this.fit();
+    await new StudioDriver(this.page).drag(
+      this.page.getByTestId(`output-${from}-${outcome}`),
+      this.page.getByTestId(`node-${to}`),
+    );
+  }
+
+  async publish(name: string): Promise<void> {
+    const studio = new StudioDriver(this.page);
+    await studio.pressPublish();
+    await this.page.getByLabel('Name of the DAG').fill(name);
+    await studio.confirmPublish();
+    await studio.expectSaved();
   }
 
   /** Into whatever has the focus. */

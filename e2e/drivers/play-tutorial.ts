@@ -3,6 +3,7 @@
  * the page, and a label that is pressed must be one that the page names.
  */
 import { must } from '@stormglass/core';
+import { BlockDriver } from './block-driver.ts';
 import { sectionOf } from './manual-page.ts';
 import { expect } from './patient-expect.ts';
 import { chooseRule, levelCells, writeRule } from './play-driver.ts';
@@ -34,18 +35,15 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   const { nextBlock, label, typed } = read('Draw a jar');
   const press = (name: string) =>
     page.getByRole('button', { name: label(name), exact: true }).click();
-  const chooseKey = () => page.getByTestId(`quick-add-choice-${typed('jar')}`).click();
+  const block = new BlockDriver(page);
   await studio.open();
   await expect(page.getByTestId('start-empty')).toHaveText(label('New DAG'));
   await studio.startEmpty();
-  await press('Get a key');
-  await chooseKey();
-  await studio.expectNodes('get-jar');
-  await press('Add to a number');
-  await studio.expectNodes('get-jar', 'add');
-  await press('Put a key');
-  await chooseKey();
-  await studio.expectLinks(2);
+  await block.add(label('Get a key'));
+  await block.type(label('Key'), typed('jar'));
+  await block.add(label('Add to a number'));
+  await block.add(label('Put a key'));
+  await expect(block.preview).toContainText('Put jar = 1');
   await press('Run');
   await expect(page.getByTestId('provenance')).toContainText(nextBlock());
   await onPicture('blocks');
@@ -102,7 +100,7 @@ async function runTwice(studio: StudioDriver, onPicture: OnPicture): Promise<voi
     await expect(page.getByTestId('result')).toHaveText(JSON.stringify(nextBlock()));
   }
   await studio.explain('count', KEY);
-  await expect(page.getByRole('tab', { name: label('Why'), selected: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: label('Why?'), expanded: true })).toBeVisible();
   await studio.expectWhy(['hit', 'causal/']);
   await onPicture('hit');
 }

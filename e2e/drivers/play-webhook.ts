@@ -1,103 +1,55 @@
 /** Draws the webhook of the tutorial's second half by mouse, with the texts and labels of its page. */
-import { must } from '@stormglass/core';
-import { idle } from './idle.ts';
+import { BlockDriver } from './block-driver.ts';
 import { expect } from './patient-expect.ts';
 import { read } from './play-tutorial.ts';
 import type { StudioDriver } from './studio-driver.ts';
 
-/** Drags a block of the library to a point that is given in shares of the canvas. */
-async function dropBlock({ page }: StudioDriver, name: string, x: number, y: number) {
-  await idle(page);
-  await page
-    .getByRole('navigation', { name: 'Library' })
-    .getByRole('button', { name, exact: true })
-    .hover();
-  const canvas = must((await page.getByTestId('canvas').boundingBox()) ?? undefined, 'a canvas');
-  await page.mouse.down();
-  await page.mouse.move(canvas.x + x * canvas.width, canvas.y + y * canvas.height, { steps: 6 });
-  await page.mouse.up();
-}
-
-async function fit({ page }: StudioDriver): Promise<void> {
-  await idle(page);
-  await page.getByRole('button', { name: 'Fit everything in view' }).click();
-}
-
-const outcomeOf = ({ page }: StudioDriver, node: string, words: string) =>
-  page
-    .getByTestId(`node-${node}`)
-    .getByText(words, { exact: true })
-    .and(page.locator('button > *'));
-
-async function saveOrder(studio: StudioDriver): Promise<void> {
-  const { page } = studio;
-  const { label, typed } = read('Save the order');
+async function saveOrder(studio: StudioDriver, block: BlockDriver): Promise<void> {
+  const { label, typed, nextBlock } = read('Save the order');
   await studio.startEmpty();
-  await dropBlock(studio, label('Endpoint'), 0.4, 0.3);
-  await expect(page.getByLabel('Path')).toHaveValue(typed('/orders'));
-  await page.getByLabel(label('Everybody')).check();
-  await studio.answer(label('Add'));
-  await studio.expectNodes(typed('request'));
-  await page.getByRole('button', { name: label('Put a key'), exact: true }).click();
-  await page.getByTestId('quick-add').fill(typed('order:'));
-  await studio.press('Enter');
-  await studio.expectNodes('request', 'put-order');
-  await fit(studio);
-  await studio.selectNode('request');
-  await studio.drag(
-    page.getByTestId(`field-request-${typed('id')}`),
-    page.getByTestId('tag-put-order-key'),
-  );
-  await expect(page.getByTestId('tag-put-order-key')).toHaveAttribute('title', 'order:‹id›');
+  await block.add(label('Endpoint'));
+  await expect(block.panel.getByLabel('Path', { exact: true })).toHaveValue(typed('/orders'));
+  await block.panel.getByRole('radio', { name: label('Everybody') }).click();
+  await block.add(label('Put a key'));
+  await block.type(label('Key'), typed('order:'));
+  await block.field(typed('id')).click();
+  await expect(block.preview).toContainText(nextBlock());
 }
 
-async function askAbove(studio: StudioDriver): Promise<void> {
-  const { page } = studio;
+async function askAbove(block: BlockDriver): Promise<void> {
   const { label, typed } = read('Ask above');
-  await studio.holdBlock(label('If'), typed('put-order'));
-  await studio.release();
-  await page.getByTestId('expression').fill(typed('total > 500'));
-  await studio.press('Enter');
-  await dropBlock(studio, label('Wait for approval'), 0.88, 0.7);
-  await studio.expectNodes('request', 'put-order', 'approve');
-  await fit(studio);
-  await studio.drag(
-    outcomeOf(studio, 'put-order', 'total > 500'),
-    page.getByTestId('node-approve'),
-  );
-  await expect(page.getByTestId('when-approve')).toHaveText('Runs when total > 500');
+  await block.add(label('If'));
+  await block.drag(typed('total'), block.slot('Condition 1, field'));
+  await block.choose('Condition 1, test', label('is above'));
+  await block.type('Condition 1, value', typed('500'));
+  await expect(block.preview).toContainText('It says Yes');
+  await block.add(label('Wait'));
+  await expect(block.preview).toContainText('It first commits order:1042');
 }
 
 async function charge(
   studio: StudioDriver,
+  block: BlockDriver,
   host: string,
   onForm: () => Promise<void>,
 ): Promise<void> {
-  const { page } = studio;
   const { label, typed, nextBlock } = read('Charge the card');
-  await dropBlock(studio, label('HTTP request'), 0.9, 0.15);
-  await page.getByTestId('quick-add').fill(nextBlock().replace('127.0.0.1:4700', host));
-  await studio.press('Enter');
-  const form = page.getByRole('dialog');
-  for (const field of ['id', 'total'])
-    await form
-      .getByTestId(`offer-request-${typed(field)}`)
-      .dragTo(form.getByText('or drop a field here'));
-  await expect(form.getByTestId('token-offer').getByRole('checkbox')).toBeChecked();
+  await block.add(label('HTTP request'));
+  await block.slot('URL').click();
+  await block.paste(nextBlock().replace('127.0.0.1:4700', host));
+  await expect(block.panel.getByTestId('token-offer')).toBeVisible();
   await onForm();
-  await form.getByRole('button', { name: label('Allow this host') }).click();
-  await expect(form.getByTestId('host-offer')).toBeHidden();
-  await studio.answer(label('Keep'));
-  await expect(form).toBeHidden();
-  await idle(page);
-  await fit(studio);
-  const node = page.getByTestId(`node-${typed('post-charge')}`);
-  await studio.drag(outcomeOf(studio, 'approve', label('Yes')), node);
-  await studio.drag(outcomeOf(studio, 'put-order', typed('else')), node);
-  await expect(page.getByTestId('when-post-charge')).toHaveText(nextBlock());
-  await expect(page.locator('[data-marked]')).toHaveCount(0);
-  await page.getByTestId('canvas').press('l');
-  await fit(studio);
+  await block.button(label('Keep as API_TOKEN')).click();
+  await expect(block.panel.getByTestId('token-offer')).toBeHidden();
+  await block.button(label('Allow this host')).click();
+  await expect(block.panel.getByTestId('host-offer')).toBeHidden();
+  await block.hold(typed('total'), block.slot('Body, amount'));
+  await expect(block.preview).toContainText('"amount": 640');
+  await studio.release();
+  await block.drag(typed('id'), block.button(`Add: ${label('Row')} of Body`));
+  await expect(block.preview).toContainText(nextBlock());
+  await block.lead('if-total', label('No'), 'post-charge');
+  await expect(studio.page.getByTestId('example-headline')).toContainText('This example');
 }
 
 /** @param host that of the payment service */
@@ -106,26 +58,13 @@ export async function drawWebhook(
   host: string,
   onForm = async () => {},
 ): Promise<void> {
+  const block = new BlockDriver(studio.page);
   await studio.open();
-  await saveOrder(studio);
-  await askAbove(studio);
-  await charge(studio, host, onForm);
-}
-
-export async function tryWebhook(studio: StudioDriver): Promise<void> {
-  const { page } = studio;
-  const { label, nextBlock } = read('Try it, and publish it');
-  await studio.fromRunMenu(label('Try the DAG'));
-  await page.getByRole('button', { name: label('Try with Yes') }).click();
-  await expect(page.getByTestId('tried-request')).toContainText(nextBlock(), {
-    useInnerText: true,
-  });
+  await saveOrder(studio, block);
+  await askAbove(block);
+  await charge(studio, block, host, onForm);
 }
 
 export async function publishWebhook(studio: StudioDriver): Promise<void> {
-  const { typed } = read('Try it, and publish it');
-  await studio.pressPublish();
-  await studio.page.getByLabel('Name of the DAG').fill(typed('orders'));
-  await studio.confirmPublish();
-  await studio.expectSaved();
+  await new BlockDriver(studio.page).publish(read('Publish it').typed('orders'));
 }

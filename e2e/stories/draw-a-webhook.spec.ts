@@ -11,9 +11,10 @@ import {
 } from '@stormglass/client';
 import { must } from '@stormglass/core';
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { MockBank } from '../drivers/mock-bank.ts';
-import { drawWebhook, publishWebhook, tryWebhook } from '../drivers/play-webhook.ts';
+import { drawWebhook, publishWebhook } from '../drivers/play-webhook.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test('a webhook saves, asks and charges, without a line of code', async ({ api, page, studio }) => {
@@ -22,16 +23,17 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
     await expectLegible(page, 'the form of a request');
     await expectAccessible(page, 'the form of a request');
   });
-  await tryWebhook(studio);
+  await studio.fromRunMenu('Try the DAG');
+  await page.getByRole('button', { name: 'Try with Yes' }).click();
+  await expect(page.getByTestId('tried-request').first()).toContainText('"amount": 640');
   expect([bank.ledger, await unwrap(listTriggers(api.client))]).toEqual([[], []]);
-  expect(await getKey(api.client, 'order:17')).toMatchObject({ ok: false });
+  expect(await getKey(api.client, 'order:1042')).toMatchObject({ ok: false });
 
   await publishWebhook(studio);
-  await page.getByTitle('POST /orders', { exact: true }).click();
+  await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
   const call = must((await page.getByTestId('trigger-curl').textContent()) ?? undefined, 'a call');
-  await expectAccessible(page, 'the form of an endpoint');
-  expect(call).toContain('{"id":"17","total":900}');
-  const url = must(/http:[^\s']+/u.exec(call)?.[0], 'the address');
+  const [{ url = '' } = {}] = await unwrap(listTriggers(api.client));
+  expect(call).toMatch(/\/orders.*"total": ?640/su);
   const order = (body: object) =>
     fetch(url, {
       method: 'POST',
@@ -44,15 +46,12 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   expect((await order({ total: 40 })).status).toBe(500);
   // The endpoint has the edition, so these ports of the blocks are closed.
   const ports = {
-    url: `http://${bank.host}/refund`,
-    key: 'other',
-    templates: { key: { text: ['other'] }, body: { text: [{ secret: 'API_TOKEN' }] } },
-    fields: { id: 'other', total: 1 },
+    form: { block: 'put', key: 'other', value: 1 },
+    from1: { id: 'other', total: 1 },
   };
   expect((await order({ ...ports, id: 'closed', total: 5 })).status).toBe(200);
   expect(await getKey(api.client, 'other')).toMatchObject({ ok: false });
   expect(await getKey(api.client, 'order:closed')).toMatchObject({ ok: true });
-  expect(bank.entriesOf('/refund')).toEqual([]);
   for (const [id, ok] of [
     ['yes', true],
     ['no', false],
@@ -64,15 +63,15 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
     expect(await api.awaitInvocation(invocation)).toMatchObject({ status: 'succeeded' });
   }
   expect(bank.ledger.map(({ body }) => body)).toEqual([
-    { currency: 'EUR', id: odd, total: 40 },
-    { currency: 'EUR', id: 'closed', total: 5 },
-    { currency: 'EUR', id: 'yes', total: 700 },
+    { amount: 40, currency: 'EUR', id: odd },
+    { amount: 5, currency: 'EUR', id: 'closed' },
+    { amount: 700, currency: 'EUR', id: 'yes' },
   ]);
   const long = '7615917337495251231';
   const event = `{"id": ${long}, "total": 41, "statusCode": 404}`;
   const headers = { 'content-type': 'application/json' };
   expect((await fetch(url, { method: 'POST', headers, body: event })).status).toBe(200);
-  expect(bank.ledger.at(-1)?.body).toEqual({ currency: 'EUR', id: long, total: 41 });
+  expect(bank.ledger.at(-1)?.body).toEqual({ amount: 41, currency: 'EUR', id: long });
   expect(await unwrap(getKey(api.client, `order:${long}`))).toMatchObject({
     value: { statusCode: 404 },
   });
@@ -87,7 +86,6 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
 
 test('a pasted curl command becomes a request, behind an older endpoint', async ({
   api,
-  context,
   page,
   studio,
 }) => {
@@ -97,41 +95,28 @@ test('a pasted curl command becomes a request, behind an older endpoint', async 
   await api.putDag('older', { nodes: [{ id: 'one', function: 'one' }] });
   const http = { method: 'POST', path: '/older', auth: 'none' } as const;
   await unwrap(putTrigger(api.client, 'hook', { dag: 'older', http }));
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const paste = async (command: string) => {
-    await page.evaluate((text) => navigator.clipboard.writeText(text), command);
-    await studio.press('ControlOrMeta+v');
-  };
-  const form = page.getByRole('dialog');
-  const address = form.getByRole('textbox', { name: 'url', exact: true });
+  const block = new BlockDriver(page);
+  const address = block.slot('URL');
 
   await studio.openDag('older');
   await studio.selectNode('one');
-  await paste(`curl ${bank.host}/hold -d '{"amount": 1}'`);
-  await expect(address).toHaveValue(`http://${bank.host}/hold`);
+  await block.paste(`curl ${bank.host}/hold -d '{"amount": 1}'`);
+  await expect(address).toHaveText(`http://${bank.host}/hold`);
   await address.click();
-  await paste(`curl ${bank.host}/charge -d "amount=$(cat amount)"`);
-  await expect(form).toContainText('The command was not taken. It has a text that only the shell');
-  await paste(
+  await block.paste(`curl ${bank.host}/charge -d "amount=$(cat amount)"`);
+  await expect(block.panel).toContainText(
+    'The command was not taken. It has a text that only the shell',
+  );
+  await block.paste(
     `curl ${bank.host}/charge \\\n -H 'Authorization: Bearer made-up-token' -d '{"amount": 2}'`,
   );
-  await expect(address).toHaveValue(`http://${bank.host}/charge`);
-  await expect(form.getByTestId('token-offer').getByRole('checkbox')).toBeChecked();
-  await studio.answer('Keep');
-  await studio.expectNodes('one', 'post-charge');
+  await expect(address).toHaveText(`http://${bank.host}/charge`);
+  await block.button('Keep as API_TOKEN').click();
+  await expect(block.preview).toContainText('Bearer API_TOKEN');
 
   await studio.pressPublish();
-  await expect(page.getByTestId('exposing-endpoints')).toContainText('Callers of hook can set');
-  await studio.answer('Not yet');
-  const pill = page.getByTitle('POST /older', { exact: true });
-  await pill.click();
-  await form.getByText('More settings').click();
-  await form.getByLabel('Safer defaults of the edition').check();
-  await expect(form.getByLabel('post-charge.url')).toBeChecked();
-  await studio.answer('Keep');
-  await studio.pressPublish();
-  await expect(page.getByTestId('confirm-publish')).toBeVisible();
-  await expect(page.getByTestId('exposing-endpoints')).toBeHidden();
+  await expect(page.getByTestId('confirm-publish')).toHaveCount(0);
+  await studio.answer('Close the ports');
   await studio.confirmPublish();
   await studio.expectSaved();
 
@@ -139,21 +124,20 @@ test('a pasted curl command becomes a request, behind an older endpoint', async 
   const response = await fetch(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ url: `http://${bank.host}/refund`, templates: {} }),
+    body: JSON.stringify({
+      form: { block: 'request', method: 'POST', url: `http://${bank.host}/refund`, body: 1 },
+    }),
   });
   expect(response.status).toBe(200);
   expect(bank.ledger).toMatchObject([{ path: '/charge', body: { amount: 2 } }]);
   expect(bank.authorizations).toEqual(new Set(['Bearer made-up-token']));
 
   await test.step('an endpoint is deleted and drawn again in one draft', async () => {
-    await pill.click();
-    await studio.answer('Delete');
-    await page
-      .getByRole('navigation', { name: 'Library' })
-      .getByRole('button', { name: 'Endpoint', exact: true })
-      .click();
-    await form.getByLabel('Path').fill('/older');
-    await studio.answer('Add');
+    await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
+    await studio.unfold('more');
+    await block.panel.getByRole('button', { name: /^Delete/u }).click();
+    await block.add('Endpoint');
+    await block.panel.getByLabel('Path', { exact: true }).fill('/older');
     await studio.pressPublish();
     await studio.confirmPublish();
     await studio.expectSaved();

@@ -9,6 +9,7 @@ import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expectAccessible } from '../drivers/accessibility.ts';
+import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
@@ -46,7 +47,6 @@ const post = (url: string, body: object) =>
 
 test('a pasted command keeps its data, and loses its token and its fixed key', async ({
   api,
-  context,
   page,
   studio,
 }) => {
@@ -54,35 +54,31 @@ test('a pasted command keeps its data, and loses its token and its fixed key', a
   await unwrap(putOutboundHosts(api.client, [service.host]));
   await api.putFunction('ask', `export default () => ({ text: 'It is "late"' })`);
   await api.putDag('chat', { nodes: [{ id: 'ask', function: 'ask' }] });
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const block = new BlockDriver(page);
   await studio.openDag('chat');
   await studio.run();
   await studio.selectNode('ask');
   const token = 'q7Zk2LmP9xWv4RtY8nBc1HdF';
   const body = '{"project": {"key": "SHOP"}, "messages": [{"role": "user", "content": "Hello"}]}';
   const command = `curl ${service.host}/chat/${token} -H 'PayPal-Request-Id: 123e4567' -H 'X-Api-Key: demo' --max-time 2 --retry 3 --json '${body}'`;
-  await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), command);
-  await studio.press('ControlOrMeta+v');
+  await block.paste(command);
 
-  const form = page.getByRole('dialog');
-  const offers = form.getByTestId('token-offer').getByRole('checkbox');
-  await expect(offers).toHaveCount(2);
-  await expect(offers.first()).toBeChecked();
-  await expect(offers.last()).not.toBeChecked();
-  await expect(form.getByRole('region', { name: 'What differs from your command' })).toContainText(
+  await expect(block.panel.getByTestId('token-offer')).toContainText('The URL’s path seems to');
+  await expect(block.panel.getByTestId('secret-offer')).toContainText('X-Api-Key');
+  await expect(page.getByRole('region', { name: 'What differs from your command' })).toContainText(
     '--retry is left out',
   );
-  await form
-    .getByRole('textbox', { name: 'body.messages[0].content', exact: true })
-    .fill('Sum up: ');
-  await form.getByTestId('offer-ask-text').click();
+  const stored = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect(await stored()).not.toContain(token);
+  await block.slot('Body, messages, 1, content').getByRole('textbox').fill('Sum up: ');
+  await block.field('text').click();
+  await expect(block.preview).toContainText(String.raw`"Sum up: It is \"late\""`);
   await expectLegible(page, 'the form of a pasted request');
   await expectAccessible(page, 'the form of a pasted request');
-  await studio.answer('Keep');
+  await block.panel.getByTestId('token-offer').getByRole('button', { name: /^Keep/u }).click();
+  await expect(block.preview).toContainText('/chat/API_TOKEN');
   await studio.expectNodes('ask', 'post-chat');
-  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(
-    token,
-  );
+  expect(await stored()).not.toContain(token);
   await studio.pressPublish();
   await studio.confirmPublish();
   await studio.expectSaved();

@@ -21,7 +21,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
   using bank = await MockBank.start();
   await drawWebhook(studio, bank.host);
   await publishWebhook(studio);
-  await expect(page.getByRole('navigation', { name: 'Library' })).not.toContainText('httpRequest');
+  await expect(page.getByRole('navigation', { name: 'Library' })).not.toContainText('blockRequest');
   const [{ url = '' } = {}] = await unwrap(listTriggers(api.client));
   async function order(body: string) {
     const headers = { 'content-type': 'application/json' };
@@ -33,7 +33,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
   const paid = await order(`{"id":${ID},"statusCode":503,"total":40}`);
   const lacking = await order('{"id":18,"statusCode":200}');
   expect([paid.status, lacking.status]).toEqual([200, 500]);
-  expect(bank.ledger).toMatchObject([{ body: { id: ID, total: 40 } }]);
+  expect(bank.ledger).toMatchObject([{ body: { id: ID, amount: 40 } }]);
   expect(await unwrap(getKey(api.client, `order:${ID}`))).toMatchObject({
     value: { statusCode: 503 },
   });
@@ -46,22 +46,20 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await expectLegible(page, 'the runs of a webhook');
     await expect(runs.row(paid.invocation)).toContainText(`Sent POST /charge, put order:${ID}`);
     await expect(runs.row(paid.invocation)).toContainText('statusCode 503 total 40');
-    await expect(runs.row(lacking.invocation)).toContainText(
-      'POST …/charge The field total is missing.',
-    );
+    await expect(runs.row(lacking.invocation)).toContainText('The field total is missing.');
   });
 
   await test.step('the run’s page shows the request as the bank got it', async () => {
     await runs.runs.last().click();
     await expect(headline(page)).toContainText(`id ${ID} sent POST /charge and put order:${ID}`);
     const request = page.getByRole('group', { name: 'The request' });
-    await expect(request).toContainText('"total": 40 ← total, of request');
+    await expect(request).toContainText('"amount": 40 ← total, of request');
     await expect(request).toContainText(`"id": "${ID}"`);
     await expect(request).toContainText(`idempotency-key: ${bank.ledger[0]?.key}`);
     await expect(request).toContainText(/authorization: Bearer [A-Z_\d]+content-type/u);
     await expect(page.getByRole('group', { name: 'The answer' })).toContainText('"number": 0');
     await expect(page.getByTestId('node-put-order')).toContainText(`Put order:${ID}`);
-    await expect(page.locator('body')).not.toContainText(/made-up-token|filler/u);
+    await expect(page.locator('body')).not.toContainText(/made-up-token|scopeOf/u);
     await expectAccessible(page, 'the page of a drawn run');
   });
 
@@ -78,16 +76,14 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await runs.open('All runs');
     await runs.runs.first().click();
     await expect(headline(page)).toHaveText(
-      'id 18 failed at POST …/charge: The field total is missing.',
+      /^id 18 failed at If .*: The field total is missing\.$/u,
     );
-    await expect(page.getByTestId('block-problem')).toContainText('at Body, total');
+    await expect(page.getByTestId('block-problem')).toContainText('at Condition');
     await expect(part(page, 'Next step').getByRole('link').first()).toHaveText(
       'Edit with this input',
     );
     await act(page, 'Edit with this input');
     await page.getByRole('button', { name: 'Open the block' }).click();
-    await expect(part(page, 'Inspector').getByTestId('block-problem')).toContainText(
-      'at Body, total',
-    );
+    await expect(studio.panel.getByTestId('block-problem')).toContainText('at Condition');
   });
 });

@@ -11,7 +11,7 @@ import { Section } from '../panel/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';
 import styles from './BlockPanels.module.css';
 
-const [ROWS_MAX, COLUMNS_MAX] = [7, 3];
+const [ROWS_MAX, COLUMNS_MAX] = [6, 3];
 
 function pathOf(value: FormValue | undefined): readonly string[] | undefined {
   const origin = isChip(value) && isFieldChip(value) ? originOf(value) : undefined;
@@ -30,9 +30,11 @@ function columnsOf(
   const own = isRecord(first?.item) ? Object.keys(first.item).map((name) => [name]) : [[]];
   const variety = (names: readonly string[]) =>
     new Set(items.map(({ item }) => shortText(memberAt(item, names)))).size;
+  const length = (names: readonly string[]) =>
+    Math.min(24, shortText(memberAt(first?.item, names)).length);
   const others = own
     .filter((names) => tested.every((one) => one.join('.') !== names.join('.')))
-    .toSorted((a, b) => variety(b) - variety(a));
+    .toSorted((a, b) => variety(b) - variety(a) || length(b) - length(a));
   const unique = [...new Map(tested.map((names) => [names.join('.'), names])).values()];
   return [...others.slice(0, Math.max(1, COLUMNS_MAX - unique.length)), ...unique].slice(
     0,
