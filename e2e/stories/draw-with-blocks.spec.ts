@@ -308,7 +308,7 @@ test('a daily digest has yesterday’s date, a count and a line for each item', 
 test('a webhook resumes the run of its order', async ({ api, page, studio }) => {
   await api.putFunction('order', 'export default (id) => id');
   await api.putDag('orders', {
-    runName: 'id',
+    runName: 'order.id',
     nodes: [
       { id: 'order', function: 'order' },
       { id: 'payment', wait: { answer: 'yes-no' } },

@@ -49,7 +49,7 @@ function FormPanel({ card, form }: { readonly card: Card; readonly form: Form })
   };
   const box = cards.get(card.box ?? '');
   const count = stayingOf(box?.items).length;
-  const subject = count > 0 ? `item ${Math.min((box?.shown ?? 0) + 1, count)} of ${count}` : label;
+  const subject = count > 0 ? `item ${Math.min((box?.shown ?? 0) + 1, count)}` : label;
   const props = { card, preview, edit, note: subject === '' ? undefined : `for ${subject}` };
   const both = <Own extends Form>(own: Own) => ({ form: own, shown: { ...own, ...tried } });
 

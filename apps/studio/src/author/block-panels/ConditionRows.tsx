@@ -2,7 +2,7 @@
 import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
-import { EMPTY } from '../../base/document/form-values.ts';
+import { EMPTY, isChip, isFieldChip } from '../../base/document/form-values.ts';
 import {
   COMPARISONS,
   type Condition,
@@ -14,6 +14,7 @@ import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { AddButton, Section } from '../panel/parts.tsx';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
+import { isEmpty } from '../slots/row-edits.ts';
 import styles from './BlockPanels.module.css';
 
 export const TESTS: Readonly<Record<Test, { readonly label: string; readonly sign: string }>> = {
@@ -53,6 +54,14 @@ export function QuietChoice<Id extends string>(props: QuietChoiceProps<Id>) {
       </AriaButton>
     </Menu>
   );
+}
+
+/** A test of emptiness needs no stand-in for a missing field. */
+function tidied(condition: Condition): Condition {
+  const { left, right } = condition;
+  if (right !== undefined || !isChip(left) || !isFieldChip(left)) return condition;
+  const { else: standIn = null, ...bare } = left;
+  return isEmpty(standIn) ? { ...condition, left: bare } : condition;
 }
 
 interface ConditionRowsProps {
@@ -95,7 +104,7 @@ export function ConditionRows({
     >
       {conditions.map((one, at) => {
         const [label, path] = [`Condition ${at + 1}`, ['conditions', `${at}`]];
-        const edit: Edit<Condition> = (next, how) => change(conditions.with(at, next), how);
+        const edit: Edit<Condition> = (next, how) => change(conditions.with(at, tidied(next)), how);
         const { left, test, right } = one;
         return (
           <div key={at} className={styles['condition']} data-compares={right !== undefined}>

@@ -1,11 +1,9 @@
 /** The panel of *For each*. */
 import { FLOW_LIMITS } from '@stormglass/core';
-import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { Fragment } from 'react';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { isFieldChip } from '../../base/document/form-values.ts';
 import { namesText } from '../../base/text/phrases.ts';
-import { IconButton } from '../../base/ui/Button.tsx';
 import { showItem } from '../example/example-store.ts';
 import { type CardPreview, type ItemPreview, memberAt } from '../example/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
@@ -84,33 +82,6 @@ function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview
       <Step card={one} preview={preview} />
     </Fragment>
   ));
-}
-
-function Pager({
-  box,
-  place,
-  count,
-}: {
-  readonly box: string;
-  readonly place: number;
-  readonly count: number;
-}) {
-  return (
-    <span className={styles['pager']}>
-      <IconButton
-        label="The item before"
-        onPress={() => showItem(box, (place + count - 1) % count)}
-      >
-        <ChevronLeft size={16} aria-hidden />
-      </IconButton>
-      <span role="status">
-        {place + 1} of {count}
-      </span>
-      <IconButton label="The next item" onPress={() => showItem(box, (place + 1) % count)}>
-        <ChevronRight size={16} aria-hidden />
-      </IconButton>
-    </span>
-  );
 }
 
 function LastRows({ card }: { readonly card: Card }) {
@@ -201,7 +172,7 @@ export function EachPanel(props: PanelProps<'each'>) {
         item &&
         `for ${typeof name === 'string' || typeof name === 'number' ? name : `item ${place + 1}`}`
       }
-      action={staying.length > 1 && <Pager box={card.id} place={place} count={staying.length} />}
+
       form={shown}
       preview={
         preview && hasOwnError && [...item.row.values()].some(({ error }) => error)

@@ -2,8 +2,11 @@
 import type { ReactNode } from 'react';
 import { leavesOf } from '../../base/document/form-values.ts';
 import { type Form, type SlotPath, slotsOf } from '../../base/document/forms.ts';
+import { useDrawing } from '../drawing/use-drawing.ts';
 import { type CardPreview, readable } from '../example/preview.ts';
 import { Hint, PreviewBox, PreviewFoot } from '../panel/parts.tsx';
+import { useFilling } from '../slots/FormSlot.tsx';
+import { Pager } from './Pager.tsx';
 import styles from './BlockPanels.module.css';
 
 const SLOT_NAMES: Readonly<Partial<Record<string, string>>> = { url: 'URL', name: 'Named' };
@@ -66,11 +69,22 @@ export function ExampleFoot({
   children,
 }: ExampleFootProps) {
   const isEmpty = emptySlotOf(form) !== undefined;
+  const { card } = useFilling();
+  const box = useDrawing().cardById.get(card)?.box ?? card;
   const isSkipped = preview?.way === 'skipped';
   const heading = preview?.error !== undefined && !isEmpty ? 'It will fail' : title;
   const would = heading.replace(' will ', ' would ').replace(' says ', ' would say ');
   return (
-    <PreviewFoot title={isSkipped ? would : heading} note={note} action={action}>
+    <PreviewFoot
+      title={isSkipped ? would : heading}
+      note={note}
+      action={
+        <>
+          {action}
+          <Pager box={box} />
+        </>
+      }
+    >
       <PreviewBox
         style={{
           maxHeight: `calc(42cqh - ${after ? 100 : 56}px - ${isSkipped ? 24 : 0}px)`,

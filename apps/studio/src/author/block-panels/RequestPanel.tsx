@@ -1,6 +1,12 @@
 /** The panel of *HTTP request*. */
 import { X } from 'lucide-react';
-import { type ClipboardEvent, type FocusEvent, useEffect, useEffectEvent, useState } from 'react';
+import {
+  type ClipboardEvent,
+  type SyntheticEvent,
+  useEffect,
+  useEffectEvent,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { textValue } from '../../base/document/form-values.ts';
@@ -98,9 +104,10 @@ export function RequestPanel(props: PanelProps<'request'>) {
     if (now?.block === 'request') props.edit(change(now));
   }
   // A typed text is whole only when its slot is left. The change joins the typing, so undo keeps no token.
-  function settle({ target }: FocusEvent) {
+  function settle({ target }: SyntheticEvent) {
     const next = withHeldTokens(withWholeUrl(form));
-    if (target.matches('[contenteditable]') && !isSame(next, form)) props.edit(next, 'typed');
+    if (target instanceof Element && target.matches('[contenteditable]') && !isSame(next, form))
+      props.edit(next, 'typed');
   }
   function paste(event: ClipboardEvent) {
     const text = event.clipboardData.getData('text/plain');
@@ -135,7 +142,18 @@ export function RequestPanel(props: PanelProps<'request'>) {
       foot={foot}
       more={pasted === undefined && tokensIn(form).length > 0 && offers}
     >
-      <div className={styles['form']} onPasteCapture={paste} onBlurCapture={settle}>
+      <div
+        className={styles['form']}
+        onPasteCapture={paste}
+        onBlurCapture={settle}
+        onKeyDownCapture={(event) => {
+          // These keys may run or publish the draft. In the search of a field, Enter takes that.
+          const isEnd =
+            event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey));
+          if (isEnd && event.currentTarget.querySelector('[role="combobox"]') === null)
+            settle(event);
+        }}
+      >
         <SecretNotices form={form} onChange={changeLater} />
         {pasted !== undefined && offers}
         {pasted !== undefined && <Differences pasted={pasted} />}

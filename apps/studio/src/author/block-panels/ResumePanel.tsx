@@ -158,7 +158,9 @@ export function ResumePanel(props: PanelProps<'resume'>) {
           label="Name of the run"
           mode="text"
           placeholder={
-            dag?.runName === undefined ? 'The run’s name' : `A field with its ${dag.runName}`
+            dag?.runName === undefined
+              ? 'The run’s name'
+              : `A field with its ${dag.runName.split('.').at(-1)}`
           }
           value={form.name}
           onEdit={(name, how) => edit({ ...form, name }, how)}

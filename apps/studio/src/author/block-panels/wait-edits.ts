@@ -52,8 +52,12 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   };
   const [before, after] = [answersOf(node.wait), answersOf(wait)];
   const leaving = sketch.drawing.lines.filter(({ from }) => from === id);
-  const lost = leaving.filter(
-    ({ output: { when } }) => before.includes(when) && !after.includes(when),
+  // A wait for a time always times out, so with a line for that its plain line would never be taken.
+  const becomesTime = 'answer' in changed && waitKindOf(wait) === 'time';
+  const lost = leaving.filter((line) =>
+    isLate(line)
+      ? becomesTime
+      : before.includes(line.output.when) && !after.includes(line.output.when),
   );
   const commands: Command[] = [
     ...(lost.length === 0 ? [] : removeLineCommands(sketch, new Set(lost.map(({ key }) => key)))),
@@ -61,7 +65,7 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   ];
   for (const { output, to, port } of lost) {
     const at = before.indexOf(output.when);
-    if (at >= after.length || before.includes(after[at])) continue;
+    if (at === -1 || at >= after.length || before.includes(after[at])) continue;
     const moved = connectCommands(
       sketch.after(commands),
       { from: id, output: { when: after[at] } },

@@ -2,8 +2,8 @@
 import type { LucideIcon } from 'lucide-react';
 import { createStore, useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { documentStore } from '../../base/document/document-store.ts';
 import {
   type Chip,
   chipAt,
@@ -11,6 +11,7 @@ import {
   isFieldChip,
   originOf,
 } from '../../base/document/form-values.ts';
+import { faultsOf } from '../drawing/faults.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
@@ -18,6 +19,7 @@ import { usePreview } from '../example/example-store.ts';
 import { chipFor, type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
 import type { Preview } from '../example/preview.ts';
 import { heldToken, tokenStart } from './held-tokens.ts';
+import { isSame } from './slot-text.ts';
 
 export interface AboutChip {
   readonly name: string;
@@ -61,20 +63,14 @@ function fieldsOf(
   const byRoot = new Map(usable.toReversed().map((field) => [rootOf(field.chip), field]));
   const card = sketch.card(id);
 
-  function faultOf(chip: Chip): string | undefined {
-    if ('$token' in chip) return 'It may be a token. Decide at the top of the panel.';
-    if ('$link' in chip && !byId.has(chipId(chip)))
-      return `No wait ${chip.$link} comes after this block.`;
-    if (!isFieldChip(chip) || card === undefined || byRoot.has(rootOf(chip))) return undefined;
-    const { node, isError } = originOf(chip);
-    if (node === undefined) return 'Only a block in a For each has an item.';
-    const source = node === PARTS ? sketch.drawing.start.receiver?.id : node;
-    if (source !== undefined && sketch.drawing.precedence.edgeOfField(source, isError, card.entry))
-      return undefined;
-    const isThere =
-      sketch.card(node) !== undefined || sketch.drawing.ownerOf.get(source ?? '') === START;
-    return isThere ? `${sourceText(chip)} does not come before ${id}.` : `${node} is gone.`;
-  }
+  const faults = faultsOf(sketch, documentStore.getState().saved?.document).filter(
+    (one) => one.card === id,
+  );
+  const faultOf = (chip: Chip): string | undefined =>
+    faults
+      .find((one) => isSame(one.chip, chip))
+      ?.headline.join(' ')
+      .replaceAll('`', '');
 
   return {
     groups,

@@ -1,15 +1,8 @@
 /** Keeps a slot's editable element, its typed text and its stored value in step. */
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { FormValue } from '../../base/document/form-values.ts';
-import { newHost, select, selectionIn, writeSlot } from './slot-dom.ts';
-import {
-  isSame,
-  type SlotMode,
-  type SlotText,
-  type Span,
-  textOfValue,
-  valueOfText,
-} from './slot-text.ts';
+import { newHost, readSlot, select, selectionIn, writeSlot } from './slot-dom.ts';
+import { isSame, type SlotMode, type SlotText, textOfValue, valueOfText } from './slot-text.ts';
 
 interface Typed {
   readonly slot: SlotText;
@@ -20,7 +13,7 @@ interface Typed {
 export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue, mode: SlotMode) {
   const [typed, setTyped] = useState<Typed>();
   const [pool, setPool] = useState<readonly HTMLElement[]>([]);
-  const owed = useRef<Span>(undefined);
+  const owed = useRef<number>(undefined);
   const isComposing = useRef(false);
   const at = typed?.values.findLastIndex((one) => isSame(one, value)) ?? -1;
   if (typed !== undefined && at !== 0)
@@ -29,14 +22,18 @@ export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue
   if (pool.length < slot.chips.length)
     setPool(slot.chips.map((_, index) => pool[index] ?? newHost()));
 
+  // The form may rewrite the start of a text, as when a URL gets its scheme, so a caret counts from the end.
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null || isComposing.current) return;
-    const span =
-      owed.current ?? (document.activeElement === element ? selectionIn(element) : undefined);
+    const caret = document.activeElement === element ? selectionIn(element)?.[1] : undefined;
+    const own = caret === undefined ? undefined : readSlot(element).text.length - caret;
+    const rest = owed.current ?? own;
     const hasChanged = writeSlot(element, slot, pool);
+    const offset = Math.max(0, slot.text.length - (rest ?? 0));
     if (owed.current !== undefined) element.focus();
-    if (span !== undefined && (hasChanged || owed.current !== undefined)) select(element, span);
+    if (rest !== undefined && (hasChanged || owed.current !== undefined))
+      select(element, [offset, offset]);
     owed.current = undefined;
   });
 
@@ -46,8 +43,8 @@ export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue
     /** Shows the text, and with a caret takes the focus. Returns the text's value. */
     show(next: SlotText, caret?: number): FormValue {
       const made = valueOfText(next, mode);
-      owed.current = caret === undefined ? undefined : [caret, caret];
-      setTyped({ slot: next, values: [value, made] });
+      owed.current = caret === undefined ? undefined : next.text.length - caret;
+      setTyped({ slot: next, values: [...(typed?.values ?? [value]), made] });
       return made;
     },
     /** Spells the text as its value does. */
