@@ -9,6 +9,7 @@ import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
+import { idle } from '../drivers/idle.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
@@ -134,13 +135,15 @@ test('two GETs meet in one Put, by keyboard', async ({ api, page, studio }) => {
     await studio.press('n');
     await studio.type(name);
     await studio.press('Enter');
-    await expect(page.locator('.react-flow__node:focus')).toBeVisible();
+    await idle(page);
+    await expect(page.locator('.react-flow__node:focus')).toContainText('which');
     await studio.press('Enter');
     await expect(block.panel.getByRole('textbox').first()).toBeFocused();
     await studio.type(typed);
   }
   for (const path of ['users/{id}', 'weather?in={city}']) {
     await add('http', `get ${service.host}/${path}`);
+    await studio.press('Enter');
     await block.button('Send it').press('Enter');
     await expect(block.preview).not.toContainText('Nothing has been sent.');
     await studio.press('Escape');
@@ -183,13 +186,13 @@ test('a short link answers 302 or 404', async ({ api, page, studio }) => {
   await block.type('Key', 'link:{code}');
   await expect(block.preview).toContainText('Get link:tea → "https://tea.example/a?b=1"');
   await block.add('If');
-  await block.field('get-link').click();
+  await block.field('link').click();
   await block.choose('Condition 1, test', 'is not empty');
   await expect(block.preview).toContainText('It says Yes');
   await expectFine(page, 'the panel of an If');
   await block.add('Respond');
   await block.choose('Status', '302 Found (redirect)');
-  await block.drag('get-link', block.slot('Headers, Location'));
+  await block.drag('link', block.slot('Headers, Location'));
   await expect(block.preview).toContainText('Location: https://tea.example/a?b=1');
   await block.add('Respond');
   await block.choose('Status', '404 Not Found');
@@ -223,7 +226,7 @@ test('a feed posts only the items that it has not seen', async ({ api, page, stu
   await block.add('Get a key');
   await block.type('Key', 'seen:{id}');
   await block.add('If');
-  await block.field('get-seen').click();
+  await block.field('seen').click();
   await block.choose('Condition 1, test', 'is empty');
   await block.add('HTTP request');
   await block.type('URL', `${service.host}/chat`);

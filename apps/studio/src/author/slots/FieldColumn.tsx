@@ -106,11 +106,11 @@ function linkToNewWait(backend: Backend, { id, box }: Card): void {
 }
 
 /** For a source whose fields the example does not have. */
-function Advice({ source }: { readonly source: Card | undefined }) {
+function Advice({ source, name }: { readonly source: Card | undefined; readonly name: string }) {
   if (source?.kind === 'request')
     return (
       <Button variant="link" size="small" onPress={() => selectNode(source.id)}>
-        Get its answer for its fields
+        Its answer has the fields
       </Button>
     );
   const isCode = source?.kind === 'function' || source?.kind === 'dag';
@@ -118,7 +118,7 @@ function Advice({ source }: { readonly source: Card | undefined }) {
     <p className={styles['advice']}>
       {source?.kind === 'get' ? (
         <>
-          The key is not there yet. For a field of it, type <code>{`{${source.id}.name`}</code>.
+          The key is not there yet. For a field of it, type <code>{`{${name}.email`}</code>.
         </>
       ) : (
         `${isCode ? 'A run shows' : 'The example lacks'} its fields.`
@@ -178,7 +178,7 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
           {fields.length - listed.length} more
         </Button>
       )}
-      {isUnknown && <Advice source={drawing.cardById.get(source)} />}
+      {isUnknown && <Advice name={fields[0]?.name ?? ''} source={drawing.cardById.get(source)} />}
       {canLink && (
         <AddButton onPress={() => linkToNewWait(backend, card)}>Link to a new wait</AddButton>
       )}
@@ -240,7 +240,7 @@ export function FieldColumn({ card: id }: { readonly card: string }) {
           'Each block inside has the item’s fields too.'
         ) : (
           <>
-            Drag a field, or type <code>{'{'}</code> in a row.
+            Drag a field, or type <code>{'{'}</code>.
           </>
         )}
       </p>

@@ -19,15 +19,7 @@ import { aimAt, takeClickedFields } from './aim.ts';
 import { useCardFields } from './card-fields.ts';
 import { useFieldDrop } from './field-drag.ts';
 import { type Edit, FormSlot, type How, useFilling } from './FormSlot.tsx';
-import {
-  isEmpty,
-  laidOut,
-  layoutOf,
-  rowNameOf,
-  rowsOf,
-  unusedName,
-  withAdded,
-} from './row-edits.ts';
+import { laidOut, layoutOf, rowNameOf, rowsOf, unusedName, withAdded } from './row-edits.ts';
 import styles from './Rows.module.css';
 
 interface RowsProps {
@@ -195,7 +187,7 @@ export function Rows({ label, at, value, isHeaders = false, onEdit }: RowsProps)
   function rowOf([name, one]: Row, index: number) {
     const own = { at: [...at, name], label: `${label}, ${isList ? index + 1 : name || 'new row'}` };
     const edit: Edit = (next, how) => {
-      const [chip] = name === '' && isEmpty(one) && !isHeaders ? chipsOf(next) : [];
+      const [chip] = name === '' && chipsOf(one).length === 0 && !isHeaders ? chipsOf(next) : [];
       change(rows.with(index, [chip ? unusedName(rows, nameOf(chip)) : name, next]), how);
     };
     const layout = layoutOf(one);
