@@ -194,10 +194,7 @@ function DrawnCard({
         <>
           <p className={styles['loop']} style={{ height: loop }}>
             <LOOKS.each.icon aria-hidden />
-            <b>For each</b>{' '}
-            <span className="ellipsis" title={node.each}>
-              {node.each}
-            </span>
+            <b>For each</b> <span>{node.each}</span>
           </p>
           <div className={styles['held']} style={{ top: loop }} />
         </>

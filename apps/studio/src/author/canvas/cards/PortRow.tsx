@@ -61,7 +61,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   };
   // In a narrow card, the line itself says what comes.
   const all = !isWide && line !== undefined ? [] : portPartsOf(sketch, card, port);
-  const parts = isWide || partsText(all).length <= room + 4 || room >= 8 ? all : [];
+  const parts = isWide || partsText(all).length <= room + 2 ? all : [];
   const isGiven = isOpen && (value !== undefined || !isOptional);
   function edit(event: MouseEvent) {
     if (event.shiftKey || event.ctrlKey || event.metaKey) return;
