@@ -46,7 +46,7 @@ const controlModules = [
 const runModules = [/\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u];
 
 const panelModules = [
-  /\/(?:CanvasTools|InputCard|Library|RenameField|RunHeadline|Saving)\.tsx$/u,
+  /\/(?:CanvasTools|Library|RenameField|RunHeadline|Saving)\.tsx$/u,
   /\/flow-problems\.ts$/u,
 ];
 

@@ -109,7 +109,9 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
       await studio.tabTo('example-composition');
       await studio.press('Enter');
       await studio.expectNodes('increment', 'square');
-      await studio.tabTo('start');
+      await studio.tabTo('node-increment');
+      await studio.press('ArrowLeft');
+      await studio.expectKeyboardAt('start');
       await studio.press('Enter');
       await studio.expectKeyboardAt('argument-increment-x');
       await studio.press('ControlOrMeta+a', '6', 'Escape');
@@ -117,8 +119,8 @@ spaceTest('the studio works with the keyboard alone', async ({ api, studio, uniq
       await studio.press('Enter');
       await studio.expectSucceeded('increment', 'square');
 
-      await studio.tabTo('node-increment');
-      await studio.press('ArrowRight');
+      await studio.tabTo('start');
+      await studio.press('ArrowRight', 'ArrowRight');
       await studio.expectKeyboardAt('node-square');
       await studio.press('ArrowLeft');
       await studio.expectKeyboardAt('node-increment');

@@ -141,7 +141,7 @@ test('a function’s settings apply at once, by keyboard, and each field is one 
   await page.setViewportSize({ width: 390, height: 740 });
   await studio.selectNode('sum');
   await expect(page.getByTestId('it-ran')).toContainText('2 of 2 items done');
-  await expect(page.getByTestId('node-sum')).toBeInViewport();
+  await expect(page.getByTestId('node-sum')).toBeInViewport({ ratio: 0.7 });
   await expectLegible(page, 'the panel on a phone');
   await expectAccessibleInBothThemes(page, 'the panel on a phone');
 });

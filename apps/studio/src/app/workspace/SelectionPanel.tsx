@@ -3,6 +3,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'reac
 import { BlockPanel } from '../../author/block-panels/BlockPanel.tsx';
 import { focusNode } from '../../author/canvas/focus-node.ts';
 import { stopInteraction, useInteraction } from '../../author/canvas/interaction-store.ts';
+import { useStripView } from '../../author/canvas/use-strip-view.ts';
 import { settleNames } from '../../author/drawing/actions.ts';
 import { useSketch } from '../../author/drawing/use-drawing.ts';
 import { BlockSource } from '../../author/panel/BlockSource.tsx';
@@ -24,11 +25,18 @@ import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { ItRan } from '../../inspect/inspector/ItRan.tsx';
+import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
 import panel from '../../author/panel/Panel.module.css';
 import styles from './Workspace.module.css';
 
 function RunAloneKey() {
   useCommandKeys({ 'run-alone': () => openWorkbench('run') });
+  return null;
+}
+
+/** On a phone the panel leaves only a strip of the canvas. */
+function Strip({ id }: { readonly id: string }) {
+  useStripView(id);
   return null;
 }
 
@@ -131,6 +139,7 @@ function leave({ key, target, currentTarget, defaultPrevented, nativeEvent }: Ke
 export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
   const backend = useBackend();
   const card = useSketch().card(id);
+  const isPhone = useWindowWidth() < PHONE_WIDTH;
   // A new block is named after its form once the panel has left it.
   useEffect(() => () => void setTimeout(() => settleNames(backend)), [backend, id]);
   return (
@@ -144,7 +153,7 @@ export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
       >
         {card === undefined ? <StartPanel /> : <CardPanel key={id} card={card} />}
       </section>
-      <Grip {...size} />
+      {isPhone ? <Strip key={id} id={id} /> : <Grip {...size} />}
     </>
   );
 }

@@ -7,13 +7,12 @@ import { useDrawing } from '../../author/drawing/use-drawing.ts';
 import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { browserStorage } from '../../base/storage/safe-storage.ts';
-import { useWindowWidth } from './use-window-width.ts';
+import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
 
 const STORAGE_KEY = 'stormglass.library';
 
 /** From this window width the library starts open. All widths are in CSS pixels. */
 const ROOMY_WIDTH = 1_200;
-const PHONE_WIDTH = 700;
 const BESIDE_WORKBENCH_MIN = 1_000;
 /** The library, and the margins of the cards. */
 const TAKEN_WIDTH = 240;

@@ -249,6 +249,46 @@ function NextRun({ saved: { enabled, nextRunAt } }: { readonly saved: TriggerDet
   );
 }
 
+const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
+
+const dayChoices = [
+  { id: '*', label: 'Every day' },
+  { id: '1-5', label: 'Weekdays' },
+  ...DAY_NAMES.map((name, at) => ({ id: `${(at + 1) % 7}`, label: `${name}s` })),
+];
+
+/** The usual cron expressions, for those who do not write them by heart. */
+function DaysAndTime({ form, change }: FieldsProps) {
+  const mayChange = useMayChange();
+  const [, minute = '', hour = '', days] =
+    /^([0-5]?\d) ([01]?\d|2[0-3]) \* \* (\*|1-5|[0-6])$/u.exec(form.cron.trim()) ?? [];
+  if (days === undefined) return null;
+  return (
+    <Row title="Days, time">
+      <div className={styles['days']}>
+        <Select
+          label="Days"
+          isLabelHidden
+          isDisabled={!mayChange}
+          choices={dayChoices}
+          value={days}
+          onChange={(chosen) => change({ cron: `${minute} ${hour} * * ${chosen}` })}
+        />
+        <input
+          type="time"
+          aria-label="Time of day"
+          disabled={!mayChange}
+          value={`${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`}
+          onChange={({ target }) => {
+            const [hours, minutes] = target.value.split(':').map(Number);
+            if (minutes !== undefined) change({ cron: `${minutes} ${hours} * * ${days}` });
+          }}
+        />
+      </div>
+    </Row>
+  );
+}
+
 export function ScheduleFields(props: FieldsProps) {
   const { form, saved, change } = props;
   return (
@@ -266,6 +306,7 @@ export function ScheduleFields(props: FieldsProps) {
       {form.timing === 'cron' && (
         <>
           <TextRow {...props} name="cron" label="Cron" hint="Minute, hour, day, month, weekday." />
+          <DaysAndTime {...props} />
           <TextRow {...props} name="timezone" label="Time zone" placeholder="UTC" />
         </>
       )}

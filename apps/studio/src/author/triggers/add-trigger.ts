@@ -47,8 +47,7 @@ export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<v
   );
   // An endpoint is called after its path, and a new DAG has no name of its own yet.
   const isNew = documentStore.getState().saved === undefined;
-  const stem =
-    kind === 'http' ? unusedName(isNew ? 'orders' : dag, [...taken, ...paths]) : undefined;
+  const stem = kind === 'http' ? unusedName(isNew ? 'orders' : dag, paths) : undefined;
   const fresh = newForm(
     kind,
     isNew ? undefined : { kind: 'dag', name: dag },
@@ -58,7 +57,7 @@ export async function addTrigger(backend: Backend, kind: TriggerKind): Promise<v
   const form = {
     ...fresh,
     target: { kind: 'dag', name: dag },
-    ...(stem !== undefined && { name: stem, path: `/${stem}` }),
+    ...(stem !== undefined && { name: unusedName(stem, taken), path: `/${stem}` }),
   } as const;
   const body = bodyOf(form, true);
   const { hasBlocks } = getSketch(backend).drawing;

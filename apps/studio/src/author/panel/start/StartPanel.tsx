@@ -231,7 +231,9 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
         <Fold
           row="more"
           title="More"
-          summary={isEndpoint ? '202 at once, CORS, rollbacks, ports' : 'Level, arguments, edition'}
+          summary={
+            isEndpoint ? '202 at once, CORS, rollbacks, ports, delete' : 'Arguments, level, delete'
+          }
         >
           <div className={styles['trigger']} onBlur={endTyping}>
             {isEndpoint && <CallerFields {...fields} />}
