@@ -3,6 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import type { Chip } from '../document/form-values.ts';
 import { valueWithin } from '../text/short-value.ts';
 import type { Look } from './looks.ts';
+import { countText } from '../text/format-amount.ts';
 
 /** A value that another node or the caller gives. */
 export interface FieldChip {
@@ -48,6 +49,8 @@ export function namesInBraces(names: readonly string[]): string {
 export function valueText(value: unknown, isInText = false): string {
   if (typeof value === 'object' && value !== null && !Array.isArray(value))
     return namesInBraces(Object.keys(value));
+  if (Array.isArray(value) && value.some((one) => typeof one === 'object'))
+    return countText(value.length, 'item');
   const text = valueWithin(JSON.stringify(value) ?? '', VALUE_LENGTH_MAX + (isInText ? 2 : 0));
   return isInText && typeof value === 'string' && value !== '' ? text.slice(1, -1) : text;
 }

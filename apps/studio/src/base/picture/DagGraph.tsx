@@ -123,6 +123,7 @@ export function DagGraph(props: DagGraphProps) {
     [dag, calls],
   );
   const { shown, indexes } = useMemo(() => foldedDagOf(dag), [dag]);
+  const isStacked = shown !== dag;
   const drawing = useDrawing(shown, rowsHeight, box.width < NARROW, sentences);
   const [side, top, bottom] = [box.width < NARROW ? 12 : 24, floor?.inset ?? 20, 20];
   const room = useMemo(
@@ -132,8 +133,8 @@ export function DagGraph(props: DagGraphProps) {
   const column = useMemo(() => {
     if (!mayStack || drawing === undefined || room.width <= 0) return undefined;
     const hasRoom = hasRows(arrange(drawing, { width: room.width, height: Infinity }).form);
-    return hasRoom ? undefined : columnOf(drawing, room.width);
-  }, [mayStack, drawing, room.width]);
+    return hasRoom && !isStacked ? undefined : columnOf(drawing, room.width);
+  }, [mayStack, isStacked, drawing, room.width]);
   const askFor = floor?.askFor;
   useLayoutEffect(() => {
     if (drawing !== undefined && room.width > 0)
@@ -144,8 +145,8 @@ export function DagGraph(props: DagGraphProps) {
     const arrangement = arrange(drawing, room, isPresenting ? 1.6 : room.width > WIDE ? 1.2 : 1);
     const fits = ({ width, height }: Box) => width <= room.width && height <= room.height;
     if (column !== undefined && (fits(column) || !fits(arrangement))) return column;
-    return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges) };
-  }, [drawing, column, room, isPresenting]);
+    return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges, isStacked) };
+  }, [drawing, column, room, isPresenting, isStacked]);
   const byId = useMemo(() => new Map(dag.nodes.map((node) => [node.id, node])), [dag]);
   useBusy(drawing === undefined);
   const isPressable = onPress !== undefined;

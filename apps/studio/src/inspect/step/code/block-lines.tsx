@@ -86,7 +86,7 @@ export function blockLinesOf(
     if (record.kind === 'fetch.finished') return { text: answerText(record) };
     if (record.kind === 'function.finished' && record.status === 'succeeded') {
       const kind = sentenceOf(node, program)?.kind;
-      if (kind === 'receive' || kind === 'respond') return { text: 'done' };
+      if (['receive', 'respond', 'each', 'row'].includes(kind ?? '')) return { text: 'done' };
       if (kind === 'if') return { text: record.result?.includes('true') === true ? 'Yes' : 'No' };
       if (kind === 'wait') return { text: record.timedOut === true ? 'timed out' : 'answered' };
       const started = lastOf(node.id, 'function.started');
