@@ -29,7 +29,7 @@ export async function drawTickets(studio: StudioDriver): Promise<void> {
   await link('holdSeat-result', 'port-pay-held', 2);
   await link('pay-result', 'port-mail-payment', 3);
 
-  await at('port-name-holdSeat-seat').click();
+  await at('port-name-holdSeat-seat').getByText('seat').click();
   await panel.getByLabel('Run for each item of a list').check();
   await studio.selectNode('pay');
   await studio.press('r');
@@ -40,13 +40,14 @@ export async function drawTickets(studio: StudioDriver): Promise<void> {
   await panel.getByRole('radio', { name: 'Always' }).click();
   await panel.getByLabel('It carries').fill('result.seats');
   await link('basket-seats', 'port-holdSeat-seat', 4);
-  await panel.getByRole('button', { name: 'Outcome', exact: true }).click();
+  await studio.selectNode('basket');
+  await studio.press('+');
   await panel.getByLabel('Condition').fill('result.total > 500');
   await studio.press('Enter', 'n');
   await at('quick-add-block-wait').click();
   await studio.expectLinks(5);
   await link('approve-Yes', 'node-pay', 6);
-  await expect(at('marks')).toContainText('pay and mail do not run when total ≤ 500.');
+  await expect(at('example-headline')).toContainText('pay and mail do not run when total ≤ 500.');
   await page.getByRole('button', { name: 'Run it then too' }).click();
   await expect(at('output-basket-otherwise')).toHaveAttribute('data-state', 'connected');
 }

@@ -166,7 +166,7 @@ export function restackCommands(
 const overlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-/** `wanted`, or the first place to its right at which a function covers no card. */
+/** `wanted`, or the first place below it at which a function covers no card. */
 export function clearPlace(scene: Scene, wanted: NodePlace): NodePlace {
   const cards = outerCards(scene).filter(({ card }) => card !== undefined);
   const covered = (place: NodePlace) =>
@@ -175,7 +175,7 @@ export function clearPlace(scene: Scene, wanted: NodePlace): NodePlace {
     );
   let place = onGrid(wanted);
   for (let other = covered(place); other !== undefined; other = covered(place))
-    place = onGrid({ x: other.x + other.width + COLUMN - NODE_WIDTH, y: other.y });
+    place = onGrid({ x: place.x, y: other.y + other.height + MEASURES.foot + gapBelow(undefined) });
   return place;
 }
 
@@ -250,7 +250,8 @@ export function roomCommands(
   if (added.box !== undefined) return withFrames(after, new Map(), members);
   if (!after.isStacked) {
     const isFree = source === undefined || source.id === START;
-    const place = pointed ?? (isFree ? nextPlace(before) : clearPlace(before, source));
+    const beside = isFree ? nextPlace(before) : { x: source.x + COLUMN, y: source.y };
+    const place = pointed ?? (target === undefined ? clearPlace(before, beside) : beside);
     const places =
       source && target ? roomInRow(before, id, source, target, place) : new Map([[id, place]]);
     return [moveCommand(after, places)];

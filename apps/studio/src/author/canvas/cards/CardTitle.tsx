@@ -87,11 +87,17 @@ export function CardTitle({
   const keepsFoot = hasRun && !(cramped && isWide);
   const grows = kind !== 'each' && (cramped || (far && !hasRows));
   const room = grows ? height - loop - (keepsFoot ? foot : 0) - (hasPills(face) ? 8 : 0) : title;
-  const lines = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
+  const roomy = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
   const free = width - indent - 12 - (isNamed || !isWide ? 0 : print * emsOf(aside));
   const count = (some: readonly Part[]) => linesOf(some, free, size, print);
-  const isWhole = !far && (print <= PRINT_MIN || count(said.parts) <= lines);
+  // Zoomed out a little, the larger type may need a further line, and all lines then stand closer.
+  const lines = print > PRINT_MIN && (room - 2) / (roomy + 1) >= 1.2 * size ? roomy + 1 : roomy;
+  const isWhole = !far && (print <= PRINT_MIN || count(said.parts) <= roomy);
   const parts = cramped ? said.brief : isWhole ? said.parts : fitting(said, lines, count);
+  const isClose = lines > roomy && count(parts) > roomy;
+  const clamp = isClose
+    ? { WebkitLineClamp: lines, lineHeight: `${(room - 2) / lines}px` }
+    : { WebkitLineClamp: roomy };
   return (
     <div className={styles['title']} style={{ height: room }}>
       <span data-port="">
@@ -100,11 +106,7 @@ export function CardTitle({
       {isRenaming ? (
         <NodeName node={id} />
       ) : (
-        <span
-          className={styles['says']}
-          style={{ WebkitLineClamp: lines }}
-          title={isNamed ? id : partsText(said.parts)}
-        >
+        <span className={styles['says']} style={clamp} title={isNamed ? id : partsText(said.parts)}>
           {isNamed ? (
             <span data-name onDoubleClick={() => interact({ kind: 'renaming', node: id })}>
               <b>{withBreaks(id)}</b>

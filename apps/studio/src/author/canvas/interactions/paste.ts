@@ -19,6 +19,9 @@ import { placeNodes } from '../layout/tidy.ts';
 import { type Destination, showNote } from '../interaction-store.ts';
 import { insertPart, nodesText } from './use-clipboard.ts';
 import { isCurl } from '../../library/pasted-text.ts';
+import { getSketch } from '../../drawing/use-drawing.ts';
+import { selectionStore } from '../../../base/document/selection-store.ts';
+import { shapeOf } from '../../../base/document/form-values.ts';
 
 export interface PasteRefusal {
   readonly headline: string;
@@ -57,14 +60,18 @@ async function takeFunction(
   return undefined;
 }
 
+/** It fills the selected request if that has no URL yet, and otherwise a new one. */
 export async function pasteCommand(
   backend: Backend,
   curl: string,
   to: Destination = {},
 ): Promise<undefined> {
+  const card = getSketch(backend).card(selectionStore.getState().selectedNode);
+  const isBlank = card?.form?.block === 'request' && shapeOf(card.form.url).kind === 'empty';
+  const isMeant = isBlank && (to.link ?? to.line ?? to.box ?? to.place) === undefined;
   const [{ pasteCurl }, id] = await Promise.all([
     import('../../block-panels/paste-curl.ts'),
-    addAt(backend, { block: 'request' }, to),
+    isMeant ? card.id : addAt(backend, { block: 'request' }, to),
   ]);
   if (id !== undefined) await pasteCurl(backend, id, curl);
 }

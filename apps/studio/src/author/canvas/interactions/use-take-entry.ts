@@ -10,6 +10,8 @@ import type { Addition } from '../destination.ts';
 import { focusNode } from '../focus-node.ts';
 import { type Destination, interact, stopInteraction } from '../interaction-store.ts';
 import { useReveal } from '../viewport.ts';
+import { getFaults, leadTo } from '../../drawing/use-faults.ts';
+import { isTyping } from '../../../base/ui/commands.ts';
 
 /** An entry that still needs its name is placed as any function is. */
 export function additionOf({ block, dag, function: name = '' }: LibraryEntry): Addition {
@@ -31,13 +33,14 @@ export function useTakeEntry(): (entry: LibraryEntry, to: Destination, anchor: N
     if (curl !== undefined) return (await import('./paste.ts')).pasteCommand(backend, curl, to);
     const id = await addAt(backend, additionOf(entry), to);
     if (id === undefined) return;
+    const empty = getFaults(backend).find(({ card, kind }) => card === id && kind === 'empty');
+    if (empty !== undefined) leadTo(empty);
     if (isNew === true) openWorkbench();
     // The focus is asked for a frame later, or the code that was open before would take it.
     await new Promise(requestAnimationFrame);
     if (isNew === true) return openWorkbench('focus');
     reveal(id);
-    if (document.activeElement?.closest('input, textarea, [contenteditable]') === null)
-      focusNode(id);
+    if (empty === undefined && !isTyping(document.activeElement)) focusNode(id);
   }
 
   return (entry, to, anchor) => {

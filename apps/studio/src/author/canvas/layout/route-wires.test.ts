@@ -46,6 +46,17 @@ test('the edges of two outputs take different lanes', () => {
   expect(new Set(lanes).size).toBe(2);
 });
 
+test('two lines that swap their rows cross, and share no stretch', () => {
+  const [down, up] = [
+    { ...wire(a, b, 'down'), end: wire(a, b, '', 1).end },
+    { ...wire(a, b, 'up', 1), end: wire(a, b).end },
+  ];
+  const uprights = [...routesOf(down, up).values()].map((route) =>
+    stretchesOf(route).flatMap(({ from, to }) => (from.y === to.y ? [] : from.x)),
+  );
+  expect(uprights[0]?.filter((x) => uprights[1]?.includes(x))).toEqual([]);
+});
+
 test('a port that another node covers still gets its edge', () => {
   const covered = routeWires({ boxes: [...boxes, box(400, 8)], wires: [wire(a, c)] });
   expect(covered[0]?.[1].at(-1)).toEqual(wire(a, c).end);

@@ -33,11 +33,13 @@ const LANES = { x: [24, 32, 40, 48], y: [16, 24, 32, 40] };
 const CLEARANCE = { x: 12, y: 7 };
 /** A level stretch this close to a node's side would seem to come from a port there. */
 const PORT_REACH = 44;
-/** The least length of a route's first and last stretch. */
-const STUB = { first: 8, last: 14 };
+/** One this close to its top or its bottom would seem a part of it. */
+const BORDER_REACH = 15;
+/** The least length of a route's first and last stretch, and how far pills may reach below a start. */
+const STUB = { first: 8, last: 14, out: 24 };
 
 /** The costs of a pixel. A node can be crossed at a price, since it may cover a port. */
-const COST = { free: 1, besidePort: 4, shared: 6, covered: 400 };
+const COST = { free: 1, besidePort: 4, shared: 10, covered: 400 };
 /** In pixels of a free lane. */
 const BEND_COST = 48;
 /** Above 1 the search is much faster, and a route slightly longer. */
@@ -101,13 +103,13 @@ class Lanes {
       ...ends.flatMap(({ y, heading }) => (heading === 'right' ? y : [])),
     ]);
     this.#ground = new Uint8Array(this.#xs.length * this.#ys.length);
-    for (const box of boxes) this.#mark(box, PORT_REACH, BESIDE_PORT);
-    for (const box of boxes) this.#mark(box, CLEARANCE.x, COVERED);
+    for (const box of boxes) this.#mark(box, { x: PORT_REACH, y: BORDER_REACH }, BESIDE_PORT);
+    for (const box of boxes) this.#mark(box, CLEARANCE, COVERED);
   }
 
-  #mark({ x, y, width, height }: Rect, reach: number, ground: number): void {
-    const columns = lanesBetween(this.#xs, x - reach, x + width + reach);
-    for (const row of lanesBetween(this.#ys, y - CLEARANCE.y, y + height + CLEARANCE.y))
+  #mark({ x, y, width, height }: Rect, reach: NodePlace, ground: number): void {
+    const columns = lanesBetween(this.#xs, x - reach.x, x + width + reach.x);
+    for (const row of lanesBetween(this.#ys, y - reach.y, y + height + reach.y))
       for (const column of columns) this.#ground[this.#cell({ column, row })] = ground;
   }
 
@@ -163,10 +165,15 @@ class Lanes {
   #search(wire: Wire): Step | undefined {
     const { start, end, leaves, arrives } = wire;
     const [xs, ys] = [this.#xs, this.#ys];
+    // A wire that begins among its card's pills first goes past those.
+    const column = xs.indexOf(start.x);
+    const isOut = (y: number, row: number) =>
+      y >= start.y + STUB.first &&
+      (y > start.y + STUB.out || this.#ground[this.#cell({ column, row })] !== COVERED);
     const first =
       leaves === 'right'
         ? { column: xs.findIndex((x) => x >= start.x + STUB.first), row: ys.indexOf(start.y) }
-        : { column: xs.indexOf(start.x), row: ys.findIndex((y) => y >= start.y + STUB.first) };
+        : { column, row: ys.findIndex(isOut) };
     const goal = this.#cell(
       arrives === 'right'
         ? { column: xs.findLastIndex((x) => x <= end.x - STUB.last), row: ys.indexOf(end.y) }
@@ -194,8 +201,11 @@ class Lanes {
     const corners: NodePlace[] = [];
     let heading = TURNS[wire.arrives];
     for (let step: Step | undefined = last; step !== undefined; step = step.before) {
-      const track = this.#track(step);
-      this.#users.set(track, [...(this.#users.get(track) ?? []), wire]);
+      // A stretch has both its ends, or a wire could come up the lane that another goes down.
+      for (const { column, row } of [step, step.before ?? step]) {
+        const track = this.#track({ column, row, heading: step.heading });
+        this.#users.set(track, [...(this.#users.get(track) ?? []), wire]);
+      }
       if (step.heading !== heading) corners.unshift(this.#placeOf(step));
       ({ heading } = step);
     }

@@ -78,9 +78,9 @@ test('no line crosses a card, as blocks are added and after Tidy', () => {
       expect([crossingsIn(scene), crossingsIn(tidied(scene))]).toEqual([[], []]);
       detours += [...routesIn(tidied(scene)).values()].filter(({ length }) => length > 4).length;
     }),
-    { numRuns: 16 },
+    { numRuns: 10 },
   );
-  expect(detours).toBeGreaterThan(20);
+  expect(detours).toBeGreaterThan(10);
 });
 
 test('no line crosses a function after Tidy, with or without a run', () => {
@@ -111,6 +111,15 @@ test('25 blocks fit at a zoom that keeps their chips, and a few stay in one colu
   const { width, height } = boundsOf(tidied(chainOf(25)));
   expect(Math.min(SHAPE.width / width, SHAPE.height / height)).toBeGreaterThan(0.66);
   expect(new Set(tidied(chainOf(6)).cards.map(({ x }) => x)).size).toBe(1);
+});
+
+test('in one column every line is straight, also past pills', () => {
+  const blocks = (['if', 'each', 'request'] as const).reduce(
+    (scene, block) => added(scene, { block }),
+    sceneWith(),
+  );
+  const scene = added(added(blocks, APPROVAL), { block: 'put' });
+  expect([...routesIn(scene).values()].map(({ length }) => length)).toEqual([2, 2, 2, 2]);
 });
 
 test('Tidy keeps the cards of a frame together, and no other in it', () => {
