@@ -148,8 +148,9 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await press(page, 'Connect Yes…');
     await at('port-yes-order').click();
     await drag('output-approve-Yes', 'node-no');
-    await expectWhen('no', 'Runs when approve says No');
     await expect(at('mark')).toContainText('order lacks a value on one path');
+    await studio.press('Escape');
+    await expectWhen('no', 'Runs when approve says No');
     for (const _ of ['lacks a value', 'runs after No']) {
       await at('marks').getByRole('button').click();
       await press(page, 'That is intended');
