@@ -145,3 +145,42 @@ test('a function’s settings apply at once, by keyboard, and each field is one 
   await expectLegible(page, 'the panel on a phone');
   await expectAccessibleInBothThemes(page, 'the panel on a phone');
 });
+
+test('the frame renames a node, chooses “and”, and asks how long a loop repeats', async ({
+  api,
+  page,
+  studio,
+  unique,
+}) => {
+  const name = unique('joined');
+  const { panel } = studio;
+  await api.putFunction(name, 'export default (n = 0) => n + 1');
+  await api.putDag(name, {
+    nodes: ['a', 'b', 'c'].map((id) => ({ id, function: name })),
+    edges: [
+      { from: 'a', to: 'c', when: 'result > 5' },
+      { from: 'b', to: 'c' },
+    ],
+  });
+  await studio.openDag(name);
+  await studio.selectNode('c');
+  await expect(panel.getByRole('radio', { name: /^or/u })).toBeChecked();
+  await panel.getByRole('radio', { name: /^and/u }).click();
+  await panel.getByTitle('Rename c').click();
+  await studio.type('both\n');
+  await studio.expectNodes('a', 'b', 'both');
+
+  await studio.drag(page.getByTestId('port-a-result'), page.getByTestId('port-a-n'));
+  await press(page, /^Repeat/u);
+  await panel.getByLabel('Repeat a while').fill('result < 6');
+  await studio.press('Enter');
+  await expect(panel.getByTestId('fold-more')).toContainText('Repeats while result < 6');
+  await studio.run();
+  await studio.expectSucceeded('both');
+  await studio.save();
+  await studio.expectSaved();
+  expect(await unwrap(getDag(api.client, name))).toMatchObject({
+    nodes: [{ repeat: { while: 'result < 6', into: 'n' } }, {}, { id: 'both' }],
+    edges: [{ required: true }, { required: true }],
+  });
+});

@@ -158,8 +158,8 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
         <span className={styles['marks']}>
           {reads
             .toSorted((a, b) => a.outcome.localeCompare(b.outcome))
-            .map(({ seq, outcome }) => (
-              <Mark key={seq} kind={outcome} />
+            .map((read) => (
+              <Mark key={read.seq} kind={read.outcome} />
             ))}
         </span>
       )}

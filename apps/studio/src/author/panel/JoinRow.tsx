@@ -5,6 +5,7 @@ import { performGesture } from '../../base/document/document-store.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { joinOf } from '../drawing/join.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
+import { useFaults } from '../drawing/use-faults.ts';
 import { PanelNotice, Segments } from './parts.tsx';
 import { focusIn, useAskedRow } from './use-asked-row.ts';
 
@@ -12,6 +13,8 @@ export function JoinRow({ card }: { readonly card: Card }) {
   const sketch = useSketch();
   const box = useRef<HTMLDivElement>(null);
   useAskedRow('join', () => focusIn(box));
+  // In a DAG of an earlier release nothing is amber, and it runs as with `or`.
+  const isOpen = useFaults().some((one) => one.card === card.id && one.kind === 'join');
   const join = joinOf(sketch, card);
   if (join === undefined) return null;
   const { chosen, sources } = join;
@@ -24,13 +27,13 @@ export function JoinRow({ card }: { readonly card: Card }) {
     <Segments
       label="Runs after"
       choices={choices}
-      value={chosen}
+      value={isOpen ? undefined : (chosen ?? 'or')}
       onChange={(word) => performGesture(`Choose “${word}” at ${card.id}`, ...join[word])}
     />
   );
   return (
     <div ref={box} data-testid="join">
-      <PanelNotice asks={chosen === undefined} actions={actions}>
+      <PanelNotice asks={isOpen} actions={actions}>
         <b>It comes after {namesText(names)}.</b> One of these lines can also arrive alone.
       </PanelNotice>
     </div>

@@ -60,7 +60,7 @@ export function useStartExample(route: Route | undefined) {
     ],
     setText: (field: string, text: string) =>
       editExample(dag.name, new Map(form.texts).set(field, text)),
-    setRequest(change: Partial<ExampleRequest>) {
+    setRequest: (change: Partial<ExampleRequest>) => {
       if (id === undefined) return;
       const text = JSON.stringify(fittedTo({ ...request, ...change }, route));
       editExample(dag.name, new Map(form.texts).set(id, text));

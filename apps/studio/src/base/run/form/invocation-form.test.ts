@@ -155,7 +155,7 @@ test('a request goes to the node of its query and headers too, and its fields to
     { id: 'tax', function: 'tax' },
   ];
   const optional = [...FORM_PORTS];
-  const fields = argumentFieldsOf(
+  const own = argumentFieldsOf(
     { nodes, edges: [] },
     new Map([
       ['requestFields', { parameters: ['request'], optional: [] }],
@@ -164,9 +164,9 @@ test('a request goes to the node of its query and headers too, and its fields to
       ['tax', { parameters: ['total'], optional: [] }],
     ]),
   );
-  expect(fields.map(({ id }) => id)).toEqual(['request-request', 'tax-total']);
+  expect(own.map(({ id }) => id)).toEqual(['request-request', 'tax-total']);
   const request = { body: { total: 7 }, query: { total: '9' } };
-  expect(argumentsOf(fields, new Map([['request-request', JSON.stringify(request)]]))).toEqual({
+  expect(argumentsOf(own, new Map([['request-request', JSON.stringify(request)]]))).toEqual({
     ok: true,
     arguments: { request: { request }, parts: { request }, tax: { total: 7 } },
   });
