@@ -4,15 +4,9 @@ import { fieldId, type Texts } from '../../base/document/run-form-store.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { blockOf } from '../../base/document/block-functions.ts';
 
-export const receiverIn = (nodes: readonly DagNode[]): DagNode | undefined =>
-  nodes.find((node) => blockOf(node) === 'receive');
-
 /** The example's body as JSON text. `undefined` for any other node, and without an example. */
 export function exampleOf(node: DagNode | undefined, texts: Texts | undefined): string | undefined {
   if (node === undefined || blockOf(node) !== 'receive') return undefined;
   const parsed = parseJsonText(texts?.get(fieldId(node.id, 'request')) ?? '');
   return parsed.ok && isRecord(parsed.value) ? JSON.stringify(parsed.value['body']) : undefined;
 }
-
-export const withExample = (texts: Texts, node: string, body: unknown): Texts =>
-  new Map(texts).set(fieldId(node, 'request'), JSON.stringify({ body }));

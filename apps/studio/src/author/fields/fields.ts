@@ -1,7 +1,6 @@
 /** The fields of a node's result, as far as they are known. Pure. */
 import type { ConditionSubject, DagEdge, DagNode } from '@stormglass/core';
 import { isRecord } from '../../base/document/stored-document.ts';
-import { countText } from '../../base/text/format-amount.ts';
 import { passesQuestion } from '../../base/text/wait-outcomes.ts';
 
 export type KnownSubject = ConditionSubject & { readonly isTimedOut?: boolean };
@@ -33,11 +32,6 @@ export const listsIn = (result: unknown): string[] =>
   [{ path: 'result', value: result }, ...fieldsIn(result)]
     .filter(({ value }) => Array.isArray(value))
     .map(({ path }) => path);
-
-export function fieldValueText(value: unknown): string {
-  if (Array.isArray(value)) return countText(value.length, 'item');
-  return isRecord(value) ? countText(Object.keys(value).length, 'field') : JSON.stringify(value);
-}
 
 /** A result without values that has the fields which the node declares, or which its edges name. */
 export function namedFieldsOf(node: DagNode | undefined, edges: readonly DagEdge[]): KnownSubject {

@@ -57,7 +57,7 @@ function useResultText(): (run: RunState, node: NodeId) => string | undefined {
 }
 
 /** The node's mock, or else its last result, in the shown run or alone. `undefined` also if that is cut. */
-export function useKnownResult(node: NodeId | undefined): KnownResult | undefined {
+function useKnownResult(node: NodeId | undefined): KnownResult | undefined {
   const textOf = useResultText();
   const text = useRun((run) => (node === undefined ? undefined : textOf(run, node)));
   return useMemo(() => parsedResult(text), [text]);
@@ -86,12 +86,4 @@ export function useKnownSubjects(node: NodeId): readonly KnownSubject[] {
     ...past.flatMap(({ subject }) => (typeof subject === 'string' ? [] : subject)),
     namedFieldsOf(nodeIn(document, node), document.edges),
   ];
-}
-
-/** {@link useKnownResult}, or else the result in a recent run. */
-export function useAnyResult(node: NodeId): unknown {
-  const [first] = useKnownSubjects(node)
-    .slice(0, -1)
-    .filter((subject) => 'result' in subject);
-  return first?.result;
 }

@@ -12,10 +12,9 @@ interface SentenceWordsProps {
   readonly sentence: Sentence;
   /** The node whose `or` and `and` can be pressed. Absent for a sentence that is only shown. */
   readonly node?: NodeId;
-  readonly isInTabOrder?: boolean;
 }
 
-export function SentenceWords({ sentence, node, isInTabOrder = true }: SentenceWordsProps) {
+function SentenceWords({ sentence, node }: SentenceWordsProps) {
   return sentence.parts.map(({ text, isStrong, swap }, at) => {
     if (swap === undefined || node === undefined)
       return isStrong === true ? <b key={at}>{text}</b> : text;
@@ -24,15 +23,10 @@ export function SentenceWords({ sentence, node, isInTabOrder = true }: SentenceW
       <button
         key={at}
         type="button"
-        tabIndex={isInTabOrder ? 0 : -1}
-        className={`nodrag ${styles['joint'] ?? ''}`}
+        className={styles['joint']}
         title={label}
         aria-label={label}
-        onClick={(event) => {
-          // The canvas would select the node.
-          event.stopPropagation();
-          performGesture(`${label} at ${node}`, ...swap);
-        }}
+        onClick={() => performGesture(`${label} at ${node}`, ...swap)}
       >
         {text}
       </button>

@@ -29,7 +29,7 @@ export function outputOfId(id: string): Output {
 }
 
 /** The output in a few words, as in `total > 500 → items`. */
-export const outputText = ({ when, value }: Output): string =>
+const outputText = ({ when, value }: Output): string =>
   shortExpression([when, value].filter((part) => part !== undefined).join(' → ')) || 'result';
 
 const isCondition = (output: Output): boolean => outputKindOf(output) === 'when';
@@ -131,10 +131,6 @@ const whensOf = (document: WithOutputs, node: NodeId): readonly string[] =>
 
 export const outputLabel = (document: WithOutputs, node: NodeId, output: Output): string =>
   labelAmong(nodeIn(document, node), output, whensOf(document, node));
-
-/** The output that a link leaves if the user has named only the node. */
-export const firstOutputOf = (document: WithOutputs, node: NodeId): Output =>
-  outputsOf(document, node)[0] ?? {};
 
 /**
  * The edges as the server must get them. It knows only the conditions that have an edge, so beside one
