@@ -24,6 +24,7 @@ async function askAbove(block: BlockDriver): Promise<void> {
   await block.type('Condition 1, value', typed('500'));
   await expect(block.preview).toContainText('It says Yes');
   await block.add(label('Wait'));
+  await block.drag(typed('request'), block.slot(label('Shows')));
   await expect(block.preview).toContainText('It first commits order:1042');
 }
 

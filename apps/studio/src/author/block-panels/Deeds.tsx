@@ -1,8 +1,14 @@
 /** What a block does with the example, as the lines of a preview. */
 import { parseJsonText } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
-import type { Chip, FormValue } from '../../base/document/form-values.ts';
-import type { Condition, Form } from '../../base/document/forms.ts';
+import { useState } from 'react';
+import {
+  type Chip,
+  chipsOf,
+  type FormValue,
+  isFieldChip,
+} from '../../base/document/form-values.ts';
+import type { Condition, Form, FormOf } from '../../base/document/forms.ts';
 import { useIsPointed } from '../example/pointed-store.ts';
 import {
   type Deed,
@@ -77,6 +83,10 @@ function decodedBasic(text: string): string | undefined {
   return readable(decoded) === decoded ? undefined : `Basic ${decoded}`;
 }
 
+/** The block's own, which goes without saying. */
+const isDefaultType = (name: string, text: string): boolean =>
+  name === 'content-type' && text === 'application/json';
+
 const capitalized = (name: string): string =>
   name.replaceAll(/\b[a-z]/gu, (one) => one.toUpperCase());
 
@@ -85,10 +95,7 @@ export function HeaderLines({ card, form, headers }: MessageProps & Pick<SentReq
   const placeOf = (name: string) =>
     rows.findIndex(([own]) => own.toLowerCase() === name.toLowerCase());
   return headers
-    .filter(
-      ([name, text]) =>
-        placeOf(name) >= 0 || name !== 'content-type' || text !== 'application/json',
-    )
+
     .toSorted(([a], [b]) => (placeOf(a) >>> 0) - (placeOf(b) >>> 0))
     .map(([name, text]) => {
       const [own = capitalized(name), value] = rows[placeOf(name)] ?? [];
@@ -116,6 +123,49 @@ function bodyPieces({ headers, body = '' }: SentRequest, value: FormValue | unde
   return textPieces(body, value);
 }
 
+interface RequestProps {
+  readonly card: string;
+  readonly form: FormOf<'request'> | undefined;
+  readonly sent: SentRequest;
+  readonly isBrief: boolean;
+}
+
+/** In a lower window, two headers would push the body out of the preview. */
+const HIGH_PX = 800;
+
+function RequestLines({ card, form, sent, isBrief }: RequestProps) {
+  const [isUnfolded, setUnfolded] = useState(false);
+  const { method, url, body } = sent;
+  const all = sent.headers.filter(
+    ([name, text]) => !isDefaultType(name, text) && !(isBrief && text.startsWith(RUN_KEY)),
+  );
+  const withFields = rowsOf(form?.headers).flatMap(([name, one]) =>
+    chipsOf(one).some(isFieldChip) ? name.toLowerCase() : [],
+  );
+  const kept = all.filter(([name]) => withFields.includes(name));
+  const count = all.length - kept.length;
+  const isFolded = !isUnfolded && body !== undefined && count > (innerHeight < HIGH_PX ? 1 : 3);
+  return (
+    <>
+      <div>
+        <b>{method}</b> <Pieces card={card} pieces={textPieces(url, form?.url)} />{' '}
+        {isFolded && (
+          <button type="button" className={styles['folded']} onClick={() => setUnfolded(true)}>
+            {count} {kept.length > 0 && 'more '}headers
+          </button>
+        )}
+      </div>
+      <HeaderLines card={card} form={form} headers={isFolded ? kept : all} />
+      {body !== undefined && !isBrief && !isFolded && <hr />}
+      {body !== undefined && (
+        <div>
+          <Pieces card={card} pieces={bodyPieces(sent, form?.body)} />
+        </div>
+      )}
+    </>
+  );
+}
+
 export function answerWords(answer: unknown): string | undefined {
   if (typeof answer !== 'object' || answer === null) return undefined;
   if ('ok' in answer && typeof answer.ok === 'boolean') return answer.ok ? 'Yes' : 'No';
@@ -132,20 +182,15 @@ interface DeedProps {
 
 export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
   const show = (pieces: readonly Piece[]) => <Pieces card={card} pieces={pieces} />;
-  if (deed.kind === 'request') {
-    const own = form?.block === 'request' ? form : undefined;
-    const headers = deed.headers.filter(([, text]) => !isBrief || !text.startsWith(RUN_KEY));
+  if (deed.kind === 'request')
     return (
-      <>
-        <div>
-          <b>{deed.method}</b> {show(textPieces(deed.url, own?.url))}
-        </div>
-        <HeaderLines card={card} form={own} headers={headers} />
-        {deed.body !== undefined && !isBrief && <hr />}
-        {deed.body !== undefined && <div>{show(bodyPieces(deed, own?.body))}</div>}
-      </>
+      <RequestLines
+        card={card}
+        form={form?.block === 'request' ? form : undefined}
+        sent={deed}
+        isBrief={isBrief}
+      />
     );
-  }
   if (deed.kind === 'resume') {
     const own = form?.block === 'resume' ? form : undefined;
     const words = answerWords(deed.answer);

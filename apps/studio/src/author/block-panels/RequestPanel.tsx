@@ -11,6 +11,7 @@ import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { textValue } from '../../base/document/form-values.ts';
 import type { FormOf } from '../../base/document/forms.ts';
+import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { getSketch } from '../drawing/use-drawing.ts';
@@ -43,13 +44,17 @@ function Differences({ pasted }: { readonly pasted: Pasted }) {
         <b role="alert">The command was not taken.</b> {pasted.refusal}
       </PanelNotice>
     );
+  const notes = pasted.notes.filter((note) => isShown || !pasted.usual.includes(note));
   return (
     <PanelNotice>
+      {' '}
       <section aria-label="What differs from your command" className={styles['differences']}>
         <header>
           <b>What differs from your command</b>
           <Button variant="link" size="small" onPress={() => setShown(!isShown)}>
-            {isShown ? 'Hide it' : 'Show it'}
+            {isShown
+              ? 'Less'
+              : `${notes.length === 0 ? 'Show' : 'And'} ${countText(pasted.usual.length, 'detail')}`}
           </Button>
           <IconButton
             label="Close what differs"
@@ -60,7 +65,7 @@ function Differences({ pasted }: { readonly pasted: Pasted }) {
         </header>
         {isShown && <pre>{pasted.command}</pre>}
         <ul>
-          {pasted.notes.map((note) => (
+          {notes.map((note) => (
             <li key={note}>{note}</li>
           ))}
         </ul>

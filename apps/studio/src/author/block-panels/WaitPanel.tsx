@@ -169,6 +169,11 @@ export function WaitPanel({ card }: { readonly card: Card }) {
               label="Asks"
               isLabelHidden
               placeholder="May this order go on?"
+              hint={
+                wait.prompt?.includes('{')
+                  ? 'This is only text. A field goes into Shows.'
+                  : undefined
+              }
               value={wait.prompt}
               check={(text) =>
                 text.length > lengthMax ? `At most ${lengthMax} characters.` : undefined

@@ -20,7 +20,11 @@ type Request = FormOf<'request'>;
 export type Pasted = { readonly card: string } & (
   | { readonly refusal: string }
   /** The command has only the start of each likely token. */
-  | { readonly command: string; readonly notes: readonly string[] }
+  | {
+      readonly command: string;
+      readonly notes: readonly string[];
+      readonly usual: readonly string[];
+    }
 );
 
 /** The last command, until another card is selected. */
@@ -66,6 +70,6 @@ export async function pasteCurl(backend: Backend, id: string, command: string): 
   const masked = tokensIn(typed)
     .filter(({ isLikely }) => isLikely)
     .reduce((text, { value }) => text.replaceAll(value, tokenStart(value)), command.trim());
-  pastedStore.setState({ pasted: { card, command: masked, notes: read.notes } });
+  pastedStore.setState({ pasted: { card, command: masked, notes: read.notes, usual: read.usual } });
   openPanel(card, 'url');
 }

@@ -97,7 +97,7 @@ function* namesIn(value: unknown, names: readonly string[] = []): Generator<read
 }
 
 /** Cards whose result says nothing new. */
-const GIVES_NOTHING = new Set(['if', 'respond', 'resume']);
+const GIVES_NOTHING = new Set(['if', 'put', 'respond', 'resume']);
 
 /** The fields of a result that its card always has, or may have, whatever the example knows. */
 function declaredFieldsOf({ kind, node }: Card): readonly string[] | undefined {

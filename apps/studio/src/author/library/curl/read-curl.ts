@@ -20,6 +20,8 @@ export interface CurlRequest {
   readonly timeoutMs: number | undefined;
   /** Each says what differs from the command. */
   readonly notes: readonly string[];
+  /** Those of the notes that nearly every command has. */
+  readonly usual: readonly string[];
 }
 
 /** Without `-g`, curl makes several URLs of `{a,b}` and `[1-3]`, and a backslash protects a bracket. */
@@ -86,10 +88,10 @@ function noteHabits(options: readonly Option[], headers: readonly Member[], note
     valuesOf(options, 'location').length === 0 && 'follows redirects',
     'accepts a compressed response',
   ].filter((one) => one !== false);
-  note(`The block ${new Intl.ListFormat('en').format(habits)}.`);
+  note(`The block ${new Intl.ListFormat('en').format(habits)}.`, 'usual');
 }
 
-function read(command: string, note: Note): Omit<CurlRequest, 'notes'> {
+function read(command: string, note: Note): Omit<CurlRequest, 'notes' | 'usual'> {
   const start = command.search(/(?<!#.*)\bcurl(?:\.exe)?\s/u);
   if (start === -1 || /\bInvoke-(?:WebRequest|RestMethod)\s/u.test(command.slice(0, start)))
     throw new Refusal('It is one of PowerShell’s own commands. Copy the request as cURL instead.');
@@ -140,9 +142,11 @@ function read(command: string, note: Note): Omit<CurlRequest, 'notes'> {
 
 /** The request, or the reason why the block cannot send it. */
 export function readCurl(command: string): CurlRequest | string {
-  const notes = new Set<string>();
+  const notes = new Map<string, 'usual' | undefined>();
   try {
-    return { ...read(command, (text) => notes.add(text)), notes: [...notes] };
+    const request = read(command, (text, isUsual) => notes.set(text, isUsual));
+    const all = [...notes.keys()];
+    return { ...request, notes: all, usual: all.filter((text) => notes.get(text)) };
   } catch (error) {
     if (error instanceof Refusal) return error.message;
     throw error;

@@ -9,7 +9,7 @@ export const COMPUTED = '\uFDD1';
 export class Refusal extends Error {}
 
 /** Hears of a difference between the command and what is read from it. */
-export type Note = (text: string) => void;
+export type Note = (text: string, isUsual?: 'usual') => void;
 
 const UNCLOSED = 'A quote of the command is not closed.';
 
