@@ -60,8 +60,6 @@ const post = (url: string, body: object) =>
   });
 
 async function expectFine(page: Page, where: string): Promise<void> {
-  if (process.env['SHOTS'])
-    await page.screenshot({ path: `${process.env['SHOTS']}/${where.replaceAll(' ', '-')}.png` });
   await expectLegible(page, where);
   await expectAccessibleInBothThemes(page, where);
 }
@@ -136,8 +134,6 @@ test('two GETs meet in one Put, by keyboard', async ({ api, page, studio }) => {
     await studio.type(name);
     await studio.press('Enter');
     await idle(page);
-    await expect(page.locator('.react-flow__node:focus')).toContainText('which');
-    await studio.press('Enter');
     await expect(block.panel.getByRole('textbox').first()).toBeFocused();
     await studio.type(typed);
   }
