@@ -6,7 +6,7 @@ import { StudioDriver } from './studio-driver.ts';
 export class BlockDriver {
   readonly page: Page;
   readonly panel: Locator;
-  /** What the example will send, put or answer. */
+  /** The panel's end, with what the example will send, put or answer. */
   readonly preview: Locator;
 
   constructor(page: Page) {

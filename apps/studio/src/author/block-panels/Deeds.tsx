@@ -1,4 +1,4 @@
-/** What a block does with the example, as the lines of a preview. */
+/** The lines of a preview, which show what a block does with the example. */
 import { parseJsonText } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';

@@ -19,7 +19,6 @@ import { ExampleFoot, Problem } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ItemTable } from './ItemTable.tsx';
 import { jsonPieces } from './tinting.ts';
-import styles from './BlockPanels.module.css';
 
 const VERBS: Readonly<Partial<Record<string, string>>> = {
   request: 'send',
@@ -168,10 +167,7 @@ export function EachPanel(props: PanelProps<'each'>) {
   const foot = (
     <ExampleFoot
       title={verbs.length === 0 ? 'It will go through' : `It will ${namesText(verbs)}`}
-      note={
-        item &&
-        `for ${typeof name === 'string' || typeof name === 'number' ? name : `item ${place + 1}`}`
-      }
+      note={item && `for ${typeof name === 'string' && name !== '' ? name : `item ${place + 1}`}`}
 
       form={shown}
       preview={

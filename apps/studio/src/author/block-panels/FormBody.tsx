@@ -1,4 +1,4 @@
-/** What the panels of all blocks share: the fields, the warnings and the last rows. */
+/** The parts that the panels of all blocks share: the fields, the warnings and the last rows. */
 import type { ReactNode } from 'react';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';

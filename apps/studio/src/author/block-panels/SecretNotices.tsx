@@ -1,4 +1,4 @@
-/** What a request's panel asks about its tokens and secrets. */
+/** The questions of a request's panel about its tokens and secrets. */
 import { isDistinct } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';

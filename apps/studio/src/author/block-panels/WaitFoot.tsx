@@ -1,4 +1,4 @@
-/** What a wait will ask in the example, and the answer with which the example goes on. */
+/** The question that a wait will ask in the example, and the answer with which the example goes on. */
 import type { Wait } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { isRecord } from '../../base/document/stored-document.ts';

@@ -1,4 +1,4 @@
-/** What in a form would run, but hardly as it is meant. Pure. */
+/** Finds the parts of a form that would run, but hardly as they are meant. Pure. */
 import { isIdempotencyHeader, parseJsonText } from '@stormglass/core';
 import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
 import { chipsOf, leavesOf, type TextPart } from '../../base/document/form-values.ts';
@@ -8,7 +8,7 @@ import { bodyKindOf } from './message-body.ts';
 import { textPartsOf } from './tokens.ts';
 
 export interface Warning {
-  /** What it is about, in the form's own spelling. It begins the sentence. */
+  /** The name or the text that it is about. It begins the sentence. */
   readonly subject?: string;
   readonly text: string;
 }

@@ -19,8 +19,8 @@ export interface Token {
   readonly place: string;
   readonly value: string;
   /**
-   * Whether it is held back until the user decides. The server hides a secret's value in each response, so a word or an id
-   * that became one would be missing there.
+   * Whether it is held back until the user decides. The server hides a secret's value in each response, so a
+   * word or an id that became one would be missing there.
    */
   readonly isLikely: boolean;
 }

@@ -39,8 +39,8 @@ export function lateCommands(sketch: Sketch, id: NodeId, to: string | undefined)
 }
 
 /**
- * The line of an answer that is gone would never be taken, and a plain one would be taken after No. So such a line
- * moves to the answer in the same place, or else goes.
+ * The line of an answer that is gone would never be taken, and a plain one would be taken after No. So such
+ * a line moves to the answer in the same place, or else goes.
  */
 export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   const node = sketch.card(id)?.node;

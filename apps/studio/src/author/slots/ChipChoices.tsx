@@ -1,11 +1,12 @@
-/** What a chip can do besides giving its field: a stand-in, another reading, a shift by days. */
-import type { RefObject } from 'react';
+/** The choices of a chip: a stand-in, another reading, a shift by days. */
+import type { ReactNode, RefObject } from 'react';
 import { Dialog, Popover } from 'react-aria-components';
 import {
   type Chip,
   chipId,
   EMPTY,
   type FieldChip,
+  type FormValue,
   isFieldChip,
   type RunChip,
 } from '../../base/document/form-values.ts';
@@ -16,7 +17,6 @@ import { Hint, Section, Segments } from '../panel/parts.tsx';
 import { useCardFields } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { shortText } from './field-texts.ts';
-import { Slot } from './Slot.tsx';
 import styles from './Chips.module.css';
 
 interface Choosing<Kind extends Chip> {
@@ -24,6 +24,11 @@ interface Choosing<Kind extends Chip> {
   readonly chip: Kind;
   readonly onChange: (chip: Chip, isTyped: boolean) => void;
   readonly onClose: () => void;
+  /** Draws the slot of a stand-in, whose chips have choices again. */
+  readonly slotFor: (
+    value: FormValue,
+    onChange: (value: FormValue, isTyped: boolean) => void,
+  ) => ReactNode;
 }
 
 const DAYS_MAX = 3_660;
@@ -47,7 +52,7 @@ const READ_HINTS = {
   lines: 'A text with one line for each item.',
 };
 
-function FieldChoices({ card, chip, onChange, onClose }: Choosing<FieldChip>) {
+function FieldChoices({ card, chip, onChange, slotFor }: Choosing<FieldChip>) {
   const { else: standIn, leaveOut, ...bare } = chip;
   const { as, ...unread } = chip;
   const { groups, about, offer } = useCardFields(card);
@@ -70,16 +75,7 @@ function FieldChoices({ card, chip, onChange, onClose }: Choosing<FieldChip>) {
         />
         {standIn !== undefined && (
           <div className={styles['standIn']}>
-            <Slot
-              card={card}
-              label="Or else"
-              mode="value"
-              placeholder="A value"
-              autoFocus
-              onEnter={onClose}
-              value={standIn}
-              onChange={(value, isTyped) => onChange({ ...chip, else: value }, isTyped)}
-            />
+            {slotFor(standIn, (value, isTyped) => onChange({ ...chip, else: value }, isTyped))}
             <Menu
               label="Fields"
               items={others.map(({ name, chip: own }, at) => ({

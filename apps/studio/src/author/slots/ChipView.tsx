@@ -68,7 +68,7 @@ function StandIn({ card, value }: { readonly card: string; readonly value: FormV
   );
 }
 
-/** What follows a chip that has a stand-in. */
+/** The words after a chip that has a stand-in. */
 export function OrElse({ card, chip }: { readonly card: string; readonly chip: Chip }) {
   if (!isFieldChip(chip) || (chip.else === undefined && chip.leaveOut === undefined)) return null;
   return (

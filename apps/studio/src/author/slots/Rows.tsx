@@ -54,7 +54,8 @@ interface RowTargetProps extends RowsProps {
 export function RowTarget({ label, value, isHeaders = false, onEdit, children }: RowTargetProps) {
   const { card, takes, endTrial } = useFilling();
   const [{ offer }, nameOf] = [useCardFields(card), useRowNamer()];
-  const [box, isTried] = [useRef<HTMLDivElement>(null), useRef(false)];
+  const box = useRef<HTMLDivElement>(null);
+  const isTried = useRef(false);
   const [added, setAdded] = useState(0);
   function add(chip: Chip, how?: How) {
     const isFirstSecret =

@@ -328,6 +328,18 @@ export function Slot(props: SlotProps) {
           }
           onRemove={() => remove(chosen)}
           onClose={() => setChosen(undefined)}
+          slotFor={(standIn, onStandIn) => (
+            <Slot
+              card={card}
+              label="Or else"
+              mode="value"
+              placeholder="A value"
+              autoFocus
+              value={standIn}
+              onChange={onStandIn}
+              onEnter={() => setChosen(undefined)}
+            />
+          )}
         />
       )}
     </div>

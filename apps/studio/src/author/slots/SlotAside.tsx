@@ -1,4 +1,4 @@
-/** What stands at the end of a slot: its chip's value in the example, or the type of what is typed. */
+/** The note at the end of a slot: its chip's value in the example, or the type of what is typed. */
 import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
 import { useCardFields } from './card-fields.ts';
 import { shortText } from './field-texts.ts';

@@ -1,4 +1,4 @@
-/** What a slot shows of its value while it is edited, and the way back. Pure. */
+/** The text that a slot shows for its value while it is edited, and the way back. Pure. */
 import { parseJsonText } from '@stormglass/core';
 import {
   type Chip,
@@ -66,9 +66,9 @@ export function textOfValue(value: FormValue, mode: SlotMode): SlotText {
   const shape = shapeOf(value);
   if (shape.kind === 'empty') return NO_TEXT;
   if (shape.kind === 'chip') return textOfParts([shape.chip]);
-  if (shape.kind !== 'text' && typeof value !== 'string')
-    return textOfParts([JSON.stringify(value)]);
-  const slot = textOfParts(shape.kind === 'text' ? shape.parts : [String(value)]);
+  const parts = typeof value === 'string' ? [value] : shape.kind === 'text' && shape.parts;
+  if (parts === false) return textOfParts([JSON.stringify(value)]);
+  const slot = textOfParts(parts);
   const isQuoted = mode === 'value' && !isSame(valueOfText(slot, mode), textValue(partsOf(slot)));
   return { ...slot, isQuoted };
 }
@@ -92,7 +92,7 @@ export function isOneValue(text: string): boolean {
 }
 
 /**
- * What a field replaces when it is dropped or clicked into the slot.
+ * The span that a field replaces when it is dropped or clicked into the slot.
  * @param aimed the selection, or the place under the pointer
  * @param isSample the text came with a pasted command or pasted JSON
  */

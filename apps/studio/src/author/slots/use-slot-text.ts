@@ -41,7 +41,7 @@ export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue
     slot,
     hosts: pool,
     /** Shows the text, and with a caret takes the focus. Returns the text's value. */
-    show(next: SlotText, caret?: number): FormValue {
+    show: (next: SlotText, caret?: number): FormValue => {
       const made = valueOfText(next, mode);
       owed.current = caret === undefined ? undefined : next.text.length - caret;
       setTyped({ slot: next, values: [...(typed?.values ?? [value]), made] });
@@ -49,7 +49,7 @@ export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue
     },
     /** Spells the text as its value does. */
     settle: () => setTyped(undefined),
-    setComposing(is: boolean) {
+    setComposing: (is: boolean) => {
       isComposing.current = is;
     },
   };
