@@ -1,7 +1,7 @@
 /** *Run* and *Publish…* go ahead only if nothing is amber or grey. Otherwise they lead there. */
 import { focusNode } from '../author/canvas/focus-node.ts';
 import { showNote } from '../author/canvas/interaction-store.ts';
-import { settleNames } from '../author/drawing/actions.ts';
+import { settleNames } from '../author/edits/actions.ts';
 import { getFaults } from '../author/drawing/use-faults.ts';
 import type { Backend } from '../base/backend/backend.ts';
 import { openPanel } from '../base/document/panel-store.ts';

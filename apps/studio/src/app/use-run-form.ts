@@ -18,7 +18,7 @@ import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { startRun } from '../base/run/form/start-run.ts';
 import { textsOfRun } from '../base/run/form/texts-of-run.ts';
 import { useCommandKeys, useOfferedCommands } from '../base/ui/commands.ts';
-import { inputErrorsStore, lastWay } from '../author/inputs/examples.ts';
+import { inputErrorsStore, lastWay } from '../author/example/examples.ts';
 import { START } from '../base/blocks/drawing.ts';
 import { openPanel } from '../base/document/panel-store.ts';
 import { leadsToFault, loadEditorDraft } from './load-saving.ts';

@@ -7,7 +7,7 @@ import { runStoreOf } from '../../base/backend/run-store.ts';
 import type { Command } from '../../base/document/command.ts';
 import { documentStore, hasUnsavedChanges } from '../../base/document/document-store.ts';
 import type { UndoHistory } from '../../base/document/undo-history.ts';
-import { onExampleChange } from '../../author/inputs/examples.ts';
+import { onExampleChange } from '../../author/example/examples.ts';
 
 /** These leave what runs as it is. */
 const LOOKS: ReadonlySet<Command['type']> = new Set([

@@ -5,7 +5,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import type { Chip } from '../../base/document/form-values.ts';
 import type { Form } from '../../base/document/forms.ts';
 import { showNote } from '../canvas/interaction-store.ts';
-import { changeForm } from '../drawing/actions.ts';
+import { changeForm } from '../edits/actions.ts';
 import { setTrialForm, usePreview } from '../example/example-store.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { type Edit, FillingContext } from '../slots/FormSlot.tsx';

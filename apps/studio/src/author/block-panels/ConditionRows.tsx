@@ -12,9 +12,9 @@ import {
 } from '../../base/document/forms.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
-import { AddButton, Section } from '../panel/parts.tsx';
+import { AddButton, Section } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
-import { isEmpty } from '../slots/row-edits.ts';
+import { isEmpty } from '../drawing/row-edits.ts';
 import styles from './BlockPanels.module.css';
 
 export const TESTS: Readonly<Record<Test, { readonly label: string; readonly sign: string }>> = {

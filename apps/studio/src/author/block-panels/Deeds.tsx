@@ -18,8 +18,8 @@ import {
   type TestedCondition,
 } from '../example/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
-import { pointField } from '../slots/field-drag.ts';
-import { rowsOf } from '../slots/row-edits.ts';
+import { pointField } from '../example/field-drag.ts';
+import { rowsOf } from '../drawing/row-edits.ts';
 import { TESTS } from './ConditionRows.tsx';
 import { jsonPieces, pairPieces, type Piece, textPieces } from './tinting.ts';
 import chips from '../slots/Chips.module.css';

@@ -4,7 +4,7 @@ import { leavesOf } from '../../base/document/form-values.ts';
 import { type Form, type SlotPath, slotsOf } from '../../base/document/forms.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { type CardPreview, readable } from '../example/preview.ts';
-import { Hint, PreviewBox, PreviewFoot } from '../panel/parts.tsx';
+import { Hint, PreviewBox, PreviewFoot } from '../panel-parts/parts.tsx';
 import { useFilling } from '../slots/FormSlot.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './BlockPanels.module.css';

@@ -4,7 +4,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
 import type { CardPreview } from '../example/preview.ts';
 import { FailsRow, MoreRow } from '../panel/CommonRows.tsx';
-import { PanelBody, PanelNotice } from '../panel/parts.tsx';
+import { PanelBody, PanelNotice } from '../panel-parts/parts.tsx';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
 import type { Edit } from '../slots/FormSlot.tsx';
 import { warningsOf } from './form-warnings.ts';

@@ -7,7 +7,7 @@ import { isRecord } from '../../base/document/stored-document.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { type ItemPreview, memberAt, readable } from '../example/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
-import { Section } from '../panel/parts.tsx';
+import { Section } from '../panel-parts/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';
 import styles from './BlockPanels.module.css';
 

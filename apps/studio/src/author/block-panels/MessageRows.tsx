@@ -1,8 +1,8 @@
 /** The sections of a form that hold rows: headers, a body, and the value of a *Put* or a *Make*. */
 import type { FormValue } from '../../base/document/form-values.ts';
-import { Section } from '../panel/parts.tsx';
+import { Section } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
-import { laidOut, layoutOf, rowsOf } from '../slots/row-edits.ts';
+import { laidOut, layoutOf, rowsOf } from '../drawing/row-edits.ts';
 import { LAYOUTS, NoRows, Rows, RowTarget, useRowNamer } from '../slots/Rows.tsx';
 import { QuietChoice } from './ConditionRows.tsx';
 import {

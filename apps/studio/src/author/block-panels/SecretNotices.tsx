@@ -6,11 +6,11 @@ import { type Chip, chipId, type FormValue } from '../../base/document/form-valu
 import { chipsInForm, type FormOf, mapFormChips } from '../../base/document/forms.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { coversHost, hostOf } from '../library/request-hosts.ts';
-import { PanelNotice } from '../panel/parts.tsx';
-import { declineToken, heldToken, tokenStart } from '../slots/held-tokens.ts';
+import { PanelNotice } from '../panel-parts/parts.tsx';
+import { declineToken, heldToken, tokenStart } from '../pasting/held-tokens.ts';
 import { NewSecret, secretNameFor, storeSecret, TOO_SIMPLE } from '../slots/NewSecret.tsx';
 import { useSecrets } from '../slots/use-secrets.ts';
-import { tokensIn, withoutTokens } from './tokens.ts';
+import { tokensIn, withoutTokens } from '../pasting/tokens.ts';
 
 type Request = FormOf<'request'>;
 

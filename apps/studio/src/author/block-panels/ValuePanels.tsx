@@ -1,6 +1,6 @@
 /** The panels of *Get*, *Put*, *Add*, *Make a value* and *If*. */
-import { LiveField } from '../panel/LiveField.tsx';
-import { Hint, LabelledRow } from '../panel/parts.tsx';
+import { LiveField } from '../panel-parts/LiveField.tsx';
+import { Hint, LabelledRow } from '../panel-parts/parts.tsx';
 import { useCardFields } from '../slots/card-fields.ts';
 import { FormSlot } from '../slots/FormSlot.tsx';
 import { isChip, type FormValue } from '../../base/document/form-values.ts';

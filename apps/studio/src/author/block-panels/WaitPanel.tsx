@@ -8,12 +8,12 @@ import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { showNote } from '../canvas/interaction-store.ts';
-import { edit } from '../drawing/actions.ts';
+import { edit } from '../edits/actions.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { answerError, answerOf, answerText } from '../flow-forms/answer-form.ts';
 import { MoreRow } from '../panel/CommonRows.tsx';
-import { LiveField } from '../panel/LiveField.tsx';
-import { Hint, LabelledRow, PanelBody, Section, Segments } from '../panel/parts.tsx';
+import { LiveField } from '../panel-parts/LiveField.tsx';
+import { Hint, LabelledRow, PanelBody, Section, Segments } from '../panel-parts/parts.tsx';
 import { Port, PortSlot } from '../panel/Ports.tsx';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
 import {

@@ -3,9 +3,9 @@ import { isIdempotencyHeader, parseJsonText } from '@stormglass/core';
 import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
 import { chipsOf, leavesOf, type TextPart } from '../../base/document/form-values.ts';
 import { type Form, slotsOf } from '../../base/document/forms.ts';
-import { layoutOf } from '../slots/row-edits.ts';
+import { layoutOf } from '../drawing/row-edits.ts';
 import { bodyKindOf } from './message-body.ts';
-import { textPartsOf } from './tokens.ts';
+import { textPartsOf } from '../pasting/tokens.ts';
 
 export interface Warning {
   /** The name or the text that it is about. It begins the sentence. */

@@ -10,9 +10,9 @@ import { startRealServer } from '../../base/backend/testkit/real-server.ts';
 import { sourceOfCode } from '../library/block-sources.ts';
 import { readCurl } from '../library/curl/read-curl.ts';
 import { type Arrived, startRecordingService } from '../library/testkit/recording-service.ts';
-import { formOfCurl } from './curl-form.ts';
+import { formOfCurl } from '../pasting/curl-form.ts';
 import { warningsOf } from './form-warnings.ts';
-import { tokensIn, withoutTokens } from './tokens.ts';
+import { tokensIn, withoutTokens } from '../pasting/tokens.ts';
 
 const { api } = await startRealServer();
 const { host, ledger } = await startRecordingService();

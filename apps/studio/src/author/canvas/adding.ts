@@ -6,7 +6,7 @@ import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
 import type { Form } from '../../base/document/forms.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
-import { addCard, edit } from '../drawing/actions.ts';
+import { addCard, edit } from '../edits/actions.ts';
 import { insertCommands } from '../drawing/card-edits.ts';
 import { connectCommands, setLoose } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';

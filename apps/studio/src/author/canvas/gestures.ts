@@ -13,7 +13,7 @@ import {
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import { clearSelection, selectionStore, selectNode } from '../../base/document/selection-store.ts';
-import { edit, removeCards } from '../drawing/actions.ts';
+import { edit, removeCards } from '../edits/actions.ts';
 import { reorderCommands } from '../drawing/card-edits.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/line-edits.ts';
 import { getSketch } from '../drawing/use-drawing.ts';

@@ -1,22 +1,13 @@
 /** The preview of the open document, and what the editor can change about its example. */
 import { useEffect } from 'react';
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { documentStore } from '../../base/document/document-store.ts';
 import type { Form } from '../../base/document/forms.ts';
 import { changeForm, formOf, mockId } from '../../base/document/run-form-store.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
-import { type CardPreview, NO_PREVIEW, type Preview } from './preview.ts';
-
-export const previewStore = createStore<Preview>(() => NO_PREVIEW);
-
-interface Choices {
-  /** A form that is shown in place of the card's own, such as while a field is dragged over a slot. */
-  readonly trial: { readonly card: string; readonly form: Form } | undefined;
-  readonly shown: ReadonlyMap<string, number>;
-}
-
-export const choiceStore = createStore<Choices>(() => ({ trial: undefined, shown: new Map() }));
+import { choiceStore, previewStore } from './preview-store.ts';
+import type { CardPreview, Preview } from './preview.ts';
 
 export const getPreview = (): Preview => previewStore.getState();
 

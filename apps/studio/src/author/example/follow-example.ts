@@ -18,8 +18,8 @@ import { formCommands } from '../drawing/form-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { triedKey, triedStoreOf } from '../fields/tried-store.ts';
-import { exampleLabelOf } from '../inputs/examples.ts';
-import { choiceStore, previewStore } from './example-store.ts';
+import { exampleLabelOf } from './examples.ts';
+import { choiceStore, previewStore } from './preview-store.ts';
 import { type Example, playExample } from './play-example.ts';
 import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from './preview.ts';
 

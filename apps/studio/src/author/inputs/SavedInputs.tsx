@@ -10,7 +10,7 @@ import {
 } from '../../base/document/run-form-store.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
-import { areSame, withoutEmpty } from './saved-name.ts';
+import { areSame, withoutEmpty } from '../example/saved-name.ts';
 import styles from './Inputs.module.css';
 
 const NAME_LENGTH_MAX = 60;

@@ -8,7 +8,7 @@ import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { loadCodeEditor } from '../editor/load-code-editor.ts';
-import { Hint } from './parts.tsx';
+import { Hint } from '../panel-parts/parts.tsx';
 import styles from './Panel.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);

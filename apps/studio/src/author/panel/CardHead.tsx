@@ -11,9 +11,9 @@ import { offeredCommands } from '../../base/ui/commands.ts';
 import { Field } from '../../base/ui/Field.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { openSubDag } from '../canvas/sub-dag-navigation.ts';
-import { renameCard } from '../drawing/actions.ts';
+import { renameCard } from '../edits/actions.ts';
 import { CodeButton, PanelHead } from './PanelFrame.tsx';
-import { useAskedRow } from './use-asked-row.ts';
+import { useAskedRow } from '../panel-parts/use-asked-row.ts';
 import styles from './Panel.module.css';
 
 const MENU = [

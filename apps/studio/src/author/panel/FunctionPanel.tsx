@@ -7,7 +7,7 @@ import { FieldColumn } from '../slots/FieldColumn.tsx';
 import { shortText } from '../slots/field-texts.ts';
 import { FailsRow, MoreRow } from './CommonRows.tsx';
 import { Outcomes } from './Outcomes.tsx';
-import { Hint, LabelledRow, PanelBody, Section } from './parts.tsx';
+import { Hint, LabelledRow, PanelBody, Section } from '../panel-parts/parts.tsx';
 import { Ports } from './Ports.tsx';
 import styles from './Panel.module.css';
 

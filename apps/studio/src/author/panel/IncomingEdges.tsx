@@ -11,7 +11,7 @@ import { usePaths } from '../paths/use-paths.ts';
 import { SentenceBox, withCode } from '../paths/Words.tsx';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
-import { Hint, PanelNotice, Section } from './parts.tsx';
+import { Hint, PanelNotice, Section } from '../panel-parts/parts.tsx';
 
 const CHOICES: readonly Choice<'true' | 'undefined' | 'false'>[] = [
   {

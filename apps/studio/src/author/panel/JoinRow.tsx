@@ -6,8 +6,8 @@ import { namesText } from '../../base/text/phrases.ts';
 import { joinOf } from '../drawing/join.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { useFaults } from '../drawing/use-faults.ts';
-import { PanelNotice, Segments } from './parts.tsx';
-import { focusIn, useAskedRow } from './use-asked-row.ts';
+import { PanelNotice, Segments } from '../panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../panel-parts/use-asked-row.ts';
 
 export function JoinRow({ card }: { readonly card: Card }) {
   const sketch = useSketch();

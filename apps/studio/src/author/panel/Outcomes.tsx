@@ -24,7 +24,7 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { focusNode } from '../canvas/focus-node.ts';
 import { announce } from '../canvas/interaction-store.ts';
 import { startPicking } from '../canvas/interactions/use-picking-keys.ts';
-import { edit } from '../drawing/actions.ts';
+import { edit } from '../edits/actions.ts';
 import { removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import {
@@ -35,9 +35,9 @@ import {
 } from '../flow-forms/expression-problem.ts';
 import { ExpressionInput } from '../flow-forms/ExpressionInput.tsx';
 import { WouldHave } from '../flow-forms/WouldHave.tsx';
-import { useTypedText } from './LiveField.tsx';
-import { AddButton, Hint, Section, Segments } from './parts.tsx';
-import { focusIn, useAskedRow } from './use-asked-row.ts';
+import { useTypedText } from '../panel-parts/LiveField.tsx';
+import { AddButton, Hint, Section, Segments } from '../panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../panel-parts/use-asked-row.ts';
 import styles from './Panel.module.css';
 
 const KINDS: readonly { id: OutputKind; label: string; meaning: string }[] = [

@@ -18,7 +18,7 @@ import { templatesOf, templateText } from '../../base/document/templates.ts';
 import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 import { shortExpression } from '../../base/text/conditions.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
-import { edit } from '../drawing/actions.ts';
+import { edit } from '../edits/actions.ts';
 import { portFieldCommands, portFieldsOf } from '../drawing/form-edits.ts';
 import type { Edit } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
@@ -30,9 +30,9 @@ import { shortText } from '../slots/field-texts.ts';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
 import { Slot } from '../slots/Slot.tsx';
 import { changeOptions } from './change-options.ts';
-import { LiveField } from './LiveField.tsx';
-import { AddButton, Check, Hint, LabelledRow, Section } from './parts.tsx';
-import { focusIn, useAskedRow } from './use-asked-row.ts';
+import { LiveField } from '../panel-parts/LiveField.tsx';
+import { AddButton, Check, Hint, LabelledRow, Section } from '../panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../panel-parts/use-asked-row.ts';
 import styles from './Panel.module.css';
 
 interface PortProps {

@@ -11,8 +11,8 @@ import { isRefusal, optionsProblem } from '../flow-forms/expression-problem.ts';
 import { ExpressionInput } from '../flow-forms/ExpressionInput.tsx';
 import { loopOf, loopRefusal, whileOf } from '../flow-forms/loop-plan.ts';
 import { repeatNodes } from '../flow-forms/repeat-nodes.ts';
-import { Hint, PanelNotice } from './parts.tsx';
-import { focusIn } from './use-asked-row.ts';
+import { Hint, PanelNotice } from '../panel-parts/parts.tsx';
+import { focusIn } from '../panel-parts/use-asked-row.ts';
 
 /** It has a button, unlike all else in the panel, since several nodes are published as a sub-DAG. */
 export function RepeatOffer({ backEdge }: { readonly backEdge: DagEdge }) {

@@ -12,8 +12,8 @@ import {
 } from '../../base/document/form-values.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
-import { LiveField } from '../panel/LiveField.tsx';
-import { Hint, Section, Segments } from '../panel/parts.tsx';
+import { LiveField } from '../panel-parts/LiveField.tsx';
+import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { useCardFields } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { shortText } from './field-texts.ts';

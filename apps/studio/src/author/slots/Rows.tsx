@@ -14,12 +14,19 @@ import {
 import type { SlotPath } from '../../base/document/forms.ts';
 import { endTyping } from '../../base/document/typed-gesture.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
-import { AddButton } from '../panel/parts.tsx';
+import { AddButton } from '../panel-parts/parts.tsx';
 import { aimAt, takeClickedFields } from './aim.ts';
 import { useCardFields } from './card-fields.ts';
-import { useFieldDrop } from './field-drag.ts';
+import { useFieldDrop } from '../example/field-drag.ts';
 import { type Edit, FormSlot, type How, useFilling } from './FormSlot.tsx';
-import { laidOut, layoutOf, rowNameOf, rowsOf, unusedName, withAdded } from './row-edits.ts';
+import {
+  laidOut,
+  layoutOf,
+  rowNameOf,
+  rowsOf,
+  unusedName,
+  withAdded,
+} from '../drawing/row-edits.ts';
 import styles from './Rows.module.css';
 
 interface RowsProps {

@@ -17,15 +17,15 @@ import {
   shapeOf,
 } from '../../base/document/form-values.ts';
 import { endTyping } from '../../base/document/typed-gesture.ts';
-import { useAskedRow } from '../panel/use-asked-row.ts';
+import { useAskedRow } from '../panel-parts/use-asked-row.ts';
 import { aimAt, takeClickedFields } from './aim.ts';
 import { useCardFields } from './card-fields.ts';
 import { ChipChoices } from './ChipChoices.tsx';
-import { useFieldDrop } from './field-drag.ts';
+import { type Point, useFieldDrop } from '../example/field-drag.ts';
 import { FieldSearch } from './FieldSearch.tsx';
-import { isEmpty, layoutOf } from './row-edits.ts';
-import { forgetSample, isSample, noteSamples } from './samples.ts';
-import { caretPlace, type Point, readSlot, select, selectionIn, spanAt } from './slot-dom.ts';
+import { isEmpty, layoutOf } from '../drawing/row-edits.ts';
+import { forgetSample, isSample, noteSamples } from '../pasting/samples.ts';
+import { caretPlace, readSlot, select, selectionIn, spanAt } from './slot-dom.ts';
 import {
   CHIP,
   chipsBefore,

@@ -3,7 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { createPortal } from 'react-dom';
 import type { Chip } from '../../base/document/form-values.ts';
 import { ChipView, OrElse } from './ChipView.tsx';
-import { pointField } from './field-drag.ts';
+import { pointField } from '../example/field-drag.ts';
 import styles from './Slot.module.css';
 
 interface SlotChipsProps {

@@ -18,7 +18,7 @@ import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import { chipFor, type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
 import type { Preview } from '../example/preview.ts';
-import { heldToken, tokenStart } from './held-tokens.ts';
+import { heldToken, tokenStart } from '../pasting/held-tokens.ts';
 import { isSame } from './slot-text.ts';
 
 export interface AboutChip {

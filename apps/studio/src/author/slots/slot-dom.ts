@@ -3,6 +3,7 @@
  * only draws into the chips' elements.
  */
 import type { Chip } from '../../base/document/form-values.ts';
+import type { Point } from '../example/field-drag.ts';
 import { CHIP, partsOf, type SlotText, type Span } from './slot-text.ts';
 
 /** Browsers show no caret beside a chip, or after a last line end, unless there is a text. */
@@ -80,11 +81,6 @@ function placeOf(box: HTMLElement, offset: number): [Node, number] {
 
 export function select(box: HTMLElement, [start, end]: Span): void {
   getSelection()?.setBaseAndExtent(...placeOf(box, start), ...placeOf(box, end));
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 /** The chip under the point, or else the gap between two signs that is nearest to it. */

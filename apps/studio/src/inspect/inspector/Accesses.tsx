@@ -2,8 +2,8 @@
 import type { NodeRun } from '@stormglass/contract';
 import { ChevronUp } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { Hint } from '../../author/panel/parts.tsx';
-import { useAskedRow } from '../../author/panel/use-asked-row.ts';
+import { Hint } from '../../author/panel-parts/parts.tsx';
+import { useAskedRow } from '../../author/panel-parts/use-asked-row.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { conflictKindOf, useRunConflicts } from '../../base/backend/run-conflicts.ts';
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';

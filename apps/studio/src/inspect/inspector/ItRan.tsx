@@ -2,8 +2,8 @@
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { type ReactNode, useRef } from 'react';
-import { Fold, Hint, PreviewFoot } from '../../author/panel/parts.tsx';
-import { focusIn, useAskedRow } from '../../author/panel/use-asked-row.ts';
+import { Fold, Hint, PreviewFoot } from '../../author/panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../../author/panel-parts/use-asked-row.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
 import type { Row } from '../../base/blocks/ports.ts';

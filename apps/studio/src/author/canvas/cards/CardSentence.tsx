@@ -5,7 +5,7 @@ import { Sentence } from '../../../base/blocks/Sentence.tsx';
 import { type Chip, chipId } from '../../../base/document/form-values.ts';
 import { useFaults } from '../../drawing/use-faults.ts';
 import { usePointedChip } from '../../example/pointed-store.ts';
-import { pointField } from '../../slots/field-drag.ts';
+import { pointField } from '../../example/field-drag.ts';
 
 /** The card on the canvas whose chip is pointed at. */
 export const pointedCardStore = createStore<{ readonly card?: string | undefined }>(() => ({}));

@@ -4,7 +4,7 @@
 import type { NodeId } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
-import { renameCard } from '../../drawing/actions.ts';
+import { renameCard } from '../../edits/actions.ts';
 import { stopInteraction } from '../interaction-store.ts';
 import styles from './Card.module.css';
 

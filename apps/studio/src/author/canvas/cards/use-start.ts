@@ -13,7 +13,7 @@ import { timeText } from '../../../base/text/time-text.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { kindOf, nearestRunText, triggerText } from '../../triggers/trigger-texts.ts';
-import { useCallerGets } from '../../triggers/use-caller-gets.ts';
+import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
 import { briefValue } from './example-line.ts';

@@ -70,7 +70,7 @@ export async function pasteCommand(
   const isBlank = card?.form?.block === 'request' && shapeOf(card.form.url).kind === 'empty';
   const isMeant = isBlank && (to.link ?? to.line ?? to.box ?? to.place) === undefined;
   const [{ pasteCurl }, id] = await Promise.all([
-    import('../../block-panels/paste-curl.ts'),
+    import('../../pasting/paste-curl.ts'),
     isMeant ? card.id : addAt(backend, { block: 'request' }, to),
   ]);
   if (id !== undefined) await pasteCurl(backend, id, curl);

@@ -28,8 +28,7 @@ export function useTakeEntry(): (entry: LibraryEntry, to: Destination, anchor: N
 
   async function add(entry: LibraryEntry, to: Destination): Promise<void> {
     const { block, curl, isNew } = entry;
-    if (isTrigger(block))
-      return (await import('../../triggers/add-trigger.ts')).addTrigger(backend, block);
+    if (isTrigger(block)) return (await import('../add-trigger.ts')).addTrigger(backend, block);
     if (curl !== undefined) return (await import('./paste.ts')).pasteCommand(backend, curl, to);
     const id = await addAt(backend, additionOf(entry), to);
     if (id === undefined) return;

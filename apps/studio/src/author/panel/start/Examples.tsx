@@ -31,7 +31,7 @@ import {
   nameExample,
   removeExample,
   useExamples,
-} from '../../inputs/examples.ts';
+} from '../../example/examples.ts';
 import { editorText, inputError, lineText, spreadText } from '../../inputs/input-text.ts';
 import {
   headerLines,
@@ -40,11 +40,18 @@ import {
   queryOf,
   queryText,
   type Route,
-} from '../../inputs/request-example.ts';
-import { giveFields, removeFields } from '../../triggers/add-trigger.ts';
-import { LiveField, useTypedText } from '../LiveField.tsx';
-import { AddButton, Hint, LabelledRow, PanelNotice, Section, Segments } from '../parts.tsx';
-import { focusIn, useAskedRow } from '../use-asked-row.ts';
+} from '../../example/request-example.ts';
+import { giveFields, removeFields } from '../../canvas/add-trigger.ts';
+import { LiveField, useTypedText } from '../../panel-parts/LiveField.tsx';
+import {
+  AddButton,
+  Hint,
+  LabelledRow,
+  PanelNotice,
+  Section,
+  Segments,
+} from '../../panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../../panel-parts/use-asked-row.ts';
 import type { StartExample } from './use-start-example.ts';
 import styles from '../Panel.module.css';
 

@@ -3,7 +3,7 @@ import { Link } from 'wouter';
 import { dagConcurrentAddress } from '../../../base/address/addresses.ts';
 import { useRun } from '../../../base/backend/run-store.ts';
 import { changeForm } from '../../../base/document/run-form-store.ts';
-import { Check, Fold, Hint, Section } from '../parts.tsx';
+import { Check, Fold, Hint, Section } from '../../panel-parts/parts.tsx';
 import { PortField } from './Examples.tsx';
 import type { StartExample } from './use-start-example.ts';
 

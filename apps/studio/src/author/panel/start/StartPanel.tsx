@@ -11,9 +11,9 @@ import { Button } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { Select } from '../../../base/ui/Select.tsx';
 import { useDrawing } from '../../drawing/use-drawing.ts';
-import { changeExamples } from '../../inputs/examples.ts';
-import { fittedTo, requestIn, type Route } from '../../inputs/request-example.ts';
-import { addTrigger, removeFields } from '../../triggers/add-trigger.ts';
+import { changeExamples } from '../../example/examples.ts';
+import { fittedTo, requestIn, type Route } from '../../example/request-example.ts';
+import { addTrigger, removeFields } from '../../canvas/add-trigger.ts';
 import { ClosedPorts, EditionRow } from '../../triggers/EditionRows.tsx';
 import { Gives } from '../../triggers/Gives.tsx';
 import { KeyChips } from '../../triggers/KeyChips.tsx';
@@ -43,8 +43,8 @@ import {
   PanelNotice,
   Section,
   Segments,
-} from '../parts.tsx';
-import { focusIn, useAskedRow } from '../use-asked-row.ts';
+} from '../../panel-parts/parts.tsx';
+import { focusIn, useAskedRow } from '../../panel-parts/use-asked-row.ts';
 import { fieldsOfRequest } from './example-fields.ts';
 import { Examples } from './Examples.tsx';
 import { FieldPick } from './FieldPick.tsx';

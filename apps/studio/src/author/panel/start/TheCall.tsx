@@ -7,10 +7,10 @@ import { useAuth } from '../../../base/backend/use-rights.ts';
 import { useIsDraft } from '../../../base/document/use-is-draft.ts';
 import { curlLine } from '../../../base/run/form/curl-line.ts';
 import { writeClipboard } from '../../../base/ui/clipboard.ts';
-import { callOf } from '../../triggers/endpoint-call.ts';
-import { useCallerGets } from '../../triggers/use-caller-gets.ts';
+import { callOf } from '../../example/endpoint-call.ts';
+import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
-import { AddButton, Hint, PreviewBox, PreviewFoot } from '../parts.tsx';
+import { AddButton, Hint, PreviewBox, PreviewFoot } from '../../panel-parts/parts.tsx';
 import type { StartExample } from './use-start-example.ts';
 import styles from '../Panel.module.css';
 

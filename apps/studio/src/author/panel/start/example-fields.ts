@@ -1,6 +1,6 @@
 /** The fields of an example that can name a run or tell a repeat, each with its path. Pure. */
 import { isRecord } from '../../../base/document/stored-document.ts';
-import type { ExampleRequest } from '../../inputs/request-example.ts';
+import type { ExampleRequest } from '../../example/request-example.ts';
 
 export interface ExampleField {
   readonly path: string;

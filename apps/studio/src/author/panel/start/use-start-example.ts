@@ -3,7 +3,7 @@ import { fieldId } from '../../../base/document/run-form-store.ts';
 import { readArguments } from '../../../base/run/form/invocation-form.ts';
 import { useInput } from '../../../base/run/form/use-input.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
-import { editExample } from '../../inputs/examples.ts';
+import { editExample } from '../../example/examples.ts';
 import {
   type ExampleRequest,
   fittedTo,
@@ -11,7 +11,7 @@ import {
   requestIn,
   type Route,
   takesBody,
-} from '../../inputs/request-example.ts';
+} from '../../example/request-example.ts';
 import { fieldsIn, fieldsOfRequest } from './example-fields.ts';
 
 export function useStartExample(route: Route | undefined) {

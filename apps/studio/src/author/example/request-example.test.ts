@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callOf } from '../triggers/endpoint-call.ts';
+import { callOf } from './endpoint-call.ts';
 import {
   FIRST_BODY,
   fittedTo,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { dataValue } from '../../base/document/form-values.ts';
-import { Drawer } from '../drawing/testkit/drawer.ts';
-import { exampleWordsOf } from './example-words.ts';
-import { readable, TIMED_OUT } from './preview.ts';
+import { Drawer } from './testkit/drawer.ts';
+import { exampleWordsOf } from '../example/example-words.ts';
+import { readable, TIMED_OUT } from '../example/preview.ts';
 
 const field = (name: string, reading = {}) => ({ $field: `request.${name}`, ...reading });
 const BODY = {

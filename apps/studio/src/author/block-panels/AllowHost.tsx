@@ -4,8 +4,8 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { PanelNotice } from '../panel/parts.tsx';
-import { allowHost, coversHost, entriesFor, useOutboundHosts } from './request-hosts.ts';
+import { PanelNotice } from '../panel-parts/parts.tsx';
+import { allowHost, coversHost, entriesFor, useOutboundHosts } from '../library/request-hosts.ts';
 
 /** Shows the first of the hosts that is not listed, if any. */
 export function AllowHost({ hosts }: { readonly hosts: readonly string[] }) {

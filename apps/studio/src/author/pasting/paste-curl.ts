@@ -6,12 +6,12 @@ import { optionsOf } from '../../base/document/document.ts';
 import type { FormOf } from '../../base/document/forms.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
-import { changeForm, settleNames } from '../drawing/actions.ts';
+import { changeForm, settleNames } from '../edits/actions.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { readCurl } from '../library/curl/read-curl.ts';
-import { holdToken, isDeclined, tokenStart } from '../slots/held-tokens.ts';
-import { rowsOf } from '../slots/row-edits.ts';
-import { noteSamples } from '../slots/samples.ts';
+import { holdToken, isDeclined, tokenStart } from './held-tokens.ts';
+import { rowsOf } from '../drawing/row-edits.ts';
+import { noteSamples } from './samples.ts';
 import { formOfCurl } from './curl-form.ts';
 import { tokensIn, withoutTokens } from './tokens.ts';
 

@@ -1,6 +1,6 @@
 /** A request to an endpoint, as a command for a POSIX shell. Pure. */
 import { quoted } from '../../base/run/form/curl-line.ts';
-import { type ExampleRequest, headerLines, queryText } from '../inputs/request-example.ts';
+import { type ExampleRequest, headerLines, queryText } from './request-example.ts';
 
 /** curl makes these itself. An example from a run has those of its caller. */
 const OWN_HEADERS =

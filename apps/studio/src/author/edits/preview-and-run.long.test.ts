@@ -13,7 +13,7 @@ import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
 import { toDagBody } from '../../base/document/document.ts';
-import { FUNCTIONS } from '../drawing/testkit/drawer.ts';
+import { FUNCTIONS } from './testkit/drawer.ts';
 import {
   ANSWER,
   choices,
@@ -21,10 +21,10 @@ import {
   fillForms,
   knownIn,
   REQUESTS,
-} from '../drawing/testkit/random-drawing.ts';
+} from './testkit/random-drawing.ts';
 import { startRecordingService } from '../library/testkit/recording-service.ts';
-import { exampleWordsOf } from './example-words.ts';
-import { hasUnknown } from './preview.ts';
+import { exampleWordsOf } from '../example/example-words.ts';
+import { hasUnknown } from '../example/preview.ts';
 
 const { api } = await startRealServer();
 const { client } = api;

@@ -17,11 +17,11 @@ import {
   removeCardCommands,
   renameCommands,
   type Where,
-} from '../card-edits.ts';
-import { faultsOf } from '../faults.ts';
-import { formCommands, type FunctionOfBlock } from '../form-edits.ts';
-import { connectCommands, type Edit } from '../line-edits.ts';
-import { Sketch } from '../sketch.ts';
+} from '../../drawing/card-edits.ts';
+import { faultsOf } from '../../drawing/faults.ts';
+import { formCommands, type FunctionOfBlock } from '../../drawing/form-edits.ts';
+import { connectCommands, type Edit } from '../../drawing/line-edits.ts';
+import { Sketch } from '../../drawing/sketch.ts';
 
 export const FUNCTIONS = Object.entries({
   ...Object.fromEntries(

@@ -10,7 +10,7 @@ import {
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFieldEdge } from '../../base/document/field-edges.ts';
-import type { Sketch } from './sketch.ts';
+import type { Sketch } from '../drawing/sketch.ts';
 import { choices, damage, drawLines, fillForms } from './testkit/random-drawing.ts';
 
 const OPTIONS = { url: 'https://service.example/?', prefix: '' };

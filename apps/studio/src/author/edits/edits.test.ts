@@ -6,14 +6,13 @@ import { toDagBody } from '../../base/document/document.ts';
 import { EMPTY } from '../../base/document/form-values.ts';
 import { fieldGroupsOf } from '../example/fields.ts';
 import { pathsOf } from '../paths/paths.ts';
-import { renameCommands } from './card-edits.ts';
-import { betterNameOf } from './card-names.ts';
+import { renameCommands } from '../drawing/card-edits.ts';
+import { betterNameOf } from '../drawing/card-names.ts';
 import { BLANK_FORMS, firstFormOf } from './first-forms.ts';
-import { portFieldCommands } from './form-edits.ts';
-import { joinOf } from './join.ts';
-import { acceptCommands, connectCommands, removeLineCommands } from './line-edits.ts';
+import { portFieldCommands } from '../drawing/form-edits.ts';
+import { joinOf } from '../drawing/join.ts';
+import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/line-edits.ts';
 import { Drawer } from './testkit/drawer.ts';
-import { groupRefusal } from '../flow-forms/group-plan.ts';
 
 const field = (path: string) => ({ $field: path });
 const put = (value = 1, key = 'k') => ({ block: 'put', key, value });
@@ -350,18 +349,4 @@ describe('the marks of blocks', () => {
       ),
     ).toEqual([]);
   });
-});
-
-test('blocks become a sub-DAG only if no chip passes its border', () => {
-  const { sketch } = drawn(
-    ['a', put(field('request.id'))],
-    ['b', put(), 'a'],
-    ['c', put(field('b')), 'b'],
-    ['d', put(), 'c'],
-  );
-  const refusalOf = (...ids: string[]) =>
-    groupRefusal({ ...sketch, ids: new Set(ids), dags: undefined, texts: new Map() });
-  expect(refusalOf('a', 'b', 'c')).toContain('a uses a field of the request');
-  expect(refusalOf('c', 'd')).toContain('c uses a field of b');
-  expect(refusalOf('b', 'c', 'd')).toBeUndefined();
 });

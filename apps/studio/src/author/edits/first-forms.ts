@@ -11,7 +11,7 @@ import type { Form, FormBlock, FormOf } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { chipFor, fieldGroupsOf } from '../example/fields.ts';
 import type { Preview } from '../example/preview.ts';
-import type { Sketch } from './sketch.ts';
+import type { Sketch } from '../drawing/sketch.ts';
 
 export const BLANK_FORMS: { readonly [Block in FormBlock]: Form & FormOf<Block> } = {
   get: { block: 'get', key: EMPTY },

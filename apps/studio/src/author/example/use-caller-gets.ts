@@ -3,7 +3,7 @@ import type { HttpTrigger } from '@stormglass/contract';
 import { isErrorEdge, sinksOf } from '@stormglass/core';
 import { useDocument } from '../../base/document/document-store.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
-import { usePreview } from '../example/example-store.ts';
+import { usePreview } from './example-store.ts';
 
 export interface CallerGets {
   /** Absent if that depends on code, or on a value that the example does not know. */

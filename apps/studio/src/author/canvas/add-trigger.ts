@@ -6,16 +6,16 @@ import type { Command, Gesture } from '../../base/document/command.ts';
 import { documentStore, getDocument, performGesture } from '../../base/document/document-store.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { fieldId, formOf } from '../../base/document/run-form-store.ts';
-import { showNote } from '../canvas/interaction-store.ts';
-import { startPlaceOf } from '../canvas/scene-store.ts';
-import { addReceiver, edit } from '../drawing/actions.ts';
+import { showNote } from './interaction-store.ts';
+import { startPlaceOf } from './scene-store.ts';
+import { addReceiver, edit } from '../edits/actions.ts';
 import { removeReceiverCommands } from '../drawing/card-edits.ts';
 import { zoneCommands } from '../drawing/form-edits.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { editExample } from '../inputs/examples.ts';
-import { FIRST_BODY, fittedTo, requestIn, type Route } from '../inputs/request-example.ts';
-import { bodyOf, newForm, unusedName } from './trigger-form.ts';
-import type { TriggerKind } from './trigger-texts.ts';
+import { editExample } from '../example/examples.ts';
+import { FIRST_BODY, fittedTo, requestIn, type Route } from '../example/request-example.ts';
+import { bodyOf, newForm, unusedName } from '../triggers/trigger-form.ts';
+import type { TriggerKind } from '../triggers/trigger-texts.ts';
 
 /** Gives the start its fields, with a first example unless there is one. */
 export async function giveFields(

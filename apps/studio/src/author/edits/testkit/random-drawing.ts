@@ -8,9 +8,9 @@ import type { Condition, Form } from '../../../base/document/forms.ts';
 import { fieldGroupsOf } from '../../example/fields.ts';
 import type { Example } from '../../example/play-example.ts';
 import { BLANK_FORMS } from '../first-forms.ts';
-import { portFieldCommands } from '../form-edits.ts';
-import { joinOf } from '../join.ts';
-import { acceptCommands, connectCommands, removeLineCommands } from '../line-edits.ts';
+import { portFieldCommands } from '../../drawing/form-edits.ts';
+import { joinOf } from '../../drawing/join.ts';
+import { acceptCommands, connectCommands, removeLineCommands } from '../../drawing/line-edits.ts';
 import { Drawer } from './drawer.ts';
 
 /** Each draw of a drawing takes the next number. */

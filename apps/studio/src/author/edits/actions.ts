@@ -23,13 +23,23 @@ import {
   removeCardCommands,
   renameCommands,
   type Where,
-} from './card-edits.ts';
-import { betterNameOf } from './card-names.ts';
+} from '../drawing/card-edits.ts';
+import { betterNameOf } from '../drawing/card-names.ts';
 import { BLANK_FORMS, eachKeyOf, firstFormOf } from './first-forms.ts';
-import { formCommands, type FunctionOfBlock, portFieldCommands, usesParts } from './form-edits.ts';
-import { connectCommands, type Edit, removeLineCommands, type WayOut } from './line-edits.ts';
-import type { Sketch } from './sketch.ts';
-import { getSketch } from './use-drawing.ts';
+import {
+  formCommands,
+  type FunctionOfBlock,
+  portFieldCommands,
+  usesParts,
+} from '../drawing/form-edits.ts';
+import {
+  connectCommands,
+  type Edit,
+  removeLineCommands,
+  type WayOut,
+} from '../drawing/line-edits.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
 
 export type Refusal = string | undefined;
 

@@ -7,9 +7,14 @@ import {
 } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { Chip } from '../../base/document/form-values.ts';
-import { pointAt } from '../example/pointed-store.ts';
-import type { Point } from './slot-dom.ts';
+import { pointAt } from './pointed-store.ts';
+
 import styles from './Carried.module.css';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
 
 interface DropTarget {
   /** By default it takes every field. */
