@@ -37,6 +37,7 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
 
   await test.step('Run only leads to what is amber, and then gives the blocks the query', async () => {
     await page.getByTestId('block-put').click();
+    await studio.expectNodes('put');
     await studio.pressRun();
     await studio.expectNote(/Say which key to put/u);
     await expect(panel.getByRole('textbox', { name: 'Key' })).toBeFocused();

@@ -26,8 +26,10 @@ import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
 
 export async function prepareDraft(backend: Backend) {
+  if (await leadsToFault(backend)) return undefined;
   const brought = await (await loadEditorDraft()).draftForRun(backend);
-  if (brought === undefined) return undefined;
+  // A block that was still waiting for its function may have joined the draft meanwhile.
+  if (brought === undefined || (await leadsToFault(backend))) return undefined;
   const { name } = documentStore.getState();
   const functions = getCallees(backend) ?? NO_FUNCTIONS;
   return {
@@ -78,7 +80,6 @@ export function useRunForm() {
     if (isStarting || dag.nodes.length === 0) return;
     setIsStarting(true);
     setProblem(undefined);
-    if (await leadsToFault(backend)) return setIsStarting(false);
     inputErrorsStore.setState(new Map(), true);
     const two: Partial<TwoRuns> = {};
     async function sendTwo(to: string, body: DagInvocationBody) {

@@ -16,7 +16,7 @@ import { argumentFieldsOf } from '../../base/run/form/invocation-form.ts';
 import { loopOf, loopRefusal, repeatCommands } from './loop-plan.ts';
 import { portErrorsOf, portFormOf, withPortForm } from './port-form.ts';
 import { waitMsOf, waitTimeError } from './wait-time.ts';
-import { fieldsIn, listsIn, namedFieldsOf } from '../fields/fields.ts';
+import { namedFieldsOf } from '../fields/fields.ts';
 import type { PastOutcome } from '../fields/use-past-outcomes.ts';
 import { comparisonsFor, completed, membersFor, verdictOf } from './would-have.ts';
 import { typedExpression } from './expression-problem.ts';
@@ -179,17 +179,6 @@ describe('recent runs', () => {
       'note',
       'question',
     ]);
-  });
-
-  test('give the fields that can be dragged, and the lists among them', () => {
-    const result = { who: { 'first name': 'Ann', tags: [] }, seats: [{ id: 1 }] };
-    expect(fieldsIn(result).map(({ path }) => path)).toStrictEqual([
-      'result.who',
-      'result.who["first name"]',
-      'result.who.tags',
-      'result.seats',
-    ]);
-    expect(listsIn(result)).toStrictEqual(['result.who.tags', 'result.seats']);
   });
 });
 
