@@ -17,7 +17,7 @@ import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 import { discardDraft } from './load-saving.ts';
 import { partsText } from '../base/blocks/parts.ts';
 import type { Card } from '../base/blocks/drawing.ts';
-import { wordsOf } from '../author/canvas/cards/card-words.ts';
+import { wordsOf } from '../author/canvas/measure/card-words.ts';
 import { isBlockFunction, useBlockSources } from '../base/blocks/use-block-functions.ts';
 
 export async function download(backend: Backend, dag: DagName): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * Whether the library is open: yes for an empty DAG or a wide window, unless the panel or the workbench leaves
- * the canvas too little room. The user's own choice overrides this and is remembered.
+ * Whether the library is open: yes for an empty DAG or a wide window, unless the panel or the workbench
+ * leaves the canvas too little room. The user's own choice overrides this and is remembered.
  */
 import { useState } from 'react';
 import { useDrawing } from '../../author/drawing/use-drawing.ts';

@@ -1,4 +1,4 @@
-/** What a new card is connected to, if the user has not said all of that. Pure. */
+/** The connection of a new card, where the user has not said all of it. Pure. */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
@@ -13,7 +13,7 @@ import { bringsValue, labelOf, nameOf, wayOf } from './links.ts';
 import { inReadingOrder } from './placement.ts';
 import { outerCards, type Scene, takesMore } from './scene.ts';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
-import { MEASURES } from './cards/face.ts';
+import { MEASURES } from './measure/face.ts';
 
 export type Addition = { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName;
 
@@ -78,7 +78,10 @@ function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: stri
   return ends.filter(({ y }) => y < point.y).toSorted((a, b) => away(a) - away(b))[0];
 }
 
-/** After the end above the pointer, or else after the selected card or the last one. Among functions, a further one hangs on the start. */
+/**
+ * After the end above the pointer, or else after the selected card or the last one. Among functions, a
+ * further one hangs on the start.
+ */
 export function completed(
   scene: Scene,
   what: Addition,

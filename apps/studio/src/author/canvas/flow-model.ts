@@ -6,10 +6,10 @@ import { partsText } from '../../base/blocks/parts.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import type { Mark } from '../paths/mark.ts';
-import { portPartsOf } from './cards/card-words.ts';
-import type { Face } from './cards/face.ts';
+import { portPartsOf } from './measure/card-words.ts';
+import type { Face } from './measure/face.ts';
 import type { FlowProblems } from './flow-problems.ts';
-import type { Route } from './layout/route-wires.ts';
+import type { Route } from './routing/route-wires.ts';
 import { labelOf, nameOf } from './links.ts';
 import type { Placed, Scene, SceneWire } from './scene.ts';
 

@@ -13,10 +13,10 @@ export type LinkEnd =
   | ({ readonly kind: 'result' } & LinkSource)
   | ({ readonly kind: 'parameter' } & LinkTarget);
 
-/** Connecting by keyboard offers ports and blocks, cards to come after, or the ports to which a loop could lead back. */
+/** The targets of connecting by keyboard: ports and blocks, cards to come after, or ports for a loop. */
 export type TargetKind = 'parameter' | 'after' | 'back';
 
-/** What a new card is connected to. Without either, the canvas chooses. */
+/** The connection of a new card. Without either, the canvas chooses. */
 export interface Destination {
   /** Its top left corner, if the user has pointed there. */
   readonly place?: NodePlace | undefined;

@@ -8,7 +8,7 @@ import { shortExpression } from '../../base/text/conditions.ts';
 import { QUESTION } from '../../base/text/wait-outcomes.ts';
 import { connectCommands, outerCard } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { portNamesOf } from './cards/face.ts';
+import { portNamesOf } from './measure/face.ts';
 import { type Refusal, refusalOfLine } from './connection-rule.ts';
 import type { LinkEnd, TargetKind } from './interaction-store.ts';
 
@@ -113,7 +113,7 @@ export function linkText(sketch: Sketch, { source, target: { node, parameter } }
   return outcome === undefined ? gets : `${outcome}, and ${gets}`;
 }
 
-/** What connecting by keyboard offers: in the order of cards and signatures, and last the ports with a line. */
+/** The targets for the keyboard, in the order of cards and signatures. Ports with a line come last. */
 export function targetsOf(
   sketch: Sketch,
   source: LinkSource,

@@ -38,6 +38,20 @@ export const frameAround = (cards: readonly Rect[]) => ({
   },
 });
 
+/** How far each thing above or below a new frame steps aside, so that none covers its edge or its title. */
+export function stepsAside(frame: Rect, held: readonly Rect[], others: readonly Rect[]): number[] {
+  const top = Math.min(...held.map(({ y }) => y));
+  const bottom = Math.max(...held.map(({ y, height }) => y + height));
+  const column = others.filter(({ x, width }) => x < frame.x + frame.width && x + width > frame.x);
+  const above = column.filter(({ y, height }) => y + height <= top);
+  const below = column.filter(({ y }) => y >= bottom);
+  const step = (overlaps: number[]) =>
+    GRID * Math.ceil(Math.max(0, ...overlaps.map((overlap) => overlap + PADDING)) / GRID);
+  const up = step(above.map(({ y, height }) => y + height - frame.y));
+  const down = step(below.map(({ y }) => frame.y + frame.height - y));
+  return others.map((one) => (below.includes(one) ? down : 0) - (above.includes(one) ? up : 0));
+}
+
 export const movedNote = (note: Note, by: Pick<Note, 'x' | 'y'>): Note => ({
   ...note,
   x: note.x + by.x,

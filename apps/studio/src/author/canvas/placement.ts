@@ -7,8 +7,8 @@ import type { DagDocument } from '../../base/document/document.ts';
 import type { Shape } from '../../base/graph/fit-to-shape.ts';
 import { BLOCK_WIDTH, GRID, INDENT, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { stackLayout } from '../../base/graph/stack-layout.ts';
-import { MEASURES } from './cards/face.ts';
-import { startHeightOf } from './cards/start-rows.ts';
+import { MEASURES } from './measure/face.ts';
+import { startHeightOf } from './measure/start-rows.ts';
 import { frameAround, holds } from './note-geometry.ts';
 import {
   facesOf,

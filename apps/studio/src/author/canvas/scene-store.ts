@@ -1,12 +1,12 @@
-/** The scene that the canvas shows, for gestures and keys, with the places of a drag and the lines' routes. */
+/** The scene that the canvas shows, for gestures and keys, with a drag's places and the lines' routes. */
 import type { NodePlace } from '@stormglass/core';
 import { createStore } from 'zustand';
 import type { Backend } from '../../base/backend/backend.ts';
 import { EMPTY_DOCUMENT } from '../../base/document/document.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { BY_HAND } from './cards/start-rows.ts';
-import type { Route } from './layout/route-wires.ts';
+import { BY_HAND } from './measure/start-rows.ts';
+import type { Route } from './routing/route-wires.ts';
 import { type Scene, sceneAfter, sceneOf } from './scene.ts';
 
 interface SceneState {

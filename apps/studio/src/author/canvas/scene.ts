@@ -13,10 +13,10 @@ import {
   NODE_WIDTH,
 } from '../../base/graph/node-geometry.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { type Face, faceOf, hasPills, MEASURES } from './cards/face.ts';
-import { wordsOf } from './cards/card-words.ts';
-import { type StartRows, startHeightOf } from './cards/start-rows.ts';
-import type { Wire } from './layout/route-wires.ts';
+import { type Face, faceOf, hasPills, MEASURES } from './measure/face.ts';
+import { wordsOf } from './measure/card-words.ts';
+import { type StartRows, startHeightOf } from './measure/start-rows.ts';
+import type { Wire } from './routing/route-wires.ts';
 import { noteBoxOf } from './note-geometry.ts';
 
 export interface SceneInput {

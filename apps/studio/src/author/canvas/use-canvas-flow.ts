@@ -29,7 +29,7 @@ import {
 import { moveTo } from './gestures.ts';
 import { interactionStore, markDropLine } from './interaction-store.ts';
 import { useRoutes } from './lines/use-routes.ts';
-import { routeOf, wireThrough } from './lines/wires.ts';
+import { routeOf, wireThrough } from './routing/wires.ts';
 import { obstaclesOf, type Scene, sceneOf, wireOf, withDragged } from './scene.ts';
 import { getScene, sceneStore, showDragged } from './scene-store.ts';
 

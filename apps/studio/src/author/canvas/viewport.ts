@@ -196,7 +196,7 @@ function revealing({ x, y, zoom }: Viewport, box: Rect | undefined, size: Size):
   return { x: x + dx, y: y + dy, zoom };
 }
 
-/** While a card is worked on, a fitted view shrinks no further than this, among blocks and among functions. */
+/** The least zoom of a fitted view while a card is worked on, among blocks and among functions. */
 const WORKING_ZOOM = { stacked: 0.72, row: 0.56 };
 
 /**

@@ -15,7 +15,7 @@ interface StackedCard {
 }
 
 export interface StackRequest {
-  /** Of two cards that could both come next, the earlier one here does. */
+  /** The order that decides between two cards that could both come next. */
   readonly cards: readonly StackedCard[];
   readonly lines: readonly { readonly from: string; readonly to: string }[];
   /** Branches keep the order of `cards`, so that none changes sides while it is drawn. */
@@ -44,7 +44,7 @@ const BRANCH_MAX = 3;
 /** From this zoom on the examples can be read, so a larger picture is worth no further column. */
 const READABLE_ZOOM = 0.76;
 
-/** Each card after all that lead to it. The branch that leads on to the most cards comes last, not indented. */
+/** Each card after all that lead to it. The branch with the most cards comes last, not indented. */
 function rowsOf({ cards, lines, isOrdered }: StackRequest): Row[] {
   const [leaving, arriving] = [
     Map.groupBy(lines, ({ from }) => from),

@@ -1,4 +1,4 @@
-/** The first row of a card: its icon, and its sentence or its name in as many words as the zoom has room for. */
+/** The first row of a card: its icon, and as much of its sentence or name as the zoom has room for. */
 import { useViewportStore } from '@xyflow/react';
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -11,9 +11,9 @@ import type { CardData } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
 import { isCramped, isFar, leastPrintAt } from '../viewport.ts';
 import { CardSentence } from './CardSentence.tsx';
-import { type Face, hasPills, MEASURES, type Said } from './face.ts';
+import { type Face, hasPills, MEASURES, type Said } from '../measure/face.ts';
 import { NodeName } from './NodeName.tsx';
-import { emsOf, linesOf, PRINT_MIN, SENTENCE_SIZE } from './text-width.ts';
+import { emsOf, linesOf, PRINT_MIN, SENTENCE_SIZE } from '../measure/text-width.ts';
 import styles from './Card.module.css';
 
 /** How a sentence is drawn at this zoom, in canvas pixels. The style sheet has the same sizes. */

@@ -1,4 +1,4 @@
-/** A card's ways out: a dot for its result, a pill for each outcome, and the plus that adds what comes next. */
+/** A card's ways out: a dot for its result, a pill for each outcome, and the plus for what comes next. */
 import { Plus } from 'lucide-react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -12,9 +12,9 @@ import { acceptOutcome } from '../gestures.ts';
 import type { Destination } from '../interaction-store.ts';
 import { addFrom, usePressLink } from '../interactions/dragged-link.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
-import { useIsTaken } from '../lines/use-is-taken.ts';
+import { useIsTaken } from './use-is-taken.ts';
 import { focusNode } from '../focus-node.ts';
-import { type ExitFace, type Face, hasPills, MEASURES } from './face.ts';
+import { type ExitFace, type Face, hasPills, MEASURES } from '../measure/face.ts';
 import styles from './Card.module.css';
 
 interface NextProps {

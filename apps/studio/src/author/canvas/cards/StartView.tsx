@@ -18,9 +18,14 @@ import type { FlowNode } from '../flow-model.ts';
 import { sceneStore } from '../scene-store.ts';
 import { usePrint } from './CardTitle.tsx';
 import { ExitDot, Next } from './Exits.tsx';
-import { MEASURES, WIDE_MIN } from './face.ts';
+import { MEASURES, WIDE_MIN } from '../measure/face.ts';
 import { LinkEnds } from './link-state.tsx';
-import { footRowsOf, START_MEASURES, type StartField, titleHeightOf } from './start-rows.ts';
+import {
+  footRowsOf,
+  START_MEASURES,
+  type StartField,
+  titleHeightOf,
+} from '../measure/start-rows.ts';
 import card from './Card.module.css';
 import styles from './Start.module.css';
 

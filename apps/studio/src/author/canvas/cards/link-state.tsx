@@ -1,4 +1,4 @@
-/** What a card shows while a link is drawn: whether it would fit, its number, and what a drop will do. */
+/** The look of a card while a link is drawn: whether it would fit, its number, and what a drop will do. */
 import { Handle, Position } from '@xyflow/react';
 import { useStore } from 'zustand';
 import type { LinkTarget } from '../../../base/document/lines.ts';

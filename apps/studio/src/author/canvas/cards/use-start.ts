@@ -1,4 +1,4 @@
-/** What the start's card says: its triggers, the example's fields, and what the caller gets. */
+/** The content of the start's card: its triggers, the example's fields, and what the caller gets. */
 import type { TriggerDetail } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { START } from '../../../base/blocks/drawing.ts';
@@ -17,7 +17,12 @@ import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
 import { briefValue } from './example-line.ts';
-import { BY_HAND, type StartField, type StartRows, type StartTitle } from './start-rows.ts';
+import {
+  BY_HAND,
+  type StartField,
+  type StartRows,
+  type StartTitle,
+} from '../measure/start-rows.ts';
 
 /** The start's panel has all of them. */
 const TRIGGERS_MAX = 3;

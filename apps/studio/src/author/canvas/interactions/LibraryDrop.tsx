@@ -7,11 +7,11 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { BLOCKS, isTrigger } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
-import { MEASURES } from '../cards/face.ts';
+import { MEASURES } from '../measure/face.ts';
 import { behind, completed, destinationText } from '../destination.ts';
 import { nodeElement } from '../focus-node.ts';
 import { type Destination, markDropLine } from '../interaction-store.ts';
-import { wireThrough } from '../lines/wires.ts';
+import { wireThrough } from '../routing/wires.ts';
 import { getScene, sceneStore } from '../scene-store.ts';
 import { keepFitted, middleAnchor } from '../viewport.ts';
 import { pointInCanvas } from './dragged-link.ts';
@@ -22,7 +22,7 @@ import styles from './LibraryDrop.module.css';
 /** A line is hit within this many pixels of the pointer, on the screen. */
 const REACH = 20;
 
-/** What the entry is dropped on: a card or its outcome, a box, a line, or else the pane. */
+/** The target of a dropped entry: a card or its outcome, a box, a line, or else the pane. */
 function destinationAt(
   entry: LibraryEntry,
   event: DragEvent,

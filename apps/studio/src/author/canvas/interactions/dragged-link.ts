@@ -1,4 +1,4 @@
-/** Drawing a link with the pointer, be it new or the end of a line. The place of the drop decides what it makes. */
+/** Drawing a link with the pointer, be it new or the end of a line. The drop decides what it makes. */
 import type { NodePlace } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import type { MouseEvent as ReactMouseEvent, PointerEvent as ReactPointerEvent } from 'react';
@@ -8,7 +8,7 @@ import type { Line } from '../../../base/blocks/drawing.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { removeLineCommands } from '../../drawing/line-edits.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
-import { MEASURES } from '../cards/face.ts';
+import { MEASURES } from '../measure/face.ts';
 import { drawLink } from '../gestures.ts';
 import {
   clearRefusal,
@@ -28,7 +28,7 @@ import { aimOf, isOverPane, type PointerLike, pointOf } from './pointer-targets.
 interface DraggedLink {
   /** The pointer, in canvas pixels. */
   readonly point?: NodePlace;
-  /** What a drop would draw, with the card under the pointer and the sentence that it shows. */
+  /** The link that a drop would draw, with the card under the pointer and the sentence that it shows. */
   readonly hint?: (Link & { readonly node: string; readonly text: string }) | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Places nodes and routes edges in a Web Worker, so that a large DAG does not block the page.
  */
-import { type RouteRequest, routeWires } from './route-wires.ts';
+import { type RouteRequest, routeWires } from '../routing/route-wires.ts';
 import { type LayoutRequest, tidyLayout } from '../../../base/graph/tidy-layout.ts';
 
 addEventListener('message', ({ data }: MessageEvent<LayoutRequest | RouteRequest>) => {

@@ -8,7 +8,7 @@ import { edgesByPort } from '../../../base/graph/graph-model.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
 import { facesOf, type Scene } from '../scene.ts';
-import type { Route, RouteRequest } from './route-wires.ts';
+import type { Route, RouteRequest } from '../routing/route-wires.ts';
 import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
 
 /**

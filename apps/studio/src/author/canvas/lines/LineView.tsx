@@ -12,8 +12,8 @@ import { removeSelected } from '../gestures.ts';
 import { useInteraction } from '../interaction-store.ts';
 import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts';
 import { nameOf } from '../links.ts';
-import { useIsTaken } from './use-is-taken.ts';
-import { headOf, middleOf, pathOf } from './wires.ts';
+import { useIsTaken } from '../cards/use-is-taken.ts';
+import { headOf, middleOf, pathOf } from '../routing/wires.ts';
 import styles from './LineView.module.css';
 import { portOfLine } from '../scene.ts';
 

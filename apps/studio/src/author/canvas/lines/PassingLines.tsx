@@ -4,14 +4,14 @@ import { useStore } from 'zustand';
 import { outputId } from '../../../base/document/outputs.ts';
 import { useSelectedNode } from '../../../base/document/selection-store.ts';
 import { usePointedChip } from '../../example/pointed-store.ts';
-import { sourceCardOf } from '../cards/card-words.ts';
-import { MEASURES } from '../cards/face.ts';
-import { fieldMiddleOf } from '../cards/start-rows.ts';
+import { sourceCardOf } from '../measure/card-words.ts';
+import { MEASURES } from '../measure/face.ts';
+import { fieldMiddleOf } from '../measure/start-rows.ts';
 import { pointedCardStore } from '../cards/CardSentence.tsx';
 import { useInteraction } from '../interaction-store.ts';
 import { linkStore } from '../interactions/dragged-link.ts';
 import { exitOf, type Scene } from '../scene.ts';
-import { pathOf, plainRoute } from './wires.ts';
+import { pathOf, plainRoute } from '../routing/wires.ts';
 import styles from './LineView.module.css';
 
 export function DraggedLine({ scene }: { readonly scene: Scene }) {

@@ -9,7 +9,7 @@ import { closeMark, markStore, openMark } from '../../paths/mark-store.ts';
 import { headlineOf, type Mark } from '../../paths/mark.ts';
 import { usePaths } from '../../paths/use-paths.ts';
 import type { Line } from '../../../base/blocks/drawing.ts';
-import { headOf, middleOf, pathOf, plainRoute } from '../lines/wires.ts';
+import { headOf, middleOf, pathOf, plainRoute } from '../routing/wires.ts';
 import { outerCards, type Scene, wireOf } from '../scene.ts';
 import { sceneStore } from '../scene-store.ts';
 import { interactionStore, useInteraction } from '../interaction-store.ts';

@@ -4,7 +4,7 @@ import { getDocument, performGesture } from '../../../base/document/document-sto
 import { clearSelection } from '../../../base/document/selection-store.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { interact, showNote } from '../interaction-store.ts';
-import { frameAround, holds, movedNote } from '../note-geometry.ts';
+import { frameAround, holds, movedNote, noteBoxOf, stepsAside } from '../note-geometry.ts';
 import { moveCommand, onGrid } from '../placement.ts';
 import { getScene, showDragged } from '../scene-store.ts';
 
@@ -36,11 +36,27 @@ export function startNote(place: NodePlace): void {
 
 /** Draws a frame around the cards, and opens the field of its title. */
 export function startFrame(ids: ReadonlySet<string>): void {
-  const cards = getScene().cards.filter((card) => ids.has(card.id) && card.box === undefined);
+  const scene = getScene();
+  const free = scene.cards.filter((card) => card.box === undefined);
+  const cards = free.filter((card) => ids.has(card.id));
   const id = cards.length === 0 ? undefined : freeId();
   if (id === undefined) return;
   const note = { id, text: 'Frame', ...frameAround(cards) };
-  putNote('Add', note);
+  const { notes = [] } = getDocument();
+  const others = free.filter((card) => !ids.has(card.id));
+  const steps = stepsAside(noteBoxOf(note), cards, [...others, ...notes.map(noteBoxOf)]);
+  const places = others.map(
+    (card, at) => [card.id, { x: card.x, y: card.y + (steps[at] ?? 0) }] as const,
+  );
+  const moved = notes.map((one, at) => movedNote(one, { x: 0, y: steps[others.length + at] ?? 0 }));
+  performGesture(
+    'Add a frame',
+    ...[...moved.filter((one, at) => one.y !== notes[at]?.y), note].map((one) => ({
+      ...one,
+      type: 'set-note' as const,
+    })),
+    moveCommand(scene, new Map(places.filter((_place, at) => steps[at] !== 0))),
+  );
   clearSelection();
   interact({ kind: 'writing-note', note });
 }

@@ -40,7 +40,7 @@ function broughtBy({ program }: Sketch, edge: DagEdge): Part {
   return chipPartOf(chipAt({ node: edge.from, isError: isErrorEdge(edge), names }), program);
 }
 
-/** What a port gets: the chips of its edges, or its fixed value. Empty for an open one. */
+/** The value of a port: the chips of its edges, or its fixed value. Empty for an open one. */
 export function portPartsOf(
   sketch: Sketch,
   { node, box }: Card,

@@ -1,7 +1,7 @@
 /** Lines between boxes, in canvas pixels: their paths and heads, and which of them a box touches. Pure. */
 import type { NodePlace } from '@stormglass/core';
 import type { Rect } from '@xyflow/react';
-import type { Route, Wire } from '../layout/route-wires.ts';
+import type { Route, Wire } from './route-wires.ts';
 
 const STUB = 16;
 
