@@ -305,7 +305,9 @@ export class StudioDriver {
   async expectNodes(...nodes: readonly string[]): Promise<void> {
     await expect
       .poll(async () => {
-        const all = this.page.getByTestId('canvas').locator('.react-flow__node-card');
+        const all = this.page
+          .getByTestId('canvas')
+          .locator('.react-flow__node-card, .react-flow__node-shown');
         const ids = await all.evaluateAll((found) =>
           found.map((node) => node.getAttribute('data-id')),
         );

@@ -1,4 +1,4 @@
-/** The example of a request as an endpoint would hand it to the port `request`, and its parts as texts. Pure. */
+/** The example of a request as an endpoint hands it to the port `request`, and its parts as texts. Pure. */
 import type { HttpTrigger } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
 import { isRecord } from '../../base/document/stored-document.ts';
@@ -46,8 +46,8 @@ const asText = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
 
 /**
- * The request as it would reach this route. A GET has no body, so its fields move to the query, where they are
- * texts. They move back for a method with a body.
+ * The request as it would reach this route. A GET has no body, so its fields move to the query, where they
+ * are texts. They move back for a method with a body.
  */
 export function fittedTo(request: ExampleRequest, route: Route | undefined): ExampleRequest {
   if (route === undefined) return request;

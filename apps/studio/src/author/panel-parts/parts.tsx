@@ -18,7 +18,7 @@ import {
 import { focusIn, useAnyAskedRow, useAskedRow } from './use-asked-row.ts';
 import styles from './Parts.module.css';
 
-/** What the frame puts into every body: above the form, and what the node did in the shown run. */
+/** The frame's parts of every body: the rows above the form, and the node's part of the shown run. */
 export const AroundBody = createContext<{ readonly top?: ReactNode; readonly ran?: ReactNode }>({});
 
 interface PanelBodyProps {

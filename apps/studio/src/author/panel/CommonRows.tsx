@@ -96,7 +96,7 @@ const ENDS = [
   { id: 'goes-on', label: 'Go on from Failed' },
 ] as const;
 
-/** What came after Failed alone is grey without it, and does not run at once. */
+/** A card that came after Failed alone is grey without it, and does not run at once. */
 function setFailedOutcome(backend: Backend, { id, outcomes }: Card, isOn: boolean): void {
   edit(backend, `Change what follows a failure of ${id}`, (sketch) => {
     if (isOn) return [{ type: 'set-output', node: id, after: FAILED }];

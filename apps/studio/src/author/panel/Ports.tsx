@@ -1,4 +1,4 @@
-/** The ports of a function or a sub-DAG. Each takes a field, a fixed value, a key's value, or the caller's. */
+/** The ports of a function or a sub-DAG. Each takes a field, a fixed value, a key, or the caller's value. */
 import { FLOW_LIMITS, hasDefault } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useRef, useState } from 'react';
@@ -156,7 +156,7 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
   const brought = portFieldsOf(sketch, card, port);
   const [only] = brought;
   const template = templatesOf(node).get(port);
-  // The keystrokes of one visit are one edit of the document before them, and so is the field that ends a search.
+  // The keystrokes of one visit are one edit, with the field that ends a search. So its text is not kept.
   const visit = useRef({ key: '', isSearching: false });
   function change(value: FormValue, isTyped: boolean): string | undefined {
     const { key, isSearching } = visit.current;

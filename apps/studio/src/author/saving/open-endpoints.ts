@@ -16,7 +16,7 @@ export interface OpenEndpoint {
   readonly close: SetTrigger | undefined;
 }
 
-/** @param reached the published triggers that run the DAG, also from outside, and that the draft leaves alone */
+/** @param reached the published triggers that run the DAG, also from outside, and have no draft */
 export function openEndpointsOf(
   { name: own, document }: { readonly name: DagName; readonly document: DagDocument },
   reached: readonly TriggerDetail[],

@@ -1,4 +1,4 @@
-/** What a node did in the shown run: its requests, reads and writes with their reasons, its values and log. */
+/** A node's part of the shown run: its requests, its reads and writes with their reasons, values and log. */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { type ReactNode, useRef } from 'react';

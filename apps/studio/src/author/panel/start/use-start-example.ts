@@ -1,4 +1,4 @@
-/** The current example as the start's panel needs it: its request, and the ports that are typed one by one. */
+/** The current example for the start's panel: its request, and the ports that are typed one by one. */
 import { fieldId } from '../../../base/document/run-form-store.ts';
 import { readArguments } from '../../../base/run/form/invocation-form.ts';
 import { useInput } from '../../../base/run/form/use-input.ts';

@@ -20,7 +20,7 @@ export interface ArgumentField {
   readonly defaultText?: string;
   /** Another node whose port of this name gets the same value. */
   readonly also?: NodeId;
-  /** The field of the request whose member of this name counts while the field is empty, as at an endpoint. */
+  /** The field of the request. Its member of this name counts while this one is empty, as at an endpoint. */
   readonly request?: string;
 }
 

@@ -25,7 +25,7 @@ export function useInput() {
       takesTemplates(functions.get(callee)?.parameters) ? id : [],
     ),
   );
-  // The start leaves out a fixed value, which its node shows, a wait's ports, and what a block can do without.
+  // The start leaves out a fixed value, a wait's ports, and what a block can do without.
   const shown = fields.filter(
     ({ id, node, defaultText, isRequired }) =>
       (defaultText === undefined && (isRequired || !(blocks.has(node) || waits.has(node)))) ||
