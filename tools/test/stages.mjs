@@ -120,7 +120,10 @@ const END_TO_END_OF_A_CHANGE = new Set([
   ].map((name) => `e2e/stories/${name}.spec.ts`),
 ]);
 
-/** Searches of lessons and of the Lab, tests of the benches and of the simulator's tools, installs, and random drawings. */
+/**
+ * Searches of lessons and of the Lab, tests of the benches and of the simulator's tools, installs, and
+ * random drawings.
+ */
 const VITEST_OF_A_RELEASE = [
   /^(?:packages\/(?:lab|lessons)|tools\/bench)\/.*\.long\.test\.ts$/u,
   /^packages\/simulator\/src\/(?:defects|shrink|run\/swept-).*\.long\.test\.ts$/u,

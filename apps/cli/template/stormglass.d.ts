@@ -156,7 +156,9 @@ interface Cloud {
    * and round has its own, and keeps it in every attempt and retry.
    * @example const { id, attempt } = cloud.invocation
    */
-  readonly invocation: { id: string, node: string, attempt: number, retry: number, startedAt: string, key: string };
+  readonly invocation: {
+    id: string, node: string, attempt: number, retry: number, startedAt: string, key: string,
+  };
   /**
    * Sends a message to another running function.
    * @example await cloud.send(address, 21)

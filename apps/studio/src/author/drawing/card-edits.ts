@@ -343,7 +343,7 @@ export function receiverCommands(
   ];
 }
 
-/** What came after the node `request` then hangs on the start, and the chips of its fields are amber. */
+/** The cards after the node `request` then hang on the start, and the chips of its fields are amber. */
 export const removeReceiverCommands = ({ drawing: { start } }: Sketch): Command[] => [
   {
     type: 'remove',

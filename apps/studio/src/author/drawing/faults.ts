@@ -1,4 +1,4 @@
-/** What is amber or grey in a drawing. *Run* and *Publish…* only lead there while there is any. Pure. */
+/** The amber and grey places of a drawing. While it has any, *Run* and *Publish…* only lead there. Pure. */
 import { NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
@@ -21,9 +21,12 @@ export interface Fault {
     | 'join'
     | 'responses'
     | 'row';
-  /** For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if only the canvas mends it. */
+  /**
+   * For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if only the
+   * canvas mends it.
+   */
   readonly row: string | undefined;
-  /** What is wrong, and what to do. Backticks stand around names. */
+  /** The fault, and its remedy. Backticks stand around names. */
   readonly headline: readonly [what: string, advice: string];
   readonly chip?: Chip | undefined;
 }

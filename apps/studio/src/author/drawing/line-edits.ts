@@ -69,8 +69,8 @@ export function orderingEdge(
 }
 
 /**
- * What has lost its last line is grey, since it would otherwise run at once. Only in a DAG of functions, the
- * end of a plain line hangs on the start again.
+ * A card that has lost its last line is grey, since it would otherwise run at once. Only in a DAG of
+ * functions, the end of a plain line hangs on the start again.
  */
 export function greyCommands(
   sketch: Sketch,

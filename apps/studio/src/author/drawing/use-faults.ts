@@ -1,4 +1,4 @@
-/** What is amber or grey in the open document. */
+/** The amber and grey places of the open document. */
 import type { Backend } from '../../base/backend/backend.ts';
 import { documentStore, useOpenDocument } from '../../base/document/document-store.ts';
 import { type Fault, faultsOf } from './faults.ts';

@@ -44,6 +44,7 @@ const linesOf = (signature: string): string[] =>
     ? [signature]
     : signature
         .replace(/\((.*)\): /u, '(\n  $1,\n): ')
+        .replace(/^(readonly \w+: \{) (.*) \}/u, '$1\n  $2,\n}')
         .replace(/(?<=.{50},) (?=options\?: \{.{50})/u, '\n  ')
         .split('\n')
         .flatMap(fitted);

@@ -55,7 +55,7 @@ export function eachKeyOf(list: unknown): string | undefined {
     : undefined;
 }
 
-/** What the cards before a new block propose for it. With two that could be meant, it stays empty. */
+/** The form that the cards before a new block propose. With two that could be meant, a slot stays empty. */
 export function firstFormOf(sketch: Sketch, preview: Preview, id: string): Form | undefined {
   const form = sketch.card(id)?.form;
   const groups = fieldGroupsOf(sketch, preview, id).filter(({ isUsable }) => isUsable);

@@ -1,4 +1,5 @@
-// What is drawn is what runs: on random drawings, a real run sends, puts and responds what the preview has shown.
+// What is drawn is what runs: on random drawings, a real run sends, puts and responds what the preview has
+// shown.
 import {
   getInvocation,
   listKeys,

@@ -1,4 +1,7 @@
-/** Plays the example through a drawing, by the rules by which a run takes edges and skips nodes. It sends and writes nothing. */
+/**
+ * Plays the example through a drawing, by the rules by which a run takes edges and skips nodes. It sends
+ * and writes nothing.
+ */
 import {
   type DagEdge,
   type DagNode,
@@ -38,9 +41,9 @@ import { shownItemOf } from './shown-item.ts';
 
 export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
   readonly label: string;
-  /** What the caller gives to a port; `undefined` if nothing. */
+  /** The caller's value for a port; `undefined` if there is none. */
   readonly given: (node: NodeId, port: string) => unknown;
-  /** What a function, a service or a wait is taken to give; `undefined` if that is not known. */
+  /** The result that a function, a service or a wait is taken to give; `undefined` if that is not known. */
   readonly known: (card: string) => Pick<CardPreview, 'result' | 'origin'> | undefined;
   /** By box, the place of the shown item. */
   readonly shown: ReadonlyMap<string, number>;

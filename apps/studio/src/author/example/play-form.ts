@@ -1,4 +1,7 @@
-/** Plays one form on the example with the block's own code, which gets a `cloud` and a `fetch` that only record. */
+/**
+ * Plays one form on the example with the block's own code, which gets a `cloud` and a `fetch` that only
+ * record.
+ */
 import {
   type FormValue,
   isFieldChip,
@@ -35,7 +38,7 @@ export interface Surroundings extends Pick<Scope, 'item' | 'results'> {
   readonly startedAtMs: number;
   /** The value of a key: `undefined` for a new one, and `UNKNOWN` while it loads. */
   readonly read: (key: string) => unknown;
-  /** What the service of a request is taken to answer. */
+  /** The answer that the service of a request is taken to give. */
   readonly answer: unknown;
 }
 

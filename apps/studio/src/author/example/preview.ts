@@ -1,4 +1,4 @@
-/** What the example will do at each card. `play-example.ts` makes it. */
+/** The preview: the example's way, deeds and result at each card. `play-example.ts` makes it. */
 import { ownMemberOf } from '@stormglass/core';
 import type { SlotPath } from '../../base/document/forms.ts';
 
@@ -79,17 +79,17 @@ export interface CardPreview {
   readonly origin?: 'mock' | 'pasted' | 'tried' | 'run' | undefined;
   readonly error?: PreviewError | undefined;
   readonly deeds: readonly Deed[];
-  /** Of a function, a sub-DAG and a wait: the value at each port that has one. */
+  /** The value at each port of a function, a sub-DAG or a wait that has one. */
   readonly ports: ReadonlyMap<string, unknown>;
-  /** Of an *If*: each condition, also those after the one that decides. */
+  /** Each condition of an *If*, also those after the one that decides. */
   readonly conditions?: readonly TestedCondition[] | undefined;
-  /** Of a *For each*: the first 300 items of its list. Its `deeds` are those of all of them. */
+  /** The first 300 items of a *For each*. Its `deeds` are those of all of them. */
   readonly items?: readonly ItemPreview[] | undefined;
-  /** Of a *For each*: the length of its list, before the filter. */
+  /** The length of the list of a *For each*, before the filter. */
   readonly length?: number | undefined;
-  /** Of a *For each* without an item that stays: what its blocks would do with an unknown one. */
+  /** An unknown item, which a *For each* plays if no item stays. */
   readonly standIn?: ItemPreview | undefined;
-  /** Of a *For each*: the place of the shown item among those that stay. */
+  /** The place of the shown item among those that stay. */
   readonly shown?: number | undefined;
   /** The ids of the outcomes that the example takes, or may take. */
   readonly taken: ReadonlySet<string>;

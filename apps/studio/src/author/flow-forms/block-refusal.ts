@@ -1,4 +1,4 @@
-/** What keeps blocks from moving into a sub-DAG. Pure. */
+/** The reasons why blocks cannot move into a sub-DAG. Pure. */
 import type { DagNode, NodeId } from '@stormglass/core';
 import { blockOf } from '../../base/document/block-functions.ts';
 import { isFieldChip, originOf } from '../../base/document/form-values.ts';

@@ -27,11 +27,14 @@ export interface Card {
   readonly entry: NodeId;
   /** All of its stored nodes. None for a block in a box. */
   readonly nodes: readonly NodeId[];
-  /** Absent if it has ports instead: a function, a sub-DAG, a wait, or a released block that no form can say. */
+  /**
+   * Absent if it has ports instead: a function, a sub-DAG, a wait, or a released block that no form can
+   * say.
+   */
   readonly form: Form | undefined;
   /** Its form is a reading of a block of an earlier release. The first edit moves it to today's function. */
   readonly isReleased: boolean;
-  /** Of a *For each*: its blocks, or the one function or sub-DAG that it holds. */
+  /** The blocks of a *For each*, or the one function or sub-DAG that it holds. */
   readonly row: readonly Card[];
   /** The *For each* that holds it. */
   readonly box: NodeId | undefined;

@@ -18,7 +18,7 @@ import { code, type FieldChip, namesInBraces, type Part, valueText, words } from
 import type { Row } from './ports.ts';
 import { hasOwnCode, type Program } from './program.ts';
 
-/** What a chip's field was in a run. */
+/** The value that a chip's field had in a run. */
 export type Got = (chip: Chip) => FieldChip['got'];
 
 /** The form of a node, or of a block in a box. */

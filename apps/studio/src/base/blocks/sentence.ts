@@ -1,6 +1,7 @@
 /**
  * A block as one sentence: its icon, words and chips. The canvas, a run's page, Step, the Lab, diffs, errors
- * and the search all get it from {@link sentenceOf}. `KINDS` has the released blocks, which have ports, and the wait. Pure.
+ * and the search all get it from {@link sentenceOf}. `KINDS` has the released blocks, which have ports, and
+ * the wait. Pure.
  */
 import type { DagNode, NodeId } from '@stormglass/core';
 import { ttlText } from '../text/format-amount.ts';

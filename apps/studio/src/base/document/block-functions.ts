@@ -24,7 +24,10 @@ export const isCodeBlock = (id: string | undefined): id is CodeBlockId =>
 
 export const stemOf = (name = ''): string => name.replace(/\d+$/u, '');
 
-/** The released blocks have a port for each value. A node looks like one for as long as its function keeps the name that the block gave it. */
+/**
+ * The released blocks have a port for each value. A node looks like one for as long as its function keeps
+ * the name that the block gave it.
+ */
 export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefined {
   const stem = stemOf(node.function);
   return Object.keys(BLOCK_STEMS)
@@ -32,7 +35,7 @@ export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefine
     .find((id) => BLOCK_STEMS[id].plain === stem || BLOCK_STEMS[id].withFields === stem);
 }
 
-/** Of today's kind, with a form, or of a released one. */
+/** Whether it is a block, with a form or of an earlier release. */
 export const isBlockNode = (node: DagNode): boolean =>
   blockOf(node) !== undefined || storedFormOf(node) !== undefined;
 

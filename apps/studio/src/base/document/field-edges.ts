@@ -71,7 +71,8 @@ export class Precedence {
       return !isError && this.linesInto(node).length > 0 ? edge : undefined;
     const ways = this.#waysOut(source, node).filter((line) => isErrorEdge(line) === isError);
     if (!isError) return ways.length > 0 ? edge : undefined;
-    // A failure counts as handled if a node behind an error edge runs, so this edge must handle no further one.
+    // A failure counts as handled if a node behind an error edge runs, so this edge must handle no further
+    // one.
     const handling = ways.find((line) => line.to === node || this.#isEnough(line));
     return handling && { ...edge, when: handling.when };
   }

@@ -15,7 +15,9 @@ export function formCommand(node: DagNode, { from, ...form }: StoredForm): Comma
   return { type: 'set-options', id: node.id, options };
 }
 
-/** The node of a request's query and headers exists while a chip uses it, and takes only the named headers. */
+/**
+ * The node of a request's query and headers exists while a chip uses it, and takes only the named headers.
+ */
 function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm): Command[] {
   const used = nodes
     .flatMap((one) => storedFormOf(one) ?? [])

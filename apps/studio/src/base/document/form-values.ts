@@ -92,7 +92,7 @@ export function shapeOf(value: FormValue): Shape {
   return { kind: 'rows', rows: isRows(rows) ? Object.entries(rows) : [] };
 }
 
-/** Of two rows with one name, the later counts. */
+/** The object of these rows. If two have one name, the later counts. */
 export function rowsValue(rows: readonly Row[]): FormValue {
   const object = Object.fromEntries(rows);
   return rows.some(([name]) => RESERVED.has(name)) ? { $rows: object } : object;

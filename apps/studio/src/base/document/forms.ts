@@ -1,6 +1,6 @@
 /**
- * The forms of the blocks. Each kind of block is one function with the ports `(form, item, from1 … from8)`, and
- * a node has its form as the fixed value of the first. Pure.
+ * The forms of the blocks. Each kind of block is one function with the ports `(form, item, from1 … from8)`,
+ * and a node has its form as the fixed value of the first. Pure.
  */
 import type { DagName, DagNode, NodeId } from '@stormglass/core';
 import { type Chip, chipsOf, type FormValue, mapChips } from './form-values.ts';
@@ -27,7 +27,7 @@ interface Message {
   readonly body?: FormValue | undefined;
 }
 
-/** What a user fills in. */
+/** The form that a user fills in. */
 export type Form =
   | { readonly block: 'get'; readonly key: FormValue }
   | { readonly block: 'put'; readonly key: FormValue; readonly value: FormValue }
@@ -69,7 +69,7 @@ export type StoredForm = (
   /** The request's query, and the headers with these names. */
   | { readonly block: 'parts'; readonly names: readonly string[] }
 ) & {
-  /** What comes into `from1`, `from2` and so on: a node's result, or with `:error` its error. */
+  /** The sources of `from1`, `from2` and so on: a node's result, or with `:error` its error. */
   readonly from?: readonly (string | null)[] | undefined;
 };
 

@@ -16,7 +16,10 @@ export interface RunForm {
   readonly chosen?: string | undefined;
   /** The results of the nodes that a run shall not call, by {@link mockId}. */
   readonly mocks: Texts;
-  /** What the example takes a node to give, by {@link mockId}: pasted, tried, or a wait's answer. No run uses it. */
+  /**
+   * The result that the example takes a node to give, by {@link mockId}: pasted, tried, or a wait's answer.
+   * No run uses it.
+   */
   readonly answers: Texts;
   readonly continuesSession: boolean;
   readonly traces: boolean;

@@ -1,6 +1,7 @@
 /**
- * The texts and objects of a released block that have fields or secrets in them. They stand in the node's port
- * `templates`, apart from all data, so no value that a line or a caller brings is ever taken for one. Pure.
+ * The texts and objects of a released block that have fields or secrets in them. They stand in the node's
+ * port `templates`, apart from all data, so no value that a line or a caller brings is ever taken for one.
+ * Pure.
  */
 import type { DagNode } from '@stormglass/core';
 import * as z from 'zod';

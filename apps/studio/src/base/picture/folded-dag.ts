@@ -1,4 +1,7 @@
-/** A DAG without the nodes and edges that only serve its blocks' chips, for the screens that show its runs. Pure. */
+/**
+ * A DAG without the nodes and edges that only serve its blocks' chips, for the screens that show its runs.
+ * Pure.
+ */
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { drawingOf } from '../blocks/drawing.ts';
 import { storedFormOf } from '../document/forms.ts';

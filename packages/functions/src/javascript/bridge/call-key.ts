@@ -1,6 +1,6 @@
 /**
- * `cloud.invocation.key`, the idempotency key of one call. A run that is retried after an upgrade must get the
- * keys that it had, so the hash may never change.
+ * `cloud.invocation.key`, the idempotency key of one call. A run that is retried after an upgrade must get
+ * the keys that it had, so the hash may never change.
  */
 import { charCodeAt, imul, indexOf, slice } from './primordials.ts';
 
@@ -35,8 +35,9 @@ function callKeyOf(run: string, path: string): string {
 }
 
 /**
- * What a call's address does not tell: its run's start and a colon; then, as the source of its key, the first
- * run of its family, and after a space the path. Each may be missing. It crosses into the isolate as one value.
+ * The facts that a call's address lacks: its run's start and a colon; then, as the source of its key, the
+ * first run of its family, and after a space the path. Each may be missing. It crosses into the isolate as
+ * one value.
  */
 export const callOriginOf = ({
   nominalStartMs,

@@ -31,7 +31,7 @@ export const REQUESTS = [
   { id: 9, total: '40', items: [{ id: 1 }, { id: 4, n: 5 }] },
 ].map((body) => ({ body, query: { shop: 'a b' }, headers: { 'x-event': 'paid' } }));
 
-/** What the service answers to every request. */
+/** The service's answer to every request. */
 export const ANSWER = { n: 4, list: [{ id: 'x', n: 1 }] };
 
 export const knownIn =

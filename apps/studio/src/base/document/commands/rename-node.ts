@@ -11,7 +11,10 @@ export interface RenameNode {
   readonly to: NodeId;
 }
 
-/** Gives a node another id, in its edges, its place and others' chips too. A name that is taken changes nothing. */
+/**
+ * Gives a node another id, in its edges, its place and others' chips too. A name that is taken changes
+ * nothing.
+ */
 export function renameNode(document: DagDocument, { from, to }: RenameNode): DagDocument {
   if (from === to || !document.places.has(from) || document.places.has(to)) return document;
   const named = (id: NodeId) => (id === from ? to : id);
