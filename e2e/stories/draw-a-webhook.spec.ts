@@ -184,13 +184,18 @@ test('no point of a node gives a value that the hint has not named', async ({
     for (const { id } of targets) {
       const node = page.getByTestId(`node-${id}`);
       const box = must((await node.boundingBox()) ?? undefined, 'a node');
+      const ports = await node
+        .getByTestId(/^port-name-/u)
+        .evaluateAll((all) =>
+          all.map((one) => one.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
+        );
       // The first column is that of the dots, and the rows are those of the sentence and the first two ports.
       for (const [x, y] of [0.01, 0.2, 0.5].flatMap((one) =>
-        [60, 95, 119].map((other) => [one, other] as const),
+        [box.y + 12, ...ports.slice(0, 2)].map((other) => [one, other] as const),
       )) {
         await source.hover();
         await page.mouse.down();
-        await page.mouse.move(box.x + x * box.width, box.y + (y * box.width) / 208, { steps: 3 });
+        await page.mouse.move(box.x + x * box.width, y, { steps: 3 });
         const named = await page.getByTestId('link-hint').locator('code').allTextContents();
         await page.mouse.up();
         await studio.press('Escape');
@@ -198,7 +203,8 @@ test('no point of a node gives a value that the hint has not named', async ({
           .locator(`.react-flow__edge[data-id^="${id}:"]`)
           .evaluateAll((all) => all.map((one) => one.getAttribute('data-id')?.split(':')[1]));
         expect(lines.filter(Boolean), `${kind} on ${id} at ${x}, ${y}`).toEqual(named);
-        if (kind === 'outcome' && id !== 'ask') expect(named.length > 0).toBe(x === 0.01 && y > 60);
+        if (kind === 'outcome' && id !== 'ask')
+          expect(named.length > 0).toBe(x === 0.01 && ports.includes(y));
         if (lines.length > 0) await studio.undo();
       }
     }

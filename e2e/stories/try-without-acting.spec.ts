@@ -12,7 +12,6 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expectAccessible } from '../drivers/accessibility.ts';
-import { BlockDriver } from '../drivers/block-driver.ts';
 import { act, headline, part } from '../drivers/run-page-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
@@ -44,23 +43,30 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   const request = page.getByTestId('tried-request');
   await unwrap(putOutboundHosts(api.client, [bank.host]));
   await api.putFunction('basket', 'export default () => ({ total: 30 })');
-  await studio.open();
-  await studio.startEmpty();
-  await (await studio.libraryItem('basket')).dblclick();
-  await studio.expectNodes('basket');
-  const block = new BlockDriver(page);
-  await block.add('HTTP request');
-  await block.type('URL', `${bank.host}/charges`);
-  await block.button('Add: Row of Body').click();
-  await studio.press('Tab');
-  await studio.type('{basket.total}');
-  await block.publish('shop');
+  await api.putFunction(
+    'charge',
+    `export default async (body, cloud) => {
+  const headers = { 'content-type': 'application/json', 'idempotency-key': cloud.invocation.key };
+  const options = { method: 'POST', headers, body: JSON.stringify(body) };
+  const response = await fetch('http://${bank.host}/charges', options);
+  if (!response.ok) throw new Error('The bank is down.');
+  return response.json();
+}`,
+  );
+  await api.putDag('shop', {
+    nodes: [
+      { id: 'basket', function: 'basket' },
+      { id: 'charge', function: 'charge' },
+    ],
+    edges: [{ from: 'basket', to: 'charge', parameter: 'body' }],
+  });
+  await studio.openDag('shop');
   const failed = await studio.run();
-  await studio.expectStatus('post-charges', 'failed');
+  await studio.expectStatus('charge', 'failed');
   bank.isDown = false;
 
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {
-    await press('Open the block');
+    await studio.selectNode('charge');
     await expect(page.getByRole('group', { name: 'The request' })).toContainText('"total": 30');
     await page.getByTestId('open-workbench').click();
     await page.getByTestId('run-alone').click();

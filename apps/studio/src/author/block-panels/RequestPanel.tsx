@@ -11,6 +11,7 @@ import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import { textValue } from '../../base/document/form-values.ts';
 import type { FormOf } from '../../base/document/forms.ts';
+import { useNodeRun } from '../../base/document/use-node-run.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Select } from '../../base/ui/Select.tsx';
@@ -126,12 +127,13 @@ export function RequestPanel(props: PanelProps<'request'>) {
   }
 
   const host = hostOf(form.url);
+  const hasRun = useNodeRun(card.node.id) !== undefined;
   const offers = <SecretOffers form={form} onChange={changeLater} />;
   const foot = (
     <ExampleFoot
       title="It will send"
       note={note}
-      action={preview?.origin === undefined ? 'Nothing has been sent.' : undefined}
+      action={preview?.origin === undefined && !hasRun ? 'Nothing has been sent.' : undefined}
       form={shown}
       preview={preview}
       after={<AnswerRow card={card.id} form={form} preview={preview} />}

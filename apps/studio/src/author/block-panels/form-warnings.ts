@@ -1,9 +1,8 @@
 /** Finds the parts of a form that would run, but hardly as they are meant. Pure. */
-import { isIdempotencyHeader, parseJsonText } from '@stormglass/core';
-import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
+import { parseJsonText } from '@stormglass/core';
+import { FIXED_KEY_EFFECT, fixedKeyOfForm } from '../../base/document/fixed-key.ts';
 import { chipsOf, leavesOf, type TextPart } from '../../base/document/form-values.ts';
 import { type Form, slotsOf } from '../../base/document/forms.ts';
-import { layoutOf } from '../drawing/row-edits.ts';
 import { bodyKindOf } from './message-body.ts';
 import { textPartsOf } from '../pasting/tokens.ts';
 
@@ -22,23 +21,12 @@ function isJsonByHand(parts: readonly TextPart[]): boolean {
 }
 
 function requestWarnings(form: Extract<Form, { block: 'request' }>): Warning[] {
-  const { method, url, headers, body } = form;
+  const { method, url, body } = form;
   const [first, second] = textPartsOf(url) ?? chipsOf(url);
   const isInHost =
     typeof first === 'object' ||
     (second !== undefined && !/^(?:\w+:\/\/)?[^/?#]*[^/?#:][/?#]/u.test(first ?? ''));
-  const fixed = [headers, body]
-    .flatMap((value) => [...leavesOf(value ?? null)])
-    .flatMap(({ shape }) => (shape.kind === 'rows' ? shape.rows : []))
-    .find(
-      ([name, value]) =>
-        isIdempotencyHeader(name) &&
-        (typeof value === 'number' ||
-          textPartsOf(value) !== undefined ||
-          chipsOf(value).length > 0) &&
-        layoutOf(value) === 'one' &&
-        chipsOf(value).every((chip) => '$secret' in chip),
-    );
+  const fixed = fixedKeyOfForm(form);
   return [
     isInHost && {
       text: 'A field or a secret cannot be a part of the host. Type the host and a / before it.',
@@ -48,7 +36,7 @@ function requestWarnings(form: Extract<Form, { block: 'request' }>): Warning[] {
         text: `A ${method} has no body. Choose another method, or None for the body.`,
       },
     fixed !== undefined && {
-      subject: fixed[0],
+      subject: fixed,
       text: `${FIXED_KEY_EFFECT} Put this run’s key or a field in its place.`,
     },
   ].filter((one) => one !== false);

@@ -11,10 +11,8 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Each gets the whole result of one node whose fields are used. */
-export const FIELD_PORTS = ['fields', 'fields2', 'fields3', 'fields4'] as const;
+const FIELD_PORTS = ['fields', 'fields2', 'fields3', 'fields4'] as const;
 export const TEMPLATES_PORT = 'templates';
-/** The fixed value of a port whose value is made by its template. */
-export const FROM_TEMPLATE = { $template: true };
 
 export interface FieldPart {
   /** One of {@link FIELD_PORTS}. */
@@ -56,8 +54,7 @@ const storedTemplate: z.ZodType<Template> = z.lazy(() =>
 export const takesTemplates = (parameters: readonly string[] = []): boolean =>
   parameters.includes(TEMPLATES_PORT) && parameters.includes(FIELD_PORTS[3]);
 
-export const isFieldPort = (port: string | undefined): boolean =>
-  FIELD_PORTS.some((one) => one === port);
+const isFieldPort = (port: string | undefined): boolean => FIELD_PORTS.some((one) => one === port);
 
 /** The ports that a user fills. The studio fills those of forms and templates. */
 export const offeredPorts = (parameters: readonly string[]): readonly string[] =>
