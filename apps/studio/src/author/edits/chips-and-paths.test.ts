@@ -26,10 +26,9 @@ function pathOf({ document: { nodes }, callees }: Sketch, edges: readonly DagEdg
     const { optional = ['question'] } = callees?.get(node?.function ?? '') ?? {};
     if (decideNode(into, (port) => !optional.includes(port)).kind === 'skip') continue;
     ran.add(id);
-    const draw = [...id].reduce(
-      (hash, sign) => (hash * 31 + sign.charCodeAt(0) + seed * seed) % 1_009,
-      seed,
-    );
+    const draw = id
+      .split('')
+      .reduce((hash, sign) => (hash * 31 + sign.charCodeAt(0) + seed * seed) % 1_009, seed);
     const out = edges.filter(({ from }) => from === id);
     const fails = draw % 3 === 0 && out.some(isErrorEdge);
     const value = JSON.stringify({ ok: draw % 2 === 0, failed: draw % 2 });

@@ -127,7 +127,7 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
         ]
       : all),
     ...(Number(status) >= 400 && !waits ? [] : putsText(keys)),
-    ...(status === undefined || waits ? [] : [`responds ${String(status)}`]),
+    ...(typeof status !== 'number' || waits ? [] : [`responds ${status}`]),
   ];
   const open = played.find(({ way }) => way === 'maybe');
   const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;

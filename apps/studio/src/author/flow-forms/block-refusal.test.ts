@@ -19,7 +19,13 @@ test('blocks become a sub-DAG only if no chip passes its border', () => {
     ['d', put(), 'c'],
   );
   const refusalOf = (...ids: string[]) =>
-    groupRefusal({ ...sketch, ids: new Set(ids), dags: undefined, texts: new Map() });
+    groupRefusal({
+      document: sketch.document,
+      callees: sketch.callees,
+      ids: new Set(ids),
+      dags: undefined,
+      texts: new Map(),
+    });
   expect(refusalOf('a', 'b', 'c')).toContain('a uses a field of the request');
   expect(refusalOf('c', 'd')).toContain('c uses a field of b');
   expect(refusalOf('b', 'c', 'd')).toBeUndefined();

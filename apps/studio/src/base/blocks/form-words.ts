@@ -266,7 +266,9 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
     };
     const settings = ['method', 'status', 'dag', 'wait', 'match'].flatMap((name) => {
       const value = ownMemberOf(form, name);
-      return value === undefined ? [] : rowAt([name], [code(String(value))]);
+      return typeof value === 'string' || typeof value === 'number'
+        ? rowAt([name], [code(`${value}`)])
+        : [];
     });
     const conditions = 'conditions' in form ? form.conditions : [];
     const tests = conditions.map(({ left, test, right }, at) =>

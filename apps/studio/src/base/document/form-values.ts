@@ -81,13 +81,16 @@ export const isChip = (value: unknown): value is Chip =>
 export const isFieldChip = (chip: Chip): chip is FieldChip =>
   '$field' in chip || '$error' in chip || '$item' in chip;
 
+const partOf = (one: FormValue): TextPart =>
+  isChip(one) || typeof one === 'string' ? one : JSON.stringify(one);
+
 export function shapeOf(value: FormValue): Shape {
   if (typeof value !== 'object' || value === null) return { kind: 'plain', value };
   if (isList(value)) return { kind: 'list', items: value };
   if (isChip(value)) return { kind: 'chip', chip: value };
   if ('$empty' in value) return { kind: 'empty' };
   if ('$text' in value && isList(value.$text))
-    return { kind: 'text', parts: value.$text.map((one) => (isChip(one) ? one : String(one))) };
+    return { kind: 'text', parts: value.$text.map(partOf) };
   const rows: unknown = '$rows' in value ? value.$rows : value;
   return { kind: 'rows', rows: isRows(rows) ? Object.entries(rows) : [] };
 }
@@ -165,7 +168,7 @@ export function mapChips(value: FormValue, change: (chip: Chip) => FormValue): F
       return change(hasElse ? { ...chip, else: inner(chip.else ?? null) } : chip);
     }
     case 'text':
-      return { $text: shape.parts.map(inner).map((one) => (isChip(one) ? one : String(one))) };
+      return { $text: shape.parts.map(inner).map(partOf) };
     case 'list':
       return shape.items.map(inner);
     case 'rows':

@@ -156,7 +156,7 @@ export async function fillForms(
     };
     const text = (first: string): FormValue => {
       const part = chip(pick(['number', 'string']));
-      return typeof part === 'object' ? { $text: [first, part as never] } : first;
+      return typeof part === 'object' ? { $text: [first, part] } : first;
     };
     const value = (): FormValue =>
       pick([
