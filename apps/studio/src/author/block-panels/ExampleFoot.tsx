@@ -44,6 +44,9 @@ export function Problem({
     <div className={styles['error']} data-testid="example-error">
       {error?.at !== undefined && <b>{placeText(error.at)}: </b>}
       {readable(error?.message ?? '')}
+      {error?.at !== undefined && (
+        <i> A click on a chip gives it a stand-in, or reads it as a number, a count or lines.</i>
+      )}
     </div>
   );
 }
