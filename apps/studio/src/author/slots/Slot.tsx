@@ -229,6 +229,19 @@ export function Slot(props: SlotProps) {
     return true;
   }
 
+  const standInSlot = (standIn: FormValue, onStandIn: SlotProps['onChange']) => (
+    <Slot
+      card={card}
+      label="Or else"
+      mode="value"
+      placeholder="A value"
+      autoFocus
+      value={standIn}
+      onChange={onStandIn}
+      onEnter={() => setChosen(undefined)}
+    />
+  );
+
   const made = valueOfText(slot, mode);
   const isText = mode === 'value' && (typeof made === 'string' || shapeOf(made).kind === 'text');
   const [only, open] = [text === CHIP && !isText ? chips[0] : undefined, chips[chosen ?? -1]];
@@ -328,18 +341,7 @@ export function Slot(props: SlotProps) {
           }
           onRemove={() => remove(chosen)}
           onClose={() => setChosen(undefined)}
-          slotFor={(standIn, onStandIn) => (
-            <Slot
-              card={card}
-              label="Or else"
-              mode="value"
-              placeholder="A value"
-              autoFocus
-              value={standIn}
-              onChange={onStandIn}
-              onEnter={() => setChosen(undefined)}
-            />
-          )}
+          slotFor={standInSlot}
         />
       )}
     </div>
