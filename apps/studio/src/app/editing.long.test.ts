@@ -14,7 +14,6 @@ import { addAt } from '../author/canvas/adding.ts';
 import { disconnectInputs, drawLink } from '../author/canvas/gestures.ts';
 import { paste } from '../author/canvas/interactions/paste.ts';
 import { groupNodes } from '../author/flow-forms/group-nodes.ts';
-import { calleeOfBlock } from '../author/library/code-blocks.ts';
 import { createFunction } from '../author/library/create-function.ts';
 import { catchUp, followSignatures } from '../author/saving/catch-up.ts';
 import { discard, hasEditorDraft } from '../author/saving/editor-draft.ts';
@@ -47,8 +46,7 @@ import { changeForm, formOf, openForm, runFormStore } from '../base/document/run
 import { startRun } from '../base/run/form/start-run.ts';
 import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 import { prepareDraft } from './use-run-form.ts';
-import type { CodeBlockId } from '../base/document/block-functions.ts';
-import { type Form } from '../base/document/forms.ts';
+import type { Form } from '../base/document/forms.ts';
 
 const PAIR_SOURCE = 'export default (x = 0, y = 0) => [x, y]';
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';

@@ -42,7 +42,10 @@ async function add(
       return [...own, ...roomCommands(before, sceneAfter(before, sketch.after(own)), id, pointed)];
     },
   );
-  if (typeof added === 'string') return void showNote(added);
+  if (typeof added === 'string') {
+    showNote(added);
+    return undefined;
+  }
   const place = destinationText(before, to);
   if (to.line !== undefined) showNote(`Inserted ${added.id} ${place}.`);
   else announce(`Added ${added.id}${place && ` ${place}`}.`);

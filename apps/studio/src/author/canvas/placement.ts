@@ -47,7 +47,7 @@ export function freeShift(
 }
 
 /** How far apart the columns of a DAG of functions stand. */
-export const COLUMN = NODE_WIDTH + 7 * GRID;
+const COLUMN = NODE_WIDTH + 7 * GRID;
 
 /** Moves cards with all their nodes. Those that the scene has drawn apart keep the places that were seen. */
 export function moveCommand(scene: Scene, places: Places): Command {

@@ -147,13 +147,13 @@ export function useStartViewport(
   scene: Scene,
 ): Viewport | undefined {
   const [viewport, setViewport] = useState<Viewport>();
-  const begin = useEffectEvent(() => {
+  const [first] = useState(scene);
+  useLayoutEffect(() => {
     const { current } = region;
     if (current === null) return;
     keepFitted(true);
-    setViewport(fittedViewport(scene, current.getBoundingClientRect()));
-  });
-  useLayoutEffect(() => begin(), []);
+    setViewport(fittedViewport(first, current.getBoundingClientRect()));
+  }, [region, first]);
   return viewport;
 }
 

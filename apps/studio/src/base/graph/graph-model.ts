@@ -25,7 +25,7 @@ export interface GraphNode<Node = Named, Edge = DagEdge> {
 
 const ORIGIN: NodePlace = { x: 0, y: 0 };
 
-export function graphModelOf<Node extends Named, Edge extends DagEdge>(
+function graphModelOf<Node extends Named, Edge extends DagEdge>(
   { nodes, edges }: { readonly nodes: readonly Node[]; readonly edges: readonly Edge[] },
   placeOf: (node: Node) => NodePlace | undefined,
   parametersOf?: (node: Node) => readonly string[] | undefined,

@@ -129,8 +129,9 @@ const pitchOf = (column: readonly Unit[]): number =>
 function columnsOf(units: readonly Unit[], shape: Shape | undefined) {
   const whole = heightOf(units);
   let best = { columns: cutAt(units, whole), zoom: 0, spare: 0 };
+  if (shape === undefined) return best;
   // From the fewest columns to the most. Of cuts into equally many, the last is the most even.
-  for (let limit = whole; shape !== undefined && limit > 1; limit *= 0.97) {
+  for (let limit = whole; limit > 1; limit *= 0.97) {
     const columns = cutAt(units, limit);
     const width = columns.reduce((sum, column) => sum + pitchOf(column), -COLUMN_GAP);
     const height = Math.max(...columns.map(heightOf));

@@ -21,7 +21,7 @@ export interface NodeLook {
   readonly testId?: string | undefined;
 }
 
-export function NodeIcon({ node }: { readonly node: DagNode }) {
+function NodeIcon({ node }: { readonly node: DagNode }) {
   const kinds = [
     [node.wait, Hourglass],
     [node.each, Copy],

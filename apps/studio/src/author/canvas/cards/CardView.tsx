@@ -131,7 +131,7 @@ function Row({ card, face, hasRun }: PartProps & { readonly hasRun: boolean }) {
 }
 
 /** Whether nothing stands right below a card, where its plus would. */
-export const useHasRoom = (id: string): boolean =>
+const useHasRoom = (id: string): boolean =>
   useStore(sceneStore, ({ scene: { byId, cards } }) => {
     const { x = 0, y = 0, height = 0 } = byId.get(id) ?? {};
     return cards.every(
@@ -141,7 +141,7 @@ export const useHasRoom = (id: string): boolean =>
   });
 
 /** A line is drawn from it, or a chip of its fields is pointed at. */
-export function useIsLit(id: string): boolean {
+function useIsLit(id: string): boolean {
   const isLinked = useInteraction(
     ({ interaction }) =>
       (interaction.kind === 'picking-target' && interaction.from === id) ||
@@ -244,13 +244,7 @@ export const CardView = memo(
   }: NodeProps<FlowNode>) =>
     card &&
     face && (
-      <DrawnCard
-        card={card}
-        face={face}
-        mark={mark}
-        problem={problem}
-        isSelected={selected === true}
-      />
+      <DrawnCard card={card} face={face} mark={mark} problem={problem} isSelected={selected} />
     ),
   (a, b) => a.data === b.data && a.selected === b.selected,
 );

@@ -110,7 +110,7 @@ function FieldRow({ field: { name, value, chip } }: { readonly field: StartField
   );
 }
 
-export const StartView = memo(({ data: { placed }, selected = false }: NodeProps<FlowNode>) => {
+export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNode>) => {
   const { width, height } = placed;
   const rows = useStore(sceneStore, ({ scene }) => scene.input.start);
   const { titles, hasExamples, fields, more, foot } = rows;

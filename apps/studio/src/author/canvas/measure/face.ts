@@ -88,7 +88,7 @@ export interface FaceInput {
 
 export const upToGrid = (value: number): number => Math.ceil(value / GRID) * GRID;
 
-export const hasPorts = ({ form, kind }: Card): boolean => form === undefined && kind !== 'wait';
+const hasPorts = ({ form, kind }: Card): boolean => form === undefined && kind !== 'wait';
 
 export const portNamesOf = (card: Card, callee: Callee | undefined): readonly string[] =>
   hasPorts(card) ? offeredPorts(callee?.parameters ?? []) : [];

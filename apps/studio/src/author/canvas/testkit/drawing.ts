@@ -69,7 +69,7 @@ function drag(document: DagDocument, text: string): DagDocument {
   const aim = { node, port: port === 'after' ? '' : port, isOnDot: port !== undefined };
   const { source, target } = linkOf(sketch, link, aim);
   const commands = connectCommands(sketch, wayOf(source), target.node, target.parameter);
-  assert(typeof commands !== 'string', String(commands));
+  assert(typeof commands !== 'string', JSON.stringify(commands));
   return edited(document, commands);
 }
 

@@ -29,7 +29,7 @@ export function after(scene: Scene, commands: readonly Command[]): Scene {
   return sceneAfter(scene, new Sketch(currentDocument(history), callees, []));
 }
 
-export const functionOf: FunctionOfBlock = (block) =>
+const functionOf: FunctionOfBlock = (block) =>
   block === 'receive' ? 'requestFields' : FORM_FUNCTIONS[block];
 
 /** The scene with a further card, and its id; or the reason why the card does not fit there. */
