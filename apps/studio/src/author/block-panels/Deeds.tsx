@@ -220,7 +220,7 @@ export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
   );
 }
 
-export function Verdict({ holds }: { readonly holds: boolean | undefined }) {
+function Verdict({ holds }: { readonly holds: boolean | undefined }) {
   if (holds === undefined) return <i className={styles['verdict']}>?</i>;
   const Icon = holds ? Check : X;
   return (

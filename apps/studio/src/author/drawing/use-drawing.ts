@@ -14,7 +14,7 @@ import { Sketch } from './sketch.ts';
 let last: { readonly key: readonly unknown[]; readonly sketch: Sketch } | undefined;
 
 /** Every part of the editor asks after each edit, and gets the same object. */
-export function sketchOf(
+function sketchOf(
   document: DagDocument,
   callees: Callees | undefined,
   functions: NonNullable<Program['functions']>,

@@ -32,12 +32,7 @@ import {
   portFieldCommands,
   usesParts,
 } from '../drawing/form-edits.ts';
-import {
-  connectCommands,
-  type Edit,
-  removeLineCommands,
-  type WayOut,
-} from '../drawing/line-edits.ts';
+import { type Edit, removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 
@@ -175,9 +170,6 @@ export function changeForm(
     edit(backend, `Change ${id}`, (now) => withEachKey(now, id, form, functionOf), key),
   );
 }
-
-export const connect = (backend: Backend, way: WayOut, to: string, port?: string): Refusal =>
-  edit(backend, `Connect ${to}`, (sketch) => connectCommands(sketch, way, to, port));
 
 /** With `undefined`, takes the field out of the port. */
 export const setPortField = (

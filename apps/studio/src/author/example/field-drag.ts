@@ -36,7 +36,7 @@ const dragStore = createStore<{ chip?: Chip | undefined; over?: Registered | und
   () => ({}),
 );
 
-export const isDragging = (): boolean => dragStore.getState().chip !== undefined;
+const isDragging = (): boolean => dragStore.getState().chip !== undefined;
 
 function targetAt({ x, y }: Point, chip: Chip): Registered | undefined {
   for (let at = document.elementFromPoint(x, y); at !== null; at = at.parentElement) {

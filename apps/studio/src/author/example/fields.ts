@@ -2,7 +2,7 @@
 import type { NodeId } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
-import { type Look, LOOKS } from '../../base/blocks/looks.ts';
+import type { Look } from '../../base/blocks/looks.ts';
 import {
   type Chip,
   chipAt,
@@ -224,47 +224,4 @@ export function fieldGroupsOf(
     ),
   ].filter(({ fields }) => fields.length > 0);
   return [...all.filter(({ isUsable }) => isUsable), ...all.filter(({ isUsable }) => !isUsable)];
-}
-
-/**
- * The field of a typed path, such as `customer.name`, `get-user.email`, `item.id`, `query.shop` or
- * `headers.x-event`. One that begins with no source's name belongs to the item, or else to the request.
- */
-export function typedField(
-  groups: readonly FieldGroup[],
-  sketch: Sketch,
-  text: string,
-): Field | undefined {
-  const [first = '', ...rest] = text
-    .trim()
-    .split(/[.[\]]+/u)
-    .filter((name) => name !== '');
-  const usable = groups.filter(({ isUsable }) => isUsable);
-  const isPart =
-    ['query', 'headers'].includes(first) && usable.some(({ source }) => source === START);
-  const own = usable.find(
-    ({ source, fields }) =>
-      source === first || (fields[0]?.depth === 0 && fields[0].name === first),
-  );
-  const [whole] =
-    (own ?? usable.find(({ source }) => source === 'item' || source === START))?.fields ?? [];
-  if (first === '' || whole === undefined || !isFieldChip(whole.chip)) return undefined;
-  const origin = isPart
-    ? {
-        node: PARTS,
-        isError: false,
-        names: [first, ...rest.map((name) => (first === 'headers' ? name.toLowerCase() : name))],
-      }
-    : { ...originOf(whole.chip), names: own === undefined ? [first, ...rest] : rest };
-  const chip = chipAt(origin);
-  const look = isPart ? LOOKS.receive : whole.look;
-  const value = whole.depth === 0 && !isPart ? memberAt(whole.value, origin.names) : undefined;
-  return {
-    ...whole,
-    chip,
-    name: chipNameOf(chip, sketch.program).name,
-    look,
-    depth: origin.names.length,
-    value,
-  };
 }

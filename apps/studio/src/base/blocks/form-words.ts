@@ -82,7 +82,7 @@ const SIGNS = new Map([
   ['<=', '≤'],
 ]);
 
-export const testText = (test: string): string => SIGNS.get(test) ?? test;
+const testText = (test: string): string => SIGNS.get(test) ?? test;
 
 const CHIPS_MAX = 2;
 const CONDITIONS_MAX = 2;

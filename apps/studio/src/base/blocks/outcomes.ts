@@ -13,7 +13,7 @@ export const YES: Output = { when: 'result.ok' };
 /** Unlike `else`, it means the same while Yes has no line. */
 export const NO: Output = { when: '!result.ok' };
 export const FAILED: Output = { when: 'error' };
-export const SOME_FAILED: Output = { when: 'result.failed > 0' };
+const SOME_FAILED: Output = { when: 'result.failed > 0' };
 
 export interface Outcome {
   /** Its `outputId`, as that of the lines that leave it. */

@@ -13,7 +13,7 @@ export interface Program {
 const known = new WeakMap<object, ReturnType<typeof blockOfSource>>();
 
 /** `unloaded` if the program lacks the source, and `undefined` if that is no block's. */
-export function blockCodeOf(node: DagNode, { functions }: Pick<Program, 'functions'>) {
+function blockCodeOf(node: DagNode, { functions }: Pick<Program, 'functions'>) {
   const found = functions?.find(({ name }) => name === node.function);
   if (found === undefined) return 'unloaded';
   if (!known.has(found)) known.set(found, blockOfSource(found.source));

@@ -118,7 +118,7 @@ export const gotIn =
     return got === 'missing' && (chip.else !== undefined || chip.leaveOut) ? undefined : got;
   };
 
-export function sentenceOfForm(form: StoredForm, program: Program, got?: Got): BlockSentence {
+function sentenceOfForm(form: StoredForm, program: Program, got?: Got): BlockSentence {
   const { say, rowsOf } = formWordsOf(program, got);
   return { kind: form.block, look: LOOKS[form.block], rows: rowsOf(form), ...say(form) };
 }

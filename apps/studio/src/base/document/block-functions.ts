@@ -19,7 +19,7 @@ export const BLOCK_STEMS: Readonly<Record<CodeBlockId, Stems>> = {
   receive: { plain: 'requestFields' },
 };
 
-export const isCodeBlock = (id: string | undefined): id is CodeBlockId =>
+const isCodeBlock = (id: string | undefined): id is CodeBlockId =>
   id !== undefined && Object.hasOwn(BLOCK_STEMS, id);
 
 export const stemOf = (name = ''): string => name.replace(/\d+$/u, '');

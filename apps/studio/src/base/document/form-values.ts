@@ -122,10 +122,10 @@ export function dataValue(data: unknown): FormValue {
   return rowsValue(Object.entries(data).map(([name, one]) => [name, dataValue(one)]));
 }
 
-export const namesOf = (path: Path): readonly string[] =>
+const namesOf = (path: Path): readonly string[] =>
   typeof path === 'string' ? path.split('.').filter((name) => name !== '') : path;
 
-export const pathOf = (names: readonly string[]): Path =>
+const pathOf = (names: readonly string[]): Path =>
   names.some((name) => name === '' || name.includes('.')) ? names : names.join('.');
 
 export interface Origin {

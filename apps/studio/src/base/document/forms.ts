@@ -152,7 +152,7 @@ export function storedFormOf(node: DagNode | undefined): StoredForm | undefined 
 export type SlotPath = readonly string[];
 
 /** Replaces the value of each slot, also of those in a row's blocks. */
-export function mapSlots<Kind extends StoredForm>(
+function mapSlots<Kind extends StoredForm>(
   form: Kind,
   change: (value: FormValue, at: SlotPath) => FormValue,
 ): Kind {
