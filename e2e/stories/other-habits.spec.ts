@@ -134,10 +134,11 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
   });
 
   await test.step('a number that would not arrive as typed is refused at its field', async () => {
-    await studio.setArgument('b', 'y', '7615917337495251231');
-    await studio.pressRun();
-    await studio.expectArgumentError('b', 'y', /as text/u);
-    await expectAccessible(page, 'refused number');
+    await studio.withArgument('b', 'y', async (field) => {
+      await field.fill('7615917337495251231');
+      await studio.expectArgumentError('b', 'y', /as text/u);
+      await expectAccessible(page, 'refused number');
+    });
   });
 
   await test.step('a dropped file is pasted, or refused with a reason', async () => {

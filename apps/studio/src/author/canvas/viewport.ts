@@ -107,6 +107,7 @@ const printZoomOf = (zoom: number): number =>
 export const leastPrintAt = (zoom: number): number => Math.ceil(12 / printZoomOf(zoom));
 
 export const isCramped = (zoom: number): boolean => zoom < CRAMPED_ZOOM;
+export const isFarther = (zoom: number): boolean => zoom < FARTHER_ZOOM;
 export const isFar = (zoom: number): boolean => zoom < FAR_ZOOM;
 
 /** The size of a node's value in canvas pixels, as the style sheets compute it from `--zoom`. */

@@ -9,7 +9,7 @@ import { withBreaks } from '../../../base/ui/with-breaks.tsx';
 import { openMark } from '../../paths/mark-store.ts';
 import type { CardData } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
-import { isCramped, isFar, leastPrintAt } from '../viewport.ts';
+import { isCramped, isFar, isFarther, leastPrintAt } from '../viewport.ts';
 import { CardSentence } from './CardSentence.tsx';
 import { type Face, hasPills, MEASURES, type Said } from '../measure/face.ts';
 import { NodeName } from './NodeName.tsx';
@@ -84,7 +84,8 @@ export function CardTitle({
   );
   // From afar, the words take the room of the rows that are left out.
   const hasRows = ports.length + facts.length > 0 || exits.some(({ side }) => side === 'right');
-  const keepsFoot = hasRun && !(cramped && isWide);
+  const farther = useViewportStore(({ transform }) => isFarther(transform[2]));
+  const keepsFoot = hasRun && !(isWide ? cramped : farther);
   const grows = kind !== 'each' && (cramped || (far && !hasRows));
   const room = grows ? height - loop - (keepsFoot ? foot : 0) - (hasPills(face) ? 8 : 0) : title;
   const roomy = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
