@@ -202,8 +202,8 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
           kind: 'outcome',
           row: `outcome:${outcome}`,
           headline: [
-            `${label} of ${id} has no line.`,
-            `Draw one, or click it if it ${end === 'ignored' ? 'may be ignored' : 'ends there'}.`,
+            `Nothing follows “${label}”.`,
+            `Add a block there, or click it if ${end === 'ignored' ? 'that may be ignored' : 'the run ends there'}.`,
           ],
         },
     ),

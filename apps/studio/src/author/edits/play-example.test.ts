@@ -144,6 +144,16 @@ test('the example takes its way, and a card that it passes by still shows what i
   });
 });
 
+test('the headline names the deeds in the order of the drawing', async () => {
+  const drawer = new Drawer();
+  drawer.add('keep', { block: 'put', key: 'order', value: 1 });
+  drawer.add('ask', { wait: { answer: 'yes-no' } }, 'keep');
+  drawer.add('pay', { block: 'request', method: 'POST', url: URL }, 'ask Yes');
+  expect(await sentence(drawer, {})).toBe(
+    'This example puts `order`, waits for Yes and sends `POST /send`.',
+  );
+});
+
 test('an unknown answer reads as ?, and decides nothing', async () => {
   const drawer = new Drawer();
   drawer.add('load', { block: 'request', method: 'GET', url: URL });

@@ -3,7 +3,6 @@ import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { namesText } from '../../base/text/phrases.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { type CardPreview, type Deed, memberAt, type Preview, readable } from './preview.ts';
 import { stayingOf } from './shown-item.ts';
@@ -76,6 +75,7 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
 }
 
 const CLAUSES_MAX = 3;
+const LIST = new Intl.ListFormat('en-GB');
 
 export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   const { cards, hasBlocks } = sketch.drawing;
@@ -107,26 +107,24 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   const keys = running.flatMap(({ deeds }) =>
     deeds.flatMap((deed) => (deed.kind === 'put' ? deed.key : [])),
   );
-  const all = [
-    ...(code.length === 0
-      ? []
-      : [
-          code.length === 1
-            ? `runs ${code[0]?.card.id}`
-            : `runs ${countText(code.length, 'function')}`,
-        ]),
-    ...running.flatMap((one) => clausesOf(sketch, one.card, one)),
-  ];
+  const puts = Number(status) >= 400 && !waits ? [] : putsText(keys);
+  const firstPut = running.find(({ deeds }) => deeds.some(({ kind }) => kind === 'put'));
+  const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
+  const all = running.flatMap((one) => [
+    ...(one === code[0] ? [`runs ${called}`] : []),
+    ...clausesOf(sketch, one.card, one),
+    ...(one === firstPut ? puts : []),
+  ]);
   const sends = all.filter((clause) => clause.startsWith('sends'));
   const requests = running.flatMap(({ deeds }) => deeds).filter(({ kind }) => kind === 'request');
+  const summed = (clause: string, at: number) => {
+    if (all.length <= CLAUSES_MAX || sends.length < 2 || !sends.includes(clause)) return clause;
+    return at === all.indexOf(sends[0] ?? '')
+      ? `sends ${countText(requests.length, 'request')}`
+      : [];
+  };
   const clauses = [
-    ...(all.length > CLAUSES_MAX && sends.length > 1
-      ? [
-          ...all.filter((clause) => !sends.includes(clause)),
-          `sends ${countText(requests.length, 'request')}`,
-        ]
-      : all),
-    ...(Number(status) >= 400 && !waits ? [] : putsText(keys)),
+    ...all.flatMap(summed),
     ...(typeof status !== 'number' || waits ? [] : [`responds ${status}`]),
   ];
   const open = played.find(({ way }) => way === 'maybe');
@@ -137,6 +135,6 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
       : `cannot tell yet whether ${open.card.id} runs.`;
   return {
     lead: 'This example',
-    rest: clauses.length === 0 ? none : `${namesText(clauses)}.${doubt}`,
+    rest: clauses.length === 0 ? none : `${LIST.format(clauses)}.${doubt}`,
   };
 }
