@@ -24,11 +24,11 @@ export const commands = {
   redo: { title: 'Redo', scope: 'everywhere', keys: ['$mod+Shift+z', 'Control+y'] },
   'toggle-library': { title: 'Show or hide the library', scope: 'everywhere', keys: ['$mod+b'] },
   'toggle-inspector': {
-    title: 'Show or hide the inspector',
+    title: 'Show or hide the panel',
     scope: 'everywhere',
     keys: ['$mod+.'],
   },
-  'widen-inspector': { title: 'Widen the inspector', scope: 'everywhere', keys: ['$mod+Shift+e'] },
+  'widen-inspector': { title: 'Widen the panel', scope: 'everywhere', keys: ['$mod+Shift+e'] },
   'toggle-events': {
     title: 'Show or hide the run’s events',
     scope: 'everywhere',
