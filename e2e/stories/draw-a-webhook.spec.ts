@@ -181,7 +181,7 @@ test('no point of a node gives a value that the hint has not named', async ({
     value: page.getByTestId('port-from-result'),
   };
   for (const [kind, source] of Object.entries(sources))
-    for (const { id } of targets) {
+    for (const id of ['fixed', 'sub']) {
       const node = page.getByTestId(`node-${id}`);
       const box = must((await node.boundingBox()) ?? undefined, 'a node');
       const ports = await node
@@ -203,9 +203,17 @@ test('no point of a node gives a value that the hint has not named', async ({
           .locator(`.react-flow__edge[data-id^="${id}:"]`)
           .evaluateAll((all) => all.map((one) => one.getAttribute('data-id')?.split(':')[1]));
         expect(lines.filter(Boolean), `${kind} on ${id} at ${x}, ${y}`).toEqual(named);
-        if (kind === 'outcome' && id !== 'ask')
-          expect(named.length > 0).toBe(x === 0.01 && ports.includes(y));
+        if (kind === 'outcome') expect(named.length > 0).toBe(x === 0.01 && ports.includes(y));
         if (lines.length > 0) await studio.undo();
       }
     }
+
+  // A wait has no ports on the canvas, so its panel tells what it gets.
+  await sources.outcome.hover();
+  await page.mouse.down();
+  await page.getByTestId('node-ask').hover();
+  await expect(page.getByTestId('link-hint').locator('code')).toHaveText(['question']);
+  await page.mouse.up();
+  await studio.selectNode('ask');
+  await expect(new BlockDriver(page).slot('Shows')).toContainText('from');
 });
