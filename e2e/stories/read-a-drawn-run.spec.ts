@@ -53,7 +53,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await runs.runs.last().click();
     await expect(headline(page)).toContainText(`id ${ID} sent POST /charge and put order:${ID}`);
     const request = page.getByRole('group', { name: 'The request' });
-    await expect(request).toContainText('"amount": 40 ← total, of request');
+    await expect(request).toContainText('"amount": 40, ← total, of request');
     await expect(request).toContainText(`"id": "${ID}"`);
     await expect(request).toContainText(`idempotency-key: ${bank.ledger[0]?.key}`);
     await expect(request).toContainText(/authorization: Bearer [A-Z_\d]+content-type/u);
