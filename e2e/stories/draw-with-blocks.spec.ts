@@ -1,5 +1,11 @@
 /** Stories: common services are drawn from blocks alone. A service then gets what their panels have shown. */
-import { invokeDag, listTriggers, putOutboundHosts, unwrap } from '@stormglass/client';
+import {
+  invokeDag,
+  invokeDagUntilWait,
+  listTriggers,
+  putOutboundHosts,
+  unwrap,
+} from '@stormglass/client';
 import type { Page } from '@playwright/test';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -322,7 +328,7 @@ test('a webhook resumes the run of its order', async ({ api, page, studio }) => 
   await expectFine(page, 'the panel of a Resume');
   await block.publish('paid');
   const { invocation } = await unwrap(
-    invokeDag(api.client, 'orders', { arguments: { order: { id: 7 } } }),
+    invokeDagUntilWait(api.client, 'orders', { arguments: { order: { id: 7 } } }),
   );
   expect((await post(await endpointOf(api, 'paid'), { id: 7 })).ok).toBe(true);
   expect(await api.awaitInvocation(invocation)).toMatchObject({
