@@ -89,6 +89,7 @@ beforeEach(async () => {
   vi.stubGlobal('localStorage', memoryStorage());
   vi.stubGlobal('sessionStorage', memoryStorage());
   vi.stubGlobal('history', { replaceState });
+  vi.stubGlobal('document', { querySelector: () => null, getElementById: () => null });
   await loadPage();
 });
 afterAll(() => {

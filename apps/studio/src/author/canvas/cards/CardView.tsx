@@ -80,7 +80,8 @@ function Ran({ card, face }: PartProps) {
   const { node, kind } = card;
   const edges = useDocument().edges.filter(({ from }) => from === node.id);
   const isSink = edges.every((edge) => isErrorEdge(edge));
-  const place = kind === 'each' ? { bottom: 16, left: 64 } : { top: face.footTop };
+  const place =
+    kind === 'each' ? { bottom: 16, left: 64 } : { top: face.footTop - (face.isWide ? 4 : 0) };
   const width = face.isWide ? 0.6 * face.width : face.width;
   return (
     <div className={styles['ran']} style={place} data-rows={face.isWide ? 'one' : 'two'}>
@@ -226,7 +227,9 @@ function DrawnCard({
       ))}
       {kind === 'each' && <Row card={card} face={face} hasRun={hasRun} />}
       {hasRun && <Ran card={card} face={face} />}
-      {!isRunShown && foot > 0 && <Example card={card} face={face} problem={problem} />}
+      {(!isRunShown || box !== undefined) && foot > 0 && (
+        <Example card={card} face={face} problem={problem} />
+      )}
       <Exits card={id} face={face} hasRoom={hasRoom} />
     </div>
   );

@@ -64,7 +64,8 @@ function conditionPieces(
 ) {
   return conditions.flatMap(({ test, right }, at) => [
     ...(at === 0 ? [] : [words(match === 'all' ? ' and ' : ' or ')]),
-    strong(tested[at] === undefined ? '?' : briefValue(tested[at].left)),
+    ...(tested[at]?.holds === undefined ? [] : [words(tested[at].holds ? '✓ ' : '✗ ')]),
+    strong(tested[at] === undefined ? '?' : briefValue(tested[at].left ?? undefined)),
     words(` ${SIGNS[test] ?? test} `),
     ...(right === undefined
       ? []
@@ -103,7 +104,11 @@ export function exampleLineOf(card: Card, preview: CardPreview | undefined, room
   const deed = node.each === undefined || card.box !== undefined ? deeds.at(-1) : undefined;
   if (deed !== undefined && kind !== 'function' && kind !== 'dag')
     return deedPieces(deed, card, preview, room);
-  if (form?.block === 'if') return conditionPieces(form, preview);
+  if (form?.block === 'if')
+    return [
+      ...conditionPieces(form, preview),
+      ...(card.box === undefined ? [] : [words(' · else the item ends')]),
+    ];
   if (form?.block === 'respond') {
     const body: unknown = isObject(result) && 'body' in result ? result.body : undefined;
     const shown = typeof body === 'string' ? parsed(body) : body;
