@@ -5,6 +5,9 @@ import { shortText } from './field-texts.ts';
 import { type SlotText, valueOfText } from './slot-text.ts';
 import styles from './Slot.module.css';
 
+/** A value beside a long chip keeps this many characters. */
+const LETTERS_KEPT = 12;
+
 export function ExampleValue({ card, chip }: { readonly card: string; readonly chip: Chip }) {
   const text = shortText(useCardFields(card).about(chip).value);
   const isPlain = isFieldChip(chip)
@@ -12,7 +15,11 @@ export function ExampleValue({ card, chip }: { readonly card: string; readonly c
     : '$run' in chip && chip.$run !== 'key';
   return (
     isPlain && (
-      <small className="ellipsis" title={text}>
+      <small
+        className="ellipsis"
+        title={text}
+        style={{ minWidth: `calc(${Math.min(text.length, LETTERS_KEPT)}ch + 9px)` }}
+      >
         {text}
       </small>
     )
