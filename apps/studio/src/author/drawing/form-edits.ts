@@ -12,7 +12,13 @@ import type { Command } from '../../base/document/command.ts';
 import { edgeKey, optionsOf } from '../../base/document/document.ts';
 import { sourcesOf } from '../../base/document/field-edges.ts';
 import { formCommand } from '../../base/document/following.ts';
-import { type FieldChip, isFieldChip, originOf } from '../../base/document/form-values.ts';
+import {
+  type FieldChip,
+  isFieldChip,
+  originOf,
+  isChip,
+  shapeOf,
+} from '../../base/document/form-values.ts';
 import {
   chipsInForm,
   type Form,
@@ -139,6 +145,18 @@ function ownFormCommands(
   );
 }
 
+/** A test of emptiness takes a missing field as it is, so its chip does not wait for an *or else*. */
+function withoutNeedlessElse(form: Form): Form {
+  if (!('conditions' in form)) return form;
+  const conditions = form.conditions.map((condition) => {
+    const { left, test } = condition;
+    if (!test.endsWith('empty') || !isChip(left) || !isFieldChip(left)) return condition;
+    const { else: other = null, ...chip } = left;
+    return shapeOf(other).kind === 'empty' ? { ...condition, left: chip } : condition;
+  });
+  return { ...form, conditions };
+}
+
 export function formCommands(
   sketch: Sketch,
   id: NodeId,
@@ -147,7 +165,7 @@ export function formCommands(
 ): Edit {
   const card = sketch.card(id);
   if (card?.form?.block !== form.block) return `${id} is no longer there.`;
-  const commands = ownFormCommands(sketch, card, form, functionOf);
+  const commands = ownFormCommands(sketch, card, withoutNeedlessElse(form), functionOf);
   return typeof commands === 'string'
     ? commands
     : [...partsCommands(sketch, form, functionOf), ...commands];

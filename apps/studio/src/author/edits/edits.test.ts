@@ -4,7 +4,7 @@ import { partsText } from '../../base/blocks/parts.ts';
 import { sentenceOfCard } from '../../base/blocks/sentence.ts';
 import { toDagBody } from '../../base/document/document.ts';
 import { EMPTY } from '../../base/document/form-values.ts';
-import { fieldGroupsOf } from '../example/fields.ts';
+import { fieldGroupsOf, chipFor } from '../example/fields.ts';
 import { pathsOf } from '../paths/paths.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { betterNameOf } from '../drawing/card-names.ts';
@@ -122,7 +122,7 @@ test('a field of a node that may be skipped needs an or else, and one of a later
     ['big', BIG],
     ['ask', APPROVAL, 'big Yes'],
     ['pay', post(field('ask.note')), 'ask Yes'],
-    ['log', put(), 'pay'],
+    ['log', post(), 'pay'],
   );
   drawer.connect('big No', 'pay');
   expect(drawer.faults).toEqual(['pay or-else']);
@@ -349,4 +349,39 @@ describe('the marks of blocks', () => {
       ),
     ).toEqual([]);
   });
+});
+
+test('a field of the query or a header comes with an or else, which a test of emptiness does without', async () => {
+  const drawer = drawn(['it', BLANK_FORMS.if]);
+  const request = {
+    query: { preview: '1' },
+    params: { page: 'a' },
+    headers: { 'x-event': 'paid' },
+  };
+  const fields = fieldGroupsOf(drawer.sketch, await drawer.play(request), 'it').flatMap(
+    (group) => group.fields,
+  );
+  const optional = fields.filter(({ mayBeMissing }) => mayBeMissing);
+  expect(optional.map(({ name }) => name)).toEqual(['preview', 'headers.x-event']);
+  const faultsWith = (condition: object) => {
+    drawer.change('it', {
+      ...BLANK_FORMS.if,
+      conditions: [{ left: chipFor(optional[0]), ...condition }],
+    });
+    return drawer.faults.filter((fault) => !fault.endsWith('outcome'));
+  };
+  expect([faultsWith({ test: 'is not', right: '1' }), faultsWith({ test: 'is empty' })]).toEqual([
+    ['it empty'],
+    [],
+  ]);
+});
+
+test('a Put does not begin with a value that was only read to see whether it is there', async () => {
+  const isNew = { ...BLANK_FORMS.if, conditions: [{ left: field('seen'), test: 'is empty' }] };
+  const drawer = drawn(
+    ['seen', { block: 'get', key: 'k' }],
+    ['new', isNew, 'seen'],
+    ['put', BLANK_FORMS.put, 'new Yes'],
+  );
+  expect(firstFormOf(drawer.sketch, await drawer.play({}), 'put')).toBeUndefined();
 });

@@ -6,6 +6,8 @@ import {
   isChip,
   isFieldChip,
   originOf,
+  type Chip,
+  chipId,
 } from '../../base/document/form-values.ts';
 import type { Form, FormBlock, FormOf } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
@@ -70,8 +72,22 @@ export function firstFormOf(sketch: Sketch, preview: Preview, id: string): Form 
   if (whole === undefined) return undefined;
   if (form.block === 'add')
     return { ...form, number: chipFor(whole, { block: 'add', at: ['number'] }) };
+  if (isTestedForEmpty(sketch, whole.chip)) return undefined;
   return { ...form, key: keyBehind(sketch, whole.chip) ?? form.key, value: chipFor(whole) };
 }
+
+/** A key that is read to see whether it is there has no value to put. */
+const isTestedForEmpty = ({ drawing }: Sketch, chip: Chip): boolean =>
+  drawing.cardById
+    .values()
+    .some(
+      ({ form }) =>
+        form?.block === 'if' &&
+        form.conditions.some(
+          ({ left, test }) =>
+            test.endsWith('empty') && isChip(left) && chipId(left) === chipId(chip),
+        ),
+    );
 
 /** A sum is put back under the key that its number came from. */
 function keyBehind(sketch: Sketch, value: FormValue): FormValue | undefined {

@@ -217,3 +217,23 @@ test('a For each filters, plays its row for each item, and counts two items of o
     URL,
   ]);
 });
+
+test('the headline tells of items that fail although the others go on, by the name of the chip', async () => {
+  const [drawer, box] = [new Drawer(), { kind: 'box', box: 'all' }];
+  drawer.add('all', { block: 'each', list: field('list'), match: 'all', conditions: [] });
+  drawer.add('read', { block: 'get', key: 'posted' }, box);
+  drawer.add('mail', { block: 'request', method: 'POST', url: URL }, box);
+  drawer.add('keep', { block: 'put', key: 'posted', value: { $field: 'read' } }, box);
+  expect(await sentence(drawer, BODY)).toBe(
+    '2 of 2 items would fail at keep. The field posted is missing.',
+  );
+});
+
+test('the headline tells of a key that is read and then put, unless the level prevents the race', async () => {
+  const drawer = new Drawer();
+  drawer.add('read', { block: 'get', key: 'hits' });
+  drawer.add('keep', { block: 'put', key: 'hits', value: 1 }, 'read');
+  expect(await sentence(drawer, {})).toContain('two runs at once can lose an update');
+  drawer.edit([{ type: 'configure', consistency: 'serializable' }]);
+  expect(await sentence(drawer, {})).toBe('This example puts `hits`.');
+});

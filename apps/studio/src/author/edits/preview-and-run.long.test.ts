@@ -87,7 +87,9 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         response.headers.get('x-invocation-id') ?? JSON.parse(text).invocation,
       );
 
-      const { failing } = exampleWordsOf(drawer.sketch, preview);
+      // The headline also names an item that fails while the others go on.
+      const named = exampleWordsOf(drawer.sketch, preview).failing;
+      const failing = drawer.sketch.card(named)?.box === undefined ? named : undefined;
       expect(run.status, JSON.stringify(run.error)).toBe(
         failing === undefined ? 'succeeded' : 'failed',
       );

@@ -74,13 +74,34 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
   return sent;
 }
 
+/** For each item that fails, the block at which it does. */
+const failuresAmong = (items: CardPreview['items']) =>
+  stayingOf(items).flatMap(({ row }) =>
+    [...row].filter(([, { way, error }]) => way === 'runs' && error !== undefined),
+  );
+
+/** Only `serializable` keeps two runs from both reading a key before either has put it. */
+function mayLoseUpdate({ document }: Sketch, deeds: readonly Deed[]): boolean {
+  const read = new Set<string>();
+  for (const deed of document.consistency === 'serializable' ? [] : deeds) {
+    if (deed.kind === 'get') read.add(deed.key);
+    if (deed.kind === 'put' && read.has(deed.key)) return true;
+  }
+  return false;
+}
+
 const CLAUSES_MAX = 3;
 const LIST = new Intl.ListFormat('en-GB');
 
 export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   const { cards, hasBlocks } = sketch.drawing;
   if (cards.length === 0)
-    return { lead: 'A new DAG.', rest: 'Take its first node from the library.' };
+    return {
+      lead: 'A new DAG.',
+      rest: sketch.document.triggers?.length
+        ? 'Add what comes after its start.'
+        : 'Take its first node from the library.',
+    };
   const played = [...preview.cards].flatMap(([id, one]) => {
     const card = id === START ? undefined : sketch.card(id);
     return card === undefined || card.box !== undefined ? [] : { card, ...one };
@@ -97,6 +118,17 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
       rest: readable(failed.error.message),
       failing: failed.card.id,
     };
+  const lossy = running.find(({ items }) => failuresAmong(items).length > 0);
+  if (lossy !== undefined) {
+    const failures = failuresAmong(lossy.items);
+    const [[id, { error }] = ['', lossy]] = failures;
+    const count = `${failures.length} of ${countText(stayingOf(lossy.items).length, 'item')}`;
+    return {
+      lead: `${count} would fail at ${id}.`,
+      rest: readable(error?.message ?? ''),
+      failing: id,
+    };
+  }
   const code = running.filter(({ card }) => card.form === undefined && card.kind !== 'wait');
   if (!hasBlocks || played.length === 0)
     return { lead: `${countText(cards.length, 'node')}.`, rest: 'Press Run to see what happens.' };
@@ -129,12 +161,18 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   ];
   const open = played.find(({ way }) => way === 'maybe');
   const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;
+  const race = mayLoseUpdate(
+    sketch,
+    running.flatMap(({ deeds }) => deeds),
+  )
+    ? ' Unless the level is Serializable, two runs at once can lose an update.'
+    : '';
   const none =
     open === undefined
       ? 'sends and puts nothing.'
       : `cannot tell yet whether ${open.card.id} runs.`;
   return {
     lead: 'This example',
-    rest: clauses.length === 0 ? none : `${LIST.format(clauses)}.${doubt}`,
+    rest: clauses.length === 0 ? none : `${LIST.format(clauses)}.${doubt}${race}`,
   };
 }

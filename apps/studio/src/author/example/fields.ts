@@ -180,7 +180,7 @@ export function fieldGroupsOf(
     isUsable = true,
   ): FieldGroup => ({ source, title, note: undefined, isUsable, fields });
   const partOf = (name: string) =>
-    fieldsOf({ node: PARTS, isError: false, names: [name] }).slice(1);
+    fieldsOf({ node: PARTS, isError: false, names: [name] }, { mayBeMissing: true }).slice(1);
   const { receiver } = drawing.start;
   const isFed = receiver !== undefined && drawing.precedence.before(entry).has(receiver.id);
   const nearest = [...drawing.precedence.before(entry)];
@@ -210,10 +210,21 @@ export function fieldGroupsOf(
           named(
             START,
             'The request',
-            fieldsOf({ node: receiver.id, isError: false, names: [] }),
+            fieldsOf({ node: receiver.id, isError: false, names: [] }).map((field) =>
+              field.depth === 1 && preview.queried.includes(field.name)
+                ? { ...field, mayBeMissing: true }
+                : field,
+            ),
             isFed,
           ),
-          named('query', 'Its query', partOf('query'), isFed),
+          named(
+            'query',
+            'Its query',
+            partOf('query').filter(({ name }) =>
+              preview.queried.every((one) => name !== `query.${one}`),
+            ),
+            isFed,
+          ),
           named('headers', 'Its headers', partOf('headers'), isFed),
         ]),
     ...groups,

@@ -36,8 +36,10 @@ import {
   type Preview,
   TIMED_OUT,
   UNKNOWN,
+  type ItemPreview,
 } from './preview.ts';
 import { shownItemOf } from './shown-item.ts';
+import { chipNameOf } from '../../base/blocks/form-words.ts';
 
 export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
   readonly label: string;
@@ -281,6 +283,24 @@ class Play {
   }
 }
 
+/** The code knows a whole result by its node, and its chip may have another name. */
+function withChipNames(card: CardPreview, sketch: Sketch): CardPreview {
+  const { error, items } = card;
+  const named = (row: ItemPreview['row']) =>
+    new Map([...row].map(([id, one]) => [id, withChipNames(one, sketch)]));
+  const own =
+    items === undefined
+      ? card
+      : { ...card, items: items.map((item) => ({ ...item, row: named(item.row) })) };
+  const [, id = ''] = /^The field (\S+) /u.exec(error?.message ?? '') ?? [];
+  if (error === undefined || sketch.card(id) === undefined) return own;
+  const { name } = chipNameOf({ $field: id }, sketch.program);
+  return {
+    ...own,
+    error: { ...error, message: error.message.replace(`field ${id}`, () => `field ${name}`) },
+  };
+}
+
 export async function playExample(sketch: Sketch, example: Example): Promise<Preview> {
   const { document, drawing } = sketch;
   const { receiver, parts } = drawing.start;
@@ -300,5 +320,14 @@ export async function playExample(sketch: Sketch, example: Example): Promise<Pre
     const card = sketch.card(id);
     if (card !== undefined && card.box === undefined) await play.playCard(card);
   }
-  return { label, startedAtMs, cards: play.cards, parts: all };
+  const inPath = Object.keys(Object(request?.['params']));
+  const inQuery = (request?.['body'] ?? undefined) === undefined ? Object.keys(all.query) : [];
+  const cards = new Map([...play.cards].map(([id, card]) => [id, withChipNames(card, sketch)]));
+  return {
+    label,
+    startedAtMs,
+    cards,
+    parts: all,
+    queried: inQuery.filter((name) => !inPath.includes(name)),
+  };
 }

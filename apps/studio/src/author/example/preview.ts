@@ -111,6 +111,8 @@ export interface Preview {
   readonly cards: ReadonlyMap<string, CardPreview>;
   /** The request's query and headers. */
   readonly parts: { readonly query: unknown; readonly headers: unknown };
+  /** The request's fields that come from its query, since it has no body. A caller may leave them out. */
+  readonly queried: readonly string[];
   readonly startedAtMs: number;
 }
 
@@ -118,5 +120,6 @@ export const NO_PREVIEW: Preview = {
   label: '',
   cards: new Map(),
   parts: { query: {}, headers: {} },
+  queried: [],
   startedAtMs: 0,
 };

@@ -217,12 +217,18 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
           form.conditions.length === 0 ? [] : [words(' where '), ...conditionsOf(form)];
         return saying('For each', [words('of '), ...partsOf(form.list, 'list')], ...filter);
       }
-      case 'respond':
+      case 'respond': {
+        const headers = shapeOf(form.headers ?? null);
+        const [, location] =
+          (headers.kind === 'rows' && headers.rows.find(([name]) => /^location$/iu.test(name))) ||
+          [];
         return saying(
           'Respond',
           [code(`${form.status}`)],
+          ...(location === undefined ? [] : [words(' to '), ...partsOf(location, 'URL', true)]),
           ...(form.body === undefined ? [] : summaryOf(form.body, '')),
         );
+      }
       case 'resume': {
         const dag: Part = form.dag === '' ? { kind: 'empty', text: 'which DAG?' } : code(form.dag);
         return saying(
