@@ -8,7 +8,8 @@ export const leadsToFault = async (backend: Backend): Promise<boolean> =>
   (await import('./lead-to-fault.ts')).leadToFault(backend);
 
 export async function publishDraft(backend: Backend): Promise<void> {
-  if (!(await leadsToFault(backend))) await (await loadPublishing()).publishOpen(backend);
+  if (!(await leadsToFault(backend)))
+    await (await import('./publish-and-tell.ts')).publishAndTell(backend);
 }
 
 export const discardDraft = async (backend: Backend): Promise<void> =>

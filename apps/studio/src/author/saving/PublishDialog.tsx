@@ -2,6 +2,7 @@
 import type { TriggerBody } from '@stormglass/contract';
 import { useId, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { hasBlockName } from '../../base/document/block-functions.ts';
 import { renameDocument } from '../../base/document/rename-document.ts';
 import { scheduleText } from '../../base/text/schedule-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -12,7 +13,7 @@ import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
 import { DagWarnings } from '../paths/DagWarnings.tsx';
 import { followInAddress } from './catch-up.ts';
-import type { Publication } from './publication.ts';
+import type { Change, Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
 import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
 import dialog from '../../base/ui/Dialog.module.css';
@@ -57,24 +58,28 @@ function triggerLines({ http, schedule, enabled }: TriggerBody, now: Date): stri
   ];
 }
 
+const isOfBlock = ({ kind, name }: Change): boolean => kind === 'function' && hasBlockName(name);
+
 const changedRows = ({ changes, followers, open }: Publication, typed: string, now: Date): Row[] =>
-  changes.map(({ kind, name, isNew, body }) => {
-    const key = `${kind} ${name}`;
-    if (kind === 'trigger') {
-      const note = body === undefined ? 'deleted' : isNew ? 'new' : 'changed';
-      return { key, kind: 'Trigger', name, note, lines: body && triggerLines(body, now) };
-    }
-    if (kind === 'function')
-      return { key, kind: 'Function', name, note: isNew ? 'new' : 'new code' };
-    const note = followers.includes(name)
-      ? 'follows the renamed parameters'
-      : isNew
-        ? 'new'
-        : 'new version';
-    return name === open?.name
-      ? { key, kind: 'DAG', name: typed || name, note, lines: open.lines }
-      : { key, kind: 'DAG', name, note };
-  });
+  changes
+    .filter((change) => !(change.isNew && isOfBlock(change)))
+    .map(({ kind, name, isNew, body }) => {
+      const key = `${kind} ${name}`;
+      if (kind === 'trigger') {
+        const note = body === undefined ? 'deleted' : isNew ? 'new' : 'changed';
+        return { key, kind: 'Trigger', name, note, lines: body && triggerLines(body, now) };
+      }
+      if (kind === 'function')
+        return { key, kind: 'Function', name, note: isNew ? 'new' : 'new code' };
+      const note = followers.includes(name)
+        ? 'follows the renamed parameters'
+        : isNew
+          ? 'new'
+          : 'new version';
+      return name === open?.name
+        ? { key, kind: 'DAG', name: typed || name, note, lines: open.lines }
+        : { key, kind: 'DAG', name, note };
+    });
 
 const reachedRows = ({ triggers, dags, breaks }: Publication, now: Date): Row[] => [
   ...triggers.map(({ name, http, schedule, enabled, dag, function: alone }) => ({
@@ -102,7 +107,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
   const { open, changes } = question;
   const isNew = changes.some((one) => one.kind === 'dag' && one.name === open?.name && one.isNew);
   const form = useId();
-  const [text, setText] = useState(open?.name ?? '');
+  const [text, setText] = useState((isNew ? open?.proposed : undefined) ?? open?.name ?? '');
   const [error, setError] = useState<string>();
   async function confirm() {
     const name = text.trim();

@@ -41,6 +41,8 @@ export interface Publication {
   readonly open?:
     | {
         readonly name: DagName;
+        /** A better name for an untitled DAG. */
+        readonly proposed?: DagName | undefined;
         readonly lines: readonly string[];
         readonly blocks?: readonly BlockChange[];
       }

@@ -12,7 +12,7 @@ import {
   previewBundle,
 } from '@stormglass/client';
 import type { BundleBody, DagDetail, Problem } from '@stormglass/contract';
-import type { DagName, FunctionName } from '@stormglass/core';
+import { type DagName, type FunctionName, NAME_PATTERN } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { dagText } from '../../base/diff/dag-changes.ts';
 import {
@@ -157,6 +157,16 @@ async function noteTriggersPublished(
   persistDocument(documentStore.getState());
 }
 
+/** The last fixed part of an endpoint's path, if no DAG has that name. */
+function nameFromPath(
+  triggers: NonNullable<DagDocument['triggers']>,
+  dags: readonly DagDetail[],
+): DagName | undefined {
+  const path = triggers.find(({ body }) => body?.http)?.body?.http?.path;
+  const name = path?.split('/').findLast((part) => NAME_PATTERN.test(part));
+  return dags.some((dag) => dag.name === name) ? undefined : name;
+}
+
 async function confirmAndSend(
   backend: Backend,
   parts: Parts,
@@ -188,6 +198,7 @@ async function confirmAndSend(
   const functions = blockSourcesOf(functionStoreOf(backend).getState());
   const open = after && {
     name: after.name,
+    proposed: isUntitled(after.name) ? nameFromPath(changed, dags) : undefined,
     lines: changeLinesOf(before, after),
     blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
