@@ -5,6 +5,7 @@ import {
   Copy,
   Eye,
   FlaskConical,
+  LoaderCircle,
   Play,
   SlidersHorizontal,
   SquarePlay,
@@ -70,7 +71,11 @@ export function RunButton() {
         isPending={state.isStarting}
         onPress={run}
       >
-        <Play size={14} aria-hidden />
+        {state.isStarting ? (
+          <LoaderCircle size={14} className={styles['starting']} aria-hidden />
+        ) : (
+          <Play size={14} aria-hidden />
+        )}
         Run
       </Button>
       <NativeMenu
