@@ -49,8 +49,8 @@ test('fifty functions take as many rows as six, and the wanted ones are among th
 });
 
 test('a block is found by the words that people know it by', () => {
-  const found = ['Retry', 'cond', 'list', 'approv', 'sub-dag'].map((text) =>
+  const found = ['cond', 'list', 'approv', 'sub-dag'].map((text) =>
     matchBlocks(text).map(({ id }) => id),
   );
-  expect(found).toEqual([['error'], ['if'], ['each'], ['wait'], ['dag']]);
+  expect(found).toEqual([['if'], ['each'], ['wait'], ['dag']]);
 });

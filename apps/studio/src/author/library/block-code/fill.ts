@@ -104,8 +104,10 @@ async function joined(
     const value = await readChip(Object(part), scope);
     const name = fieldOf(Object(part))?.name ?? 'value';
     if (value === undefined && parts.length === 1) return undefined;
-    if (typeof value === 'object')
-      throw fieldError(name, 'is no text or number, and cannot stand in a text');
+    if (typeof value === 'object') {
+      const choice = value === null ? 'Or else' : 'Lines';
+      throw fieldError(name, `is no text or number. Click its chip, and choose ${choice}`);
+    }
     const piece = String(value ?? '');
     text += encode ? encode(piece, name, text) : piece;
   }
