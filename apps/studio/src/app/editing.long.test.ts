@@ -344,7 +344,7 @@ test('blocks count without code, also as a sub-DAG, and leave a function of thei
   ]);
   expect([await resultOfRun(), await resultOfRun()]).toEqual([11, 12]);
 
-  const ids = new Set(['get', 'add', 'put']);
+  const ids = new Set(nodeIds());
   const grouping = {
     document: getDocument(),
     ids,
@@ -353,7 +353,7 @@ test('blocks count without code, also as a sub-DAG, and leave a function of thei
     texts: new Map(),
   };
   expect(await groupNodes(backend, grouping, `${dag}_count`)).toBeUndefined();
-  expect(nodeIds()).toEqual(['add2', `${dag}_count`]);
+  expect(nodeIds()).toEqual([`${dag}_count`]);
   expect(await resultOfRun()).toBe(13);
   undoGesture();
   expect(await resultOfRun()).toBe(14);
