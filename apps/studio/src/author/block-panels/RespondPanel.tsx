@@ -32,7 +32,9 @@ const REASONS = new Map([
   [422, 'Unprocessable Content'],
   [429, 'Too Many Requests'],
   [500, 'Internal Server Error'],
+  [502, 'Bad Gateway'],
   [503, 'Service Unavailable'],
+  [504, 'Gateway Timeout'],
 ]);
 
 const redirects = (status: number): boolean => [301, 302, 303, 307, 308].includes(status);

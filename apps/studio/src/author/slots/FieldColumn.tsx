@@ -110,7 +110,7 @@ function Advice({ source, name }: { readonly source: Card | undefined; readonly 
   if (source?.kind === 'request')
     return (
       <Button variant="link" size="small" onPress={() => selectNode(source.id)}>
-        Its answer has the fields
+        Open it to get its fields
       </Button>
     );
   const isCode = source?.kind === 'function' || source?.kind === 'dag';
@@ -118,7 +118,8 @@ function Advice({ source, name }: { readonly source: Card | undefined; readonly 
     <p className={styles['advice']}>
       {source?.kind === 'get' ? (
         <>
-          The key is not there yet. For a field of it, type <code>{`{${name}.email`}</code>.
+          The key is not there yet. To use a field of it, type <code>{`{${name}.}`}</code> with the
+          field’s name after the dot.
         </>
       ) : (
         `${isCode ? 'A run shows' : 'The example lacks'} its fields.`

@@ -77,7 +77,10 @@ export function RowTarget({ label, value, isHeaders = false, onEdit, children }:
   }
   const drop = useFieldDrop({
     takes,
-    onDrop: (chip) => add(offer(chip)),
+    onDrop(chip) {
+      aimAt(box.current);
+      add(offer(chip));
+    },
     onOver(chip, point) {
       if (point === undefined) endTrial();
       else if (!isTried.current) add(chip, 'tried');

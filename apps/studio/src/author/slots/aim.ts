@@ -14,10 +14,15 @@ export function aimAt(element: Element | null | undefined): void {
 
 /** Into the slot that last had the focus, else the first empty one, else a new row. False without any. */
 export function putClickedField(chip: Chip): boolean {
-  const element =
-    (aimed?.isConnected === true ? aimed : undefined) ??
-    document.querySelector('[data-slot][data-empty="true"]') ??
-    document.querySelector('[data-takes-rows]');
+  const places = [
+    ...(aimed?.isConnected === true ? [aimed] : []),
+    ...document.querySelectorAll('[data-slot][data-empty="true"]'),
+    ...document.querySelectorAll('[data-takes-rows]'),
+  ];
+  // A link is for somebody to read, so it goes into a body or a value, and not behind a URL or a key.
+  const element = places.find(
+    (one) => !('$link' in chip) || one.closest('[data-takes-rows], [data-multiline]') !== null,
+  );
   const take = element && takers.get(element);
   take?.(chip);
   return Boolean(take);
