@@ -112,11 +112,12 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
   }
   await caption.getByRole('button', { name: 'Explain' }).click();
   await expect(page.getByTestId('why').getByTestId('value')).toHaveText([/ann-2-/u, /ann-2-/u]);
-  for (let turn = 0; turn < 6; turn += 1) {
+  // Under a fifth of its size a card has only its colour, so stop at the first step that is far enough.
+  await expect(async () => {
     await page.getByTestId('zoom').click();
     await page.getByRole('menuitem', { name: 'Zoom out' }).click();
-  }
-  await expect(page.locator('[data-detail="farthest"]')).toBeVisible();
+    await expect(page.locator('[data-detail="farthest"]')).toBeVisible({ timeout: 500 });
+  }).toPass();
   await expect(
     page.getByTestId('node-compare-status').getByRole('img', { name: 'concurrent values' }),
   ).toBeInViewport({ ratio: 0.9 });
