@@ -29,7 +29,7 @@ export const readable = (text: string): string =>
   text
     .replaceAll(`"${UNKNOWN}"`, '?')
     .replaceAll(UNKNOWN, '?')
-    .replaceAll(new RegExp(`${RUN_KEY}(?:-[\\w-]+)?`, 'gu'), 'one for each run')
+    .replaceAll(new RegExp(`${RUN_KEY}(?:-[\\w-]+)?`, 'gu'), 'one for each call')
     .replaceAll(LINK, 'https://…/resume/…')
     .replaceAll(/q0secret0(.+?)0terces0q/gu, '$1');
 
