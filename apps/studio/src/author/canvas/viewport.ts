@@ -153,6 +153,7 @@ export function useStartViewport(
     const { current } = region;
     if (current === null) return;
     keepFitted(true);
+    // oxlint-disable-next-line react/set-state-in-effect -- the size is known only after the layout
     setViewport(fittedViewport(first, current.getBoundingClientRect()));
   }, [region, first]);
   return viewport;

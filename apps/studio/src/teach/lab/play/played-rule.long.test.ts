@@ -76,7 +76,7 @@ const inputOf = ({ edges, nodes, writers, caches, seed }: Draw): ExperimentInput
   seed: String(seed),
 });
 
-/** What `SessionAtStep` and `RuleAtStep` put on the screen. */
+/** The session and the rule, as `SessionAtStep` and `RuleAtStep` show them. */
 function shownAt(timeline: Timeline, head: Moment, read: RuledRecord) {
   const session = sessionBefore(timeline, head);
   return {
