@@ -71,7 +71,14 @@ async function questionsOf({ operands, options }) {
   if (isFile(name)) {
     if (options.with) throw wrongUsage("A saved test has its own rivals, and takes no '--with'.");
     if (options.save && operands.length > 1) throw wrongUsage("'--save' takes one test.");
-    return operands.map(questionOfFile);
+    const questions = operands.map(questionOfFile);
+    // Other variables may choose another branch, in which the test passes with the race still there.
+    for (const { file, experiment } of questions)
+      if (options.env === undefined && 'environment' in experiment)
+        throw wrongUsage(
+          `${file} was saved with --env ${String(experiment['environment'])}. Name that environment, or another.`,
+        );
+    return questions;
   }
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
   const values = JSON.parse(await readJsonArgument(json, parseJsonObject));
@@ -157,10 +164,11 @@ function checkSavePath(file) {
 /**
  * @param {string} file
  * @param {Verdict} verdict
+ * @param {string | undefined} environment
  */
-function save(file, { test }) {
+function save(file, { test }, environment) {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(test, undefined, 2)}\n`);
+  writeFileSync(file, `${JSON.stringify({ ...test, environment }, undefined, 2)}\n`);
 }
 
 /**
@@ -214,6 +222,6 @@ export async function races(call, searchRaces) {
   const answers = answered.answers.map((one) => ('problem' in one ? failureOf(one.problem) : one));
   const [only] = answers.length === 1 ? answers : [];
   if (only instanceof CommandFailure) throw only;
-  if (only !== undefined && options.save !== undefined) save(options.save, only);
+  if (only !== undefined && options.save !== undefined) save(options.save, only, options.env);
   return tell(call, answers);
 }

@@ -106,6 +106,8 @@ export type LabSetup = z.infer<typeof labSetup>;
 export const experiment = z.object({
   stormglass: z.literal(1),
   title: z.string().optional(),
+  /** The `--env` with which `stormglass races` has saved it. The engine ignores it. */
+  environment: z.string().optional(),
   dag: labDag,
   functions: z.array(labFunction),
   arguments: nodeArguments.default({}),

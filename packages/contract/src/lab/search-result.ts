@@ -108,6 +108,10 @@ const coverage = z.object({
   failedRuns: z.array(z.object({ target: z.string(), reason: z.string() })),
   missingCallees: z.array(z.string()),
   missingResponses: z.array(z.string()),
+  /** The functions and DAGs that have written in no way, each with the `absentKeys` that it looked for. */
+  runsWithoutData: z.array(z.object({ target: z.string(), keys: z.array(z.string()) })).optional(),
+  /** The blind spots of all ways, whatever the rule has asked for. */
+  blindSpots: z.array(blindSpot).optional(),
 });
 export type Coverage = z.infer<typeof coverage>;
 

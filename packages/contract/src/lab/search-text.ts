@@ -112,9 +112,10 @@ const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
   expiry: 'a value that expires between two steps',
   'discarded-flush': 'what an attempt flushed before it was discarded',
   signal: 'what cloud.resume and cloud.cancel do to a run outside the experiment',
-  start: 'the runs that cloud.start or a key trigger starts',
+  start: 'the runs that cloud.start or a trigger starts',
   handler: 'an onFailure whose handler the experiment lacks',
   resume: 'what follows a wait that has neither declared answers nor a value in the experiment',
+  poll: 'the orders in which a run wakes early from its third sleep or pause, or a later one',
 };
 
 export const blindSpotsText = (spots: readonly BlindSpot[]): string =>

@@ -18,7 +18,7 @@ import { type GatedCall, isScan } from './gated-call.ts';
 import type { Stage } from './stage.ts';
 
 /** A call that has slept this often is taken to poll, and wakes only when nothing else can happen. */
-const EARLY_WAKES_MAX = 2;
+export const EARLY_WAKES_MAX = 2;
 
 function stepOf(call: GatedCall, grain: Grain): LabChoice {
   const move = must(call.move, 'the move of a call that can go on');

@@ -47,6 +47,9 @@ export function doubtsOf(result: SearchResult, allowed: readonly BlindSpot[] = [
     add('nothing-concurrent', 'Nothing ran side by side.');
   if (hasRun && lacksData(result))
     add('no-data', `No run writes, and none finds ${namesText(coverage?.absentKeys ?? [])}.`);
+  else if (hasRun)
+    for (const { target, keys } of coverage?.runsWithoutData ?? [])
+      add('no-data', `${target} writes nothing, and finds no ${namesText(keys)}.`);
   const names = [...missingKeys.map((key) => `a key ${key}`), ...missing];
   if (hasRun && names.length > 0)
     add('missing-name', `The rule asks for ${namesText(names)}, which no order has.`);

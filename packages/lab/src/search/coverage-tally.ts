@@ -1,9 +1,17 @@
 /**
  * Sums up what the runs of a search have reached, over all its ways.
  */
-import { allRuns, type Coverage, type Experiment, targetName } from '@stormglass/contract/lab';
+import {
+  allRuns,
+  type BlindSpot,
+  type Coverage,
+  type Experiment,
+  targetName,
+} from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
+import { isPause } from '../play/choices.ts';
 import { isRead } from '../play/gated-call.ts';
+import { EARLY_WAKES_MAX } from '../play/search-choices.ts';
 import type { PlayedWay } from '../rules/played-way.ts';
 
 const KEYS_LISTED_MAX = 1_000;
@@ -12,6 +20,22 @@ const MISSING_LISTED_MAX = 5;
 
 const some = (names: Iterable<string>, max: number): string[] =>
   Iterator.from(names).take(max).toArray();
+
+/** Whether the search has held a sleep or a pause of this way back until nothing else could happen. */
+function hasLateWake({ moves, states }: PlayedWay): boolean {
+  const sleeps = new Map<string, number>();
+  return moves.some((move, step) => {
+    if (move.kind === 'resume') {
+      const { segment = 1 } = states[step]?.runs.find(({ name }) => name === move.run) ?? {};
+      return isPause(move.node) && segment > EARLY_WAKES_MAX;
+    }
+    if (!('operation' in move) || move.operation !== 'sleep') return false;
+    const call = `${move.run} ${move.node}`;
+    const count = (sleeps.get(call) ?? 0) + 1;
+    sleeps.set(call, count);
+    return count > EARLY_WAKES_MAX;
+  });
+}
 
 export class CoverageTally {
   /** Key or prefix → whether some read of it has found a value. */
@@ -24,16 +48,32 @@ export class CoverageTally {
   readonly #endedWell = new Set<string>();
   readonly #missingCallees = new Set<string>();
   readonly #missingResponses = new Set<string>();
+  readonly #writingRuns = new Set<string>();
+  /** Run → the keys and prefixes that it has looked for, spelt as in `absentKeys`. */
+  readonly #sought = new Map<string, Set<string>>();
+  readonly #blindSpots = new Set<BlindSpot>();
 
-  add({ end }: PlayedWay): void {
-    for (const { key, operation, siblings } of end.accesses) {
-      if (!isRead(operation)) this.#writtenKeys.add(key);
-      else if (this.#readKeys.get(key) !== true) this.#readKeys.set(key, siblings.length > 0);
+  add(way: PlayedWay): void {
+    const { end } = way;
+    const seek = (run: string, key: string) =>
+      this.#sought.set(run, (this.#sought.get(run) ?? new Set<string>()).add(key));
+    for (const { run, key, operation, siblings } of end.accesses) {
+      if (isRead(operation)) {
+        seek(run, key);
+        if (this.#readKeys.get(key) !== true) this.#readKeys.set(key, siblings.length > 0);
+      } else {
+        this.#writingRuns.add(run);
+        this.#writtenKeys.add(key);
+      }
       if (operation === 'merge') this.#mergedKeys.add(key);
     }
-    for (const { key, value, query } of end.lists ?? [])
+    for (const { run, key, value, query } of end.lists ?? []) {
+      seek(run, `${key}…`);
       if (this.#prefixes.get(key) !== true)
         this.#prefixes.set(key, (query?.count ?? value.length) > 0);
+    }
+    for (const spot of way.blindSpots) this.#blindSpots.add(spot);
+    if (hasLateWake(way)) this.#blindSpots.add('poll');
     for (const { name, status, error } of end.runs) {
       if (status === 'succeeded' || error?.type === 'cancelled') this.#endedWell.add(name);
       else if (error !== undefined && !this.#failures.has(name))
@@ -65,6 +105,13 @@ export class CoverageTally {
       }),
       missingCallees: some(this.#missingCallees, MISSING_LISTED_MAX),
       missingResponses: some(this.#missingResponses, MISSING_LISTED_MAX),
+      runsWithoutData: allRuns(experiment).flatMap((run) => {
+        const keys = absent.filter((key) => this.#sought.get(run.name)?.has(key) === true);
+        return this.#writingRuns.has(run.name) || keys.length === 0
+          ? []
+          : { target: targetName(run), keys: some(keys, MISSING_LISTED_MAX) };
+      }),
+      blindSpots: [...this.#blindSpots],
     };
   }
 }

@@ -88,8 +88,8 @@ async function answer(
     const findings = called.value;
     if (findings.kind === 'searched') {
       const givenKeys = options.data.map(({ key }) => key);
-      const [allowed, { keyTriggers }] = [allowedOf(options), folder];
-      return verdictOf({ plan, pairings, findings, givenKeys, allowed, keyTriggers });
+      const allowed = allowedOf(options);
+      return verdictOf({ plan, pairings, findings, givenKeys, allowed, folder });
     }
     for (const name of findings.callees) plan.program.addCallee(name);
   }

@@ -19,11 +19,18 @@ export interface KeyTrigger {
   readonly prefix: string;
 }
 
+/** Without a function and a DAG, it follows every failure. */
+export interface FailureTrigger {
+  readonly name: string;
+  readonly failure: { readonly function?: string | undefined; readonly dag?: string | undefined };
+}
+
 export class Folder {
   readonly functions: ReadonlyMap<string, BundledFunction>;
   readonly dags: ReadonlyMap<string, DagBody>;
   readonly indexes: NonNullable<FolderBundle['indexes']>;
   readonly keyTriggers: readonly KeyTrigger[];
+  readonly failureTriggers: readonly FailureTrigger[];
   readonly #entries: ReadonlyMap<string, string>;
   readonly #build: BuildFunction;
   readonly #built = new Map<string, Promise<Result<BuiltFunction>>>();
@@ -34,6 +41,9 @@ export class Folder {
     this.indexes = bundle.indexes ?? [];
     this.keyTriggers = (bundle.triggers ?? []).flatMap(({ name, key, enabled }) =>
       key === undefined || enabled === false ? [] : { name, prefix: key.prefix },
+    );
+    this.failureTriggers = (bundle.triggers ?? []).flatMap(({ name, failure, enabled }) =>
+      failure === undefined || enabled === false ? [] : { name, failure },
     );
     this.#entries = new Map(Object.entries(entries));
     this.#build = build;

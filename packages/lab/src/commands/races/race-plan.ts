@@ -20,6 +20,8 @@ import { type Folder, FolderProgram } from './folder-program.ts';
 import { type NamedCall, type Question, unreadable, wrongUsage } from './race-request.ts';
 
 const DEFAULT_LEVEL: ConsistencyLevel = 'causal';
+/** The level at which a server runs a DAG that names none. */
+const SERVER_LEVEL: ConsistencyLevel = 'lww';
 
 /** The checked options of the command. */
 export type Overrides = Pick<Experiment, 'data' | 'rule' | 'responses'> & {
@@ -147,7 +149,7 @@ function planOfFile(
   const levelOf = (target: RunTarget, level = saved.level): ConsistencyLevel => {
     const [today, then] = [folder.dags, savedDags].map((dags) => dags.get(target.dag ?? ''));
     const isChanged = today !== undefined && today.consistency !== then?.consistency;
-    return overrides.level ?? (isChanged ? (today.consistency ?? DEFAULT_LEVEL) : level);
+    return overrides.level ?? (isChanged ? (today.consistency ?? SERVER_LEVEL) : level);
   };
   const others = saved.runs.map(({ dag, function: name, level, ...run }) => {
     const target = dag === saved.dag.name ? mainTarget : { dag, function: name };

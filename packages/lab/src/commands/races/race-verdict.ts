@@ -15,7 +15,7 @@ import { type Doubt, doubtsOf } from '../../races/doubts.ts';
 import type { Pairing } from '../../races/pairings.ts';
 import { NO_ANOMALY } from '../../races/race-finder.ts';
 import type { RaceFindings, ToldRace } from '../isolated/find-races.ts';
-import type { KeyTrigger } from './folder-program.ts';
+import type { Folder } from './folder-program.ts';
 import type { RacePlan } from './race-plan.ts';
 import { unplayable } from './race-request.ts';
 
@@ -38,7 +38,7 @@ interface Judged {
   /** The keys of `--key`. */
   readonly givenKeys: readonly string[];
   readonly allowed: readonly BlindSpot[];
-  readonly keyTriggers: readonly KeyTrigger[];
+  readonly folder: Folder;
 }
 
 const advice: Readonly<Partial<Record<Doubt['cause'], string>>> = {
@@ -58,7 +58,7 @@ function against({ rival, experiment: { level, runs } }: Pairing): string {
 
 /**
  * Each key of `--key` must matter. A saved test may have keys that its mended code only writes, or no longer
- * needs, but not only those of other code.
+ * needs, but not only those of other code, nor while it looks in vain for other keys.
  */
 function unreadKeysOf({ pairings, givenKeys }: Judged, results: readonly SearchResult[]): string[] {
   const keys = pairings[0]?.experiment.data.map(({ key }) => key) ?? [];
@@ -68,19 +68,38 @@ function unreadKeysOf({ pairings, givenKeys }: Judged, results: readonly SearchR
   const isWritten = (key: string): boolean =>
     results.some(({ coverage }) => coverage?.writtenKeys.includes(key) === true);
   const isAllUnused = unread.length === keys.length && !keys.some((key) => isWritten(key));
-  return isAllUnused ? unread : unread.filter((key) => givenKeys.includes(key));
+  const seeksOthers = results.some(({ coverage }) => (coverage?.absentKeys.length ?? 0) > 0);
+  return unread.filter(
+    (key) => isAllUnused || givenKeys.includes(key) || (seeksOthers && !isWritten(key)),
+  );
 }
 
-/** The Lab knows no triggers. Their runs are a blind spot, like those of `cloud.start`. */
-function withTriggers(result: SearchResult, { keyTriggers }: Judged) {
-  const { coverage, blindSpots = [] } = result;
-  const names = keyTriggers
-    .filter(({ prefix }) => coverage?.writtenKeys.some((key) => key.startsWith(prefix)) === true)
-    .map(({ name }) => `triggers/${name}`);
-  if (names.length === 0) return { result, remarks: [] };
+/** The triggers that the writes or the failures of a search would start. */
+function triggersOf({ coverage, unfinished }: SearchResult, { folder, plan }: Judged): string[] {
+  const { functions, dags } = plan.program;
+  const ofWrites = folder.keyTriggers.filter(
+    ({ prefix }) => coverage?.writtenKeys.some((key) => key.startsWith(prefix)) === true,
+  );
+  const ofFailures = folder.failureTriggers.filter(
+    ({ failure: { function: name, dag } }) =>
+      unfinished > 0 &&
+      (name === undefined ? dag === undefined || dags.has(dag) : functions.has(name)),
+  );
+  return [...ofWrites, ...ofFailures].map(({ name }) => `triggers/${name}`);
+}
+
+/**
+ * The result with every blind spot, also those that its rule has not met. The Lab knows no triggers, so their
+ * runs are one, like those of `cloud.start`.
+ */
+function withBlindSpots(result: SearchResult, judged: Judged) {
+  const names = triggersOf(result, judged);
+  const spots = new Set([...(result.blindSpots ?? []), ...(result.coverage?.blindSpots ?? [])]);
+  if (names.length > 0) spots.add('start');
   return {
-    result: { ...result, blindSpots: [...new Set([...blindSpots, 'start' as const])] },
-    remarks: [`The writes start ${namesText(names)}, whose runs are not played.`],
+    result: spots.size === 0 ? result : { ...result, blindSpots: [...spots] },
+    remarks:
+      names.length === 0 ? [] : [`The runs start ${namesText(names)}, whose runs are not played.`],
   };
 }
 
@@ -141,7 +160,7 @@ function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
   if (problem !== undefined) throw unplayable(problem);
   const trials = pairings.map((pairing, index) => {
     const found = findings.trials.find((trial) => trial.pairing === index)?.result;
-    const { result, remarks } = withTriggers(must(found, 'the result of each pairing'), judged);
+    const { result, remarks } = withBlindSpots(must(found, 'the result of each pairing'), judged);
     return { pairing, result, remarks, doubts: doubtsOf(result, allowed) };
   });
   const unread = unreadKeysOf(

@@ -86,6 +86,38 @@ describe('a find', () => {
     expect(await shop.races('test/buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
   });
 
+  test('is not passed by code that looks for its data under another name', async () => {
+    const priced = BUY.replace(
+      '{',
+      `{ await cloud.get('price'); await cloud.merge('m', cloud.lattice.counter(1));`,
+    );
+    const shop = folderOf({ 'functions/buy.js': priced });
+    expect((await shop.races(...TEA, '--key', 'price=2', '--save', 'buy.json'))[0]).toBe(1);
+    shop.write({ 'functions/buy.js': priced.replaceAll('stock:', 'left:') });
+    expect(await shop.races('buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
+  });
+
+  test('is searched at the level of a server once its DAG names none', async () => {
+    const dag = { nodes: [{ id: 'f', function: 'f' }] };
+    const shop = folderOf({
+      'functions/f.js': fn(LOSES),
+      'dags/d.json': { ...dag, consistency: 'lww' },
+    });
+    await shop.races('dags/d', '--save', 'd.json');
+    shop.write({ 'dags/d.json': dag });
+    expect(await shop.races('d.json')).toEqual(says(1, 'at Last writer wins'));
+  });
+
+  test('that was saved with an environment is refused without one', async () => {
+    const shop = folderOf({
+      'functions/f.js': fn(LOSES),
+      'stormglass.json': { environments: { prod: { url: 'http://127.0.0.1:1' } } },
+    });
+    expect((await shop.races('f', '--env', 'prod', '--save', 'f.json'))[0]).toBe(1);
+    expect(await shop.races('f.json')).toEqual(says(2, 'was saved with --env prod'));
+    expect((await shop.races('f.json', '--env', 'prod'))[0]).toBe(1);
+  });
+
   test('names the lines of imported TypeScript, also behind an alias of cloud', async () => {
     const shop = folderOf({
       'functions/buy.ts': `import { take } from '../lib/stock.ts';
@@ -274,6 +306,41 @@ describe('no verdict', () => {
     expect([status, JSON.parse(output).verdict]).toEqual([4, 'no-verdict']);
     const causes: { cause: string; text: string }[] = JSON.parse(output).searches[0].causes;
     expect(causes.find((one) => one.cause === cause)?.text).toContain(part);
+  });
+
+  test('for a run that sleeps so often that it wakes only last, whereas fewer sleeps show the race', async () => {
+    const after = (sleeps: number) =>
+      folderOf({ 'functions/f.js': fn(`${'await cloud.sleep(10);'.repeat(sleeps)} ${LOSES}`) });
+    expect(await after(2).races('f')).toEqual(says(1, 'functions/f.js:2'));
+    expect(await after(3).races('f')).toEqual(says(4, '--allow poll'));
+  });
+
+  test('for a rival that finds no data, though the first run writes', async () => {
+    const shop = folderOf({
+      'functions/f.js': fn(COUNTS),
+      'functions/g.js': fn(`if (await cloud.get('order')) { ${LOSES} }`),
+    });
+    expect(await shop.races('f', '--with', 'g')).toEqual(
+      says(4, 'g writes nothing, and finds no order'),
+    );
+    expect((await shop.races('f', '--with', 'g', '--key', 'order=1'))[0]).toBe(1);
+  });
+
+  test('for a blind spot under a rule of one’s own', async () => {
+    const shop = folderOf({
+      'functions/f.js': fn(`await cloud.put('k', 1, { ttlMs: 60_000 });`),
+      'rule.js': `export default ({ keys }) => keys.k === 1`,
+    });
+    expect(await shop.races('f', '--rule', 'rule.js')).toEqual(says(4, '--allow expiry'));
+  });
+
+  test('for a failure that starts a trigger', async () => {
+    const shop = folderOf({
+      'functions/buy.js': MENDED_BUY,
+      'functions/undo.js': fn(LOSES),
+      'triggers/undo.json': { function: 'undo', failure: { function: 'buy' } },
+    });
+    expect(await shop.races(...TEA)).toEqual(says(4, 'triggers/undo'));
   });
 
   test('until requests have responses, and the blind spots are accepted by name', async () => {
