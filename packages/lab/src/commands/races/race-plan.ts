@@ -43,7 +43,7 @@ export interface RacePlan {
   readonly pairingsOf: (experiment: Experiment) => Pairing[];
   /** Absent if every anomaly is a race. */
   readonly rule: Experiment['rule'];
-  /** Whether nobody has chosen the level. */
+  /** Whether neither `--level` nor the DAG names the level, and a server would take another. */
   readonly hasDefaultLevel: boolean;
   readonly remarks: readonly string[];
 }
@@ -174,7 +174,9 @@ function planOfFile(
     },
     pairingsOf: (experiment) => (rule ? [pairingOf(experiment)] : ownPairings(experiment)),
     rule: rule?.source === NO_ANOMALY.source ? undefined : rule,
-    hasDefaultLevel: false,
+    hasDefaultLevel:
+      (overrides.level ?? ownLevelOf(folder, mainTarget)) === undefined &&
+      levelOf(mainTarget) !== SERVER_LEVEL,
     remarks: drawn.map((name) => `The folder has no DAG ${name}, so that of the file is played.`),
   };
 }

@@ -81,7 +81,9 @@ describe('a find', () => {
     expect(await shop.races('test/buy.json')).toEqual(says(1, 'functions/buy.js:4'));
 
     shop.write({ 'functions/buy.js': MENDED_BUY });
-    expect(await shop.races('test/buy.json')).toEqual(says(0, /^No race[^]*sold out/u));
+    expect(await shop.races('test/buy.json')).toEqual(
+      says(0, /^No race[^]*sold out[^]*--level lww/u),
+    );
     shop.write({ 'functions/buy.js': MENDED_BUY.replace('stock:', 'left:') });
     expect(await shop.races('test/buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
   });
