@@ -81,8 +81,8 @@ test('two backends in one page each show their own functions and events, even un
   const left = await clusterWith('square', 'w1');
   const right = await clusterWith('cube', 'w2');
   expect(paneTexts(left, right)).toEqual([
-    expect.stringMatching('^square not run yet .* w1/e1$'),
-    expect.stringMatching('^cube not run yet .* w2/e1$'),
+    expect.stringMatching('^square waiting .* w1/e1$'),
+    expect.stringMatching('^cube waiting .* w2/e1$'),
   ]);
 
   right.emit({
@@ -102,7 +102,7 @@ test('two backends in one page each show their own functions and events, even un
     ],
   });
   expect(paneTexts(left, right)).toEqual([
-    expect.stringMatching('^square not run yet .* w1/e1$'),
+    expect.stringMatching('^square waiting .* w1/e1$'),
     expect.stringMatching('^cube running .* w2/e1$'),
   ]);
 });
