@@ -87,7 +87,8 @@ test('[FETCH1] a new attempt gets the recorded responses, and waits for one unde
   await replaceWorker(server.cluster);
   await until(() => service.sent.length === 7);
   service.release();
-  const invocation = { id, node: 'f', attempt: 2, retry: 0, key: expect.stringContaining(id) };
+  const [key, startedAt] = [expect.stringContaining(id), expect.stringMatching(/Z$/u)];
+  const invocation = { id, node: 'f', attempt: 2, retry: 0, key, startedAt };
   expect(await resultOf(server, id)).toEqual([[1, 2], { a: 3, b: 4 }, 7, 6, invocation]);
   expect(service.sent).toHaveLength(7);
   const { events } = (await server.send('GET', `/api/v1/invocations/${id}/trace`)).json();

@@ -14,7 +14,7 @@ function start() {
   const run = { id: 'run', attempt: { state: { status: 'running' } } };
   const early = new EarlyReads({
     validate: (versions, then) =>
-      void (log.push(`validate ${[...versions.keys()]}`), answers.push(then)),
+      void (log.push(`validate ${[...versions.keys()].join()}`), answers.push(then)),
     onDurable: () => log.push('durable'),
     onLost: () => log.push('lost'),
   });
