@@ -31,6 +31,8 @@ interface CallOptions {
 interface Setting {
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
+  /** Run → its `startedAt`, which its callees and retries share. */
+  readonly startTimes: Map<string, string>;
 }
 
 const settings = new WeakMap<object, Setting>();
@@ -47,7 +49,12 @@ function cloudOver(setting: Setting, run: MemoryRun, invocation: Invocation, dep
     node: `${node}${place.retry === 0 ? '' : `~${place.retry}`}`,
   });
   const cloudOf = (keys: MemoryKeys, given: TestCloudOptions, part: string) =>
-    cloudOver({ keys, given }, run, { ...place, node: place.node + part, retry: 0 }, depth + 1);
+    cloudOver(
+      { ...setting, keys, given },
+      run,
+      { ...place, node: place.node + part, retry: 0 },
+      depth + 1,
+    );
   const call = new MemoryCall({ ...setting, id, run, depth, cloudOf });
   const slot = openSlot({
     request(operation, values) {
@@ -64,7 +71,9 @@ function cloudOver(setting: Setting, run: MemoryRun, invocation: Invocation, dep
   });
   const made = makeCloud(slot, id);
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the bridge leaves its members untyped
-  const own = made as { secret: (name: string) => string; invocation: object };
+  const own = made as { secret: (name: string) => string; invocation: { startedAt: string } };
+  const startedAt = setting.startTimes.get(place.id) ?? own.invocation.startedAt;
+  setting.startTimes.set(place.id, startedAt);
   const secrets = secretsOf(setting.given.secrets, true);
   const secret = (name: string): string => {
     const found = secrets.get(name);
@@ -74,7 +83,7 @@ function cloudOver(setting: Setting, run: MemoryRun, invocation: Invocation, dep
     ...made,
     secret,
     signal: (depth === 0 ? setting.given.signal : undefined) ?? new AbortController().signal,
-    invocation: { ...own.invocation, ...place, ...(key && { key }) },
+    invocation: { ...own.invocation, ...place, startedAt, ...(key && { key }) },
   };
   settings.set(cloud, setting);
   return cloud;
@@ -96,5 +105,12 @@ export function testCloud(options: TestCloudOptions & CallOptions = {}): Cloud {
   lastRun += 1;
   const { id = `run${lastRun}`, node = 'test', attempt = 1, retry = 0, key } = invocation ?? {};
   const run = new MemoryRun(invocationLevel(given.consistency, undefined));
-  return cloudOver({ keys, given }, run, { id, node, attempt, retry, ...(key && { key }) });
+  const startTimes = earlier?.startTimes ?? new Map<string, string>();
+  return cloudOver({ keys, given, startTimes }, run, {
+    id,
+    node,
+    attempt,
+    retry,
+    ...(key && { key }),
+  });
 }
