@@ -68,8 +68,14 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {
     await studio.selectNode('charge');
     await expect(page.getByRole('group', { name: 'The request' })).toContainText('"total": 30');
+    // A press counts also while the run's inputs are still on their way.
+    const pressed = Promise.withResolvers<void>();
+    await page.route(`**/${failed}/trace*`, (route) =>
+      pressed.promise.then(() => route.continue()),
+    );
     await page.getByTestId('open-workbench').click();
     await page.getByTestId('run-alone').click();
+    pressed.resolve();
     await expect(request).toContainText('Not sent. Got the recorded 503');
     await page.getByLabel('Value of body').fill('{"total": 31}');
     await page.getByTestId('run-alone').click();

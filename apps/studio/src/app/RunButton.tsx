@@ -5,8 +5,6 @@ import {
   Copy,
   Eye,
   FlaskConical,
-  LoaderCircle,
-  Play,
   SlidersHorizontal,
   SquarePlay,
   Terminal,
@@ -25,6 +23,7 @@ import { ProblemNote } from '../base/run/result/ProblemNote.tsx';
 import { TrafficDialog } from '../base/traffic/SendTraffic.tsx';
 import { Button } from '../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../base/ui/commands.ts';
+import { RunIcon } from '../base/ui/RunIcon.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import { loadEditorDraft } from './load-saving.ts';
 import { useHasPython } from '../base/document/use-has-python.ts';
@@ -71,11 +70,7 @@ export function RunButton() {
         isPending={state.isStarting}
         onPress={run}
       >
-        {state.isStarting ? (
-          <LoaderCircle size={14} className={styles['starting']} aria-hidden />
-        ) : (
-          <Play size={14} aria-hidden />
-        )}
+        <RunIcon isPending={state.isStarting} />
         Run
       </Button>
       <NativeMenu

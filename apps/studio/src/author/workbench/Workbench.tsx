@@ -5,7 +5,7 @@
 import { listDags } from '@stormglass/client';
 import type { FunctionDetail, HoldOptions } from '@stormglass/contract';
 import type { FunctionName, InvocationId } from '@stormglass/core';
-import { Play, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -18,6 +18,7 @@ import { HeldRequests } from '../../base/run/held/HeldRequests.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands, useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { RunIcon } from '../../base/ui/RunIcon.tsx';
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { FunctionEditor } from '../editor/FunctionEditor.tsx';
 import { sourceProblemOf } from '../editor/source-problem.ts';
@@ -126,9 +127,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
       : tried.like;
   }
 
-  async function run(send?: string) {
-    if (isRunning || state.isLoading) return;
-    setRunning(true);
+  async function perform(send?: string) {
     // The ports follow the code only when it loses the focus, which a shortcut leaves there.
     await checkTyped(backend, name);
     const current = portsOf(draftOf(backend, name)?.signature ?? saved);
@@ -148,9 +147,25 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     }
     setRunning(false);
   }
-  useCommandKeys({ 'run-alone': () => void run() });
-  const runAsAsked = useEffectEvent(() => void run());
-  useEffect(() => (state.isLoading ? undefined : onRequest('run', runAsAsked)), [state.isLoading]);
+
+  // A run that is asked for while its inputs load starts once they are there.
+  const awaitsInputs = useRef(false);
+  function run(send?: string) {
+    if (isRunning) return;
+    setRunning(true);
+    if (state.isLoading) awaitsInputs.current = true;
+    else void perform(send);
+  }
+  const onInputs = useEffectEvent(() => {
+    if (awaitsInputs.current) void perform();
+    awaitsInputs.current = false;
+  });
+  useEffect(() => {
+    if (!state.isLoading) onInputs();
+  }, [state.isLoading]);
+  useCommandKeys({ 'run-alone': () => run() });
+  const runAsAsked = useEffectEvent(() => run());
+  useEffect(() => onRequest('run', runAsAsked), []);
 
   // A position refers to the code that ran, so it is marked only while that code is on the screen.
   const trial = tried?.source === source ? tried.trial : undefined;
@@ -187,9 +202,9 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
             variant="primary"
             data-testid="run-alone"
             isPending={isRunning}
-            onPress={() => void run()}
+            onPress={() => run()}
           >
-            <Play size={14} aria-hidden />
+            <RunIcon isPending={isRunning} />
             Run one node
             <Shortcut keys={commands['run-alone'].keys[0]} />
           </Button>
@@ -224,7 +239,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
               requests={tried.trial.run.requests}
               isOfRun={origin !== undefined}
               isDisabled={isOutdated || isRunning}
-              onAgain={(send) => void run(send)}
+              onAgain={run}
             />
           )}
         </ResultPane>
