@@ -2,12 +2,19 @@
  * The commands of docs/reference/cli.md against a real server. Rules for folders are tested beside their
  * code.
  */
-import { renameSync, rmSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { linesOf, startCommand, writeFiles } from '../drivers/command-process.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
+
+/** A node's place, and a frame with its far corner. */
+const LAYOUT = {
+  p: { x: 40, y: 60 },
+  '#1 Prices': { x: 0, y: 0 },
+  '#1:corner': { x: 480, y: 320 },
+};
 
 const SHOP = {
   'functions/price.ts': `import { cents } from '../lib/money.ts';
@@ -20,6 +27,7 @@ export default (euros: number) => { console.log('price', euros); return cents(eu
       { id: 'l', function: 'label' },
     ],
     edges: [{ from: 'p', to: 'l', parameter: 'cents' }],
+    layout: LAYOUT,
   },
   'triggers/yearly.json': {
     function: 'label',
@@ -63,6 +71,11 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
   expect(await json('deploy', exported)).toEqual([{ created: [], updated: [], unchanged: names }]);
   expect(await json('import', file, '--space', other)).toMatchObject([{ created: names }]);
   expect((await run('get', '../a b', '--space', other)).stdout).toBe('-5\n');
+  const copies = [
+    JSON.parse(readFileSync(join(exported, 'dags/price.json'), 'utf8')),
+    await sdk.unwrap(sdk.getDag(new ApiDriver(server.url, other).client, 'price')),
+  ];
+  expect(copies).toMatchObject([{ layout: LAYOUT }, { layout: LAYOUT }]);
 
   writeFiles(folder, { 'lib/money.ts': '\nexport const cents = (;' });
   writeFiles(exported, { 'dags/price.json': '{"nodes": [\n  {"id": "a", "function": "none"}]}' });
