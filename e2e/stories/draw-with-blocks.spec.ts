@@ -210,6 +210,50 @@ test('a short link answers 302 or 404', async ({ api, page, studio }) => {
   expect([lacking.status, await lacking.json()]).toEqual([404, { code: 'gin' }]);
 });
 
+test('a query is compared with a typed number, and a refusal keeps its put on request', async ({
+  api,
+  page,
+  studio,
+}) => {
+  const block = await begin(studio, 'Endpoint');
+  await block.add('Get a key');
+  await block.type('Key', 'order:{id}');
+  await block.add('Put a key');
+  await block.type('Key', 'order:{id}');
+  await block.drag('total', block.slot('Value'));
+  await block.drag('email', block.slot('Value'));
+  await expect(block.preview).toContainText('{ "total": 640, "email": "ann@example.com" }');
+  await block.add('If');
+  await block.type('Condition 1, field', '{query.test}');
+  await page.getByRole('dialog').getByRole('radio', { name: 'Leave out' }).click();
+  await expectFine(page, 'the choices of a chip');
+  await studio.press('Escape');
+  await block.type('Condition 1, value', '1');
+  await block.slot('Condition 1, field').getByRole('button').click();
+  // The click that closes the choices also adds the block.
+  await block.add('Respond');
+  await block.choose('Status', '502 Bad Gateway');
+  await expect(page.getByTestId('mark')).toBeHidden();
+  await block.button('Keep the puts').click();
+  await expect(page.getByTestId('marks')).toBeHidden();
+  await block.add('Respond');
+  await studio.pressPublish();
+  await page.getByRole('button', { name: 'Use Serializable' }).click();
+  await expect(page.getByRole('dialog')).toContainText('at the level Serializable');
+  await studio.confirmPublish();
+  await studio.expectSaved();
+
+  const url = await endpointOf(api, 'orders');
+  const headers = { 'content-type': 'application/json' };
+  const call = async (query: string, id?: number) => {
+    const body = JSON.stringify({ id, total: 5, email: 'a' });
+    return (await fetch(url + query, { method: 'POST', headers, body })).status;
+  };
+  const statuses = [await call('?test=1', 1), await call('?test=no', 2), await call('', 3)];
+  expect([...statuses, await call('')]).toEqual([502, 200, 200, 400]);
+  expect((await api.key('order:1')).value).toEqual({ total: 5, email: 'a' });
+});
+
 test('a feed posts only the items that it has not seen', async ({ api, page, studio }) => {
   const items = [
     { id: 1, title: 'One "quoted"', stars: 5 },

@@ -32,7 +32,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
   }
   const paid = await order(`{"id":${ID},"statusCode":503,"total":40}`);
   const lacking = await order('{"id":18,"statusCode":200}');
-  expect([paid.status, lacking.status]).toEqual([200, 500]);
+  expect([paid.status, lacking.status]).toEqual([200, 400]);
   expect(bank.ledger).toMatchObject([{ body: { id: ID, amount: 40 } }]);
   expect(await unwrap(getKey(api.client, `order:${ID}`))).toMatchObject({
     value: { statusCode: 503 },

@@ -163,7 +163,7 @@ export class SynchronousCalls {
           // A free key would let a repeat start a second run beside this one.
           if (isKeyFree) await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
           void this.#accepted.answer(run, reply, 'call-timed-out');
-          return withFailureOfCall(forClient(cluster, invoked), failureOf);
+          return forClient(cluster, withFailureOfCall(invoked, failureOf));
         }
         if (run !== undefined) {
           const settled = table.whenSettled(id);
@@ -172,7 +172,7 @@ export class SynchronousCalls {
         }
         cluster.gateway.idempotency.release(identity.key, isKeyFree ? undefined : reply);
       }
-      answer = withFailureOfCall(forClient(cluster, invoked), failureOf);
+      answer = forClient(cluster, withFailureOfCall(invoked, failureOf));
       if (answer.failure !== undefined && answer.invocation === id) {
         this.#failed.add(id);
         handledBy = await handlers.startOfCall(

@@ -98,8 +98,11 @@ export const ANSWER_LOST: Failure = {
 export const mayHaveSucceeded = (failure: Failure): boolean =>
   failure.type === 'answer-not-kept' || failure.mayHaveSucceeded === true;
 
-/** The failure of a run as its waiting caller is told of it. The run ends with that failure. */
-export type FailureOfCall = (failure: Failure) => Failure;
+/**
+ * The failure of a run as its waiting caller is told of it. The run ends with that failure.
+ * @param isVoid the run has neither committed nor sent anything
+ */
+export type FailureOfCall = (failure: Failure, isVoid: boolean) => Failure;
 
 export const withFailureOfCall = <Answer extends InvocationAnswer>(
   answer: Answer,
@@ -107,7 +110,7 @@ export const withFailureOfCall = <Answer extends InvocationAnswer>(
 ): Answer =>
   answer.failure === undefined || failureOf === undefined
     ? answer
-    : { ...answer, failure: failureOf(answer.failure) };
+    : { ...answer, failure: failureOf(answer.failure, answer.isVoid === true) };
 
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 

@@ -229,8 +229,8 @@ export async function callEndpoint(
       onClose: onCloseOf(response.req),
       onRun: onRunOf(response.req),
       unrecorded: unrecordedOf(parts, headers, route),
-      failureOf: (failure: Failure) =>
-        open.ok ? failureOfCall(failure, open.value, route.trigger.name) : failure,
+      failureOf: (failure: Failure, isVoid: boolean) =>
+        open.ok ? failureOfCall(failure, open.value, route.trigger.name, isVoid) : failure,
     };
     if (!identity.ok) return identity;
     if (isAsync) {

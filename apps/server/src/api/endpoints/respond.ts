@@ -202,6 +202,19 @@ const isUnfitValue = ({ type, node, parameter }: Failure, ports: readonly Port[]
   ports.some((port) => port.fixed === undefined && port.node === node && port.name === parameter);
 
 /**
+ * The field of the request that a block has refused (docs/reference/blocks.md#a-request-that-does-not-fit).
+ * The block's own message stays hidden, since it may quote a stored value.
+ */
+function refusedFieldOf({ error }: Failure) {
+  const { code, message: parameter } = (error?.code === 'bad-field' && error.cause) || {};
+  if (parameter === undefined) return undefined;
+  if (code === 'missing-in-request')
+    return { parameter, detail: `The request lacks the field ${parameter}.` };
+  const detail = `The field ${parameter} has a type or a value that this endpoint does not take.`;
+  return code === 'unfit-in-request' ? { parameter, detail } : undefined;
+}
+
+/**
  * The failure with which the run of a waiting caller ends. If that caller's value is refused, nobody else has
  * to look, unless the run may have done a part of its work.
  */
@@ -209,7 +222,11 @@ export function failureOfCall(
   failure: Failure,
   { target, ports }: OpenPorts,
   trigger: string,
+  isVoid: boolean,
 ): Failure {
+  const field = refusedFieldOf(failure);
+  if (field !== undefined && isVoid)
+    return asRefusedValue({ ...failure, parameter: field.parameter }, trigger);
   if (!isUnfitValue(failure, ports) || failure.hasCommitted === true) return failure;
   const isOnlySource =
     target.kind !== 'dag' || sourcesOf(target.dag).every((source) => source === failure.node);
@@ -228,6 +245,11 @@ export function respondWithRun(
   response.setHeader('x-invocation-id', invocation);
   if (respondWithFact(response, answer)) return;
   if (isReplayed) response.setHeader('idempotent-replayed', 'true');
+  const field = failure && refusedFieldOf(failure);
+  if (field !== undefined) {
+    refuse(response, 'invalid-request', field.detail, { parameter: field.parameter, invocation });
+    return;
+  }
   if (failure !== undefined && (isRefusedValue(failure) || isUnfitValue(failure, ports))) {
     const { parameter } = failure;
     const detail = `The value for ${parameter} does not have the type that this endpoint takes.`;

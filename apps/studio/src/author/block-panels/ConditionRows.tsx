@@ -2,7 +2,7 @@
 import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
-import { EMPTY, isChip, isFieldChip } from '../../base/document/form-values.ts';
+import { EMPTY } from '../../base/document/form-values.ts';
 import {
   COMPARISONS,
   type Condition,
@@ -14,7 +14,9 @@ import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { AddButton, Section } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
-import { isEmpty } from '../drawing/row-edits.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { usePreview } from '../example/example-store.ts';
+import { fitted } from './condition-edits.ts';
 import styles from './BlockPanels.module.css';
 
 export const TESTS: Readonly<Record<Test, { readonly label: string; readonly sign: string }>> = {
@@ -56,14 +58,6 @@ export function QuietChoice<Id extends string>(props: QuietChoiceProps<Id>) {
   );
 }
 
-/** A test of emptiness needs no stand-in for a missing field. */
-function tidied(condition: Condition): Condition {
-  const { left, right } = condition;
-  if (right !== undefined || !isChip(left) || !isFieldChip(left)) return condition;
-  const { else: standIn = null, ...bare } = left;
-  return isEmpty(standIn) ? { ...condition, left: bare } : condition;
-}
-
 interface ConditionRowsProps {
   readonly title: string;
   readonly value: Conditions;
@@ -78,6 +72,7 @@ export function ConditionRows({
   needsOne,
   onEdit,
 }: ConditionRowsProps) {
+  const [sketch, preview] = [useSketch(), usePreview()];
   const [added, setAdded] = useState<number>();
   const change = (next: readonly Condition[], how?: How) =>
     onEdit({ match, conditions: next }, how);
@@ -104,7 +99,8 @@ export function ConditionRows({
     >
       {conditions.map((one, at) => {
         const [label, path] = [`Condition ${at + 1}`, ['conditions', `${at}`]];
-        const edit: Edit<Condition> = (next, how) => change(conditions.with(at, tidied(next)), how);
+        const edit: Edit<Condition> = (next, how) =>
+          change(conditions.with(at, fitted(sketch, preview, next)), how);
         const { left, test, right } = one;
         return (
           <div key={at} className={styles['condition']} data-compares={right !== undefined}>

@@ -243,6 +243,12 @@ export const TestedLines = ({ card, conditions, tested }: TestedProps) =>
   tested.map(({ left, right, holds }, at) => {
     const condition = conditions[at];
     if (condition === undefined) return null;
+    if (condition.right === undefined && (left ?? null) === null)
+      return (
+        <div key={at}>
+          <Verdict holds={holds} /> It has no value, and so is empty.
+        </div>
+      );
     return (
       <div key={at}>
         <Verdict holds={holds} />{' '}

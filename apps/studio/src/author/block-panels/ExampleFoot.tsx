@@ -18,11 +18,14 @@ function placeText([slot = '', ...rest]: SlotPath): string {
   return [name, ...rest.map((one) => one || 'a new row')].join(', ');
 }
 
-function emptySlotOf(form: Form): SlotPath | undefined {
-  return slotsOf(form)
-    .flatMap(({ value, at }) => [...leavesOf(value, at)])
-    .find(({ shape }) => shape.kind === 'empty')?.at;
-}
+const leavesIn = (form: Form) => slotsOf(form).flatMap(({ value, at }) => [...leavesOf(value, at)]);
+
+const emptySlotOf = (form: Form): SlotPath | undefined =>
+  leavesIn(form).find(({ shape }) => shape.kind === 'empty')?.at;
+
+/** The empty place is then the *or else* of a chip. */
+const lacksStandIn = (form: Form, empty: SlotPath): boolean =>
+  leavesIn(form).some(({ shape, at }) => shape.kind === 'chip' && at.join() === empty.join());
 
 /** `null` if the example passes. */
 export function Problem({
@@ -34,6 +37,12 @@ export function Problem({
 }) {
   const [empty, error] = [form && emptySlotOf(form), preview?.error];
   if (error === undefined && empty === undefined) return null;
+  if (form !== undefined && empty !== undefined && lacksStandIn(form, empty))
+    return (
+      <div className={styles['lacking']}>
+        In <b>{placeText(empty)}</b>, click the chip, and say what happens if its field is missing.
+      </div>
+    );
   if (empty !== undefined)
     return (
       <div className={styles['lacking']}>

@@ -1,8 +1,9 @@
 /** The sections of a form that hold rows: headers, a body, and the value of a *Put* or a *Make*. */
-import type { FormValue } from '../../base/document/form-values.ts';
+import { useState } from 'react';
+import type { Chip, FormValue } from '../../base/document/form-values.ts';
 import { Section } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
-import { laidOut, layoutOf, rowsOf } from '../drawing/row-edits.ts';
+import { laidOut, layoutOf, rowsOf, withSecondField } from '../drawing/row-edits.ts';
 import { LAYOUTS, NoRows, Rows, RowTarget, useRowNamer } from '../slots/Rows.tsx';
 import { QuietChoice } from './ConditionRows.tsx';
 import {
@@ -86,12 +87,21 @@ interface ValueRowsProps {
   readonly title: string;
   readonly slot: string;
   readonly value: FormValue;
+  /** The value with which the editor begins such a block. */
+  readonly proposed?: FormValue | undefined;
   readonly onEdit: Edit;
 }
 
-export function ValueRows({ title, slot, value, onEdit }: ValueRowsProps) {
+export function ValueRows({ title, slot, value, proposed, onEdit }: ValueRowsProps) {
   const [nameOf, layout] = [useRowNamer(), layoutOf(value)];
-  const rows = { label: title, at: [slot], value, onEdit };
+  const [isChosen, setChosen] = useState(false);
+  const edit: Edit = (next, how) => {
+    if (how !== 'tried') setChosen(true);
+    onEdit(next, how);
+  };
+  const rows = { label: title, at: [slot], value, onEdit: edit };
+  const rowsWith = (chip: Chip) =>
+    withSecondField(value, chip, isChosen ? undefined : proposed, nameOf);
   const choice = (
     <QuietChoice
       label="Kind of value"
@@ -104,7 +114,11 @@ export function ValueRows({ title, slot, value, onEdit }: ValueRowsProps) {
     <RowTarget {...rows}>
       {(button) => (
         <Section title={title} note={choice} action={button}>
-          {layout === 'one' ? <FormSlot {...rows} mode="value" /> : <Rows {...rows} />}
+          {layout === 'one' ? (
+            <FormSlot {...rows} mode="value" rowsWith={rowsWith} />
+          ) : (
+            <Rows {...rows} />
+          )}
           {hasNoRows(value) && <NoRows>Drop a field here to add a row.</NoRows>}
         </Section>
       )}

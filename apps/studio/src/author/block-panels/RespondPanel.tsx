@@ -1,10 +1,12 @@
 /** The panel of *Respond*. */
 import { Select } from '../../base/ui/Select.tsx';
 import { EMPTY, rowsValue } from '../../base/document/form-values.ts';
-import { readable } from '../example/preview.ts';
-import { usePreview } from '../example/example-store.ts';
+import { namesText } from '../../base/text/phrases.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { usePaths } from '../paths/use-paths.ts';
+import { useKeepPuts } from '../triggers/use-rollbacks.ts';
 import { LiveField } from '../panel-parts/LiveField.tsx';
-import { Hint, LabelledRow } from '../panel-parts/parts.tsx';
+import { LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
 import { HeaderLines, Pieces } from './Deeds.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
@@ -73,12 +75,13 @@ function Response({ card, shown, preview }: PanelProps<'respond'>) {
 }
 
 export function RespondPanel(props: PanelProps<'respond'>) {
-  const { form, shown, preview, edit } = props;
+  const { card, form, shown, preview, edit } = props;
   const [isOther, setOther] = useState(false);
   const isTyped = isOther || !REASONS.has(form.status);
-  const [put] = [...usePreview().cards.values()]
-    .filter(({ way }) => way === 'runs' && preview?.way === 'runs')
-    .flatMap(({ deeds }) => deeds.filter((deed) => deed.kind === 'put'));
+  const keepPuts = useKeepPuts(form.status);
+  const dropped = usePaths().marks.filter(
+    ({ kind, subject }) => kind === 'dropped' && subject === card.id,
+  );
 
   function setStatus(status: number) {
     const rows = rowsOf(form.headers).filter(([name, one]) => name !== 'Location' || !isEmpty(one));
@@ -87,26 +90,8 @@ export function RespondPanel(props: PanelProps<'respond'>) {
     const headers = needsPlace ? rowsValue([...rows, ['Location', EMPTY]]) : headersValue(rows);
     edit({ ...form, status, headers }, isTyped ? 'typed' : undefined);
   }
-  const dropped = form.status >= 400 && (
-    <Hint>
-      From 400 on, puts and resumes are dropped
-      {put === undefined ? (
-        '.'
-      ) : (
-        <>
-          : <code>{readable(put.key)}</code> is not kept.
-        </>
-      )}
-    </Hint>
-  );
   const foot = (
-    <ExampleFoot
-      title="The caller will get"
-      note="at the run’s end"
-      form={shown}
-      preview={preview}
-      after={dropped}
-    >
+    <ExampleFoot title="The caller will get" note="at the run’s end" form={shown} preview={preview}>
       <Response {...props} />
     </ExampleFoot>
   );
@@ -133,6 +118,21 @@ export function RespondPanel(props: PanelProps<'respond'>) {
           />
         )}
       </LabelledRow>
+      {dropped.length > 0 && (
+        <PanelNotice
+          asks
+          actions={
+            keepPuts && (
+              <Button size="small" onPress={keepPuts}>
+                Keep the puts
+              </Button>
+            )
+          }
+        >
+          With {form.status}, the run drops the work of {namesText(dropped.map(({ node }) => node))}
+          .
+        </PanelNotice>
+      )}
       <HeaderRows message={form} onEdit={(next, how) => edit({ ...form, ...next }, how)} />
       <BodyRows message={form} isResponse onEdit={(next, how) => edit({ ...form, ...next }, how)} />
     </FormBody>

@@ -4,19 +4,23 @@ import type { Wait } from '@stormglass/core';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { EMPTY, type FormValue, type Row, rowsValue } from '../../base/document/form-values.ts';
+import { namesText } from '../../base/text/phrases.ts';
 import { Select } from '../../base/ui/Select.tsx';
 import { Hint, LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
+import { memberAt } from '../example/preview.ts';
 import { DeedLines } from './Deeds.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ValueRows } from './MessageRows.tsx';
+import { usedFieldsOf } from './wait-edits.ts';
 
 const BY_FIELD = '@field';
 
-function firstAnswer({ answer }: Wait): FormValue {
-  if (answer === undefined) return EMPTY;
+function firstAnswer({ answer }: Wait, used: readonly string[]): FormValue {
+  if (answer === undefined)
+    return used.length === 0 ? EMPTY : rowsValue(used.map((name) => [name, EMPTY]));
   return answer === 'yes-no' ? { ok: true } : { choice: answer[0] ?? '' };
 }
 
@@ -93,6 +97,15 @@ export function ResumePanel(props: PanelProps<'resume'>) {
   const waiting = (dags ?? []).filter(({ name }) => waitsOf(name).length > 0);
   const [dag, waits] = [dags?.find(({ name }) => name === form.dag), waitsOf(form.dag)];
   const wait = waits.find(({ id }) => id === form.wait)?.wait;
+  const usedBy = (name: string, id: string) =>
+    usedFieldsOf(dags?.find((one) => one.name === name)?.nodes ?? [], id);
+  const [given] = preview?.deeds.flatMap((deed) => (deed.kind === 'resume' ? [deed] : [])) ?? [];
+  const lacking = usedBy(form.dag, form.wait).filter(
+    (name) =>
+      given !== undefined &&
+      wait?.answer === undefined &&
+      memberAt(given.answer, [name]) === undefined,
+  );
   const onAnswer: Edit = (answer, how) => edit({ ...form, answer }, how);
   function choose(name: string, id: string | undefined) {
     const [only, other] = waitsOf(name).filter((one) => id === undefined || one.id === id);
@@ -101,7 +114,7 @@ export function ResumePanel(props: PanelProps<'resume'>) {
       ...form,
       dag: name,
       wait: chosen?.id ?? '',
-      answer: chosen ? firstAnswer(chosen.wait) : form.answer,
+      answer: chosen ? firstAnswer(chosen.wait, usedBy(name, chosen.id)) : form.answer,
     });
   }
   const foot = (
@@ -112,7 +125,8 @@ export function ResumePanel(props: PanelProps<'resume'>) {
       preview={preview}
       after={
         <Hint>
-          It reaches the open run of that name. With none or several, this run needs a person.
+          It reaches the open run of that name. If none or several have it, this run still succeeds,
+          and appears in <i>To do</i>.
         </Hint>
       }
     >
@@ -183,6 +197,12 @@ export function ResumePanel(props: PanelProps<'resume'>) {
         <ValueRows title="Answer" slot="answer" value={form.answer} onEdit={onAnswer} />
       ) : (
         <DeclaredAnswer choices={wait?.answer ?? 'yes-no'} value={form.answer} onEdit={onAnswer} />
+      )}
+      {lacking.length > 0 && (
+        <PanelNotice asks>
+          {form.dag} uses <code>{namesText(lacking)}</code> of the answer, which this one lacks. Add
+          a row of that name.
+        </PanelNotice>
       )}
     </FormBody>
   );

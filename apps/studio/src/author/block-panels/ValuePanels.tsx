@@ -1,4 +1,7 @@
 /** The panels of *Get*, *Put*, *Add*, *Make a value* and *If*. */
+import { useSketch } from '../drawing/use-drawing.ts';
+import { firstFormOf } from '../edits/first-forms.ts';
+import { usePreview } from '../example/example-store.ts';
 import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, LabelledRow } from '../panel-parts/parts.tsx';
 import { useCardFields } from '../slots/card-fields.ts';
@@ -15,6 +18,7 @@ const KEY_EXAMPLE = 'Such as order: and a field';
 
 export function KeyPanel(props: PanelProps<'get' | 'put'>) {
   const { card, form, shown, preview, note, edit } = props;
+  const first = firstFormOf(useSketch(), usePreview(), card.id);
   const foot = (
     <ExampleFoot title={`It will ${form.block}`} note={note} form={shown} preview={preview}>
       {preview?.deeds.map((deed, at) => (
@@ -39,6 +43,7 @@ export function KeyPanel(props: PanelProps<'get' | 'put'>) {
           title="Value"
           slot="value"
           value={form.value}
+          proposed={first?.block === 'put' ? first.value : undefined}
           onEdit={(value, how) => edit({ ...form, value }, how)}
         />
       )}
@@ -90,7 +95,8 @@ export function AddPanel(props: PanelProps<'add'>) {
         />
       </LabelledRow>
       <Hint>
-        A new key counts as 0. The sum is kept only if a <i>Put</i> follows.
+        A negative amount subtracts. A new key counts as 0, and gets the sum only if a <i>Put</i>{' '}
+        follows.
       </Hint>
     </FormBody>
   );

@@ -1,8 +1,10 @@
 /** The commands that change a wait, and keep its lines true to its outcomes. Pure. */
-import type { NodeId, Wait } from '@stormglass/core';
+import type { DagNode, NodeId, Wait } from '@stormglass/core';
 import type { Line } from '../../base/blocks/drawing.ts';
 import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
+import { isFieldChip, originOf } from '../../base/document/form-values.ts';
+import { chipsInForm, storedFormOf } from '../../base/document/forms.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { declaredWhensOf } from '../../base/text/wait-outcomes.ts';
 import { APPROVAL } from '../library/blocks.ts';
@@ -21,6 +23,20 @@ export function withKind(wait: Wait, kind: WaitKind): Wait {
   if (kind === 'time') return { answer: undefined, prompt: undefined, timeoutMs };
   const answers = { approval: 'yes-no' as const, choices: ['accept', 'reject'], value: undefined };
   return { answer: answers[kind], prompt };
+}
+
+/** The fields of a wait's answer that the blocks after it use. */
+export function usedFieldsOf(nodes: readonly DagNode[], wait: NodeId): string[] {
+  const origins = nodes
+    .flatMap((node) => storedFormOf(node) ?? [])
+    .flatMap((form) => chipsInForm(form).filter(isFieldChip).map(originOf));
+  return [
+    ...new Set(
+      origins.flatMap(({ node, isError, names }) =>
+        node === wait && !isError ? names.slice(0, 1) : [],
+      ),
+    ),
+  ];
 }
 
 const isLate = ({ output }: Line): boolean => outputKindOf(output) === 'timeout';

@@ -48,6 +48,8 @@ import { focusNode } from './focus-node.ts';
 import { getCallees } from '../../base/document/callee-store.ts';
 import { closeMark, markStore, openNextMark } from '../paths/mark-store.ts';
 import { pathsOf } from '../paths/paths.ts';
+import type { Rollbacks } from '../triggers/rollbacks.ts';
+import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
@@ -115,8 +117,8 @@ function stepBack(backend: Backend): void {
   else if (refusal === undefined) leaveSubDag();
 }
 
-function nextMark(backend: Backend): void {
-  const { marks } = pathsOf(getDocument(), getCallees(backend));
+function nextMark(backend: Backend, rollbacks: Rollbacks): void {
+  const { marks } = pathsOf(getDocument(), getCallees(backend), rollbacks);
   const { name, isAsked } = markStore.getState();
   // What is amber or grey comes first, since it stops a run.
   const [fault] = getFaults(backend);
@@ -181,7 +183,7 @@ function useFocusReturn(): void {
 }
 
 export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
-  const backend = useBackend();
+  const [backend, rollbacks] = [useBackend(), useRollbacks()];
   const { zoomTo, screenToFlowPosition } = useReactFlow();
   const fit = useFit();
   const tidyAll = useTidy();
@@ -217,7 +219,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       'edit-port': onSelected((node) => openPanel(node, 'ports')),
       options: onSelected((node) => openPanel(node, 'fails')),
       mock: onSelected((node) => openPanel(node, 'mock')),
-      'next-mark': () => nextMark(backend),
+      'next-mark': () => nextMark(backend, rollbacks),
       remove: () => removeSelection(backend),
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),

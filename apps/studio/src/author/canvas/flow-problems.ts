@@ -5,6 +5,7 @@ import { describeCondition, mistakesIn, type NodeId, validateDag } from '@stormg
 import type { Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { type Paths, pathsOf } from '../paths/paths.ts';
+import type { Rollbacks } from '../triggers/rollbacks.ts';
 
 export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
   readonly nodes: ReadonlyMap<NodeId, string>;
@@ -20,6 +21,7 @@ export function flowProblemsOf(
   document: DagDocument,
   callees: Callees | undefined,
   published?: DagDocument,
+  rollbacks?: Rollbacks,
 ): FlowProblems {
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
   for (const problem of [
@@ -34,5 +36,5 @@ export function flowProblemsOf(
     nodes.set(edge.from, text);
     edges.set(edgeKey(edge), text);
   }
-  return { ...pathsOf(document, callees), nodes, edges };
+  return { ...pathsOf(document, callees, rollbacks), nodes, edges };
 }

@@ -14,6 +14,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import { hasDraft } from '../../base/document/open-document.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { useFaults } from '../drawing/use-faults.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { insertCard, isAlone } from './adding.ts';
@@ -108,9 +109,10 @@ function useFindings({ input: { sketch } }: Scene) {
   const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
   const problems = useFunctions((state) => state.problems);
   const faults = useFaults();
+  const rollbacks = useRollbacks();
   const flow = useMemo(
-    () => problemsOf?.(document, callees, published),
-    [problemsOf, document, callees, published],
+    () => problemsOf?.(document, callees, published, rollbacks),
+    [problemsOf, document, callees, published, rollbacks],
   );
   return useMemo(() => {
     const ofFunctions = [...problems].map(([name, { detail }]) => [name, detail] as const);

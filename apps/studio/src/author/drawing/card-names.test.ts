@@ -17,3 +17,14 @@ test.each([
   expect(betterNameOf({ id: `${FIRST_NAMES[form.block]}2`, form })).toBe(name);
   expect(betterNameOf({ id: 'mine', form })).toBeUndefined();
 });
+
+test('the name of a Respond follows its status', () => {
+  const form = { block: 'respond', status: 502 };
+  const names = ['respond-200', 'respond-200-2', 'respond-502-2', 'respond-late'];
+  expect(names.map((id) => betterNameOf({ id, form }))).toEqual([
+    'respond-502',
+    'respond-502',
+    undefined,
+    undefined,
+  ]);
+});

@@ -1,6 +1,7 @@
 /** The names that blocks get. Pure. */
 import type { Card } from '../../base/blocks/drawing.ts';
 import { stemOf } from '../../base/document/block-functions.ts';
+import type { DagDocument } from '../../base/document/document.ts';
 import {
   chipsOf,
   type FormValue,
@@ -9,6 +10,7 @@ import {
   shapeOf,
 } from '../../base/document/form-values.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
+import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { looksRandom } from '../../base/text/looks-random.ts';
 
 /** Until its form says more. */
@@ -72,7 +74,10 @@ function addressWordsOf(url: string): string[] {
 
 /** Such as `put-order`; `undefined` unless the card still has its first name, and its form has a better one. */
 export function betterNameOf({ id, form }: Pick<Card, 'id' | 'form'>): string | undefined {
-  if (form === undefined || stemOf(id) !== FIRST_NAMES[form.block]) return undefined;
+  // A name with another status than the block's would mislead.
+  const [, status] = /^respond-(\d{3})(?:-\d+)?$/u.exec(id) ?? [];
+  const isStale = form?.block === 'respond' && status !== undefined && status !== `${form.status}`;
+  if (form === undefined || (!isStale && stemOf(id) !== FIRST_NAMES[form.block])) return undefined;
   if (form.block !== 'request') {
     const subject = lastWordsOf(wordsIn(subjectOf(form)));
     return subject === '' ? undefined : `${FIRST_NAMES[form.block]}-${subject}`;
@@ -82,4 +87,13 @@ export function betterNameOf({ id, form }: Pick<Card, 'id' | 'form'>): string | 
     wordsIn(form.method).join('').toLowerCase().slice(0, 7),
   ];
   return url === '' ? undefined : `${verb || 'send'}-${lastWordsOf(addressWordsOf(url)) || 'url'}`;
+}
+
+/** The second `respond-200` is `respond-200-2`, since a number right behind it would read as another status. */
+export function unusedNameOf(document: DagDocument, name: string): string {
+  const plain = unusedNodeId(document, name);
+  if (plain === name || !/\d$/u.test(name)) return plain;
+  for (let count = 2; ; count += 1)
+    if (unusedNodeId(document, `${name}-${count}`) === `${name}-${count}`)
+      return `${name}-${count}`;
 }

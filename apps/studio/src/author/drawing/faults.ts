@@ -4,9 +4,26 @@ import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
-import { type Chip, isFieldChip, leavesOf, originOf } from '../../base/document/form-values.ts';
-import { type Form, type SlotPath, slotsOf, storedFormOf } from '../../base/document/forms.ts';
+import {
+  type Chip,
+  type FieldChip,
+  type FormValue,
+  isChip,
+  isFieldChip,
+  leavesOf,
+  originOf,
+  shapeOf,
+} from '../../base/document/form-values.ts';
+import {
+  chipsInForm,
+  type Condition,
+  type Form,
+  type SlotPath,
+  slotsOf,
+  storedFormOf,
+} from '../../base/document/forms.ts';
 import { joinOf } from './join.ts';
+import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Fault {
@@ -46,6 +63,16 @@ function askFor({ block }: Form, [slot = '', ...path]: SlotPath): string {
     ['value', block === 'put' ? 'Say what to put.' : 'Say what the value is.'],
   ]);
   return advice.get(slot) ?? `Fill in the ${slot}.`;
+}
+
+/** The chip, after those for which it stands in. */
+function chainTo(chip: FieldChip, form: Form | undefined): FieldChip[] {
+  const holder =
+    form &&
+    chipsInForm(form)
+      .filter(isFieldChip)
+      .find((one) => one.else === chip);
+  return holder === undefined ? [chip] : [...chainTo(holder, form), chip];
 }
 
 /** Why the chip cannot be filled in, if it cannot. */
@@ -88,7 +115,7 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
     'conditions' in form &&
     form.conditions[Number(at[1])]?.test.endsWith('empty') === true;
   const isCovered = chip.else !== undefined || chip.leaveOut === true || asksEmpty;
-  return !isCovered && sketch.mayLack(card.entry, node, isError)
+  return !isCovered && sketch.mayLack(card.entry, ...chainTo(chip, form).map(originOf))
     ? {
         kind: 'or-else',
         row,
@@ -96,6 +123,47 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
         headline: [`The field ${name} may be missing.`, 'Say what to take then.'],
       }
     : undefined;
+}
+
+function emptyStandIn({ program }: Sketch, chip: Chip, at: SlotPath): Found | undefined {
+  if (!isFieldChip(chip) || !isEmpty(chip.else ?? null)) return undefined;
+  const name = `\`${chipNameOf(chip, program).name}\``;
+  return {
+    kind: 'empty',
+    row: at.join('.'),
+    headline: [
+      `The field ${name} may be missing.`,
+      `Click ${name}, and say what happens without it.`,
+    ],
+  };
+}
+
+function areComparable({ test, isUntyped }: Condition, one: unknown, other: unknown): boolean {
+  if (one === null) return false;
+  if (isUntyped !== true) return typeof one === typeof other;
+  const isNumber = (value: unknown) => value !== '' && Number.isFinite(Number(value));
+  return !/^[<>]/u.test(test) || isNumber(one) === isNumber(other);
+}
+
+/** The example has the field, so it never shows that a run without it would fail at its stand-in. */
+function standInFaults({ program }: Sketch, form: Form): Found[] {
+  const isTyped = (value: FormValue | undefined) =>
+    value !== undefined && shapeOf(value).kind === 'plain';
+  return ('conditions' in form ? form.conditions : []).flatMap((condition, at): Found | [] => {
+    const { left: chip, right } = condition;
+    if (!isChip(chip) || !isFieldChip(chip) || !isTyped(chip.else) || !isTyped(right)) return [];
+    if (areComparable(condition, chip.else, right)) return [];
+    const [standIn, other] = [chip.else, right].map((one) => `\`${JSON.stringify(one)}\``);
+    return {
+      kind: 'or-else',
+      row: `conditions.${at}.left`,
+      chip,
+      headline: [
+        `Without \`${chipNameOf(chip, program).name}\` the run would fail.`,
+        `Its stand-in ${standIn} cannot be compared with ${other}.`,
+      ],
+    };
+  });
 }
 
 function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
@@ -110,15 +178,19 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
     form.block === 'if' && form.conditions.length === 0 && empty('conditions', 'Add a condition.'),
   ].filter((one) => one !== false);
   const found = slotsOf(form).flatMap(({ value, at: slot }) =>
-    [...leavesOf(value, slot)].flatMap(({ shape, at }) => {
+    [...leavesOf(value, slot)].flatMap(({ shape, at }, index, all) => {
+      // The chip before it tells of its empty stand-in.
+      const before = all[index - 1];
+      if (shape.kind === 'empty' && before?.shape.kind === 'chip' && before.at === at) return [];
       const isBlank = value === '' && ['key', 'url', 'name'].includes(at.join());
       if (shape.kind === 'empty' || isBlank) return empty(at.join('.'), askFor(form, at));
       if (shape.kind === 'rows' && shape.rows.some(([name]) => name === ''))
         return empty([...at, ''].join('.'), 'Give the new row a name.');
-      return (shape.kind === 'chip' && chipFault(sketch, card, shape.chip, at)) || [];
+      if (shape.kind !== 'chip') return [];
+      return chipFault(sketch, card, shape.chip, at) ?? emptyStandIn(sketch, shape.chip, at) ?? [];
     }),
   );
-  return [...unset, ...found];
+  return [...unset, ...found, ...standInFaults(sketch, form)];
 }
 
 /** A released block whose needed port has lost its value would take it from the caller. */
@@ -180,7 +252,10 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
       card.row.length === 0 && {
         kind: 'row',
         row: undefined,
-        headline: ['The For each is empty.', 'Add a block to its box.'],
+        headline: [
+          'The For each is empty.',
+          'Add a block to its box. Its last block gives the `results`.',
+        ],
       },
     join !== undefined &&
       join.chosen === undefined && {
@@ -203,7 +278,9 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
           row: `outcome:${outcome}`,
           headline: [
             `Nothing follows “${label}”.`,
-            `Add a block there, or click it if ${end === 'ignored' ? 'that may be ignored' : 'the run ends there'}.`,
+            end === 'ignored'
+              ? 'If an item fails, the others go on. Add a block there, or click it to ignore that.'
+              : 'Add a block there, or click it if the run ends there.',
           ],
         },
     ),

@@ -262,7 +262,7 @@ export function portFieldCommands(
       ? hasDefault(node, port) ||
         sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true
       : port === 'question';
-  if (!isOptional && sketch.mayLack(node.id, from, isError))
+  if (!isOptional && sketch.mayRunWithout(node.id, { node: from, isError }))
     return `${id} can run without ${from}, and ${port} needs a value. Give it a fixed one for that case first.`;
   // Without an edge that only orders, the field's edge alone would start the node.
   const ordering = lines.some(({ parameter }) => parameter === undefined)

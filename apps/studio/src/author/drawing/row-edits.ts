@@ -1,6 +1,7 @@
 /** The rows of an object, and the names that fields give them. Pure. */
 import {
   type Chip,
+  chipId,
   EMPTY,
   type FormValue,
   isChip,
@@ -20,8 +21,10 @@ export function rowsOf(value: FormValue | undefined): readonly Row[] {
 
 /** @param shown the chip's name on the screen */
 export function rowNameOf(chip: Chip, shown: string): string {
+  // The answer of `get-rates` is the rates.
+  const whole = shown.replace(/^(?:get|post|put|patch|delete)-/u, '');
   if (isFieldChip(chip))
-    return originOf(chip).names.findLast((name) => !/^\d+$/u.test(name)) ?? shown;
+    return originOf(chip).names.findLast((name) => !/^\d+$/u.test(name)) ?? whole;
   if ('$run' in chip) return chip.$run;
   return '$link' in chip ? 'link' : 'token';
 }
@@ -51,6 +54,21 @@ export function withAdded(
   const name =
     stem === '' && rows.every(([one]) => one !== '') ? '' : unusedName(rows, stem || 'row');
   return rowsValue([...rows, [name, added]]);
+}
+
+/**
+ * The two rows of a value that is one field and gets another. `undefined` if the new field replaces the value:
+ * that is no field, the same one, or only the editor's proposal.
+ */
+export function withSecondField(
+  value: FormValue,
+  added: Chip,
+  proposed: FormValue | undefined,
+  nameOf: (chip: Chip) => string,
+): FormValue | undefined {
+  if (!isChip(value)) return undefined;
+  const isReplaced = [added, proposed].some((one) => isChip(one) && chipId(one) === chipId(value));
+  return isReplaced ? undefined : withAdded(value, added, nameOf);
 }
 
 export type Layout = 'one' | 'rows' | 'list';

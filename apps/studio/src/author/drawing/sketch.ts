@@ -12,6 +12,10 @@ import type { Program } from '../../base/blocks/program.ts';
 import { calleeKey, type Callees, signatureIn } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
+import type { Origin } from '../../base/document/form-values.ts';
+import { outputKindOf } from '../../base/text/conditions.ts';
+
+type Source = Pick<Origin, 'node' | 'isError'>;
 
 export class Sketch {
   readonly document: DagDocument;
@@ -52,18 +56,35 @@ export class Sketch {
     return this.#analyse().possible;
   }
 
-  /** Whether `node` can run without the field's source having given it. True if that is too hard to tell. */
-  mayLack(node: NodeId, source: NodeId, isError: boolean): boolean {
+  /** Whether it is a wait that goes on with `null` when it times out. */
+  mayGiveNull(id: NodeId | undefined): boolean {
+    const { wait, each } = this.card(id)?.node ?? {};
+    const isCaught = this.document.edges.some(
+      (edge) => edge.from === id && outputKindOf(edge) === 'timeout',
+    );
+    return wait !== undefined && wait.answer === undefined && each === undefined && !isCaught;
+  }
+
+  /** Whether `node` can run without a field from any of these sources. */
+  mayLack(node: NodeId, ...sources: readonly Source[]): boolean {
+    const sure = sources.filter((one) => one.isError || !this.mayGiveNull(one.node));
+    return this.mayRunWithout(node, ...sure);
+  }
+
+  /** Whether `node` can run although none of them has passed on a value. True if that is too hard to tell. */
+  mayRunWithout(node: NodeId, ...sources: readonly Source[]): boolean {
     const { possible, probes } = this.#analyse();
     const { formulas } = possible;
-    const when = isError
-      ? this.drawing.precedence.edgeOfField(source, true, node)?.when
-      : undefined;
-    const edge = isError
-      ? possible.edgesFrom(source).find((line) => when !== undefined && line.when === when)
-      : probes.get(source);
-    const lacks = edge === undefined ? ALWAYS : formulas.not(possible.taken(edge));
-    return formulas.and(possible.runs(node), lacks) !== NEVER || formulas.isExhausted;
+    const lacking = sources.map(({ node: source = '', isError }) => {
+      const when = isError
+        ? this.drawing.precedence.edgeOfField(source, true, node)?.when
+        : undefined;
+      const edge = isError
+        ? possible.edgesFrom(source).find((line) => when !== undefined && line.when === when)
+        : probes.get(source);
+      return edge === undefined ? ALWAYS : formulas.not(possible.taken(edge));
+    });
+    return formulas.all([possible.runs(node), ...lacking]) !== NEVER || formulas.isExhausted;
   }
 
   #analyse() {

@@ -12,7 +12,6 @@ import { type FieldChip, isChip } from '../../base/document/form-values.ts';
 import type { Form, FormBlock, StoredBlock } from '../../base/document/forms.ts';
 import { fieldId, renameFields } from '../../base/document/run-form-store.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
-import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { getPreview } from '../example/example-store.ts';
 import { valueOfChip } from '../example/fields.ts';
@@ -24,7 +23,7 @@ import {
   renameCommands,
   type Where,
 } from '../drawing/card-edits.ts';
-import { betterNameOf } from '../drawing/card-names.ts';
+import { betterNameOf, unusedNameOf } from '../drawing/card-names.ts';
 import { BLANK_FORMS, eachKeyOf, firstFormOf } from './first-forms.ts';
 import {
   formCommands,
@@ -230,7 +229,7 @@ export function settleNames(backend: Backend, { all = false } = {}): void {
     )
       continue;
     const sketch = getSketch(backend);
-    const name = unusedNodeId(sketch.document, better);
+    const name = unusedNameOf(sketch.document, better);
     const commands = renameCommands(sketch, card.id, name);
     if (typeof commands === 'string') continue;
     amendGesture(last.label, ...last.commands, ...commands);

@@ -1,3 +1,4 @@
+import { triggerDetail } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import { FAILED } from '../../base/blocks/outcomes.ts';
 import { partsText } from '../../base/blocks/parts.ts';
@@ -5,13 +6,19 @@ import { sentenceOfCard } from '../../base/blocks/sentence.ts';
 import { toDagBody } from '../../base/document/document.ts';
 import { EMPTY } from '../../base/document/form-values.ts';
 import { fieldGroupsOf, chipFor } from '../example/fields.ts';
+import { offeredChip } from '../example/offered-chip.ts';
 import { pathsOf } from '../paths/paths.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
-import { betterNameOf } from '../drawing/card-names.ts';
+import { betterNameOf, unusedNameOf } from '../drawing/card-names.ts';
 import { BLANK_FORMS, firstFormOf } from './first-forms.ts';
 import { portFieldCommands } from '../drawing/form-edits.ts';
+import { fitted } from '../block-panels/condition-edits.ts';
+import { usedFieldsOf } from '../block-panels/wait-edits.ts';
+import { faultsOf } from '../drawing/faults.ts';
 import { joinOf } from '../drawing/join.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/line-edits.ts';
+import { withSecondField } from '../drawing/row-edits.ts';
+import { keepPutsCommands, rollbacksOf } from '../triggers/rollbacks.ts';
 import { Drawer } from './testkit/drawer.ts';
 
 const field = (path: string) => ({ $field: path });
@@ -27,6 +34,7 @@ const BIG = {
   match: 'all',
   conditions: [{ left: field('request.total'), test: '>', right: 500 }],
 };
+const FORM_TYPE = 'application/x-www-form-urlencoded';
 const APPROVAL = { wait: { answer: 'yes-no' } };
 
 function drawn(...cards: [id: string, card: object, after?: unknown][]) {
@@ -47,7 +55,11 @@ test('a form is stored as the JSON that it makes, and each source has an edge th
   expect(bodyOf(drawer).nodes.at(-1)).toEqual({
     ...{ id: 'b', function: 'blockPut' },
     arguments: {
-      form: { ...put({ sum: field('request.total'), a: field('a') }), from: ['request', 'a'] },
+      form: {
+        ...put({ sum: field('request.total'), a: field('a') }),
+        from: ['request', 'a'],
+        ofCaller: ['request'],
+      },
     },
   });
   drawer.change('b', put(field('a')));
@@ -323,6 +335,23 @@ describe('the marks of blocks', () => {
     ).toEqual([]);
   });
 
+  test('Keep the puts turns off the rollback of that status alone, and the mark goes', () => {
+    const { sketch } = drawn(['log', put()], ['no', { block: 'respond', status: 502 }, 'log']);
+    const http = { method: 'POST', path: '/pay', auth: 'none' };
+    const drawnWith = (body: object) => {
+      const trigger = triggerDetail.parse({ ...body, name: 'pay', dag: 'pay', etag: 'a' });
+      return [{ trigger, published: trigger, state: 'published' } as const];
+    };
+    const kindsWith = (body: object) =>
+      pathsOf(sketch.document, sketch.callees, rollbacksOf(drawnWith(body))).marks.map(
+        ({ kind }) => kind,
+      );
+    const before = { http, edition: 2027, enabled: true };
+    const [{ body, etag }] = keepPutsCommands(drawnWith(before), 502);
+    expect([kindsWith(before), kindsWith(body), etag]).toEqual([['dropped'], [], 'a']);
+    expect(rollbacksOf(drawnWith(body))).toEqual({ rollbackOn4xx: true, rollbackOn5xx: false });
+  });
+
   test('a Put from a Get before a wait, and not from one after it', () => {
     const [get, add] = [
       { block: 'get', key: 'k' },
@@ -384,4 +413,146 @@ test('a Put does not begin with a value that was only read to see whether it is 
     ['put', BLANK_FORMS.put, 'new Yes'],
   );
   expect(firstFormOf(drawer.sketch, await drawer.play({}), 'put')).toBeUndefined();
+});
+
+test.each([
+  ['request-parts.query.shop', { body: {} }, true],
+  ['request-parts.headers.x-event', { body: {} }, true],
+  ['request.page', {}, true],
+  ['request.page', { params: { page: 'a' } }, false],
+  ['request.page', { body: {} }, false],
+])(
+  'the typed path %s, with the example %j, asks for an or else: %s',
+  async (path, request, asks) => {
+    const drawer = drawn(['it', BLANK_FORMS.make]);
+    const preview = await drawer.play(request);
+    expect(offeredChip(drawer.sketch, preview, 'it', field(path))).toEqual({
+      ...field(path),
+      ...(asks && { else: EMPTY }),
+    });
+  },
+);
+
+test('a second field makes two rows of a value, and replaces only a number or the proposal', () => {
+  const [sky, usd] = [field('weather.sky'), field('rates.usd')];
+  const second = (value: unknown, proposed?: object) =>
+    withSecondField(value, usd, proposed, ({ $field }) => $field.split('.')[1]);
+  expect(second(sky, field('request'))).toEqual({ sky, usd });
+  expect([second(sky, sky), second(usd), second(900)]).toEqual([undefined, undefined, undefined]);
+});
+
+test.each([
+  [field('request.n'), { query: { n: '1' } }, true],
+  [field('request.n'), { body: {}, params: { n: '1' } }, true],
+  [field('request-parts.headers.n'), { body: {}, headers: { n: '1' } }, true],
+  [field('request.n'), { body: { n: '1' }, headers: { 'content-type': FORM_TYPE } }, true],
+  [field('request.n'), { body: { n: '1' } }, false],
+])('%j of %j can be compared with a typed 1: %s', async (left, request, works) => {
+  const drawer = drawn(['it', BLANK_FORMS.if]);
+  const condition = fitted(drawer.sketch, await drawer.play(request), {
+    left,
+    test: 'is',
+    right: 1,
+  });
+  drawer.change('it', { ...BLANK_FORMS.if, conditions: [condition] });
+  const { result, error } = (await drawer.play(request)).cards.get('it');
+  expect([result.ok === true, error === undefined]).toEqual([works, works]);
+});
+
+test('a stand-in that could never be compared is amber, although the example has the field', () => {
+  const faultsWith = (condition: object) =>
+    drawn(['it', { ...BLANK_FORMS.if, conditions: [condition] }]).faults.filter(
+      (fault) => !fault.endsWith('outcome'),
+    );
+  const left = { ...field('request.plan'), else: 0 };
+  expect(faultsWith({ left, test: 'is', right: 'team' })).toEqual(['it or-else']);
+  expect(faultsWith({ left, test: 'is', right: 1 })).toEqual([]);
+  expect(faultsWith({ left, test: 'is', right: 'team', isUntyped: true })).toEqual([]);
+  expect(
+    faultsWith({ left: { ...left, else: 'none' }, test: '>', right: 1, isUntyped: true }),
+  ).toEqual(['it or-else']);
+});
+
+test('a key whose chip lacks only its stand-in asks for that', () => {
+  const key = { $text: ['hits:', { ...field('request.page'), else: EMPTY }] };
+  const { sketch } = drawn(['it', { block: 'get', key }]);
+  expect(faultsOf(sketch)[0].headline).toEqual([
+    'The field `page` may be missing.',
+    'Click `page`, and say what happens without it.',
+  ]);
+});
+
+test('the number of a second block does not run into the status in its name', () => {
+  const { document } = drawn(['respond-200', put()], ['put-k', put()]).sketch;
+  expect(
+    ['respond-200', 'put-k', 'respond-404'].map((name) => unusedNameOf(document, name)),
+  ).toEqual(['respond-200-2', 'put-k2', 'respond-404']);
+});
+
+describe('after a join', () => {
+  const joined = (yes: [string, object], no: [string, object]) => {
+    const drawer = drawn(
+      ['big', BIG],
+      [...yes, 'big Yes'],
+      [...no, 'big No'],
+      ['it', put(), yes[0]],
+    );
+    drawer.connect(no[0], 'it');
+    return drawer;
+  };
+  const add = (amount: number) => ({ block: 'add', number: field('request.total'), amount });
+  const make = (name: string) => [name, { block: 'make', name, value: 1 }];
+  const offered = async (drawer: Drawer, chip: object, holders?: object[]) =>
+    offeredChip(drawer.sketch, await drawer.play({ body: { total: 1 } }), 'it', chip, holders);
+
+  test('a sum comes with that of the other way, and the two need no further stand-in', async () => {
+    const drawer = joined(['add', add(-50)], ['add2', add(4.9)]);
+    const chip = await offered(drawer, field('add'));
+    expect(chip).toEqual({ $field: 'add', else: field('add2') });
+    drawer.change('it', put(chip));
+    expect(drawer.faults).toEqual([]);
+    expect((await drawer.play({ body: { total: 0.2 } })).cards.get('it').result).toBe(5.1);
+    drawer.change('it', put({ $field: 'add', else: field('add') }));
+    expect(drawer.faults).toEqual(['it or-else']);
+  });
+
+  test('a field of another name is not guessed, and asks for nothing once it is chosen', async () => {
+    const drawer = joined(make('rebate'), make('fee'));
+    expect(await offered(drawer, field('rebate'))).toEqual({ $field: 'rebate', else: EMPTY });
+    expect(await offered(drawer, field('fee'), [field('rebate')])).toEqual(field('fee'));
+  });
+});
+
+test('a Respond begins with 500 after a failure, and an Add never with a whole request', async () => {
+  const drawer = drawn(['pay', post()], ['add', BLANK_FORMS.add, 'pay']);
+  drawer.add('log', put(), { kind: 'after', from: 'pay', output: FAILED });
+  drawer.add('sorry', BLANK_FORMS.respond, 'log');
+  drawer.add('fine', BLANK_FORMS.respond, 'add');
+  const preview = await drawer.play({ body: { total: 1 } });
+  expect(['sorry', 'fine', 'add'].map((id) => firstFormOf(drawer.sketch, preview, id))).toEqual([
+    { block: 'respond', status: 500 },
+    undefined,
+    undefined,
+  ]);
+});
+
+test('a field of a wait for a value asks for an or else, unless its time-out goes another way', async () => {
+  const drawer = drawn(
+    ['paid', { wait: { prompt: 'Paid?' } }],
+    ['it', put(field('paid.amount')), 'paid'],
+  );
+  const offered = async () =>
+    offeredChip(drawer.sketch, await drawer.play({}), 'it', field('paid.amount'));
+  expect([drawer.faults, await offered()]).toEqual([
+    ['it or-else'],
+    { $field: 'paid.amount', else: EMPTY },
+  ]);
+  drawer.add('late', put(), { kind: 'after', from: 'paid', output: { when: 'timeout' } });
+  expect([drawer.faults, await offered()]).toEqual([[], field('paid.amount')]);
+  expect(usedFieldsOf(drawer.sketch.document.nodes, 'paid')).toEqual(['amount']);
+});
+
+test('a second Put on one way does not begin with the value of the first', async () => {
+  const drawer = drawn(['first', put(field('request'))], ['it', BLANK_FORMS.put, 'first']);
+  expect(firstFormOf(drawer.sketch, await drawer.play({}), 'it')).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 /** The form with which a block begins. Pure. */
+import { isErrorEdge, NEVER } from '@stormglass/core';
 import { START } from '../../base/blocks/drawing.ts';
 import {
   EMPTY,
@@ -65,15 +66,27 @@ export function firstFormOf(sketch: Sketch, preview: Preview, id: string): Form 
     const list = groups.flatMap(({ fields }) => fields).find(({ value }) => Array.isArray(value));
     return list && { ...form, list: chipFor(list) };
   }
+  // A 200 would tell the caller that all is well.
+  if (form?.block === 'respond' && followsFailure(sketch, id)) return { ...form, status: 500 };
   if (form?.block !== 'put' && form?.block !== 'add') return undefined;
   const [giver, other] = nearestGivers(sketch, id);
   const [whole] =
     groups.find(({ source }) => other === undefined && source === giver)?.fields ?? [];
   if (whole === undefined) return undefined;
   if (form.block === 'add')
-    return { ...form, number: chipFor(whole, { block: 'add', at: ['number'] }) };
-  if (isTestedForEmpty(sketch, whole.chip)) return undefined;
+    return isRecord(whole.value)
+      ? undefined
+      : { ...form, number: chipFor(whole, { block: 'add', at: ['number'] }) };
+  if (isTestedForEmpty(sketch, whole.chip) || isPutBefore(sketch, id, whole.chip)) return undefined;
   return { ...form, key: keyBehind(sketch, whole.chip) ?? form.key, value: chipFor(whole) };
+}
+
+/** Whether every run that comes here has had a failure. */
+function followsFailure({ possible, drawing }: Sketch, id: string): boolean {
+  const { formulas } = possible;
+  const failures = drawing.precedence.lines.filter(isErrorEdge).map((line) => possible.taken(line));
+  const runs = possible.runs(id);
+  return runs !== NEVER && formulas.and(runs, formulas.not(formulas.any(failures))) === NEVER;
 }
 
 /** A key that is read to see whether it is there has no value to put. */
@@ -87,6 +100,16 @@ const isTestedForEmpty = ({ drawing }: Sketch, chip: Chip): boolean =>
           ({ left, test }) =>
             test.endsWith('empty') && isChip(left) && chipId(left) === chipId(chip),
         ),
+    );
+
+/** A second *Put* on one way is for something else. */
+const isPutBefore = ({ drawing }: Sketch, id: string, chip: Chip): boolean =>
+  drawing.precedence
+    .before(id)
+    .values()
+    .map((one) => drawing.cardById.get(one)?.form)
+    .some(
+      (form) => form?.block === 'put' && isChip(form.value) && chipId(form.value) === chipId(chip),
     );
 
 /** A sum is put back under the key that its number came from. */

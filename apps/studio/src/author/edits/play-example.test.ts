@@ -58,6 +58,30 @@ test.each([
   );
 });
 
+test.each([
+  [field('digits'), 'is', 40, true],
+  [field('digits'), 'is', '040', false],
+  [field('digits'), '>', 9, true],
+  [field('digits'), '>', '9', true],
+  [field('digits'), 'contains', 4, true],
+  [field('text'), 'is', 1, false],
+  [field('text'), 'is not', true, true],
+  ['true', 'is', field('yes'), true],
+  [field('list'), 'contains', '2', true],
+  [field('gone', { else: 0 }), 'is', '1', false],
+  [field('gone', { else: '' }), 'is not', 1, true],
+  [field('gone', { leaveOut: true }), 'is not', 1, true],
+  [field('gone', { leaveOut: true }), 'is', field('none', { leaveOut: true }), false],
+  [field('gone', { leaveOut: true }), '<', 1, false],
+  [field('text'), '>', 1, 'The field text is "abc", which cannot be compared with 1.'],
+  [field('n'), '>', field('text'), 'The field text is "abc", which cannot be compared with 5.'],
+])('with a side from the URL, If %j %s %j', async (left, name, right, expected) => {
+  const conditions = [{ left, test: name, right, isUntyped: true }];
+  expect(await played({ block: 'if', match: 'all', conditions })).toEqual(
+    typeof expected === 'string' ? expected : { ok: expected },
+  );
+});
+
 test('conditions are tested in order, so an earlier one guards a later one', async () => {
   const conditions = [
     { left: field('gone'), test: 'is not empty' },
@@ -77,6 +101,17 @@ test.each([
   [field('list'), 'The field list is [1,2], which is no number.'],
 ])('Add 1 to %j', async (number, expected) => {
   expect(await played({ block: 'add', number, amount: 1 })).toEqual(expected);
+});
+
+test.each([
+  [59.99, -50, 9.99],
+  [0.1, '0.2', 0.3],
+  [1e-7, 2.5e-8, 1.25e-7],
+  [Number.MAX_SAFE_INTEGER - 1, 1, Number.MAX_SAFE_INTEGER],
+  [1e21, 1e21, 2e21],
+  [1e-200, 1e-200, 2e-200],
+])('%j and %j give %j', async (number, amount, sum) => {
+  expect(await played({ block: 'add', number, amount })).toBe(sum);
 });
 
 test('a value keeps its type, leaves out what is missing, and data is never taken for a chip', async () => {
@@ -236,4 +271,32 @@ test('the headline tells of a key that is read and then put, unless the level pr
   expect(await sentence(drawer, {})).toContain('two runs at once can lose an update');
   drawer.edit([{ type: 'configure', consistency: 'serializable' }]);
   expect(await sentence(drawer, {})).toBe('This example puts `hits`.');
+});
+
+test('a block that the example passes by says that it would fail, unless an If tests its source', async () => {
+  const doubtBehind = async (left: object) => {
+    const drawer = new Drawer();
+    drawer.add('read', { block: 'get', key: 'hits' });
+    const conditions = [{ left, test: 'is not empty' }];
+    drawer.add('it', { block: 'if', match: 'all', conditions }, 'read');
+    drawer.add('tell', { block: 'respond', status: 200, body: { $field: 'read' } }, 'it Yes');
+    return (await drawer.play({ body: {} })).cards.get('tell').doubt;
+  };
+  expect(await doubtBehind(field('preview'))).toBe('On this way: The field hits is missing.');
+  expect(await doubtBehind({ $field: 'read' })).toBeUndefined();
+});
+
+test('it tells of the race also on a way that the example does not take', async () => {
+  const drawer = new Drawer();
+  const key = (reading: object) => ({ $text: ['hits:', field('page', reading)] });
+  drawer.add('read', { block: 'get', key: key({ else: 'home' }) });
+  drawer.add(
+    'it',
+    { block: 'if', match: 'all', conditions: [{ left: field('n'), test: 'is', right: 1 }] },
+    'read',
+  );
+  drawer.add('keep', { block: 'put', key: 'other', value: 1 }, 'it Yes');
+  expect(await sentence(drawer, { n: 2, page: 'a' })).toBe('This example sends and puts nothing.');
+  drawer.change('keep', { block: 'put', key: key({}), value: 1 });
+  expect(await sentence(drawer, { n: 2, page: 'a' })).toContain('can lose an update');
 });

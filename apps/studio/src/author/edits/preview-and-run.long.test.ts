@@ -94,6 +94,9 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         failing === undefined ? 'succeeded' : 'failed',
       );
       seen[failing === undefined ? 'succeeded' : 'failed'] += 1;
+      const errors = running.flatMap(([, { error }]) => error ?? []);
+      if (failing !== undefined && errors.length === 1 && response.status !== 202)
+        expect(response.status).toBe(errors[0].isOfCaller === true ? 400 : 500);
       // A failure ends the nodes beside it at any moment.
       if (failing !== undefined) return;
       const sent = deeds.filter((deed) => deed.kind === 'request');

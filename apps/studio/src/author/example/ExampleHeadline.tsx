@@ -7,6 +7,7 @@ import { useSketch } from '../drawing/use-drawing.ts';
 import { leadTo, useFaults } from '../drawing/use-faults.ts';
 import { usePaths } from '../paths/use-paths.ts';
 import { withCode } from '../paths/Words.tsx';
+import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { usePreview } from './example-store.ts';
 import { exampleWordsOf } from './example-words.ts';
 import styles from './ExampleHeadline.module.css';
@@ -35,7 +36,7 @@ const Words = ({ tone, lead, rest }: WordsProps) => (
 export function ExampleHeadline() {
   const [sketch, preview, faults] = [useSketch(), usePreview(), useFaults()];
   const [[fault], [mark]] = [faults, usePaths().marks];
-  const { lead, rest, failing } = exampleWordsOf(sketch, preview);
+  const { lead, rest, failing } = exampleWordsOf(sketch, preview, useRollbacks());
   if (fault !== undefined)
     return (
       <div className={styles['line']}>

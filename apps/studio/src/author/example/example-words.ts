@@ -3,7 +3,9 @@ import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { racingPutOf } from '../drawing/lost-updates.ts';
 import type { Sketch } from '../drawing/sketch.ts';
+import { dropsPuts, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import { type CardPreview, type Deed, memberAt, type Preview, readable } from './preview.ts';
 import { stayingOf } from './shown-item.ts';
 
@@ -80,7 +82,7 @@ const failuresAmong = (items: CardPreview['items']) =>
     [...row].filter(([, { way, error }]) => way === 'runs' && error !== undefined),
   );
 
-/** Only `serializable` keeps two runs from both reading a key before either has put it. */
+/** The example also tells of two keys that are drawn differently, and turn out to be one. */
 function mayLoseUpdate({ document }: Sketch, deeds: readonly Deed[]): boolean {
   const read = new Set<string>();
   for (const deed of document.consistency === 'serializable' ? [] : deeds) {
@@ -93,7 +95,11 @@ function mayLoseUpdate({ document }: Sketch, deeds: readonly Deed[]): boolean {
 const CLAUSES_MAX = 3;
 const LIST = new Intl.ListFormat('en-GB');
 
-export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
+export function exampleWordsOf(
+  sketch: Sketch,
+  preview: Preview,
+  rollbacks = ROLLS_BACK,
+): ExampleWords {
   const { cards, hasBlocks } = sketch.drawing;
   if (cards.length === 0)
     return {
@@ -139,7 +145,7 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   const keys = running.flatMap(({ deeds }) =>
     deeds.flatMap((deed) => (deed.kind === 'put' ? deed.key : [])),
   );
-  const puts = Number(status) >= 400 && !waits ? [] : putsText(keys);
+  const puts = dropsPuts(rollbacks, Number(status)) && !waits ? [] : putsText(keys);
   const firstPut = running.find(({ deeds }) => deeds.some(({ kind }) => kind === 'put'));
   const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
   const all = running.flatMap((one) => [
@@ -161,18 +167,20 @@ export function exampleWordsOf(sketch: Sketch, preview: Preview): ExampleWords {
   ];
   const open = played.find(({ way }) => way === 'maybe');
   const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;
-  const race = mayLoseUpdate(
-    sketch,
-    running.flatMap(({ deeds }) => deeds),
-  )
-    ? ' Unless the level is Serializable, two runs at once can lose an update.'
-    : '';
+  const race =
+    racingPutOf(sketch) !== undefined ||
+    mayLoseUpdate(
+      sketch,
+      running.flatMap(({ deeds }) => deeds),
+    )
+      ? ' Unless the level is Serializable, two runs at once can lose an update.'
+      : '';
   const none =
     open === undefined
       ? 'sends and puts nothing.'
       : `cannot tell yet whether ${open.card.id} runs.`;
   return {
     lead: 'This example',
-    rest: clauses.length === 0 ? none : `${LIST.format(clauses)}.${doubt}${race}`,
+    rest: clauses.length === 0 ? `${none}${race}` : `${LIST.format(clauses)}.${doubt}${race}`,
   };
 }

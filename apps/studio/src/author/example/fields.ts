@@ -78,9 +78,31 @@ export function valueOfChip(sketch: Sketch, preview: Preview, chip: Chip, card?:
   return memberAt(wholeOf(sketch, preview, origin, sketch.card(card)?.box ?? card), origin.names);
 }
 
+/** The part of the request that has the chip's field, also if the example lacks that field. */
+function partOfRequest({ drawing }: Sketch, { inPath, fieldsFrom }: Preview, chip: Chip) {
+  if (!isFieldChip(chip)) return undefined;
+  const {
+    node,
+    isError,
+    names: [name, inner],
+  } = originOf(chip);
+  if (node === undefined || isError || name === undefined) return undefined;
+  if (node === PARTS) return inner === undefined ? undefined : name;
+  if (node !== drawing.start.receiver?.id) return undefined;
+  return inPath.includes(name) ? 'path' : fieldsFrom;
+}
+
+/** Whether the field is a header or in the query, which callers are free to leave out. */
+export const isOptional = (sketch: Sketch, preview: Preview, chip: Chip): boolean =>
+  ['query', 'headers'].includes(partOfRequest(sketch, preview, chip) ?? '');
+
+/** Whether the field arrives as a text, even if it means a number. */
+export const isUntyped = (sketch: Sketch, preview: Preview, chip: Chip): boolean =>
+  (partOfRequest(sketch, preview, chip) ?? 'json') !== 'json';
+
 /** The chip that a slot takes for a field. One that may be missing comes with an empty *or else*. */
 export function chipFor(
-  field: Field,
+  field: Pick<Field, 'chip' | 'isStored' | 'mayBeMissing'>,
   slot?: { readonly block: FormBlock; readonly at: SlotPath },
 ): Chip {
   const { chip, isStored, mayBeMissing } = field;
@@ -130,7 +152,7 @@ export function fieldGroupsOf(
       chip,
       depth,
       value,
-      mayBeMissing: false,
+      mayBeMissing: isOptional(sketch, preview, chip),
       isStored: false,
       ...chipNameOf(chip, program),
       ...rest,
@@ -149,7 +171,8 @@ export function fieldGroupsOf(
     const isUsable = row
       ? row.indexOf(source.id) < row.indexOf(id)
       : drawing.precedence.edgeOfField(source.id, isError, entry) !== undefined;
-    const mayBeMissing = isUsable && row === undefined && sketch.mayLack(entry, source.id, isError);
+    const mayBeMissing =
+      isUsable && row === undefined && sketch.mayLack(entry, { node: source.id, isError });
     const origin = { node: source.id, isError, names: [] };
     const declared = isError ? undefined : declaredFieldsOf(source);
     const fields =
@@ -162,7 +185,9 @@ export function fieldGroupsOf(
       ? 'only if it fails'
       : source.outcomes.some(({ label }) => label === 'Done')
         ? 'may fail'
-        : 'may be skipped';
+        : sketch.mayGiveNull(source.id)
+          ? 'may time out'
+          : 'may be skipped';
     const note = isUsable ? (mayBeMissing ? absence : undefined) : 'does not come before';
     return {
       source: isError ? `${source.id}:error` : source.id,
@@ -180,7 +205,7 @@ export function fieldGroupsOf(
     isUsable = true,
   ): FieldGroup => ({ source, title, note: undefined, isUsable, fields });
   const partOf = (name: string) =>
-    fieldsOf({ node: PARTS, isError: false, names: [name] }, { mayBeMissing: true }).slice(1);
+    fieldsOf({ node: PARTS, isError: false, names: [name] }).slice(1);
   const { receiver } = drawing.start;
   const isFed = receiver !== undefined && drawing.precedence.before(entry).has(receiver.id);
   const nearest = [...drawing.precedence.before(entry)];
@@ -210,18 +235,16 @@ export function fieldGroupsOf(
           named(
             START,
             'The request',
-            fieldsOf({ node: receiver.id, isError: false, names: [] }).map((field) =>
-              field.depth === 1 && preview.queried.includes(field.name)
-                ? { ...field, mayBeMissing: true }
-                : field,
-            ),
+            fieldsOf({ node: receiver.id, isError: false, names: [] }),
             isFed,
           ),
           named(
             'query',
             'Its query',
-            partOf('query').filter(({ name }) =>
-              preview.queried.every((one) => name !== `query.${one}`),
+            partOf('query').filter(
+              ({ name }) =>
+                preview.fieldsFrom !== 'query' ||
+                preview.inPath.some((one) => name === `query.${one}`),
             ),
             isFed,
           ),

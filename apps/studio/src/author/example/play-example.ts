@@ -25,6 +25,7 @@ import { outputKindOf } from '../../base/text/conditions.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { playParts } from '../library/block-code/form-parts.ts';
 import receive from '../library/block-code/receive.ts';
+import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
 import { playForm, type Surroundings } from './play-form.ts';
 import {
@@ -225,7 +226,7 @@ class Play {
   }
 
   #around(node: DagNode, way: Way, answer?: unknown): Surroundings {
-    const from = storedFormOf(node)?.from;
+    const { from, ofCaller } = storedFormOf(node) ?? {};
     const results = new Map(
       this.#edgesInto(node.id, way).map((edge) => [
         from?.[FROM_PORTS.indexOf(edge.parameter ?? '')] ??
@@ -254,7 +255,8 @@ class Play {
       );
       return puts.length > 0 ? puts.at(-1) : this.#example.read(key);
     };
-    return { results, read, answer, item: UNKNOWN, startedAtMs: this.#example.startedAtMs };
+    const { startedAtMs } = this.#example;
+    return { results, ofCaller, read, answer, item: UNKNOWN, startedAtMs };
   }
 
   async #play(card: Card, way: Way): Promise<Played> {
@@ -321,13 +323,20 @@ export async function playExample(sketch: Sketch, example: Example): Promise<Pre
     if (card !== undefined && card.box === undefined) await play.playCard(card);
   }
   const inPath = Object.keys(Object(request?.['params']));
-  const inQuery = (request?.['body'] ?? undefined) === undefined ? Object.keys(all.query) : [];
-  const cards = new Map([...play.cards].map(([id, card]) => [id, withChipNames(card, sketch)]));
+  const hasBody = request === undefined || (request['body'] ?? null) !== null;
+  const isForm = /urlencoded|form-data/iu.test(String(all.headers['content-type']));
+  const cards = new Map(
+    [...play.cards].map(([id, played]) => {
+      const [card, named] = [sketch.card(id), withChipNames(played, sketch)];
+      return [id, { ...named, doubt: card && failureOnItsWay(sketch, card, named) }];
+    }),
+  );
   return {
     label,
     startedAtMs,
     cards,
     parts: all,
-    queried: inQuery.filter((name) => !inPath.includes(name)),
+    inPath,
+    fieldsFrom: hasBody ? (isForm ? 'form' : 'json') : 'query',
   };
 }

@@ -34,7 +34,7 @@ import {
   UNKNOWN,
 } from './preview.ts';
 
-export interface Surroundings extends Pick<Scope, 'item' | 'results'> {
+export interface Surroundings extends Pick<Scope, 'item' | 'results' | 'ofCaller'> {
   readonly startedAtMs: number;
   /** The value of a key: `undefined` for a new one, and `UNKNOWN` while it loads. */
   readonly read: (key: string) => unknown;
@@ -61,7 +61,7 @@ function bodyText(body: BodyInit | null): string | undefined {
 }
 
 export function recordingScope(
-  { item, results, startedAtMs, read }: Surroundings,
+  { item, results, ofCaller, startedAtMs, read }: Surroundings,
   deeds: Deed[],
 ): Scope {
   const cloud: FormCloud = {
@@ -81,7 +81,7 @@ export function recordingScope(
     deeds.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
     throw new Recorded();
   };
-  return { cloud, sender, item, results };
+  return { cloud, sender, item, results, ofCaller };
 }
 
 /** The form with `UNKNOWN` for each empty slot, and for each field that the example does not know. */
@@ -112,7 +112,9 @@ function slotOf(form: Form, name: string): SlotPath | undefined {
 
 export function errorOf(form: Form, thrown: unknown): PreviewError {
   const { message, cause } = thrown instanceof Error ? thrown : new Error(String(thrown));
-  return { message, at: cause instanceof Error ? slotOf(form, cause.message) : undefined };
+  return cause instanceof Error
+    ? { message, at: slotOf(form, cause.message), isOfCaller: 'code' in cause }
+    : { message, at: undefined };
 }
 
 /** `holds` is `undefined` if the condition that decides has an unknown value, or fails. */
@@ -130,7 +132,7 @@ export async function playConditions(form: Form & Conditions, scope: Scope) {
     try {
       [left, right] = await sidesOf(condition, scope);
       const isOpen = condition.test.endsWith('empty') ? isUnknown(left) : hasUnknown([left, right]);
-      verdict = isOpen ? undefined : holds(condition, left, right);
+      verdict = isOpen ? undefined : holds(condition, [left, right], scope);
       hasGap ||= isOpen;
     } catch (thrown) {
       const error = { ...errorOf(form, thrown), at: ['conditions', `${at}`, 'left'] };

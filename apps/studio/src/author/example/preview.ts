@@ -65,6 +65,8 @@ export interface PreviewError {
   readonly message: string;
   /** The slot with the field that caused it, if one did. */
   readonly at: SlotPath | undefined;
+  /** That field is the request's, so an endpoint answers 400. */
+  readonly isOfCaller?: boolean;
 }
 
 export interface CardPreview {
@@ -78,6 +80,8 @@ export interface CardPreview {
   /** Where the result of a function, a request or a wait comes from. */
   readonly origin?: 'mock' | 'pasted' | 'tried' | 'run' | undefined;
   readonly error?: PreviewError | undefined;
+  /** The example passes it by, but a run that comes here would fail for this reason. */
+  readonly doubt?: string | undefined;
   readonly deeds: readonly Deed[];
   /** The value at each port of a function, a sub-DAG or a wait that has one. */
   readonly ports: ReadonlyMap<string, unknown>;
@@ -111,8 +115,10 @@ export interface Preview {
   readonly cards: ReadonlyMap<string, CardPreview>;
   /** The request's query and headers. */
   readonly parts: { readonly query: unknown; readonly headers: unknown };
-  /** The request's fields that come from its query, since it has no body. A caller may leave them out. */
-  readonly queried: readonly string[];
+  /** The names of the parameters of the request's path. */
+  readonly inPath: readonly string[];
+  /** Where its other fields come from. Only JSON has types, and a caller may leave out those of the query. */
+  readonly fieldsFrom: 'json' | 'form' | 'query';
   readonly startedAtMs: number;
 }
 
@@ -120,6 +126,7 @@ export const NO_PREVIEW: Preview = {
   label: '',
   cards: new Map(),
   parts: { query: {}, headers: {} },
-  queried: [],
+  inPath: [],
+  fieldsFrom: 'json',
   startedAtMs: 0,
 };

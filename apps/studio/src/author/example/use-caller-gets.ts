@@ -30,7 +30,9 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   if (stop?.kind === 'wait' && stop.node.wait?.timeoutMs !== 0)
     return { status: 202, reason: ', since this example waits' };
   if (stop !== undefined && stop.kind !== 'wait')
-    return { status: 500, reason: ', since this example fails' };
+    return preview.cards.get(stop.id)?.error?.isOfCaller === true
+      ? { status: 400, reason: ', since a field of this example does not fit' }
+      : { status: 500, reason: ', since this example fails' };
   const isOpen = maybe.some(({ id, kind }) => kind === 'wait' || respondWith?.includes(id));
   const responder = runs.find(({ id }) => respondWith?.includes(id));
   if (isOpen || respondWith === undefined || stop !== undefined || runs.length === 0)

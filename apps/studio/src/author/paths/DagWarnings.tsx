@@ -1,10 +1,12 @@
 /** The warnings of publishing. Those about the open DAG's lines are its marks, in the words of the canvas. */
 import type { DagWarning } from '@stormglass/contract';
 import { intentName } from '@stormglass/core';
-import { useOpenDocument } from '../../base/document/document-store.ts';
+import { performGesture, useOpenDocument } from '../../base/document/document-store.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
+import { racingPutOf } from '../drawing/lost-updates.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
 import { openMark } from './mark-store.ts';
 import { headlineOf, type Mark } from './mark.ts';
 import { usePaths } from './use-paths.ts';
@@ -25,6 +27,7 @@ export function DagWarnings({ warnings = [], changes, onLeave }: DagWarningsProp
   const { marks } = usePaths();
   const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
   const [first] = isPublished ? marks : [];
+  const racing = racingPutOf(useSketch());
   function show(mark: Mark) {
     onLeave();
     // The dialog must have given the focus back before the card takes it.
@@ -49,6 +52,28 @@ export function DagWarnings({ warnings = [], changes, onLeave }: DagWarningsProp
               </li>
             ))}
           </ul>
+        </Notice>
+      )}
+      {isPublished && racing !== undefined && (
+        <Notice
+          tone="warning"
+          data-testid="lost-update"
+          actions={
+            <Button
+              size="small"
+              onPress={() =>
+                performGesture('Change the level', {
+                  type: 'configure',
+                  consistency: 'serializable',
+                })
+              }
+            >
+              Use Serializable
+            </Button>
+          }
+        >
+          <strong>Two runs at once can lose an update.</strong> Both may read the key before{' '}
+          {racing.id} has put it.
         </Notice>
       )}
       {others.length > 0 && <WarningList title="A DAG may not run as drawn" warnings={others} />}

@@ -3,6 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { Precedence } from '../../base/document/field-edges.ts';
 import { chipsOf, type FormValue, isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { type FormOf, slotsOf, type StoredForm, storedFormOf } from '../../base/document/forms.ts';
+import { dropsPuts, type Rollbacks } from '../triggers/rollbacks.ts';
 import type { Mark } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 
@@ -29,7 +30,7 @@ export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
 
 const isCommitted = ({ block }: StoredForm): boolean => block === 'put' || block === 'resume';
 
-export function droppedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
+export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollbacks): Mark[] {
   const form = formOf(paths, node);
   if (form === undefined || !(form.block === 'row' ? form.row : [form]).some(isCommitted))
     return [];
@@ -37,13 +38,13 @@ export function droppedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
   const isAtOnce = formulas.not(formulas.any(waitsOf(paths).map((wait) => possible.runs(wait))));
   return paths.document.nodes.flatMap(({ id }): Mark | [] => {
     const response = formOf(paths, id);
-    if (response?.block !== 'respond' || response.status < 400) return [];
+    if (response?.block !== 'respond' || !dropsPuts(rollbacks, response.status)) return [];
     if (!paths.can(isAtOnce, possible.runs(node), possible.runs(id))) return [];
     return {
-      ...{ kind: 'dropped', node, subject: id, mends: [] },
+      ...{ kind: 'dropped', node, subject: id, mends: [], status: response.status },
       headline: [`What ${node} does is dropped`, `if the run responds ${response.status}`],
-      title: `${id} refuses the request`,
-      text: `From 400 on, a run keeps none of its puts and resumes. To keep them, respond with a status below 400, or turn the endpoint’s rollback off.`,
+      title: `A ${response.status} rolls the run back`,
+      text: `With a status of ${String(response.status).charAt(0)}xx, the endpoint keeps none of the run’s puts and resumes. You can turn that off.`,
     };
   });
 }

@@ -50,6 +50,8 @@ export interface Mark extends Intent {
   readonly behind?: readonly NodeId[];
   /** The line that would mend it. */
   readonly missing?: DagEdge | undefined;
+  /** That of the response which drops the puts. */
+  readonly status?: number;
   /** The server refuses such a DAG, so it cannot be intended. */
   readonly isRefused?: boolean;
   /** The likeliest first. Not all of them have to work. */

@@ -4,6 +4,7 @@ import { shallow } from 'zustand/shallow';
 import type { Callees } from '../../base/document/callees.ts';
 import { applyGesture } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
+import { type Rollbacks, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import type { Mark, Mend } from './mark.ts';
 import { PathAnalysis } from './path-analysis.ts';
 import { notNeededMarks, replacedMarks, twoValuesMarks } from './rival-marks.ts';
@@ -22,7 +23,7 @@ export interface Paths {
 
 const NO_PATHS: Paths = { sentences: new Map(), marks: [], intended: [] };
 
-type Finder = (paths: PathAnalysis, node: NodeId) => readonly Mark[];
+type Finder = (paths: PathAnalysis, node: NodeId, rollbacks: Rollbacks) => readonly Mark[];
 
 /** In each row, a later finder would only find the consequence of an earlier one's mark. */
 const FINDERS: readonly (readonly Finder[])[] = [
@@ -43,13 +44,13 @@ const uncheckedMark = (node: NodeId): Mark => ({
   text: `${node} and later nodes may lack marks. Move a part into a sub-DAG.`,
 });
 
-function marksOf(paths: PathAnalysis): Mark[] {
+function marksOf(paths: PathAnalysis, rollbacks: Rollbacks): Mark[] {
   const marks = new Map<string, Mark>();
   const searches = [
     ...paths.loose.map((edge) => [edge.from, () => noLineMarks(paths, edge)] as const),
     ...paths.document.nodes.flatMap(({ id }) =>
       FINDERS.map((row) => {
-        const found = () => row.values().map((find) => find(paths, id));
+        const found = () => row.values().map((find) => find(paths, id, rollbacks));
         return [id, () => found().find(({ length }) => length > 0) ?? []] as const;
       }),
     ),
@@ -62,13 +63,17 @@ function marksOf(paths: PathAnalysis): Mark[] {
   return [...marks.values()];
 }
 
-function analyse(document: DagDocument, callees: Callees | undefined): Paths {
+function analyse(
+  document: DagDocument,
+  callees: Callees | undefined,
+  rollbacks = ROLLS_BACK,
+): Paths {
   if (callees === undefined || findCycles(document).length > 0) return NO_PATHS;
   // The edges of chips change no path.
   const paths = new PathAnalysis({ ...document, edges: new Precedence(document).lines }, callees);
   const sentences = new Map(document.nodes.map((node) => [node.id, sentenceOf(paths, node)]));
   const intents = new Set(document.intents?.map(intentName));
-  const { marks = [], intended = [] } = Object.groupBy(marksOf(paths), (mark) =>
+  const { marks = [], intended = [] } = Object.groupBy(marksOf(paths, rollbacks), (mark) =>
     mark.isRefused !== true && intents.has(intentName(mark)) ? 'intended' : 'marks',
   );
   return { sentences, marks, intended };
@@ -77,10 +82,15 @@ function analyse(document: DagDocument, callees: Callees | undefined): Paths {
 let last: { readonly key: readonly unknown[]; readonly paths: Paths } | undefined;
 
 /** The last answer is kept: several parts of the editor ask after each edit, and a move changes nothing. */
-export function pathsOf(document: DagDocument, callees: Callees | undefined): Paths {
-  const key = [document.nodes, document.edges, document.outputs, document.intents, callees];
+export function pathsOf(
+  document: DagDocument,
+  callees: Callees | undefined,
+  rollbacks = ROLLS_BACK,
+): Paths {
+  const { nodes, edges, outputs, intents } = document;
+  const key = [nodes, edges, outputs, intents, callees, ...Object.values(rollbacks)];
   if (last === undefined || !shallow(last.key, key))
-    last = { key, paths: analyse(document, callees) };
+    last = { key, paths: analyse(document, callees, rollbacks) };
   return last.paths;
 }
 
@@ -94,7 +104,7 @@ const MENDS_MAX = 3;
 
 /** The mends that work: each edit is tried, and must take the mark away and leave the node able to run. */
 export function mendsOf(document: DagDocument, callees: Callees, mark: Mark): readonly TriedMend[] {
-  const before = pathsOf(document, callees).sentences;
+  const before = analyse(document, callees).sentences;
   const tried = (mend: Mend): TriedMend | [] => {
     if (mend.kind !== 'edit') return { mend };
     const mended = applyGesture(document, mend);

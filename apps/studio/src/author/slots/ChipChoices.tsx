@@ -1,5 +1,5 @@
 /** The choices of a chip: a stand-in, another reading, a shift by days. */
-import type { ReactNode, RefObject } from 'react';
+import { type ReactNode, type RefObject, useEffect } from 'react';
 import { Dialog, Popover } from 'react-aria-components';
 import {
   type Chip,
@@ -24,6 +24,8 @@ interface Choosing<Kind extends Chip> {
   readonly chip: Kind;
   readonly onChange: (chip: Chip, isTyped: boolean) => void;
   readonly onClose: () => void;
+  /** The chip, after those for which it stands in. */
+  readonly holders: readonly Chip[];
   /** Draws the slot of a stand-in, whose chips have choices again. */
   readonly slotFor: (
     value: FormValue,
@@ -52,7 +54,7 @@ const READ_HINTS = {
   lines: 'A text with one line for each item.',
 };
 
-function FieldChoices({ card, chip, onChange, slotFor }: Choosing<FieldChip>) {
+function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<FieldChip>) {
   const { else: standIn, leaveOut, ...bare } = chip;
   const { as, ...unread } = chip;
   const { groups, about, offer } = useCardFields(card);
@@ -73,6 +75,7 @@ function FieldChoices({ card, chip, onChange, slotFor }: Choosing<FieldChip>) {
           value={standIn === undefined ? (leaveOut ? 'leave' : 'fail') : 'else'}
           onChange={(way) => onChange(ways[way], false)}
         />
+        {leaveOut === true && <Hint>Its row is left out. In a condition it equals nothing.</Hint>}
         {standIn !== undefined && (
           <div className={styles['standIn']}>
             {slotFor(standIn, (value, isTyped) => onChange({ ...chip, else: value }, isTyped))}
@@ -84,7 +87,7 @@ function FieldChoices({ card, chip, onChange, slotFor }: Choosing<FieldChip>) {
                 hint: about(own).source,
               }))}
               onChoose={(at) =>
-                onChange({ ...chip, else: offer(others[Number(at)]?.chip ?? chip) }, false)
+                onChange({ ...chip, else: offer(others[Number(at)]?.chip ?? chip, holders) }, false)
               }
             >
               <Button>A field</Button>
@@ -133,9 +136,18 @@ interface ChipChoicesProps extends Choosing<Chip> {
 export function ChipChoices({ anchor, isBare, onRemove, ...props }: ChipChoicesProps) {
   const { card, chip, onClose } = props;
   const { name, source, fault, value } = useCardFields(card).about(chip);
+  // A click outside closes it, and still does its own work.
+  useEffect(() => {
+    const leave = ({ target }: Event) => {
+      if (target instanceof Element && target.closest('[data-placement]') === null) onClose();
+    };
+    addEventListener('pointerdown', leave, true);
+    return () => removeEventListener('pointerdown', leave, true);
+  }, [onClose]);
   return (
     <Popover
       isOpen
+      isNonModal
       onOpenChange={onClose}
       triggerRef={anchor}
       placement="bottom start"

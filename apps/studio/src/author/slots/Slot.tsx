@@ -60,6 +60,8 @@ export interface SlotProps {
   readonly isOptional?: boolean | undefined;
   /** Its chips give their field as it is, with no stand-in and no other reading. */
   readonly isBare?: boolean | undefined;
+  /** The chips for which its value stands in. */
+  readonly holders?: readonly Chip[] | undefined;
   /** It is too narrow to show the example's value beside its chip. */
   readonly isNarrow?: boolean | undefined;
   /** Enter makes a new line, and not only Shift+Enter. */
@@ -67,6 +69,8 @@ export interface SlotProps {
   /** The example fails here. */
   readonly isAtFault?: boolean | undefined;
   readonly autoFocus?: boolean | undefined;
+  /** The rows that a dropped or clicked field makes with the slot's own, unless it replaces that. */
+  readonly rowsWith?: ((chip: Chip) => FormValue | undefined) | undefined;
   readonly takes?: ((chip: Chip) => boolean) | undefined;
   readonly onChange: (value: FormValue, isTyped: boolean) => void;
   /** Gets the value that a drop would make, and nothing once the field has left. */
@@ -78,7 +82,7 @@ const hasRows = (value: FormValue): boolean => layoutOf(value) !== 'one';
 
 export function Slot(props: SlotProps) {
   const { card, label, value, mode, isBare = false, takes, onChange, onTry } = props;
-  const { offer } = useCardFields(card);
+  const { offer, about } = useCardFields(card);
   const frame = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLDivElement>(null);
   const { slot, hosts, show, settle, setComposing } = useSlotText(box, value, mode);
@@ -104,11 +108,24 @@ export function Slot(props: SlotProps) {
     onChange(made, isTyped);
   }
 
+  /** A list can stand in a text only as lines. */
+  function inProse(chip: Chip, [from, to]: Span): Chip {
+    const isProse = props.isMultiline === true || (mode === 'value' && to - from < text.length);
+    const isList = isFieldChip(chip) && Array.isArray(about(chip).value);
+    return isProse && isList ? { ...chip, as: 'lines' } : chip;
+  }
+
   function put(field: Chip, span: Span) {
-    const chip = isBare ? field : offer(field);
+    const chip = isBare ? field : inProse(offer(field, props.holders), span);
     search.close();
     change(spliced(slot, span, chip), span[0] + 1, false);
     if (isFieldChip(chip) && isEmpty(chip.else ?? null)) setChosen(chipsBefore(text, span[0]));
+  }
+
+  function take(field: Chip, span: Span) {
+    const rows = props.rowsWith?.(offer(field));
+    if (rows === undefined) put(field, span);
+    else onChange(rows, false);
   }
 
   function insert(added: string, span: Span, isTyped: boolean) {
@@ -138,12 +155,12 @@ export function Slot(props: SlotProps) {
 
   const drop = useFieldDrop({
     takes,
-    onDrop: (chip, point) => put(chip, spanUnder(chip, point)),
+    onDrop: (chip, point) => take(chip, spanUnder(chip, point)),
     onOver(chip, point) {
       const span = point && spanUnder(chip, point);
       if (isSame(span, landing?.span) || !box.current || !frame.current) return;
       setLanding(span && { span, caret: caretPlace(box.current, span[0], frame.current) });
-      onTry?.(span && valueOfText(spliced(slot, span, chip), mode));
+      onTry?.(span && (props.rowsWith?.(chip) ?? valueOfText(spliced(slot, span, chip), mode)));
     },
   });
   useLayoutEffect(() => {
@@ -151,7 +168,7 @@ export function Slot(props: SlotProps) {
     drop.ref(frame.current);
     takeClickedFields(frame.current, (chip) => {
       const aimed = (document.activeElement === box.current ? selection() : left.current) ?? end;
-      if (takes?.(chip) !== false) put(chip, spanFor(chip, aimed[1] > text.length ? end : aimed));
+      if (takes?.(chip) !== false) take(chip, spanFor(chip, aimed[1] > text.length ? end : aimed));
     });
   });
   useAskedRow(props.row, () => box.current?.focus());
@@ -229,12 +246,14 @@ export function Slot(props: SlotProps) {
     return true;
   }
 
+  const holders = [...(props.holders ?? []), ...chips.filter((_, at) => at === chosen)];
   const standInSlot = (standIn: FormValue, onStandIn: SlotProps['onChange']) => (
     <Slot
       card={card}
       label="Or else"
       mode="value"
       placeholder="A value"
+      holders={holders}
       autoFocus
       value={standIn}
       onChange={onStandIn}
@@ -245,7 +264,8 @@ export function Slot(props: SlotProps) {
   const made = valueOfText(slot, mode);
   const isText = mode === 'value' && (typeof made === 'string' || shapeOf(made).kind === 'text');
   const [only, open] = [text === CHIP && !isText ? chips[0] : undefined, chips[chosen ?? -1]];
-  const isReplaced = text !== '' && isSame(landing?.span, whole);
+  const isJoined = drop.isOver && drop.dragged && props.rowsWith?.(drop.dragged) !== undefined;
+  const isReplaced = isJoined !== true && text !== '' && isSame(landing?.span, whole);
   const isInserted = landing !== undefined && landing.span[0] === landing.span[1];
   return (
     <div
@@ -302,13 +322,18 @@ export function Slot(props: SlotProps) {
       <span style={{ display: 'contents' }} onFocus={() => aimAt(frame.current)}>
         <SlotChips
           {...{ card, chips, hosts }}
-          replaced={landing && !isInserted ? chipsBefore(text, landing.span[0]) : undefined}
+          replaced={
+            landing && !isInserted && isJoined !== true
+              ? chipsBefore(text, landing.span[0])
+              : undefined
+          }
           onOpen={setChosen}
           onRemove={remove}
         />
       </span>
       {isReplaced && <em>replaces it</em>}
-      {!isReplaced && only !== undefined && props.isNarrow !== true && (
+      {isJoined === true && <em>makes two rows</em>}
+      {!drop.isOver && only !== undefined && props.isNarrow !== true && (
         <ExampleValue card={card} chip={only} />
       )}
       {mode === 'value' && (
@@ -341,6 +366,7 @@ export function Slot(props: SlotProps) {
           }
           onRemove={() => remove(chosen)}
           onClose={() => setChosen(undefined)}
+          holders={holders}
           slotFor={standInSlot}
         />
       )}

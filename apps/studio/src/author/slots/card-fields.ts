@@ -4,19 +4,14 @@ import { createStore, useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { documentStore } from '../../base/document/document-store.ts';
-import {
-  type Chip,
-  chipAt,
-  chipId,
-  isFieldChip,
-  originOf,
-} from '../../base/document/form-values.ts';
+import { type Chip, isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
-import { chipFor, type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
+import { type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
+import { offeredChip } from '../example/offered-chip.ts';
 import type { Preview } from '../example/preview.ts';
 import { heldToken, tokenStart } from '../pasting/held-tokens.ts';
 import { isSame } from './slot-text.ts';
@@ -38,7 +33,7 @@ export interface CardFields {
   readonly groups: readonly FieldGroup[];
   readonly about: (chip: Chip) => AboutChip;
   /** The chip that a slot takes for a field, with *or else* if a run can lack it. */
-  readonly offer: (chip: Chip) => Chip;
+  readonly offer: (chip: Chip, holders?: readonly Chip[]) => Chip;
 }
 
 function sourceText(chip: Chip): string {
@@ -56,13 +51,6 @@ function fieldsOf(
   zone: string | undefined,
 ): CardFields {
   const groups = fieldGroupsOf(sketch, preview, id, zone);
-  const usable = groups.filter(({ isUsable }) => isUsable).flatMap(({ fields }) => fields);
-  const rootOf = (chip: Chip) =>
-    chipId(isFieldChip(chip) ? chipAt({ ...originOf(chip), names: [] }) : chip);
-  const byId = new Map(usable.map((field) => [chipId(field.chip), field]));
-  const byRoot = new Map(usable.toReversed().map((field) => [rootOf(field.chip), field]));
-  const card = sketch.card(id);
-
   const faults = faultsOf(sketch, documentStore.getState().saved?.document).filter(
     (one) => one.card === id,
   );
@@ -87,11 +75,7 @@ function fieldsOf(
         fault: faultOf(chip),
       };
     },
-    offer(chip) {
-      const field = byId.get(chipId(chip)) ?? byRoot.get(rootOf(chip));
-      const block = card?.form?.block;
-      return field === undefined ? chip : chipFor({ ...field, chip }, block && { block, at: [] });
-    },
+    offer: (chip, holders) => offeredChip(sketch, preview, id, chip, holders),
   };
 }
 

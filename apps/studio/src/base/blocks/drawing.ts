@@ -98,7 +98,7 @@ function plainCard(node: DagNode, drawn: Drawn): Bare {
     return { ...card, kind: node.dag === undefined ? 'wait' : 'dag', form: undefined };
   const [stored, block] = [storedFormOf(node), blockOf(node)];
   if (stored !== undefined && stored.block !== 'each') {
-    const { from: _from, ...form } = stored;
+    const { from: _from, ofCaller: _ofCaller, ...form } = stored;
     if (form.block !== 'row' && form.block !== 'count' && form.block !== 'parts')
       return { ...card, kind: form.block, form };
   }
@@ -123,7 +123,7 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
     played?.block === 'row'
       ? played.row.map(cardOf)
       : [{ ...plainCard(node, drawn), nodes: [], box: count.id }];
-  const { from: _from, ...shown } = filter;
+  const { from: _from, ofCaller: _ofCaller, ...shown } = filter;
   return {
     ...{ id: count.id, kind: 'each', node, entry: list.id, box: undefined, isReleased: false },
     nodes: [list.id, node.id, count.id],

@@ -42,7 +42,7 @@ function keyWordOf(key: FormValue): string | undefined {
 function wholeNameOf(id: NodeId, form: StoredForm | undefined): string {
   if (form?.block === 'get') return keyWordOf(form.key) ?? id;
   if (form?.block === 'make') return form.name || id;
-  return form?.block === 'add' ? 'sum' : id;
+  return form?.block === 'add' ? id.replace(/^add(?=\d*$)/u, 'sum') : id;
 }
 
 /** The icon and the colour of any node, which the chips of its fields share. */
@@ -147,6 +147,7 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
   const chipsIn = (value: FormValue | undefined): Part[] =>
     chipsOf(value ?? null)
       .filter((chip) => !('$secret' in chip))
+      .filter((chip, _, all) => all.every((one) => !isFieldChip(one) || one.else !== chip))
       .map((chip) => chipPart(chip, false));
 
   /** The value, or if it has rows with chips, the first of those. */

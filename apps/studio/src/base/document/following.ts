@@ -1,5 +1,6 @@
 /** The commands that follow from a gesture, so that all that the studio derives stays in step. Pure. */
 import type { DagEdge, DagNode } from '@stormglass/core';
+import { blockOf } from './block-functions.ts';
 import { applyGesture, type Command } from './command.ts';
 import { type DagDocument, edgeKey, optionsOf } from './document.ts';
 import { fieldEdgesOf, isFieldEdge, Precedence } from './field-edges.ts';
@@ -9,8 +10,9 @@ import { drawCommands } from './lines.ts';
 import { responderCommands } from './responders.ts';
 
 /** Its kind and its sources come first, where a reader of the file looks for them. */
-export function formCommand(node: DagNode, { from, ...form }: StoredForm): Command {
-  const stored = { ...{ block: form.block }, ...(from?.length ? { from } : {}), ...form };
+export function formCommand(node: DagNode, { from, ofCaller, ...form }: StoredForm): Command {
+  const sources = { ...(from?.length ? { from } : {}), ...(ofCaller?.length ? { ofCaller } : {}) };
+  const stored = { ...{ block: form.block }, ...sources, ...form };
   const options = { ...optionsOf(node), arguments: { ...node.arguments, [FORM_PORT]: stored } };
   return { type: 'set-options', id: node.id, options };
 }
@@ -50,6 +52,9 @@ function fieldCommands(document: DagDocument): Command[] {
     const form = storedFormOf(node);
     return form === undefined ? [] : { node, form, ...fieldEdgesOf(node.id, form, precedence) };
   });
+  const ofRequest = document.nodes
+    .filter((node) => blockOf(node) === 'receive' || storedFormOf(node)?.block === 'parts')
+    .map(({ id }) => id);
   const wanted = derived.flatMap(({ edges }) => edges);
   const kept = new Set(wanted.map(exactly));
   const stale = document.edges.filter(
@@ -57,7 +62,9 @@ function fieldCommands(document: DagDocument): Command[] {
   );
   return [
     { type: 'remove', nodes: [], edges: stale.map(edgeKey) },
-    ...derived.map(({ node, form, from }) => formCommand(node, { ...form, from })),
+    ...derived.map(({ node, form, from }) =>
+      formCommand(node, { ...form, from, ofCaller: ofRequest.filter((id) => from.includes(id)) }),
+    ),
     ...drawCommands(wanted),
   ];
 }

@@ -14,6 +14,8 @@ export interface Condition {
   readonly test: Test;
   /** Absent with a test of emptiness. */
   readonly right?: FormValue | undefined;
+  /** A side comes from a URL, a header or a form, which have only texts. So `"1"` is `1` here. */
+  readonly isUntyped?: true | undefined;
 }
 
 export interface Conditions {
@@ -71,6 +73,8 @@ export type StoredForm = (
 ) & {
   /** The sources of `from1`, `from2` and so on: a node's result, or with `:error` its error. */
   readonly from?: readonly (string | null)[] | undefined;
+  /** Those of them that give the request. Its caller gets 400 for a field that cannot be used. */
+  readonly ofCaller?: readonly string[] | undefined;
 };
 
 export type StoredBlock = StoredForm['block'];

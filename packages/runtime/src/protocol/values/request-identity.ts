@@ -35,7 +35,7 @@ export const invocationAnswer = z.object({
    * With the failure of an accepted run that has sent an unsafe request: the validations that it has lost.
    */
   lostValidations: z.number().optional(),
-  /** The accepted run of an endpoint has committed nothing, and nothing has left it. */
+  /** The accepted or failed run of an endpoint has committed nothing, and nothing has left it. */
   isVoid: z.boolean().optional(),
   /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
   tryNumber: z.number().optional(),

@@ -212,7 +212,7 @@ export class Answers {
       ...(hasOtherSinks && { hasOtherSinks: true }),
       ...(responders && { responder: responderAmong(results, responders) }),
       ...(checkpoint && { checkpoint }),
-      ...(checkpoint === undefined && isVoid(invocation, committed) && { isVoid: true }),
+      ...(checkpoint === undefined && isVoid(invocation, committed, failure) && { isVoid: true }),
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
       ...(request.tryNumber !== undefined && { tryNumber: request.tryNumber }),
       ...(receipts && { receipts }),
@@ -230,9 +230,16 @@ function keptKeyed(invocation: Invocation, told: string | undefined): { keyedReq
   return mayHaveSent(invocation) ? { keyedRequests: NO_KEYED_REQUESTS } : {};
 }
 
-/** Only an endpoint asks, whose sender has had its 202 before the function could refuse it. */
-const isVoid = (invocation: Invocation, committed: Session | undefined): boolean =>
-  invocation.request.isAccepted === true &&
+/**
+ * Only an endpoint asks: if its sender has had its 202 before the function could refuse it, or if the failure
+ * may be its caller's.
+ */
+const isVoid = (
+  invocation: Invocation,
+  committed: Session | undefined,
+  failure: Failure | undefined,
+): boolean =>
+  (invocation.request.isAccepted === true || failure !== undefined) &&
   invocation.request.on5xx !== undefined &&
   invocation.exits.hasEffects === undefined &&
   !mayHaveSent(invocation) &&

@@ -49,7 +49,7 @@ function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>)
     card.isReached || card.box !== undefined
       ? undefined
       : 'No line leads here, so it does not run.';
-  const failure = preview?.way === 'skipped' ? undefined : preview?.error?.message;
+  const failure = preview?.way === 'skipped' ? preview.doubt : preview?.error?.message;
   const warning = unreached ?? problem ?? (failure && readable(failure));
   const pieces =
     warning === undefined ? exampleLineOf(card, preview, room) : [{ kind: 'words', text: warning }];

@@ -65,8 +65,13 @@ function conditionPieces(
   return conditions.flatMap(({ test, right }, at) => [
     ...(at === 0 ? [] : [words(match === 'all' ? ' and ' : ' or ')]),
     ...(tested[at]?.holds === undefined ? [] : [words(tested[at].holds ? '✓ ' : '✗ ')]),
-    strong(tested[at] === undefined ? '?' : briefValue(tested[at].left ?? undefined)),
-    words(` ${SIGNS[test] ?? test} `),
+    // "nothing is empty" would read as the opposite.
+    ...(right === undefined && tested[at] !== undefined && (tested[at].left ?? null) === null
+      ? [words('it has no value')]
+      : [
+          strong(tested[at] === undefined ? '?' : briefValue(tested[at].left ?? undefined)),
+          words(` ${SIGNS[test] ?? test} `),
+        ]),
     ...(right === undefined
       ? []
       : [code(tested[at] === undefined ? '?' : briefValue(tested[at].right))]),

@@ -11,6 +11,7 @@ import { closeMark, openNextMark } from '../../paths/mark-store.ts';
 import type { Mark, Mend } from '../../paths/mark.ts';
 import { mendsOf } from '../../paths/paths.ts';
 import { SentenceBox, withCode } from '../../paths/Words.tsx';
+import { useKeepPuts } from '../../triggers/use-rollbacks.ts';
 import { focusNode } from '../focus-node.ts';
 import { announce, interact } from '../interaction-store.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
@@ -41,6 +42,7 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
     () => (callees ? mendsOf(drawn, callees, mark) : []),
     [drawn, callees, mark],
   );
+  const keepPuts = useKeepPuts(mark.status);
   const [name, hasRoom] = [intentName(mark), (sizes?.card.width ?? 0) > 0];
   useLayoutEffect(() => {
     const [own, room] = [card.current, canvasElement()];
@@ -139,6 +141,11 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
             {mend.label}
           </Button>
         ))}
+        {keepPuts !== undefined && (
+          <Button variant="primary" onPress={() => (close(), keepPuts())}>
+            Keep the puts
+          </Button>
+        )}
         {mark.isRefused !== true && <Button onPress={intend}>That is intended</Button>}
         {marks.length > 1 && (
           <Button variant="plain" onPress={() => openNextMark(marks)}>

@@ -68,7 +68,8 @@ function useOpenAtEdit(marks: readonly Mark[]): void {
     const known = new Set(before.marks.map(intentName));
     const fresh = marks.find((mark) => !known.has(intentName(mark)));
     if (fresh === undefined) return;
-    if (fresh.kind !== 'no-yes') openMark(fresh, false);
+    // The panel of a Respond has the same warning, and the card would only cover the drawing.
+    if (fresh.kind !== 'no-yes' && fresh.kind !== 'dropped') openMark(fresh, false);
     interactionStore.setState(({ announcement }) => ({
       announcement: `${announcement} Marked: ${headlineOf(fresh).replaceAll('`', '')} Press M to mend it.`,
     }));
@@ -81,6 +82,8 @@ const END = { outside: 40, height: 32 };
 
 /** Without a missing line, the mark is about those that lead into its node. */
 function endsOf(card: string, mark: Mark, { scene, missing }: MarkLayerProps): Rect[] {
+  if (mark.kind === 'dropped')
+    return [card, mark.subject].flatMap((id) => scene.byId.get(id) ?? []);
   const lines = (mark.missing ? missing : scene.input.sketch.drawing.lines).filter(
     ({ to }) => to === card,
   );

@@ -1,14 +1,14 @@
 /** The conditions of *If*, and of the filter of *For each*. */
 import type { Condition, Conditions } from '../../../base/document/forms.ts';
-import { fill, valueError } from './fill.ts';
+import { blamed, fill, valueError } from './fill.ts';
 import { numberOf, shortText } from './read-as.ts';
-import type { Scope } from './scope.ts';
+import type { Scope, Sources } from './scope.ts';
 
 // They are tested in order, and only until one decides.
 export async function holdAll({ match, conditions }: Conditions, scope: Scope): Promise<boolean> {
   const deciding = match === 'any' && conditions.length > 0;
   for (const condition of conditions)
-    if (holds(condition, ...(await sidesOf(condition, scope))) === deciding) return deciding;
+    if (holds(condition, await sidesOf(condition, scope), scope) === deciding) return deciding;
   return !deciding;
 }
 
@@ -16,30 +16,28 @@ export async function sidesOf(
   { left, test, right }: Condition,
   scope: Scope,
 ): Promise<[unknown, unknown]> {
-  const marked: object = Object(left);
-  const mayMiss =
-    test.endsWith('empty') && ['$field', '$error', '$item'].some((name) => name in marked);
+  const mayMiss = test.endsWith('empty') && isField(left);
   const lenient = mayMiss ? Object.assign({ else: null }, left, { as: undefined }) : left;
   return [await fill(lenient, scope), await fill(right, scope)];
 }
 
 // Comparing nothing, or values of two types, fails. So No always means no.
-export function holds(condition: Condition, left: unknown, right: unknown): boolean {
-  const { test } = condition;
-  if (test.endsWith('empty')) return isEmpty(left) === (test === 'is empty');
-  if (left === undefined || left === null)
-    throw valueError(condition.left, left, 'has no value to compare');
-  if (right === undefined || right === null)
-    throw valueError(condition.right, right, 'has no value to compare');
+export function holds(condition: Condition, sides: [unknown, unknown], scope: Sources): boolean {
+  const { test, isUntyped } = condition;
+  if (test.endsWith('empty')) return isEmpty(sides[0]) === (test === 'is empty');
+  const [left, right] = isUntyped ? inOneType(test, ...sides) : sides;
+  // A field that is left out equals nothing.
+  if (left === undefined || right === undefined) return test === 'is not';
   const refuse = (advice = ''): never => {
-    const fault = `is ${shortText(left)}, which cannot be compared with ${shortText(right)}${advice}`;
-    throw valueError(condition.left, left, fault);
+    throw refusalOf(condition, sides, scope, advice);
   };
+  if (left === null || right === null) return refuse();
   if (test === 'contains') {
     if (!Array.isArray(left))
       return typeof left === 'string' && typeof right === 'string'
         ? left.includes(right)
         : refuse();
+    if (isUntyped) return left.some((one) => areEqual(...inOneType('is', one, right)));
     if (left.length > 0 && left.every((one) => typeof one !== typeof right)) refuse();
     return left.some((one) => areEqual(one, right));
   }
@@ -53,6 +51,48 @@ export function holds(condition: Condition, left: unknown, right: unknown): bool
   if (test === '>' || test === '<=') return left > right === (test === '>');
   return left < right === (test === '<');
 }
+
+// A URL has only texts, so its "1" is the number 1, and its "true" is true.
+function inOneType(test: Condition['test'], left: unknown, right: unknown): [unknown, unknown] {
+  const numbers: [unknown, unknown] = [numberOf(left), numberOf(right)];
+  const isOrder = /^[<>]/u.test(test);
+  // The texts "007" and "7" stay two.
+  const hasNumber = test !== 'contains' && [typeof left, typeof right].includes('number');
+  if ((isOrder || hasNumber) && !numbers.includes(undefined)) return numbers;
+  const textOf = (one: unknown) =>
+    !isOrder && (typeof one === 'number' || typeof one === 'boolean') ? String(one) : one;
+  return [textOf(left), textOf(right)];
+}
+
+// The caller is blamed only if the fault cannot lie with a key or a service.
+function refusalOf(
+  condition: Condition,
+  sides: [unknown, unknown],
+  scope: Sources,
+  advice: string,
+) {
+  const [left, right] = sides;
+  const isOrder = /^[<>]/u.test(condition.test);
+  const isRight =
+    left !== null &&
+    (right === null ||
+      (isField(condition.right) &&
+        (!isField(condition.left) || (isOrder && typeof left === 'number'))));
+  const [slot, other] = isRight
+    ? [condition.right, condition.left]
+    : [condition.left, condition.right];
+  const [value, rival] = isRight ? [right, left] : sides;
+  const fault =
+    value === null
+      ? 'has no value to compare'
+      : `is ${shortText(value)}, which cannot be compared with ${shortText(rival)}${advice}`;
+  const error = valueError(slot, value, fault);
+  const isSure = value === null || !isField(other) || (isOrder && typeof rival === 'number');
+  return isSure ? blamed(error, slot, scope) : error;
+}
+
+const isField = (slot: unknown): boolean =>
+  ['$field', '$error', '$item'].some((name) => name in Object(slot));
 
 const isEmpty = (value: unknown): boolean =>
   value === undefined ||

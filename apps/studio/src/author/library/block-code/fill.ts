@@ -3,7 +3,7 @@ import type { FieldChip, FormValue, RunChip } from '../../../base/document/form-
 import { fieldError } from './field-error.ts';
 import type { Encode } from './filler.ts';
 import { readAs } from './read-as.ts';
-import type { Scope } from './scope.ts';
+import type { Scope, Sources } from './scope.ts';
 import { startOf } from './start-of.ts';
 
 /** The members by which a value tells what it is. */
@@ -47,7 +47,7 @@ export async function fillNeeded(
   encode?: Encode,
 ): Promise<unknown> {
   const filled = await fill(value, scope, encode);
-  if (filled === undefined) throw valueError(value, filled, 'is missing');
+  if (filled === undefined) throw blamed(valueError(value, filled, 'is missing'), value, scope);
   return filled;
 }
 
@@ -58,6 +58,19 @@ export function valueError(value: FormValue | undefined, filled: unknown, fault:
     ? new TypeError(`${JSON.stringify(filled)} ${fault}.`)
     : fieldError(name, fault);
 }
+
+// If the value is a field of the request, the code of the error's cause makes the endpoint answer 400.
+export function blamed(error: unknown, value: FormValue | undefined, scope: Sources): unknown {
+  const { source = '', names = [] } = fieldOf(Object(value)) ?? {};
+  const { cause }: { cause?: object } = Object(error);
+  const isMissing = (memberAt(scope.results.get(source), names) ?? null) === null;
+  if (cause !== undefined && scope.ofCaller?.includes(source) === true)
+    Object.assign(cause, { code: isMissing ? 'missing-in-request' : 'unfit-in-request' });
+  return error;
+}
+
+const memberAt = (whole: unknown, names: readonly string[]): unknown =>
+  names.reduce((holder, one) => Object.getOwnPropertyDescriptor(holder ?? {}, one)?.value, whole);
 
 const isChipValue = (marked: Marked): boolean =>
   (fieldOf(marked) ?? marked.$run ?? marked.$secret ?? marked.$link) !== undefined;
@@ -79,15 +92,16 @@ async function readChip(chip: Marked, scope: Scope): Promise<unknown> {
   if ($run === 'key') return cloud.invocation.key;
   if ($run !== undefined) return startOf({ ...chip, $run }, Date.parse(cloud.invocation.startedAt));
   const { source, names = [], name = '' } = fieldOf(chip) ?? {};
-  const value = names.reduce(
-    (holder, one): unknown => Object.getOwnPropertyDescriptor(holder ?? {}, one)?.value,
-    source === undefined ? item : results.get(source),
-  );
+  const value = memberAt(source === undefined ? item : results.get(source), names);
   const isAbsent = value === undefined || value === null;
   if (isAbsent && chip.leaveOut) return undefined;
   if (isAbsent && chip.else !== undefined) return fill(chip.else, scope);
-  if (value === undefined) throw fieldError(name, 'is missing');
-  return readAs(value, chip.as, name);
+  try {
+    if (value === undefined) throw fieldError(name, 'is missing');
+    return readAs(value, chip.as, name);
+  } catch (error) {
+    throw blamed(error, Object(chip), scope);
+  }
 }
 
 async function joined(
@@ -104,12 +118,18 @@ async function joined(
     const value = await readChip(Object(part), scope);
     const name = fieldOf(Object(part))?.name ?? 'value';
     if (value === undefined && parts.length === 1) return undefined;
-    if (typeof value === 'object') {
-      const choice = value === null ? 'Or else' : 'Lines';
-      throw fieldError(name, `is no text or number. Click its chip, and choose ${choice}`);
+    try {
+      if (typeof value === 'object') {
+        // Lines make no sense in a key, a URL or a header.
+        const choice = value === null ? 'Or else' : encode ? undefined : 'Lines';
+        const advice = choice === undefined ? '' : `. Choose ${choice} on its chip`;
+        throw fieldError(name, `is no text or number${advice}`);
+      }
+      const piece = String(value ?? '');
+      text += encode ? encode(piece, name, text) : piece;
+    } catch (error) {
+      throw blamed(error, part, scope);
     }
-    const piece = String(value ?? '');
-    text += encode ? encode(piece, name, text) : piece;
   }
   return text;
 }

@@ -2,7 +2,7 @@
 import type { FormOf } from '../../../base/document/forms.ts';
 import type { Scope } from './scope.ts';
 import { holdAll } from './conditions.ts';
-import { fillNeeded, valueError } from './fill.ts';
+import { blamed, fillNeeded, valueError } from './fill.ts';
 import { shortText } from './read-as.ts';
 
 // The items that pass the filter.
@@ -15,7 +15,7 @@ export async function playEach(form: FormOf<'each'>, scope: Scope): Promise<unkn
 
 export async function listOf(form: FormOf<'each'>, scope: Scope): Promise<unknown[]> {
   const list = await fillNeeded(form.list, scope);
-  if (!Array.isArray(list))
-    throw valueError(form.list, list, `is ${shortText(list)}, which is no list`);
-  return list;
+  if (Array.isArray(list)) return list;
+  const error = valueError(form.list, list, `is ${shortText(list)}, which is no list`);
+  throw blamed(error, form.list, scope);
 }

@@ -20,7 +20,10 @@ export interface Scope {
   readonly item: unknown;
   /** By the names in a form's `from`. */
   readonly results: Map<string | null, unknown>;
+  readonly ofCaller?: StoredForm['ofCaller'];
 }
+
+export type Sources = Pick<Scope, 'results' | 'ofCaller'>;
 
 // The list form.from names the node whose result comes into each of from1 to from8.
 export function scopeOf(
@@ -33,6 +36,6 @@ export function scopeOf(
     throw new TypeError(
       'The endpoint’s path has a parameter {form}, which blocks need. Rename it.',
     );
-  const { from = [] } = form;
-  return { cloud, item, results: new Map(from.map((name, at) => [name, sources[at]])) };
+  const { from = [], ofCaller } = form;
+  return { cloud, item, ofCaller, results: new Map(from.map((name, at) => [name, sources[at]])) };
 }
