@@ -225,8 +225,10 @@ export function failureOfCall(
   isVoid: boolean,
 ): Failure {
   const field = refusedFieldOf(failure);
-  if (field !== undefined && isVoid)
-    return asRefusedValue({ ...failure, parameter: field.parameter }, trigger);
+  if (field !== undefined && isVoid) {
+    const detail = failure.error?.message ?? failure.detail;
+    return asRefusedValue({ ...failure, detail, parameter: field.parameter }, trigger);
+  }
   if (!isUnfitValue(failure, ports) || failure.hasCommitted === true) return failure;
   const isOnlySource =
     target.kind !== 'dag' || sourcesOf(target.dag).every((source) => source === failure.node);

@@ -19,15 +19,21 @@ interface DagWarningsProps {
   readonly changes: readonly { readonly kind: string; readonly name: string }[];
   /** Closes the dialog, so that the canvas can show a mark. */
   readonly onLeave: () => void;
+  /** Makes the dialog ask anew, about the changed draft. */
+  readonly onEdited: () => void;
 }
 
-export function DagWarnings({ warnings = [], changes, onLeave }: DagWarningsProps) {
+export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWarningsProps) {
   const open = useOpenDocument(({ name }) => name);
   const isPublished = changes.some(({ kind, name }) => kind === 'dag' && name === open);
   const { marks } = usePaths();
   const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
   const [first] = isPublished ? marks : [];
   const racing = racingPutOf(useSketch());
+  function serialize() {
+    performGesture('Change the level', { type: 'configure', consistency: 'serializable' });
+    onEdited();
+  }
   function show(mark: Mark) {
     onLeave();
     // The dialog must have given the focus back before the card takes it.
@@ -59,15 +65,7 @@ export function DagWarnings({ warnings = [], changes, onLeave }: DagWarningsProp
           tone="warning"
           data-testid="lost-update"
           actions={
-            <Button
-              size="small"
-              onPress={() =>
-                performGesture('Change the level', {
-                  type: 'configure',
-                  consistency: 'serializable',
-                })
-              }
-            >
+            <Button size="small" onPress={serialize}>
               Use Serializable
             </Button>
           }

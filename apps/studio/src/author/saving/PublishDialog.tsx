@@ -189,6 +189,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           warnings={dagWarnings}
           changes={question.changes}
           onLeave={() => choose('cancel')}
+          onEdited={() => choose('edited')}
         />
         {exposing.length > 0 && (
           <Notice tone="warning" data-testid="exposing-endpoints">

@@ -223,7 +223,8 @@ async function confirmAndSend(
     exposing,
     fixedKeys,
   } as const;
-  if (reach.changes.length > 0 && (await promptUser(question)) !== 'confirm') return 'ended';
+  const choice = reach.changes.length > 0 ? await promptUser(question) : 'confirm';
+  if (choice !== 'confirm') return choice === 'edited' ? 'changed-meanwhile' : 'ended';
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;
   const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;

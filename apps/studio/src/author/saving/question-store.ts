@@ -29,7 +29,8 @@ export interface OpenPortsQuestion {
 
 type Question = ConflictQuestion | OpenPortsQuestion | PublishQuestion | DiscardQuestion;
 
-export type Choice = 'cancel' | 'confirm' | 'take-theirs';
+/** `edited`: a button of the dialog has changed the draft, so the question is out of date. */
+export type Choice = 'cancel' | 'confirm' | 'take-theirs' | 'edited';
 
 interface Pending {
   readonly question: Question;

@@ -49,7 +49,8 @@ export function runFailureOf(
     detail: problem?.detail ?? summary?.error?.detail ?? error?.message ?? 'The run failed.',
     node: node ?? failed?.node,
     function: failed?.function ?? textOf(problem?.['function']),
-    thrown: type === 'function-failed' && error !== undefined ? error : undefined,
+    // An endpoint that answers 400 for a block's field has given the run another type.
+    thrown: type === 'function-failed' || error?.code === 'bad-field' ? error : undefined,
     file: error?.file,
     line: error?.line ?? numberOf(problem?.['line']),
     column: error?.column ?? numberOf(problem?.['column']),
