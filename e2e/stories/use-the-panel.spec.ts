@@ -185,3 +185,54 @@ test('the frame renames a node, chooses “and”, and asks how long a loop repe
     edges: [{ required: true }, { required: true }],
   });
 });
+
+test('the selected nodes get their tries in one step, and the library keeps its width', async ({
+  api,
+  page,
+  studio,
+  unique,
+}) => {
+  const name = unique('tried');
+  await api.putFunction(name, 'export default () => 1');
+  await api.putDag(name, {
+    nodes: [
+      { id: 'a', function: name, timeoutMs: 900 },
+      { id: 'b', function: name, retry: { maxRetries: 1, delayMs: 250 } },
+      { id: 'pause', wait: { timeoutMs: 1_000 } },
+    ],
+  });
+  await studio.openDag(name);
+  await studio.selectNode('a');
+  await studio.press('ControlOrMeta+a');
+  await page.getByTestId('selection-bar').getByRole('button', { name: 'Tries' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Tries of 2 nodes' });
+  await dialog.getByLabel('Tries', { exact: true }).fill('0');
+  await studio.answer('Set the tries');
+  await expect(dialog).toContainText('A whole number from 1');
+  await dialog.getByLabel('Tries', { exact: true }).fill('4');
+  await studio.answer('Set the tries');
+  await studio.undo();
+  await studio.expectSaved();
+  await studio.redo();
+  await studio.save();
+  await studio.expectSaved();
+  const { nodes } = await unwrap(getDag(api.client, name));
+  expect(nodes.map(({ retry, timeoutMs }) => [retry, timeoutMs])).toEqual([
+    [{ maxRetries: 3 }, 900],
+    [{ maxRetries: 3, delayMs: 250 }, undefined],
+    [undefined, undefined],
+  ]);
+
+  const library = page.locator('#library-column');
+  const edge = page.getByRole('separator', { name: 'Width of the library' });
+  await edge.hover();
+  await page.mouse.down();
+  await page.mouse.move(900, 400, { steps: 3 });
+  await page.mouse.up();
+  await expect(library).toHaveCSS('width', '400px');
+  await edge.press('ArrowLeft');
+  await studio.reload();
+  await expect(library).toHaveCSS('width', '376px');
+  await edge.dblclick();
+  await expect(library).toHaveCSS('width', '208px');
+});

@@ -1,5 +1,5 @@
 /** The panel of the selected card. Loaded when a card is first approached. */
-import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'react';
+import { type KeyboardEvent, useEffect, useState } from 'react';
 import { BlockPanel } from '../../author/block-panels/BlockPanel.tsx';
 import { focusNode } from '../../author/canvas/focus-node.ts';
 import { stopInteraction, useInteraction } from '../../author/canvas/interaction-store.ts';
@@ -25,9 +25,9 @@ import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { ItRan } from '../../inspect/inspector/ItRan.tsx';
+import { Grip } from './Grip.tsx';
 import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
 import panel from '../../author/panel/Panel.module.css';
-import styles from './Workspace.module.css';
 
 function RunAloneKey() {
   useCommandKeys({ 'run-alone': () => openWorkbench('run') });
@@ -96,34 +96,6 @@ interface SelectionPanelProps {
   readonly onResize: (width: number | undefined) => void;
 }
 
-const STEP = 24;
-
-function Grip({ width, onResize }: Omit<SelectionPanelProps, 'id'>) {
-  const [right, setRight] = useState<number>();
-  function grab({ currentTarget, pointerId, clientX }: PointerEvent) {
-    currentTarget.setPointerCapture(pointerId);
-    setRight(clientX + width);
-  }
-  return (
-    <div
-      role="separator"
-      aria-label="Width of the panel"
-      aria-orientation="vertical"
-      aria-valuenow={Math.round((100 * width) / window.innerWidth)}
-      tabIndex={0}
-      className={styles['grip']}
-      onPointerDown={grab}
-      onPointerMove={({ clientX }) => right !== undefined && onResize(right - clientX)}
-      onLostPointerCapture={() => setRight(undefined)}
-      onDoubleClick={() => onResize(undefined)}
-      onKeyDown={({ key }) => {
-        const step = { ArrowLeft: STEP, ArrowRight: -STEP }[key];
-        if (step !== undefined) onResize(width + step);
-      }}
-    />
-  );
-}
-
 /** Esc leads back to the card, unless a list or a menu of the panel has taken it. */
 function leave({ key, target, currentTarget, defaultPrevented, nativeEvent }: KeyboardEvent): void {
   const isHere = target instanceof Node && currentTarget.contains(target);
@@ -153,7 +125,11 @@ export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
       >
         {card === undefined ? <StartPanel /> : <CardPanel key={id} card={card} />}
       </section>
-      {isPhone ? <Strip key={id} id={id} /> : <Grip {...size} />}
+      {isPhone ? (
+        <Strip key={id} id={id} />
+      ) : (
+        <Grip label="Width of the panel" edge="left" {...size} />
+      )}
     </>
   );
 }

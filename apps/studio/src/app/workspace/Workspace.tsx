@@ -12,6 +12,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { Region } from '../../base/ui/Region.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
+import { Grip } from './Grip.tsx';
 import { Headline } from './Headline.tsx';
 import { useLibrary } from './use-library.ts';
 import { awaitDoubleClick, usePanel } from './use-panel.ts';
@@ -25,6 +26,9 @@ const Library = lazyComponent(
 const GroupDialog = lazyComponent(
   async () => (await import('../../author/flow-forms/GroupDialog.tsx')).GroupDialog,
 );
+const TriesDialog = lazyComponent(
+  async () => (await import('../../author/flow-forms/TriesDialog.tsx')).TriesDialog,
+);
 
 export const loadPanel = async () => (await import('./SelectionPanel.tsx')).SelectionPanel;
 export const loadWorkbench = async () => ({
@@ -34,14 +38,13 @@ export const loadWorkbench = async () => ({
 const SelectionPanel = lazyComponent(loadPanel);
 const SelectionWorkbench = lazy(loadWorkbench);
 
-function Grouping() {
+function SelectionDialogs() {
   const interaction = useInteraction((state) => state.interaction);
   return (
-    interaction.kind === 'grouping' && (
-      <Suspense fallback={<TypeAhead />}>
-        <GroupDialog ids={interaction.ids} />
-      </Suspense>
-    )
+    <Suspense fallback={<TypeAhead />}>
+      {interaction.kind === 'grouping' && <GroupDialog ids={interaction.ids} />}
+      {interaction.kind === 'setting-tries' && <TriesDialog nodes={interaction.nodes} />}
+    </Suspense>
   );
 }
 
@@ -66,7 +69,8 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
     },
     'widen-inspector': panel.widen,
   });
-  const widths: CSSProperties & Record<'--panel-width', string> = {
+  const widths: CSSProperties & Record<'--library-width' | '--panel-width', string> = {
+    '--library-width': `${library.width}px`,
     '--panel-width': `${panel.width}px`,
   };
   return (
@@ -75,6 +79,12 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
         <Region>
           <Library onHide={library.toggle} />
         </Region>
+        <Grip
+          label="Width of the library"
+          edge="right"
+          width={library.width}
+          onResize={library.resize}
+        />
       </div>
       <div className={styles['main']}>
         <Headline onShowLibrary={library.isOpen ? undefined : library.toggle} otherRun={otherRun} />
@@ -104,7 +114,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
         </WorkbenchDock>
       </div>
       <Region>
-        <Grouping />
+        <SelectionDialogs />
       </Region>
     </main>
   );

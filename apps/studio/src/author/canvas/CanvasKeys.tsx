@@ -26,6 +26,7 @@ import { leaveSubDag } from './sub-dag-navigation.ts';
 import { canvasElement, keepFitted, middleAnchor, useFit, useReveal } from './viewport.ts';
 import {
   acceptOutcome,
+  askForTries,
   disconnectInputs,
   groupSelected,
   removeOutcome,
@@ -76,6 +77,8 @@ const onSelected = (action: (node: NodeId) => void) => (): void => {
   if (selectedNode === undefined) showNote('Select a node first.');
   else action(selectedNode);
 };
+
+const openFails = onSelected((node) => openPanel(node, 'fails'));
 
 /** After the last outcome comes the card itself. */
 function walkOutcomes(backend: Backend, node: NodeId): void {
@@ -217,7 +220,8 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       'next-output': onSelected((node) => walkOutcomes(backend, node)),
       'add-output': onSelected((node) => openPanel(node, 'new-outcome')),
       'edit-port': onSelected((node) => openPanel(node, 'ports')),
-      options: onSelected((node) => openPanel(node, 'fails')),
+      options: () =>
+        selectionStore.getState().nodes.size > 1 ? askForTries(backend) : openFails(),
       mock: onSelected((node) => openPanel(node, 'mock')),
       'next-mark': () => nextMark(backend, rollbacks),
       remove: () => removeSelection(backend),

@@ -159,6 +159,16 @@ export function groupSelected(backend: Backend): void {
   else interact({ kind: 'grouping', ids: new Set(cards.flatMap(({ nodes }) => nodes)) });
 }
 
+/** A block in a box has the tries of its box, and a wait has none. */
+export function askForTries(backend: Backend): void {
+  const sketch = getSketch(backend);
+  const nodes = [...selectionStore.getState().nodes]
+    .flatMap((id) => sketch.card(sketch.card(id)?.box ?? id) ?? [])
+    .flatMap(({ kind, node }) => (kind === 'wait' ? [] : node));
+  if (nodes.length === 0) showNote('A wait is not tried again.');
+  else interact({ kind: 'setting-tries', nodes: [...new Set(nodes)] });
+}
+
 /** The panel then offers to repeat the nodes that the edge would close into a loop. */
 export function repeatAlong(backEdge: DagEdge): void {
   selectNode(backEdge.from);

@@ -1,7 +1,7 @@
 /**
  * The interaction in progress on the canvas. There is one at a time, and it is not part of the document.
  */
-import type { DagEdge, NodeId, NodePlace, Note } from '@stormglass/core';
+import type { DagEdge, DagNode, NodeId, NodePlace, Note } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
@@ -41,6 +41,7 @@ export type Interaction =
     }
   | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
   | { readonly kind: 'grouping'; readonly ids: ReadonlySet<NodeId> }
+  | { readonly kind: 'setting-tries'; readonly nodes: readonly DagNode[] }
   | { readonly kind: 'renaming'; readonly node: NodeId }
   /** A new note has no text, and is not in the document yet. */
   | { readonly kind: 'writing-note'; readonly note: Note }

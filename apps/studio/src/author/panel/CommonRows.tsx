@@ -17,6 +17,7 @@ import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { optionsProblem } from '../flow-forms/expression-problem.ts';
 import { countError, countOf } from '../flow-forms/port-form.ts';
+import { retryWith, triesError } from '../flow-forms/tries.ts';
 import { usePorts } from '../flow-forms/use-ports.ts';
 import { waitMsOf, waitTimeError } from '../flow-forms/wait-time.ts';
 import { changeOptions } from './change-options.ts';
@@ -56,10 +57,8 @@ function Tries({ node }: NodeProps) {
           label="Tries"
           placeholder="1"
           value={retry && retry.maxRetries + 1}
-          check={(text) => countError(text, 1, FLOW_LIMITS.retriesMax + 1)}
-          onChange={(text = '1') =>
-            set(Number(text) === 1 ? undefined : { ...retry, maxRetries: Number(text) - 1 })
-          }
+          check={triesError}
+          onChange={(text = '1') => set(retryWith(node, Number(text)))}
         />
         {retry !== undefined && (
           <LiveField

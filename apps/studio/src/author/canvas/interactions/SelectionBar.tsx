@@ -2,13 +2,13 @@
  * The toolbar for a selection of several nodes.
  */
 import { Panel } from '@xyflow/react';
-import { CopyPlus, Frame, Scan, Trash2, Workflow } from 'lucide-react';
+import { CopyPlus, Frame, RotateCw, Scan, Trash2, Workflow } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { commands } from '../../../base/ui/commands.ts';
 import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { selectionStore } from '../../../base/document/selection-store.ts';
-import { groupSelected, removeSelected } from '../gestures.ts';
+import { askForTries, groupSelected, removeSelected } from '../gestures.ts';
 import { startFrame } from '../notes/note-gestures.ts';
 import { useFit } from '../viewport.ts';
 import { duplicateSelected } from './use-clipboard.ts';
@@ -37,6 +37,10 @@ export function SelectionBar() {
       <Button size="small" variant="plain" onPress={() => startFrame(nodes)}>
         <Frame size={16} aria-hidden />
         Frame
+      </Button>
+      <Button size="small" variant="plain" onPress={() => askForTries(backend)}>
+        <RotateCw size={16} aria-hidden />
+        Tries
       </Button>
       <IconButton
         label="Duplicate"

@@ -214,6 +214,7 @@ export function menuOf(backend: Backend, where: MenuPlace, note: Note | undefine
       command('duplicate'),
       frame,
       command('group', 'Make a sub-DAG…'),
+      command('options', 'Set the tries…'),
       command('disconnect'),
       command('fit-selection'),
     ],
