@@ -15,6 +15,7 @@ import { startPicking } from '../interactions/use-picking-keys.ts';
 import { useIsTaken } from './use-is-taken.ts';
 import { focusNode } from '../focus-node.ts';
 import { type ExitFace, type Face, hasPills, MEASURES } from '../measure/face.ts';
+import tiny from '../../../base/ui/TinyButtons.module.css';
 import styles from './Card.module.css';
 
 interface NextProps {
@@ -43,7 +44,7 @@ export function Next({ to, label, testId, at, children }: NextProps) {
       <button
         type="button"
         tabIndex={-1}
-        className="nodrag nopan"
+        className={`nodrag nopan ${tiny['round'] ?? ''}`}
         aria-label={label}
         title={label}
         data-testid={testId}

@@ -1,6 +1,5 @@
 /** The content of the start's card: its triggers, the example's fields, and what the caller gets. */
 import type { TriggerDetail } from '@stormglass/contract';
-import { useMemo } from 'react';
 import { START } from '../../../base/blocks/drawing.ts';
 import { code, type Part, verb, words } from '../../../base/blocks/parts.ts';
 import { chipAt } from '../../../base/document/form-values.ts';
@@ -10,6 +9,7 @@ import { useInput } from '../../../base/run/form/use-input.ts';
 import { countText, ttlText } from '../../../base/text/format-amount.ts';
 import { scheduleText } from '../../../base/text/schedule-text.ts';
 import { timeText } from '../../../base/text/time-text.ts';
+import { useSameJson } from '../../../base/ui/use-same-json.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { kindOf, nearestRunText, triggerText } from '../../triggers/trigger-texts.ts';
@@ -111,7 +111,5 @@ export function useStartRows(): StartRows {
     ].filter((parts) => parts !== false),
   };
   // The scene is made anew only if these differ.
-  const text = JSON.stringify(rows);
-  // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the rows
-  return useMemo(() => rows, [text]);
+  return useSameJson(rows);
 }

@@ -14,6 +14,7 @@ import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts'
 import { nameOf } from '../links.ts';
 import { useIsTaken } from '../cards/use-is-taken.ts';
 import { headOf, middleOf, pathOf } from '../routing/wires.ts';
+import tiny from '../../../base/ui/TinyButtons.module.css';
 import styles from './LineView.module.css';
 import { portOfLine } from '../scene.ts';
 
@@ -103,6 +104,7 @@ function DrawnLine({
           >
             <button
               type="button"
+              className={tiny['round']}
               aria-label={`Insert a node before ${to}`}
               onClick={(event) => addFrom(event, { line: key })}
             >
@@ -110,6 +112,7 @@ function DrawnLine({
             </button>
             <button
               type="button"
+              className={tiny['round']}
               aria-label={`Disconnect ${nameOf(from)} from ${to}`}
               onClick={() => void removeSelected(backend, new Set(), new Set([key]))}
             >

@@ -1,5 +1,6 @@
 /** The way of each line round the cards. Routes are computed, and never saved. */
 import { useEffect, useMemo, useState } from 'react';
+import { useSameJson } from '../../../base/ui/use-same-json.ts';
 import { showNote } from '../interaction-store.ts';
 import { requestRoutes } from '../layout/request-layout.ts';
 import { type Route, type RouteRequest, routeWires } from '../routing/route-wires.ts';
@@ -11,9 +12,7 @@ const NO_ROUTES: ReadonlyMap<string, Route> = new Map();
 
 export function useRoutes(asked: RouteRequest): ReadonlyMap<string, Route> {
   // Most edits move nothing.
-  const text = JSON.stringify(asked);
-  // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the request
-  const request = useMemo(() => asked, [text]);
+  const request = useSameJson(asked);
   const isLarge = Math.max(request.boxes.length, request.wires.length) > AT_ONCE_MAX;
   const own = useMemo(
     () => (isLarge ? undefined : new Map(routeWires(request))),
