@@ -108,7 +108,7 @@ function leave({ key, target, currentTarget, defaultPrevented, nativeEvent }: Ke
   focusNode(selectedNode);
 }
 
-export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
+export function SelectionPanel({ id, width, onResize }: SelectionPanelProps) {
   const backend = useBackend();
   const card = useSketch().card(id);
   const isPhone = useWindowWidth() < PHONE_WIDTH;
@@ -128,7 +128,7 @@ export function SelectionPanel({ id, ...size }: SelectionPanelProps) {
       {isPhone ? (
         <Strip key={id} id={id} />
       ) : (
-        <Grip label="Width of the panel" edge="left" {...size} />
+        <Grip label="Width of the panel" edge="left" size={width} onResize={onResize} />
       )}
     </>
   );

@@ -82,7 +82,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
         <Grip
           label="Width of the library"
           edge="right"
-          width={library.width}
+          size={library.width}
           onResize={library.resize}
         />
       </div>
