@@ -46,6 +46,9 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
       await studio.type(`{${field}`);
       await studio.press('Enter');
     }
+    // A caller may leave the query out.
+    await expect(page.getByRole('textbox', { name: 'Or else' })).toBeFocused();
+    await studio.type('en\n');
     await studio.run();
     await expect(panel.getByTestId('access')).toContainText(`put ${name}:northde`);
     expect((await api.key(`${name}:northde`)).value).toMatchObject({ id: 1042, shop: 'north' });
@@ -76,6 +79,8 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
     expect([(await call(1)).status, (await call(2)).status]).toEqual([200, 200]);
     expect((await api.key(`${name}:southit`)).value).toMatchObject({ total: 1 });
     await expect(page.getByTestId('provenance')).toContainText(`${name}:southit`);
+    await expect(page.getByTestId('start')).toContainText(`A real run, from ${name}`);
+    await expect(page.getByTestId('start-field-id')).toHaveText(/id\s*9/u);
   });
 
   await test.step('an endpoint that leaves the ports of blocks open is not published so', async () => {
@@ -186,7 +191,7 @@ test('the frame renames a node, chooses “and”, and asks how long a loop repe
   });
 });
 
-test('the selected nodes get their tries in one step, and the library keeps its width', async ({
+test('the selected nodes get their tries in one step, and regions are resized by their edges', async ({
   api,
   page,
   studio,
@@ -235,4 +240,12 @@ test('the selected nodes get their tries in one step, and the library keeps its 
   await expect(library).toHaveCSS('width', '376px');
   await edge.dblclick();
   await expect(library).toHaveCSS('width', '208px');
+
+  await studio.selectNode('a');
+  await studio.openWorkbench();
+  await page.getByRole('separator', { name: 'Height of the workbench' }).hover();
+  await page.mouse.down();
+  await page.mouse.move(900, 1_150, { steps: 3 });
+  await page.mouse.up();
+  await expect(page.getByTestId('workbench')).toHaveCSS('height', '199px');
 });

@@ -61,11 +61,12 @@ export const FormRows = ({ rows }: { readonly rows: readonly Row[] }) => (
 function Facts({ run, isEarlier }: { readonly run: NodeRun; readonly isEarlier: boolean }) {
   const runningUs = useRunningDuration(run.status === 'running' ? run.startedAt : undefined);
   const durationUs = run.durationUs ?? runningUs;
+  const hasStarted = run.status !== 'skipped';
   const facts = [
     TITLES[run.status] === undefined && callWord(run),
     isEarlier && 'in an earlier run',
-    run.executor !== undefined && `on ${run.executor}`,
-    durationUs !== undefined && `in ${durationText(durationUs)}`,
+    hasStarted && run.executor !== undefined && `on ${run.executor}`,
+    hasStarted && durationUs !== undefined && `in ${durationText(durationUs)}`,
     run.attempt > 1 && `attempt ${run.attempt}${run.cause === undefined ? '' : `: ${run.cause}`}`,
   ];
   return <span data-testid="node-facts">{facts.filter(Boolean).join(', ')}</span>;

@@ -1,4 +1,5 @@
 /** A card's ways out: a dot for its result, a pill for each outcome, and the plus for what comes next. */
+import { isErrorEdge } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -160,13 +161,13 @@ export function Exits({
   );
   if (exits[0]?.side === 'right')
     return exits.map((exit) => <SideExit key={exit.outcome.id} card={card} exit={exit} />);
-  const isLast = exits.every(({ hasLine }) => !hasLine);
+  const isLast = exits.every(({ hasLine, outcome }) => !hasLine || isErrorEdge(outcome.output));
   const offered = exits.filter(
     ({ outcome, hasLine }, at) =>
       !hasLine &&
       (outcome.id === selected ||
         (outcome.label === '' && exits.length <= 2) ||
-        (outcome.isOpen && outcome.end === 'ends') ||
+        outcome.isOpen ||
         (isLast && at === 0)),
   );
   const stem = hasRoom ? (hasPills(face) ? 28 : 20) : hasPills(face) ? 18 : 4;

@@ -26,6 +26,7 @@ import {
   type StartField,
   titleHeightOf,
 } from '../measure/start-rows.ts';
+import { useTriggeredRun } from './use-triggered-run.ts';
 import card from './Card.module.css';
 import styles from './Start.module.css';
 
@@ -82,6 +83,14 @@ function Examples({ width, isSelected }: { readonly width: number; readonly isSe
   );
 }
 
+const RunSource = ({ trigger }: { readonly trigger: string }) => (
+  <p className={styles['examples']} style={{ height: START_MEASURES.examples }}>
+    <span className={`ellipsis ${styles['source'] ?? ''}`}>
+      A real run, from <b>{trigger}</b>
+    </span>
+  </p>
+);
+
 function FieldRow({ field: { name, value, chip } }: { readonly field: StartField }) {
   return (
     <button
@@ -113,7 +122,13 @@ function FieldRow({ field: { name, value, chip } }: { readonly field: StartField
 export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNode>) => {
   const { width, height } = placed;
   const rows = useStore(sceneStore, ({ scene }) => scene.input.start);
-  const { titles, hasExamples, fields, more, foot } = rows;
+  const { titles, hasExamples, more } = rows;
+  // The rows stay the example's, so that the card keeps its size from run to run.
+  const run = useTriggeredRun();
+  const fields = run
+    ? rows.fields.map((one) => ({ ...one, value: run.valueOf(one) }))
+    : rows.fields;
+  const foot = run && rows.hasAnswer === true ? rows.foot.slice(0, -1) : rows.foot;
   const isLast = useDrawing().lines.every(({ from }) => from !== START);
   const { cramped, line, print } = usePrint();
   return (
@@ -161,7 +176,12 @@ export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNod
           </Fragment>
         );
       })}
-      {hasExamples && <Examples width={width} isSelected={selected} />}
+      {hasExamples &&
+        (run ? (
+          <RunSource trigger={run.trigger} />
+        ) : (
+          <Examples width={width} isSelected={selected} />
+        ))}
       {fields.length > 0 && (
         <div className={styles['fields']} role="group" aria-label="Fields of the start">
           {fields.map((field) => (

@@ -54,6 +54,9 @@ function titleOf({ trigger, state }: DrawnTrigger, now: Date): StartTitle {
   return { trigger: name, kind: kindOf(trigger), parts, note };
 }
 
+export const fieldValueText = (value: unknown): string =>
+  isRecord(value) ? countText(Object.keys(value).length, 'field') : briefValue(value, 28);
+
 /** The fields of the request, and then the open ports. */
 function useFields(): StartField[] {
   const { receiver, parts } = useDrawing().start;
@@ -70,9 +73,7 @@ function useFields(): StartField[] {
   return [
     ...members.map(([name, value]) => ({
       name,
-      value: isRecord(value)
-        ? countText(Object.keys(value).length, 'field')
-        : briefValue(value, 28),
+      value: fieldValueText(value),
       chip: chipAt({ node: receiver?.id, isError: false, names: [name] }),
     })),
     ...inputRowsOf(ports, form.texts),
@@ -91,6 +92,12 @@ export function useStartRows(): StartRows {
     '',
   );
   const further = drawn.length - TRIGGERS_MAX;
+  const answer = http !== undefined &&
+    status !== undefined && [
+      words('The caller gets '),
+      verb(`${status}`),
+      words(reason.replace('this example', 'it')),
+    ];
   const rows: StartRows = {
     titles:
       drawn.length === 0
@@ -102,13 +109,9 @@ export function useStartRows(): StartRows {
     foot: [
       further > 0 && [words(countText(further, 'more trigger'))],
       repeats !== undefined && [words('Drops repeats of '), verb(repeats)],
-      http !== undefined &&
-        status !== undefined && [
-          words('The caller gets '),
-          verb(`${status}`),
-          words(reason.replace('this example', 'it')),
-        ],
+      answer,
     ].filter((parts) => parts !== false),
+    hasAnswer: answer !== false,
   };
   // The scene is made anew only if these differ.
   return useSameJson(rows);

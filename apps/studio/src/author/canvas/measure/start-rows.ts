@@ -29,6 +29,8 @@ export interface StartRows {
   /** The number of fields that are left out. */
   readonly more: number;
   readonly foot: readonly (readonly Part[])[];
+  /** The foot ends with what the example's caller gets. */
+  readonly hasAnswer?: boolean;
 }
 
 export const BY_HAND: StartRows = {
