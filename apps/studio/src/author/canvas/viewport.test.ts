@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fromDagBody } from '../../base/document/document.ts';
 import { sceneWith } from './testkit/scenes.ts';
-import { isCutOff } from './viewport.ts';
+import { boundsOf, fittedViewport, isCutOff } from './viewport.ts';
 
 const row = (length: number) =>
   sceneWith(
@@ -18,4 +18,14 @@ test('after the workbench a view is fitted if it leaves out nodes, unless they w
     true,
     false,
   ]);
+});
+
+test('cards that are too high for the least zoom keep clear of the zoom’s controls', () => {
+  const scene = row(2);
+  const { x, width, height } = boundsOf(scene);
+  const freeOnTheRight = (canvasHeight: number) => {
+    const size = { width: width + 200, height: canvasHeight };
+    return size.width - (fittedViewport(scene, size, undefined, 1).x + x + width);
+  };
+  expect([freeOnTheRight(height + 200), freeOnTheRight(height)]).toEqual([100, 130]);
 });

@@ -21,6 +21,8 @@ import { getScene, sceneStore } from './scene-store.ts';
 
 /** Pixels left free around the cards. The lower margin has room for a plus and the zoom's controls. */
 const MARGIN = { x: 24, top: 20, bottom: 56 };
+/** The zoom's controls reach this far into the room, from its right. */
+const CONTROLS_WIDTH = 106;
 export const MIN_ZOOM = 0.1;
 
 interface Size {
@@ -41,7 +43,7 @@ export function boundsOf({ cards, input }: Scene, only: ReadonlySet<NodeId> = ne
 }
 
 /** Blocks begin at the top, from where they grow. */
-function fittedViewport(
+export function fittedViewport(
   scene: Scene,
   size: Size,
   only?: ReadonlySet<NodeId>,
@@ -57,8 +59,10 @@ function fittedViewport(
   const free = { x: room.width - width * zoom, y: room.height - height * zoom };
   const above =
     scene.isStacked && (only?.size ?? 0) === 0 ? Math.min(free.y / 2, MARGIN.top) : free.y / 2;
+  // At `zoomMin` the cards may go on below the room, and then stand to the left of the controls.
+  const left = free.y < -1 ? Math.min(free.x / 2, free.x - CONTROLS_WIDTH) : free.x / 2;
   return {
-    x: Math.round(MARGIN.x + Math.max(0, free.x / 2) - x * zoom),
+    x: Math.round(MARGIN.x + Math.max(0, left) - x * zoom),
     y: Math.round(MARGIN.top + Math.max(0, above) - y * zoom),
     zoom,
   };

@@ -35,10 +35,15 @@ export function BlockSource({ card }: { readonly card: Card }) {
       <div className={styles['codeNote']}>
         <Hint>
           Every block of this kind runs the function <code>{name}</code>.{' '}
-          {hasPorts && (
+          {hasPorts ? (
             <Button variant="link" onPress={() => openWorkbench('focus')}>
               Change it in the workbench
             </Button>
+          ) : (
+            <>
+              <code>form</code> is what you have filled in, and <code>from1</code>,{' '}
+              <code>from2</code> and so on are the results whose fields it uses.
+            </>
           )}
         </Hint>
       </div>
