@@ -113,13 +113,25 @@ coldTest('a lost write is explained, also in a small window', async ({ page, stu
     await page.setViewportSize({ width: 1_024, height: 700 });
     await runTimeline(studio, 'lww');
     await studio.explain('compare', 'posts:ann');
-    const why = page.getByRole('tabpanel');
-    expect(await why.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    const why = page.getByTestId('why');
+    // The pixels that the boxes around the reason hide of their content.
+    const cutOff = () =>
+      page
+        .locator('[data-testid="panel"], [data-testid="panel"] *')
+        .filter({ has: why })
+        .evaluateAll((boxes) =>
+          Math.max(
+            ...boxes
+              .filter((box) => getComputedStyle(box).overflowX !== 'visible')
+              .map((box) => box.scrollWidth - box.clientWidth),
+          ),
+        );
+    expect(await cutOff()).toBe(0);
     await why.getByText('Details').click();
     await expect(why.getByRole('group', { name: 'Writer by writer' })).toContainText(
       'logical time',
     );
-    expect(await why.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    expect(await cutOff()).toBe(0);
   });
 
   await coldTest.step('where the last writer wins, the lost write is the conflict', async () => {

@@ -81,6 +81,7 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
     await page.getByTestId(`run-${run}`).click();
     await expect(page.getByRole('region', { name: 'This run' })).toContainText('a draft');
     await studio.selectNode('a');
+    await page.getByTestId('show-code').click();
     await expect(page.getByText("export default () => 'draft'")).toBeVisible();
     await page.getByRole('link', { name: 'Triggers' }).click();
   });
