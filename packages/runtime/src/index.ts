@@ -120,8 +120,8 @@ export {
   MARKED_CASES_MAX,
 } from './limits.ts';
 export { sequenceOf } from './executor/attempt/neighbours.ts';
-export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
-export type { LinkLimits } from './link/link-limits.ts';
+export { linkCodec, LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
+export { LINK_LIMITS, type LinkLimits } from './link/link-limits.ts';
 export { LinkTransport, workerOfAddress } from './link/link-transport.ts';
 export { FrameParts } from './link/session-parts.ts';
 export type { ClusterView, Holder, MachineView } from './membership/cluster-view.ts';

@@ -8,8 +8,7 @@ import {
   type Address,
   type CausalKnowledge,
   type Causes,
-  LinkDecoder,
-  LinkEncoder,
+  linkCodec,
   type LinkFrame,
   type LinkSide,
   type MachineFrame,
@@ -29,6 +28,8 @@ export type LinkListener = ConnectionListener<LinkFrame>;
 export interface LinkOptions {
   /** This process's end of the link; `peer` by default. */
   readonly side?: LinkSide;
+  /** A worker and the server that has started it, which are of one release, send a written value once. */
+  readonly numbersValues?: boolean;
   readonly spin?: SpinTimes;
   readonly busyWait?: BusyWait;
 }
@@ -61,7 +62,12 @@ export class Link extends Connection<LinkFrame> {
   constructor(
     stream: Duplex,
     listener: LinkListener,
-    { side = 'peer', spin = NO_SPIN, busyWait = new BusyWait() }: LinkOptions = {},
+    {
+      side = 'peer',
+      numbersValues = false,
+      spin = NO_SPIN,
+      busyWait = new BusyWait(),
+    }: LinkOptions = {},
   ) {
     const refused = (frame: LinkFrame, cause: unknown): void => {
       if ('causes' in frame && frame.causes !== undefined)
@@ -72,8 +78,7 @@ export class Link extends Connection<LinkFrame> {
       stream,
       { ...listener, refused },
       {
-        encoder: new LinkEncoder(side),
-        decoder: new LinkDecoder(side),
+        ...linkCodec(side, numbersValues),
         heldBytesOf,
         observer: new LinkSpinner(spin, busyWait),
       },

@@ -71,7 +71,11 @@ export class WorkerListener {
       },
       refused: (frame, cause) => log.error({ frame: frame.type, cause: String(cause) }, 'not sent'),
     };
-    const link: Link = new Link(socket, listener, { side: 'server', spin: SPIN_TIMES });
+    const link: Link = new Link(socket, listener, {
+      side: 'server',
+      numbersValues: true,
+      spin: SPIN_TIMES,
+    });
     this.#links.add(link);
   }
 

@@ -334,6 +334,7 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
   const connection = createConnection(start.serverPath);
   const server: Link = new Link(connection, listener, {
     side: 'worker',
+    numbersValues: true,
     spin: SPIN_TIMES,
   });
   server.send({ type: 'ready', protocol: PROTOCOL_VERSION, token: start.token });

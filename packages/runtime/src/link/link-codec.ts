@@ -16,6 +16,7 @@ import { packedMessage } from './packed-message.ts';
 import { PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { type FrameParts, inParts, SessionAssembly } from './session-parts.ts';
 import { shortResult } from './short-result.ts';
+import { ServerValues, WorkerValues, type WrittenValues } from './written-values.ts';
 
 /**
  * The end of a link that a process holds: `server` or `worker` on a link between the two, and `peer` on
@@ -37,17 +38,20 @@ const decoderTables = (limits: LinkLimits) => ({
 export class LinkEncoder {
   readonly #side: LinkSide;
   readonly #limits: LinkLimits;
+  readonly #values: WrittenValues | undefined;
   #tables: ReturnType<typeof encoderTables>;
 
   /** @param side the sender's */
-  constructor(side: LinkSide, limits = LINK_LIMITS) {
+  constructor(side: LinkSide, limits = LINK_LIMITS, values?: WrittenValues) {
+    this.#values = values;
     this.#side = side;
     this.#limits = limits;
     this.#tables = encoderTables(limits);
   }
 
   /** One wire frame, or {@link FrameParts}, which must all be sent before the next frame. */
-  encode(frame: LinkFrame): object | FrameParts {
+  encode(sent: LinkFrame): object | FrameParts {
+    const frame = this.#values?.encode(sent) ?? sent;
     if (frame.type === 'message')
       return this.#side === 'server' ? this.#fromServer(frame) : this.#fromWorker(frame);
     return frame;
@@ -58,6 +62,7 @@ export class LinkEncoder {
    * next, which brings the decoder back in step.
    */
   reset(): WireFrame {
+    this.#values?.markUnsent();
     this.#tables = encoderTables(this.#limits);
     return { type: 'reset' };
   }
@@ -83,10 +88,12 @@ export class LinkDecoder {
   readonly #side: LinkSide;
   readonly #limits: LinkLimits;
   #tables: ReturnType<typeof decoderTables>;
+  readonly #values: WrittenValues | undefined;
   #assembly: SessionAssembly | undefined;
 
   /** @param side the receiver's */
-  constructor(side: LinkSide, limits = LINK_LIMITS) {
+  constructor(side: LinkSide, limits = LINK_LIMITS, values?: WrittenValues) {
+    this.#values = values;
     this.#side = side;
     this.#limits = limits;
     this.#tables = decoderTables(limits);
@@ -115,7 +122,8 @@ export class LinkDecoder {
     const frame = this.#restored(wire);
     const assembly = this.#assembly;
     this.#assembly = undefined;
-    return assembly === undefined ? frame : assembly.complete(frame);
+    const whole = assembly === undefined ? frame : assembly.complete(frame);
+    return this.#values?.decode(whole) ?? whole;
   }
 
   #restored(wire: LinkFrame | WireMessage | ShortStart): LinkFrame {
@@ -123,6 +131,23 @@ export class LinkDecoder {
     if (wire.type === 'start') return plans.decode(wire);
     return wire.type === 'message' ? dependencies.decode(wire) : wire;
   }
+}
+
+/**
+ * Both halves of one end.
+ * @param numbersValues only if the other end does so too, which an earlier release does not
+ */
+export function linkCodec(
+  side: LinkSide,
+  numbersValues: boolean,
+  limits = LINK_LIMITS,
+): { readonly encoder: LinkEncoder; readonly decoder: LinkDecoder } {
+  const Values = side === 'worker' ? WorkerValues : ServerValues;
+  const values = numbersValues ? new Values(limits.values) : undefined;
+  return {
+    encoder: new LinkEncoder(side, limits, values),
+    decoder: new LinkDecoder(side, limits, values),
+  };
 }
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a worker trusts its server

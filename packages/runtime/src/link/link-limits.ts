@@ -22,6 +22,14 @@ export interface LinkLimits {
   };
   /** A session with more writes, or more other entries, travels in parts of these sizes. */
   readonly parts: { readonly writesMax: number; readonly keysMax: number };
+  readonly values: {
+    /** A shorter written value gets no number. */
+    readonly lengthMin: number;
+    /** Limit on the characters of all values whose numbers are in use. The oldest are evicted first. */
+    readonly lengthMax: number;
+    /** A value that has not come back after so many pings probably belongs to a failed attempt. */
+    readonly pingsMax: number;
+  };
 }
 
 export const LINK_LIMITS: LinkLimits = {
@@ -29,4 +37,5 @@ export const LINK_LIMITS: LinkLimits = {
   packedEntriesMin: PACKED_ENTRIES_MIN,
   dependencies: { keysMin: 16, entriesMax: 100_000, largeEntriesMin: 1_000, smallAgeMax: 64 },
   parts: { writesMax: WRITES_PER_TURN_MAX, keysMax: KEYS_PER_TURN_MAX },
+  values: { lengthMin: 256 * 1024, lengthMax: 64 * 1024 * 1024, pingsMax: 8 },
 };

@@ -124,10 +124,18 @@ const linkMessage = z.object({
   causes,
 });
 
+/** The numbers of written values (link/written-values.ts) up to `last` that the server may still send. */
+const numbersInUse = z.object({ last: z.number(), kept: z.array(z.number()) }).optional();
+
 /** A message whose large values are shortened. The map goes by the position of a value in the message. */
 const wireMessage = linkMessage.extend({
   /** The numbers of interned dependency sets (link/dependency-interning.ts). A known set is sent empty. */
   dependencyNumbers: z.map(z.number(), z.number()).optional(),
+  /** From a worker: by key, the numbers under which it keeps the large values of the session's writes. */
+  writeNumbers: z.map(z.string(), z.number()).optional(),
+  /** To that worker: the numbers of such values, which are sent empty. */
+  valueNumbers: z.map(z.number(), z.number()).optional(),
+  numbersInUse,
 });
 export type WireMessage = z.infer<typeof wireMessage>;
 
@@ -247,6 +255,11 @@ export type WireFrame = z.infer<typeof wireFrame>;
 
 /** A frame as processes send and receive it. */
 export type LinkFrame = z.infer<(typeof plainFrames)[number] | typeof linkMessage>;
+/** A frame with the fields of link/written-values.ts. */
+export type NumberedFrame =
+  | Exclude<LinkFrame, { type: 'message' | 'ping' }>
+  | WireMessage
+  | (z.infer<typeof linkPing> & Pick<WireMessage, 'numbersInUse'>);
 export type LinkFrameOf<Type extends LinkFrame['type']> = Extract<LinkFrame, { type: Type }>;
 
 const frameOfMessage = new Map<unknown, () => z.ZodType<WireFrame>>(

@@ -11,6 +11,7 @@ import {
   FrameParts,
   LinkDecoder,
   LinkEncoder,
+  LINK_LIMITS,
   type LinkFrame,
   type LinkLimits,
   type LinkSide,
@@ -23,6 +24,7 @@ import type { MessageCodec, Passage } from './sim-network.ts';
 
 /** So small that a drawn scenario, with its few keys, meets every encoding and fills every table. */
 const LIMITS: LinkLimits = {
+  ...LINK_LIMITS,
   plansMax: 2,
   packedEntriesMin: 2,
   dependencies: { keysMin: 2, entriesMax: 24, largeEntriesMin: 4, smallAgeMax: 3 },

@@ -47,7 +47,7 @@ async function joinWorker({ hub, client, ring }: TestCluster, folder: string): P
   const link = new Link(
     socket,
     { received: fail, closed: fail, refused: fail },
-    { side: 'server' },
+    { side: 'server', numbersValues: true },
   );
   hub.attach(WORKER, workerSource(WORKER, 1), link, () => undefined);
   const identity = { worker: WORKER, executors: EXECUTORS };
