@@ -13,7 +13,8 @@ function verdictOf(claim: Claim, facts: StoryFacts): LevelVerdict {
   if (isTrue(claim, facts)) return 'yes';
   const { runs } = facts;
   if (runs.some(({ failure }) => failure !== undefined)) return 'refused';
-  if (runs.some(({ reads }) => reads.some(({ value }) => value.includes('|')))) return 'both kept';
+  if (runs.some(({ reads }) => reads.some(({ siblings }) => siblings.length > 1)))
+    return 'both kept';
   return runs.some(({ attempts }) => attempts > 1) ? 'starts again' : 'no';
 }
 

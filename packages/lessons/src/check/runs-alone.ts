@@ -87,7 +87,7 @@ export async function remarksOnRunsAlone(
     const others = runsOf(given.lines).filter((each) => each !== run);
     const before = others.length === 0 ? undefined : await playOnce(given, others, [], played);
     const changed = (before?.keys ?? [])
-      .filter(({ stored }) => stored !== 'nothing' && !stored.includes('|'))
+      .filter(({ stored, siblings }) => stored !== 'nothing' && siblings.length === 1)
       .map(({ key, stored }) => `${key}=${stored}`)
       .filter((pair) => !given.lines.includes(`init ${pair}`));
     for (const pairs of changed.length === 0 ? [[]] : [[], changed]) {

@@ -47,6 +47,7 @@ test('versions have their causes even at a level that ignores them', async () =>
     machine: 'C',
     key: 'audience',
     value: 'everyone',
+    siblings: ['everyone'],
   });
 });
 
@@ -55,7 +56,7 @@ test('a read of siblings names each version', async () => {
     'a@A get k; b@B get k; a@A put k=1; b@B put k=1; c@C all k',
     'causal',
   );
-  expect(events.at(-1)).toMatchObject({ value: '1|1', versions: [1, 2] });
+  expect(events.at(-1)).toMatchObject({ value: '1|1', siblings: ['1', '1'], versions: [1, 2] });
 });
 
 test.each([

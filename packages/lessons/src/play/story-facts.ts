@@ -26,23 +26,29 @@ export function formatValue(value: unknown): string {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ABSENT;
 }
 
-export function formatCopy(copy: CapsuleOrAbsent = 'absent'): string {
-  if (copy === 'absent') return ABSENT;
+/** The values of a key or of a read, each as in claims. There are several only for concurrent writes. */
+export const formatSiblings = (value: unknown): readonly string[] =>
+  Array.isArray(value) && value.length > 0 ? value.map(formatValue) : [formatValue(value)];
+
+function valuesOf(copy: CapsuleOrAbsent = 'absent'): readonly unknown[] {
+  if (copy === 'absent') return [];
   const texts =
     copy.kind === 'register' ? siblingsOf(copy).map(({ value }) => value) : [valueOf(copy)];
-  return formatValue(texts.map((text): unknown => JSON.parse(text ?? 'null')));
+  return texts.map((text): unknown => JSON.parse(text ?? 'null'));
 }
 
-export function contentOf(copy: CapsuleOrAbsent = 'absent'): Pick<StoryCopy, 'value' | 'shares'> {
-  const value = formatCopy(copy);
-  if (copy === 'absent' || copy.kind !== 'counter') return { value };
+export const formatCopy = (copy?: CapsuleOrAbsent): string => formatValue(valuesOf(copy));
+
+export function contentOf(copy: CapsuleOrAbsent = 'absent'): Omit<StoryCopy, 'machine' | 'key'> {
+  const content = { value: formatCopy(copy), siblings: formatSiblings(valuesOf(copy)) };
+  if (copy === 'absent' || copy.kind !== 'counter') return content;
   const shares = [...Map.groupBy(copy.shares, ([writer]) => processName(writer))]
     .toSorted(([a], [b]) => compareTexts(a, b))
     .map(([writer, own]) => ({
       writer,
       amount: own.reduce((sum, [, { up, down }]) => sum + up - down, 0),
     }));
-  return { value, shares };
+  return { ...content, shares };
 }
 
 export function factsOf({ runs, keys }: ScriptedSchedule, play: ScriptedPlay): StoryFacts {
@@ -52,14 +58,17 @@ export function factsOf({ runs, keys }: ScriptedSchedule, play: ScriptedPlay): S
       const seen = seenIn(answer);
       const reads = steps
         .filter(({ lineIndex }) => lineIndex in seen)
-        .flatMap((step) =>
-          keysOf(step).map((key) => ({ key, value: formatValue(seen[step.lineIndex]) })),
-        );
+        .flatMap((step) => {
+          const read = seen[step.lineIndex];
+          const content = { value: formatValue(read), siblings: formatSiblings(read) };
+          return keysOf(step).map((key) => ({ key, ...content }));
+        });
       return { name, attempts: answer.attempts, failure: answer.failure?.type, reads };
     }),
     keys: keys.map((key) => ({
       key,
       stored: formatCopy(play.stored.get(key)),
+      siblings: formatSiblings(valuesOf(play.stored.get(key))),
       trips: play.fetchedKeys.filter((fetched) => fetched === key).length,
     })),
   };

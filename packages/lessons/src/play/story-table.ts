@@ -14,7 +14,7 @@ import {
 } from '@stormglass/simulator/scripted';
 import type { StoryCopy, StoryEvent } from '../story/played-story.ts';
 import { accessText, stageText } from './event-text.ts';
-import { contentOf, formatCopy, formatValue } from './story-facts.ts';
+import { contentOf, formatCopy, formatSiblings, formatValue } from './story-facts.ts';
 import { VersionGraph } from './version-graph.ts';
 
 const PINNED_REASON =
@@ -141,7 +141,12 @@ export class StoryTable {
     };
     switch (result.kind) {
       case 'read':
-        return { ...row, kind: 'read', ...this.#read(access, formatValue(result.value), state) };
+        return {
+          ...row,
+          kind: 'read',
+          siblings: formatSiblings(result.value),
+          ...this.#read(access, formatValue(result.value), state),
+        };
       case 'write':
         return {
           ...row,

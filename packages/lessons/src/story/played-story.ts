@@ -1,6 +1,6 @@
 /**
  * A story after it was played, as plain data. Values are written as in claims: `nothing` for an absent key,
- * `a|b` for siblings. A `lineIndex` counts the lines that were passed to the engine, from 0.
+ * `a|b` for siblings, which `siblings` has one by one. A `lineIndex` counts the lines that were passed to the engine, from 0.
  */
 import type { ReadFacts, RecordOf, VersionVectors } from '@stormglass/contract';
 import type { ConsistencyLevel, ReadRule } from '@stormglass/core';
@@ -29,6 +29,7 @@ export interface StoryFacts {
   readonly keys: readonly {
     readonly key: string;
     readonly stored: string;
+    readonly siblings: readonly string[];
     readonly trips: number;
   }[];
 }
@@ -39,7 +40,7 @@ export interface RunFacts {
   /** The problem type, if the run was refused. */
   readonly failure: string | undefined;
   /** The reads of the attempt that was answered, in order. */
-  readonly reads: readonly { readonly key: string; readonly value: string }[];
+  readonly reads: readonly Pick<StoryCopy, 'key' | 'value' | 'siblings'>[];
 }
 
 /** The DAG of a run. The state of its nodes follows from the events. */
@@ -75,6 +76,7 @@ export interface StoryCopy {
   readonly machine: string | undefined;
   readonly key: string;
   readonly value: string;
+  readonly siblings: readonly string[];
   /** For a counter: what each worker has added, in the order of their names. */
   readonly shares?: readonly { readonly writer: string; readonly amount: number }[] | undefined;
 }
@@ -126,6 +128,7 @@ export interface StoryRead extends Pick<ReadFacts, 'rule' | 'required' | 'held'>
 export interface ReadEvent extends RunEventBase {
   readonly facts: StoryRead;
   readonly kind: 'read';
+  readonly siblings: readonly string[];
   readonly outcome: 'hit' | 'miss' | 'upstream';
   readonly rule: ReadRule;
   /** Why the read gave this value, in plain words. */

@@ -51,6 +51,7 @@ function verdictOn(
   const [first, second] = hasSeen(one, other) ? [other, one] : [one, other];
   if (hasSeen(second, first))
     return {
+      kind: 'in-order',
       tone: 'good',
       title: 'In order',
       sentences: [`${second.name} saw the put of ${first.name}.`],

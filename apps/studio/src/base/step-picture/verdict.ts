@@ -5,6 +5,7 @@ import type { SmallVectors } from '../clock-glyph/small-vectors.ts';
 import { capital, namesText } from '../text/phrases.ts';
 
 export interface VerdictWords {
+  readonly kind: Contrast['kind'] | 'in-order';
   readonly tone: 'bad' | 'warn' | 'good';
   readonly title: string;
   readonly sentences: readonly string[];
@@ -23,6 +24,7 @@ export interface Contrast<Named = NamedVersion> {
 }
 
 export const staleVerdict = (behind: string, ahead: string): VerdictWords => ({
+  kind: 'stale',
   tone: 'warn',
   title: 'Stale',
   sentences: [
@@ -45,12 +47,12 @@ export function verdictOf(
       timeOf(one) === timeOf(other)
         ? 'Their times are equal, and one wins.'
         : `The later time, ${name === 'You' ? 'yours' : `${name}’s`}, wins.`;
-    return { tone: 'bad', title: 'Last writer wins', sentences: [unseen, winner] };
+    return { kind, tone: 'bad', title: 'Last writer wins', sentences: [unseen, winner] };
   }
   const [own = [], others = []] = [countsOf(one.version), countsOf(other.version)];
   const aheadIn = (a: readonly number[], b: readonly number[]) =>
     namesText(columns.filter((_, at) => (a[at] ?? 0) > (b[at] ?? 0)).map(({ name }) => name));
   const [first, second] = one.name === other.name ? ['One', 'the other'] : [one.name, other.name];
   const ahead = `${first} ${first === 'You' ? 'are' : 'is'} ahead in ${aheadIn(own, others)}, ${second} in ${aheadIn(others, own)}.`;
-  return { tone: 'bad', title: 'Concurrent', sentences: [ahead, unseen] };
+  return { kind, tone: 'bad', title: 'Concurrent', sentences: [ahead, unseen] };
 }

@@ -182,7 +182,7 @@ export function LabPicture(props: LabPictureProps) {
           .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
       >
         <span className={styles['tools']}>
-          {isStale && (form === 'compact' || verdict?.title !== 'Stale') && (
+          {isStale && (form === 'compact' || verdict?.kind !== 'stale') && (
             <StateTag text="stale" tone="warn" />
           )}
           <CacheMenu

@@ -48,7 +48,7 @@ function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
   const past = scene.rows.slice(0, scene.event);
   const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
   // Siblings lose no write but settle nothing either, so a tick would pass them off as the repair.
-  const hasSiblings = lastReadsOf(eventsOf(past, side)).some(({ value }) => value?.includes('|'));
+  const hasSiblings = lastReadsOf(eventsOf(past, side)).some(({ siblings }) => siblings.length > 1);
   const isRepaired = wrong.includes(true) && past.length === scene.rows.length && !hasSiblings;
   const tone = wrong[side] === true ? 'bad' : isRepaired ? 'good' : undefined;
   return (
@@ -134,14 +134,14 @@ export function StoryPicture(props: StoryPictureProps) {
     room.keys,
   );
   // Siblings would answer a question about which write wins.
-  const isHidden = ({ value }: StoryCopy) =>
-    isMasked || (script.isBeforeQuestion === true && value.includes('|'));
+  const isHidden = ({ siblings }: StoryCopy) =>
+    isMasked || (script.isBeforeQuestion === true && siblings.length > 1);
   const shownOf = (copy: StoryCopy) => ({
     value: isHidden(copy) ? MASKED_VALUE : valueText(copy.value),
   });
   const isStale = (copy: StoryCopy) => {
-    const newest = stored.find(({ key }) => key === copy.key)?.value ?? copy.value;
-    return !isHidden(copy) && copy.value !== newest && !newest.split('|').includes(copy.value);
+    const newest = stored.find(({ key }) => key === copy.key) ?? copy;
+    return !isHidden(copy) && copy.value !== newest.value && !newest.siblings.includes(copy.value);
   };
   // Beside another level a cache shows only what the lines above it have asked for.
   const keysAt = (machine: string) => {

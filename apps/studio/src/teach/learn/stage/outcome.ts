@@ -54,7 +54,8 @@ export function outcomesOf(
   const outcomeOf = ({ events, isWrong }: (typeof played)[number]): LevelOutcome => {
     if (isWrong) return { text: 'happens', tone: 'bad' };
     if (events.some(({ kind }) => kind === 'refused')) return { text: 'refused' };
-    if (lastReadsOf(events).some(({ value }) => value?.includes('|'))) return { text: 'both kept' };
+    if (lastReadsOf(events).some(({ siblings }) => siblings.length > 1))
+      return { text: 'both kept' };
     const hasRestart = events.some((event) => event.kind !== 'stage' && event.attempt > 1);
     return { text: hasRestart ? 'starts again' : 'not here', tone: 'good' };
   };
