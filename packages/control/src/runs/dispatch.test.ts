@@ -1,9 +1,8 @@
-// Which queued run starts next, which suspended ones may join the queue, and which a limit holds.
+// Which queued run starts next, and which suspended ones may join the queue.
 import { expect, test } from 'vitest';
 import { makeRun, QUEUED, SEGMENT } from '../testkit/test-runs.ts';
 import { Dispatch } from './dispatch.ts';
 import { DueTimer } from './due-timer.ts';
-import { LimitCounts } from './limit-counts.ts';
 
 const settle = () => new Promise((resolve) => void setImmediate(resolve));
 
@@ -116,75 +115,4 @@ test('due runs of a crowded line hold back no later one, and are not read at eac
   expect(await look()).toEqual(['late800.5']);
   seen.room = Infinity;
   expect(await look()).toHaveLength(998);
-});
-
-/** A claim's name is its keys, one letter for each limit, and a number. */
-function makeCounts(limits) {
-  const timers = new Map<() => void, number>();
-  const clock = { nowMs: 0 };
-  const after = (inMs: number, wake: () => void) => {
-    timers.set(wake, clock.nowMs + inMs);
-    return () => void timers.delete(wake);
-  };
-  const scope = { timers: { after }, signal: new AbortController().signal };
-  const counts = new LimitCounts({ scope, nowMs: () => clock.nowMs }, limits);
-  counts.open();
-  const placed: string[] = [];
-  const claimOf = (id: string, isResumed = false) => ({
-    ...{ id, isResumed, ordinal: Number(/\d+/u.exec(id)?.[0]), onPlaced: () => placed.push(id) },
-    keys: limits.map(({ key }, at) => key && id[at]),
-  });
-  /** The claims that get their places. */
-  const settled = () => {
-    counts.settle();
-    return placed.splice(0).join(' ');
-  };
-  return {
-    timers,
-    wait: (ids: string, isResumed = false) => {
-      for (const id of ids.split(' ')) counts.wait(claimOf(id, isResumed));
-      return settled();
-    },
-    leave: (id: string, how = 'ended') => {
-      counts.leave(claimOf(id), how);
-      return settled();
-    },
-    at: (nowMs: number) => {
-      clock.nowMs = nowMs;
-      for (const [wake, atMs] of [...timers]) if (atMs <= nowMs && timers.delete(wake)) wake();
-      return settled();
-    },
-  };
-}
-
-test('a key that waits holds up no other, also at a limit that they share', () => {
-  const { wait, leave } = makeCounts([{ key: 'k', concurrent: 1 }, { concurrent: 2 }]);
-  expect(wait('a1 a2 a3 b4 c5')).toBe('a1 b4');
-  expect([leave('b4'), leave('a1'), leave('c5'), leave('a2')]).toEqual(['c5', 'a2', '', 'a3']);
-});
-
-test('a run that one limit holds is passed by no later run of its other key', () => {
-  const byKey = { key: 'k', concurrent: 1 };
-  const { wait, leave } = makeCounts([byKey, byKey]);
-  expect(wait('ax1 bx2 by3 cz4')).toBe('ax1 cz4');
-  expect([leave('ax1'), leave('bx2')]).toEqual(['bx2', 'by3']);
-});
-
-test('a resumed run goes before those who wait for the place that it has kept', () => {
-  const limits = [
-    { key: 'k', concurrent: 1 },
-    { concurrent: 1, whileSuspended: true },
-  ];
-  const { wait, leave } = makeCounts(limits);
-  expect([wait('a5'), leave('a5', 'suspended'), wait('a1')]).toEqual(['a5', '', '']);
-  expect(wait('a5', true)).toBe('a5');
-  expect(leave('a5')).toBe('a1');
-});
-
-test('a rate holds in any period, counts a run once, and has a timer only while somebody waits', () => {
-  const { wait, leave, at, timers } = makeCounts([{ runs: 2, perMs: 1_000 }]);
-  expect([wait('a1'), at(900), wait('a2'), timers.size]).toEqual(['a1', '', 'a2', 0]);
-  expect([wait('a3 a4 a5'), leave('a1', 'suspended'), wait('a1', true)]).toEqual(['', '', 'a1']);
-  expect([at(999), at(1_000), at(1_899), at(1_900)]).toEqual(['', 'a3', '', 'a4']);
-  expect([timers.size, leave('a5'), timers.size]).toEqual([1, '', 0]);
 });

@@ -1,0 +1,58 @@
+// Limits that come, change or go while runs are under way, judged by the requests that reach a service.
+import { expect, test } from 'vitest';
+import { startBusyShop } from '../../testkit/test-shop.ts';
+
+const SLOW = "async (n) => { await post('slow/' + n) }";
+
+test('[LIM7] runs that have begun count for a new limit, also beyond it, and none is held again', async () => {
+  const { define, accept, arrived, find, sent, settled } = await startBusyShop();
+  await define('f', SLOW);
+  const begun = [await accept('functions/f', { n: 1 }), await accept('functions/f', { n: 2 })];
+  const [first, second] = await Promise.all([arrived('/slow/1'), arrived('/slow/2')]);
+  await define('f', SLOW, { limits: [{ concurrent: 1 }] });
+  const later = await accept('functions/f', { n: 3 });
+  for (const id of begun) expect(await find(id)).not.toHaveProperty('heldBy');
+  first.end();
+  await expect.poll(async () => (await find(begun[0])).status).toBe('succeeded');
+  expect(await find(later)).toHaveProperty('heldBy');
+  second.end();
+  (await arrived('/slow/3')).end();
+  await settled();
+  expect(sent()).toHaveLength(3);
+});
+
+test('a synchronous call keeps its place over a change of the limits, and ends well without any', async () => {
+  const { define, send, arrived } = await startBusyShop();
+  const call = (n: number) => send('POST', 'functions/f/invocations', { arguments: { n } });
+  await define('f', SLOW, { limits: [{ concurrent: 2 }] });
+  const first = call(1);
+  const request = await arrived('/slow/1');
+  await define('f', SLOW, { limits: [{ key: 'n', concurrent: 1 }] });
+  expect(await call(1)).toMatchObject({
+    code: 429,
+    detail: expect.not.stringContaining('no value'),
+  });
+  await define('f', SLOW, { limits: [] });
+  request.end();
+  expect(await first).toMatchObject({ code: 200 });
+});
+
+test('a handler keeps the slot if any limit has whileSuspended, and ends well once that limit is gone', async () => {
+  const { define, accept, arrived, find, sent, settled } = await startBusyShop();
+  const onFailure = { function: 'undo' };
+  const code = "async (n) => { if (n === 1) throw new Error('Planned.'); await post('slow/' + n) }";
+  await define('undo', "async () => { await post('slow/undo') }");
+  await define('f', code, {
+    onFailure,
+    limits: [{ concurrent: 9 }, { concurrent: 1, whileSuspended: true }],
+  });
+  const failed = await accept('functions/f', { n: 1 });
+  const cleanUp = await arrived('/slow/undo');
+  expect(await find(await accept('functions/f', { n: 2 }))).toMatchObject({ heldBy: { limit: 1 } });
+  await define('f', code, { onFailure, limits: [] });
+  (await arrived('/slow/2')).end();
+  cleanUp.end();
+  await settled();
+  expect(await find((await find(failed)).handledBy)).toMatchObject({ status: 'succeeded' });
+  expect(sent()).toEqual(['slow/undo', 'slow/2']);
+});
