@@ -110,6 +110,7 @@ export {
   beginningOf,
   hasRunEnded,
   hasRunFailed,
+  lacksShownArguments,
   isTrial,
   listed,
   LISTED_LENGTH_MAX,

@@ -241,6 +241,8 @@ export const invocationStatus = z.object({
   error: problem.optional(),
   /** The arguments of the request. Lists omit them if they are long. */
   arguments: z.record(z.string(), z.unknown()).optional(),
+  /** If `arguments` has the text `"[not kept]"`: whether it stands in for a value that the history left out. */
+  lacksArguments: z.boolean().optional(),
   /** In a list, the beginning of the JSON text that was too long. */
   argumentsPreview: z.string().optional(),
   resultPreview: z.string().optional(),

@@ -89,6 +89,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `cache.refused`; a read names the requirements that it has `raised`.
  *     `traffic` counts the trips that hits have `spared`.
  *     Lectures; a lead may be at an item of a `lecture`.
+ *     A run may say that it `lacksArguments`.
  */
 export const CONTRACT_VERSION = 23;
 

@@ -28,7 +28,7 @@ import {
 import * as z from 'zod';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
-import { hasRunFailed, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
+import { hasRunFailed, NOT_KEPT, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
@@ -50,7 +50,7 @@ export const mocked = (value: string | undefined): Given => ({
 function isWhole(text: string): boolean {
   try {
     JSON.parse(text);
-    return text !== '"[not kept]"';
+    return text !== NOT_KEPT;
   } catch {
     return false;
   }

@@ -60,7 +60,7 @@ export interface RunRecord {
   readonly firstBlock: number;
   /** Empty for runs of earlier releases. */
   readonly arguments: string;
-  /** For a failed run: a value of `arguments` was not kept. Ask {@link lacksArguments}. */
+  /** A value of `arguments` was not kept. Stored for a failed run, and where they have {@link NOT_KEPT}. */
   readonly lacksArguments?: boolean | undefined;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
@@ -141,9 +141,19 @@ export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
 export const hasRunFailed = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status === 'failed' || status === 'cancelled';
 
+/** The JSON text in the place of a value that the history has not kept. A caller may send this text too. */
+export const NOT_KEPT = '"[not kept]"';
+
 /** A record from before the field has only the text that stands in for such a value. */
 export const lacksArguments = (run: RunRecord): boolean =>
-  run.lacksArguments ?? run.arguments.includes('"[not kept]"');
+  run.lacksArguments ?? run.arguments.includes(NOT_KEPT);
+
+/** Whether {@link NOT_KEPT} in `arguments` stands in for a value; `undefined` if they do not have that text. */
+export function lacksShownArguments(run: RunRecord): boolean | undefined {
+  if (!run.arguments.includes(NOT_KEPT)) return undefined;
+  // A retry also shows the arguments of the nodes that it did not run again, which its field does not cover.
+  return run.related?.retryOf !== undefined || lacksArguments(run);
+}
 
 /** Whether the run only tried something out. Such runs are not traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>

@@ -350,7 +350,8 @@ function bindEarlier(
   const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
   // A partial rerun also reads arguments that a retry has only inherited, which the field does not cover.
-  const mayHaveStandIns = retried?.lacksArguments ?? true;
+  const isCovered = retried !== undefined || past?.related?.retryOf === undefined;
+  const mayHaveStandIns = !isCovered || (past?.lacksArguments ?? true);
   const args =
     earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given, mayHaveStandIns);
   if (!args.ok) return args;

@@ -5,7 +5,7 @@
 import { type EmittedEvent, problemOf } from '@stormglass/contract';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
-import type { RunRecord } from '../protocol/run-record.ts';
+import { NOT_KEPT, type RunRecord } from '../protocol/run-record.ts';
 import {
   type ConsistencyLevel,
   type Failure,
@@ -226,6 +226,7 @@ export function runOf(
   isAccepted = record.times !== undefined,
 ): RunRecord {
   const { answer } = record;
+  const args = argumentsText(record);
   const { outputField, output, onlySink } = answer === undefined ? NO_OUTPUT : outputOf(answer);
   return {
     id: record.id,
@@ -249,8 +250,10 @@ export function runOf(
     isTraced: record.traced,
     isAccepted,
     firstBlock: record.firstBlock,
-    arguments: argumentsText(record),
-    ...(answer?.failure && { lacksArguments: record.lacksArguments }),
+    arguments: args,
+    ...((answer?.failure !== undefined || args.includes(NOT_KEPT)) && {
+      lacksArguments: record.lacksArguments,
+    }),
     outputField,
     output,
     ...(onlySink !== undefined && { onlySink }),

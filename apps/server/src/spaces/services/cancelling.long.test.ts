@@ -548,6 +548,23 @@ test('a failed run is not cancelled if its arguments were left out, whatever the
   expect(await cancel({ dag: 'd', status: 'failed' })).toMatchObject({ cancelled: [said] });
 });
 
+test('a run that has succeeded says whether its arguments were left out, and runs again if not', async () => {
+  const { define, put, send, accept, ended } = await startBusyShop();
+  await define('note', '(text) => 1');
+  await put('dags/d', { nodes: [{ id: 'note', function: 'note' }] });
+  const http = { method: 'POST', path: '/note', auth: 'none', keepBodies: false, async: true };
+  const { url } = await put('triggers/note', { dag: 'd', http });
+  const hidden = await (await fetch(`${url}?text=private`, { method: 'POST' })).json();
+  const sent = ['[not kept]', 'plain'].map((text) => accept('dags/d', { note: { text } }));
+  const ids = [hidden.invocation, ...(await Promise.all(sent))];
+  const runs = await Promise.all(ids.map((id) => ended(id)));
+  expect(runs.map(({ lacksArguments }) => lacksArguments)).toEqual([true, false, undefined]);
+  const again = (invocation) =>
+    send('POST', 'dags/d/invocations', { rerun: { invocation, from: ['note'] } });
+  expect(await again(ids[0])).toMatchObject({ type: 'result-not-kept' });
+  expect(await again(ids[1])).toMatchObject({ result: 1 });
+});
+
 test('a failed run is retried unless its arguments were left out, whatever they say', async () => {
   const { define, put, send, accept, ended } = await startBusyShop();
   await define('note', "(text) => { throw new Error('Planned.') }");

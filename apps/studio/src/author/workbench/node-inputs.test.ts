@@ -86,6 +86,8 @@ test('a run is repeated for a whole value only if its request can be made again'
   expect(isRepeatable({ arguments: { pay: { card: '4242' } } })).toBe(true);
   expect(isRepeatable({ arguments: { pay: { card: '[masked]' } } })).toBe(false);
   expect(isRepeatable({ arguments: { pay: { card: '[not kept]' } } })).toBe(false);
+  const said = { arguments: { pay: { card: '[not kept]' } }, lacksArguments: false };
+  expect(isRepeatable(said)).toBe(true);
   expect(isRepeatable({ arguments: {}, isDraft: true })).toBe(false);
 });
 

@@ -10,7 +10,7 @@ import {
   takenEdges,
 } from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
-import { hasHiddenPart, NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
+import { hasMask, lacksArguments, NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
 import type { Place } from './place.ts';
@@ -32,7 +32,7 @@ const entriesOf = (value: unknown): ReadonlyMap<string, unknown> =>
  * has no trace; the trace has all, but only the beginning of long ones.
  */
 export function inputsOfRun(
-  record: Pick<InvocationStatus, 'dag' | 'arguments'>,
+  record: Pick<InvocationStatus, 'dag' | 'arguments' | 'lacksArguments'>,
   node: NodeId,
   ran: Pick<NodeRun, 'arguments'> | undefined,
 ): RunInputs {
@@ -46,7 +46,8 @@ export function inputsOfRun(
     if (parsed.ok) texts.set(name, editorText(parsed.value));
     else truncated.set(name, text);
   }
-  for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
+  if (record.lacksArguments !== false)
+    for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
   return { texts, truncated };
 }
 
@@ -92,11 +93,13 @@ export function inputsAt(
 }
 
 /** Whether the published DAG and the recorded arguments make the same request again. */
-export const isRepeatable = ({
-  isDraft,
-  arguments: given,
-}: Pick<InvocationStatus, 'isDraft' | 'arguments'>): boolean =>
-  isDraft !== true && given !== undefined && !hasHiddenPart(JSON.stringify(given));
+export const isRepeatable = (
+  run: Pick<InvocationStatus, 'isDraft' | 'arguments' | 'lacksArguments'>,
+): boolean =>
+  run.isDraft !== true &&
+  run.arguments !== undefined &&
+  !lacksArguments(run) &&
+  !hasMask(JSON.stringify(run.arguments));
 
 /** Typed texts replace a run's values, also truncated ones. */
 export const withEdits = ({ texts, truncated }: RunInputs, edits: Texts): RunInputs => ({

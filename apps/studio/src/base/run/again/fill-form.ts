@@ -2,8 +2,8 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import { changeForm, openForm } from '../../document/run-form-store.ts';
 import { isRecord } from '../../document/stored-document.ts';
+import { lacksArguments } from '../form/hidden-inputs.ts';
 import { typedTexts } from '../form/invocation-form.ts';
-import { NOT_KEPT } from '../form/hidden-inputs.ts';
 
 /** Node → parameter → value, of a DAG's run. */
 export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>
@@ -12,8 +12,8 @@ export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>
   );
 
 /** `undefined` if the history has not kept them. */
-export const keptArguments = ({ arguments: given }: InvocationStatus) =>
-  JSON.stringify(given ?? {}).includes(NOT_KEPT) ? undefined : given;
+export const keptArguments = (run: InvocationStatus) =>
+  lacksArguments(run) ? undefined : run.arguments;
 
 /** Empties the fields that the run did not have. False if it is no DAG's, or its inputs are unknown. */
 export function fillForm(run: InvocationStatus): boolean {
