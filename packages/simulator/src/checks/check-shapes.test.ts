@@ -91,6 +91,35 @@ test('[FIT3] a run over unchanged data is not stopped, and has no entry even aft
   expect(kindsIn([CRASH, ...RETRIED], [], { ...same, ...TOLD })).toEqual(['needless-mark']);
 });
 
+test('[FIT3] an entry is no fault where a request is dropped, or its keys are not declared', () => {
+  const pay = { kind: 'pay', onFault: 'throw' };
+  const kindsOf = (run, more = {}) =>
+    kindsIn([CRASH, ...RETRIED], [], {
+      ...{ ...TOLD, ...more },
+      runs: [{ customers: [['ben']], keys: 'id', ...run }],
+    });
+  const handled = (by) => ({ shape: { kind: 'handled', by, inner: pay } });
+  const goesOn = { shape: { kind: 'callees', size: 1, inner: pay, goesOn: true } };
+  const [ONLY_IN_KEY, FAILS] = [{ keys: 'id only in key' }, { failsAt: 1 }];
+  for (const [wrong, right] of [
+    [kindsOf({}), kindsOf({ isRolledBack: true })],
+    [kindsOf(ONLY_IN_KEY, { idempotencyKeys: 'own' }), kindsOf(ONLY_IN_KEY)],
+    [kindsOf({}, handled('edge')), kindsOf(FAILS, handled('edge'))],
+    [kindsOf(FAILS, handled('round')), kindsOf({ ...FAILS, keys: 'call' }, handled('round'))],
+    [kindsOf({}, goesOn), kindsOf(FAILS, goesOn)],
+  ])
+    expect([wrong, right]).toEqual([['needless-mark'], []]);
+});
+
+test('[FIT3] a run times out only if a service never answers, and fails for no reason of the platform', () => {
+  const kindsOf = (outcome, faults = []) => kindsIn([ended('first', outcome)], [], { faults });
+  expect([kindsOf('timeout'), kindsOf('timeout', [[1, 'no answer']])]).toEqual([
+    ['needless-failure'],
+    [],
+  ]);
+  expect([kindsOf('unavailable'), kindsOf('too-many-rounds')]).toEqual([['needless-failure'], []]);
+});
+
 test('[FIT4] a green run with the mark is in To do, unless a crash has taken both', () => {
   const history = [...RETRIED, marked('retry')];
   expect(kindsIn([...history, BEN], [], TOLD)).toEqual([]);
