@@ -77,7 +77,6 @@ async function takeAll(studio: StudioDriver, api: ApiDriver): Promise<void> {
   await takeInBothSchemes(page, 'run');
 
   await page.getByRole('button', { name: 'Close', exact: true }).click();
-  await page.getByTestId('run-menu').click();
   await takeInBothSchemes(page, 'editor');
 
   await studio.open();
