@@ -4,12 +4,15 @@ import { limitKeysOf } from './limit-keys.ts';
 const order = {
   items: ['tea', { id: 7 }],
   'odd[0]': 'own',
-  headers: { 'x-user': 'ann' },
+  headers: { accept: 'json', 'x-user': 'ann' },
+  coupon: null,
   name: 'n',
 };
 const ports = new Map([
   ['order', { value: JSON.stringify(order) }],
   ['list', { value: '[["a", "b"]]' }],
+  ['stored', { ref: 'orders/7' }],
+  ['bare', { value: '{"headers": null}' }],
 ]);
 
 test.each([
@@ -23,8 +26,26 @@ test.each([
   ['order.headers["X-User"]', 'ann'],
   ["order['name']", 'n'],
   ['order.Name', undefined],
+  ['order.coupon', undefined],
+  ['order.headers.X-Other', undefined],
+  ['bare.headers.X-User', undefined],
+  ['absent.id', undefined],
+  ['stored', 'orders/7'],
 ])('the key %s is %s', (key, value) => {
   const args = new Map([['take', ports]]);
   expect(limitKeysOf([{ key }], 'function', args)).toEqual([value]);
   expect(limitKeysOf([{ key: `take.${key}` }], 'dag', args)).toEqual([value]);
+});
+
+test('a long value makes a short key, which still tells it from others', () => {
+  const keyOf = (text: string) => {
+    const args = new Map([['f', new Map([['id', { value: JSON.stringify(text) }]])]]);
+    return limitKeysOf([{ key: 'id' }], 'function', args)[0];
+  };
+  const [one, other] = ['a', 'b'].map((end) => keyOf('x'.repeat(5_000) + end));
+  expect([one === other, one.length < 300]).toEqual([false, true]);
+});
+
+test('a DAG whose node has got no arguments has no key', () => {
+  expect(limitKeysOf([{ key: 'take.order' }], 'dag', new Map())).toEqual([undefined]);
 });
