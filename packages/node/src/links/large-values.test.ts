@@ -8,7 +8,7 @@ import { connectSockets } from '../testkit/connect-sockets.ts';
 import { Link } from './link.ts';
 import { MachineLinks } from './machine-links.ts';
 
-/** Around the sizes of a chunk, of a joined write and of a value with a number, and beyond what a writer holds. */
+/** Lengths around those of a chunk, a joined write and a value with a number, and beyond a writer's 4 MB. */
 const LENGTHS = [3e6, 5, 32_768, 65_530, 9, 65_536, 262_140, 262_200, 100, 5e6, 1, 7e5, 7e5, 20];
 const META = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
 

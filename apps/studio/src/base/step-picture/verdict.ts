@@ -5,7 +5,7 @@ import type { SmallVectors } from '../clock-glyph/small-vectors.ts';
 import { capital, namesText } from '../text/phrases.ts';
 
 export interface VerdictWords {
-  readonly kind: Contrast['kind'] | 'in-order';
+  readonly kind: Contrast['kind'] | 'in-order' | 'lost-update';
   readonly tone: 'bad' | 'warn' | 'good';
   readonly title: string;
   readonly sentences: readonly string[];

@@ -152,7 +152,7 @@ export function StoryPicture(props: StoryPictureProps) {
   };
   const heldAt = (machine: string) =>
     isMasked
-      ? keys.map((key) => ({ machine, key, value: '' }))
+      ? keys.map((key) => ({ machine, key, value: '', siblings: [] }))
       : keysAt(machine).flatMap(
           (key) => copies.find((one) => one.machine === machine && one.key === key) ?? [],
         );

@@ -60,6 +60,7 @@ function verdictOn(
   const [loser, winner] =
     (one.version[LWW_WRITER] ?? 0) > (other.version[LWW_WRITER] ?? 0) ? [other, one] : [one, other];
   return {
+    kind: 'lost-update',
     tone: 'bad',
     title: 'Lost update',
     sentences: [
