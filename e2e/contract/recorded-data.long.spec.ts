@@ -20,6 +20,7 @@ import {
   testRecordedFolder,
   withFolder,
 } from './recorded-folders.ts';
+import { keepsItsLectures } from './recorded-lectures.ts';
 import { keepsItsNames } from './recorded-names.ts';
 import { SHOP_SETTINGS, shopGoesOn } from './recorded-shop.ts';
 
@@ -565,3 +566,9 @@ testRecordedEngine('format 17: the same in an engine', 17, keepsItsEdition);
 
 testRecorded('format 18: runs keep their names and their early values', 18, keepsItsNames);
 testRecordedEngine('format 18: the same in an engine', 18, keepsItsNames);
+testRecorded(
+  'format 18: a lecture, a frame and the start time of a retry',
+  '18-lectures',
+  keepsItsLectures,
+);
+testRecordedEngine('format 18: those three in an engine', '18-lectures', keepsItsLectures);
