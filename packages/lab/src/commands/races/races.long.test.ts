@@ -317,6 +317,22 @@ describe('no verdict', () => {
     expect(await after(3).races('f')).toEqual(says(4, '--allow poll'));
   });
 
+  test('for a DAG that pauses so often that it wakes only last', async () => {
+    const repeat = { while: 'result < 4', waitMs: 1_000 };
+    const shop = folderOf({
+      'functions/f.js': 'export default (previous = 0) => previous + 1;',
+      'functions/g.js': fn(COUNTS),
+      'dags/d.json': {
+        nodes: [
+          { id: 'f', function: 'f', repeat: { ...repeat, into: 'previous' } },
+          { id: 'g', function: 'g' },
+        ],
+        edges: [{ from: 'f', to: 'g' }],
+      },
+    });
+    expect(await shop.races('dags/d')).toEqual(says(4, '--allow poll'));
+  });
+
   test('for a rival that finds no data, though the first run writes', async () => {
     const shop = folderOf({
       'functions/f.js': fn(COUNTS),
