@@ -2,15 +2,27 @@
  * Nodes as text: a copy is a DAG as `PUT /dags/<name>` takes it, so it can go into a chat, a file, another
  * studio, and back. Pure.
  */
-import { type DagEdge, freeNoteId, type NodeId, type NodePlace } from '@stormglass/core';
-import type { Callees } from '../../base/document/callees.ts';
+import {
+  type DagEdge,
+  type DagNode,
+  freeNoteId,
+  hasDefault,
+  type NodeId,
+  type NodePlace,
+  settingsOf,
+} from '@stormglass/core';
+import { type Card, drawingOf } from '../../base/blocks/drawing.ts';
+import { blockOf } from '../../base/document/block-functions.ts';
+import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
 import { isFieldEdge } from '../../base/document/field-edges.ts';
-import { formCommand } from '../../base/document/following.ts';
-import { renameInForm } from '../../base/document/form-renames.ts';
-import { storedFormOf } from '../../base/document/forms.ts';
-import { takenIds, unusedNodeId } from '../../base/document/unused-node-id.ts';
+import { withRenamedChips } from '../../base/document/form-renames.ts';
+import { unfilledCommand } from '../../base/document/port-chips.ts';
+import { chipsIn, templatesOf } from '../../base/document/templates.ts';
+import { idBeside, reservedIds, takenIds } from '../../base/document/unused-node-id.ts';
+import { beginsGrey, outerCard, setLoose } from '../drawing/line-edits.ts';
+import { Sketch } from '../drawing/sketch.ts';
 import { refusalOf } from './connection-rule.ts';
 import { movedNote } from './note-geometry.ts';
 import { freeShift } from './placement.ts';
@@ -26,6 +38,14 @@ export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocu
   };
 }
 
+/** A block in a box stands for the box. The node of the query and the headers comes with its chips. */
+export function copyOf(sketch: Sketch, ids: Iterable<string>): DagDocument {
+  const nodes = new Set([...ids].flatMap((id) => outerCard(sketch, id)?.nodes ?? []));
+  const { parts } = sketch.drawing.start;
+  if (parts && reservedIds(partOf(sketch.document, nodes)).has(parts.id)) nodes.add(parts.id);
+  return partOf(sketch.document, nodes);
+}
+
 export const copiedText = (part: DagDocument): string =>
   JSON.stringify(toDagBody(part), undefined, 2);
 
@@ -38,6 +58,71 @@ export interface Paste {
   readonly leftOut: number;
 }
 
+/** A DAG has one start, so the nodes of the part's start stand for those that the document has. */
+function sharedIdsOf(document: DagDocument, part: DagDocument): Map<NodeId, NodeId> {
+  const [own, other] = [drawingOf(document).start, drawingOf(part).start];
+  return new Map(
+    (['receiver', 'parts'] as const).flatMap((kind) => {
+      const [from, to] = [other[kind], own[kind]];
+      return from && to ? [[from.id, to.id] as const] : [];
+    }),
+  );
+}
+
+/** Each new name differs from all that the document and the part have, or name in a chip. */
+function newNamesOf(document: DagDocument, part: DagDocument): Map<NodeId, NodeId> {
+  const names = new Map<NodeId, NodeId>();
+  const here = reservedIds(document);
+  const all = new Set([...here, ...reservedIds(part)]);
+  for (const id of takenIds(part)) {
+    const name = here.has(id) ? idBeside(all, id) : id;
+    names.set(id, name);
+    all.add(name);
+  }
+  // A start's node gives the chips of an earlier one their source again.
+  const { receiver, parts } = drawingOf(part).start;
+  for (const node of [receiver, parts])
+    if (node && !takenIds(document).has(node.id)) names.set(node.id, node.id);
+  return names;
+}
+
+/** The ports in which a block of an earlier release needs a value. */
+function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
+  const { parameters = [], optional = [] } = callees?.get(calleeKey(node)) ?? {};
+  const chips = [...templatesOf(node).values()].flatMap(chipsIn);
+  const hasBody = !['GET', 'HEAD'].some((method) => method === node.arguments?.['method']);
+  return parameters.filter(
+    (port) =>
+      !optional.includes(port) ||
+      (port === 'body' && hasBody) ||
+      chips.some((chip) => 'port' in chip && chip.port === port),
+  );
+}
+
+/** Blocks that were copied out of a drawing would otherwise run at once, and on values of the caller. */
+function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
+  const { document, drawing, callees } = sketch;
+  const cards = drawing.cards.filter(({ id }) => ids.includes(id));
+  const isFirst = ({ id }: Card) =>
+    drawing.lines.every(({ to, edges }) => to !== id || edges.length === 0);
+  const open = cards
+    .filter(({ node, kind }) => blockOf(node) === kind)
+    .flatMap(({ node }) =>
+      neededPortsOf(node, callees)
+        .filter((port) => !hasDefault(node, port))
+        .filter(
+          (port) => !document.edges.some((one) => one.to === node.id && one.parameter === port),
+        )
+        .map((port) => ({ node: node.id, port })),
+    );
+  return [
+    ...cards
+      .filter((card) => isFirst(card) && beginsGrey(sketch, card.kind))
+      .map(({ id }) => setLoose(id, true)),
+    ...(open.length === 0 ? [] : [unfilledCommand([...(document.unfilled ?? []), ...open])]),
+  ];
+}
+
 /**
  * The commands that add a copied part under unused ids, at a free place. Invalid connections, which
  * hand-written text may have, are left out.
@@ -48,36 +133,26 @@ export function pasteOf(
   callees: Callees | undefined,
 ): Paste {
   const shift = freeShift(document, [...part.places.values()]);
-  const names = new Map<NodeId, NodeId>();
+  const [shared, names] = [sharedIdsOf(document, part), newNamesOf(document, part)];
+  const rename = (id: NodeId) => shared.get(id) ?? names.get(id) ?? id;
   const commands: Command[] = [];
   let after = document;
   const perform = (command: Command): void => {
     commands.push(command);
     after = applyGesture(after, { label: '', commands: [command] });
   };
-  for (const node of part.nodes) {
-    const id = unusedNodeId(after, node.id);
-    const place: NodePlace = part.places.get(node.id) ?? { x: 0, y: 0 };
-    names.set(node.id, id);
-    perform({ ...node, type: 'add-node', id, place: shift(place) });
+  const added = part.nodes.filter(({ id }) => !shared.has(id));
+  for (const node of added) {
+    const [id, place]: [NodeId, NodePlace] = [
+      rename(node.id),
+      part.places.get(node.id) ?? { x: 0, y: 0 },
+    ];
+    perform({ ...withRenamedChips(node, rename), type: 'add-node', id, place: shift(place) });
   }
-  for (const id of takenIds(part).difference(new Set(names.keys()))) {
-    const free = unusedNodeId(document, id);
-    names.set(id, free === id || !takenIds(after).has(free) ? free : unusedNodeId(after, id));
-  }
-  const rename = (id: NodeId) => names.get(id) ?? id;
-  const ids = part.nodes.map(({ id }) => rename(id));
-  for (const node of part.nodes) {
-    const form = storedFormOf(node);
-    if (form) perform(formCommand({ ...node, id: rename(node.id) }, renameInForm(form, rename)));
-  }
+  const ids = added.map(({ id }) => rename(id));
   // The edges of chips follow from the forms.
   const nodes = new Map(part.nodes.map((node) => [node.id, node]));
   const lines = part.edges.filter((edge) => !isFieldEdge(edge, nodes));
-  // A block that was copied out of a drawing would otherwise run at once.
-  for (const node of document.nodes.length === 0 ? [] : part.nodes)
-    if (storedFormOf(node) !== undefined && lines.every(({ to }) => to !== node.id))
-      perform({ type: 'set-loose', node: rename(node.id), isLoose: true });
   for (const intent of part.intents ?? [])
     perform({
       ...intent,
@@ -86,11 +161,7 @@ export function pasteOf(
       subject: intent.kind === 'ends' ? intent.subject : rename(intent.subject),
       isIntended: true,
     });
-  const edges = lines.map((edge) => ({
-    ...edge,
-    from: names.get(edge.from) ?? edge.from,
-    to: names.get(edge.to) ?? edge.to,
-  }));
+  const edges = lines.map((edge) => ({ ...edge, from: rename(edge.from), to: rename(edge.to) }));
   // Conditions are tried first, since they allow joins. The edges are added in their own order.
   const fitting: DagEdge[] = [];
   for (const edge of edges.toSorted(
@@ -108,7 +179,8 @@ export function pasteOf(
     });
   const { consistency, timeoutMs } = part;
   // On an empty canvas the paste is the whole DAG.
-  if (document.nodes.length === 0 && names.size > 0)
-    perform({ type: 'configure', consistency, timeoutMs });
+  if (document.nodes.length === 0 && ids.length > 0)
+    perform({ type: 'configure', consistency, timeoutMs, ...settingsOf(part) });
+  else commands.push(...apartCommands(new Sketch(after, callees, undefined), ids));
   return { commands, ids, leftOut: edges.length - fitting.length };
 }

@@ -1,12 +1,6 @@
 /** The commands that add, delete and rename cards. Pure. */
-import {
-  calleeOf,
-  type DagEdge,
-  NAME_PATTERN,
-  type NodeId,
-  type NodePlace,
-} from '@stormglass/core';
-import { type Card, type Line, START } from '../../base/blocks/drawing.ts';
+import { calleeOf, NAME_PATTERN, type NodeId, type NodePlace } from '@stormglass/core';
+import { type Card, START } from '../../base/blocks/drawing.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
@@ -21,14 +15,20 @@ import {
 } from '../../base/document/forms.ts';
 import { drawCommands } from '../../base/document/lines.ts';
 import { offeredPorts } from '../../base/document/templates.ts';
-import { takenIds, unusedNodeId } from '../../base/document/unused-node-id.ts';
+import {
+  idBeside,
+  reservedIds,
+  takenIds,
+  unusedNodeId,
+} from '../../base/document/unused-node-id.ts';
 import { FIRST_NAMES } from './card-names.ts';
 import { type FunctionOfBlock, rowCommands, rowOf } from './form-edits.ts';
+import { joinedCommands } from './join.ts';
 import {
+  beginsGrey,
   connectCommands,
+  cutCommands,
   type Edit,
-  greyCommands,
-  orderingEdge,
   outerCard,
   removeEdges,
   setLoose,
@@ -77,7 +77,7 @@ const boxEdges = (list: NodeId, item: NodeId, count: NodeId, port: string): Comm
   ]);
 
 function freeBoxId({ document }: Sketch, stem: string): NodeId {
-  const taken = takenIds(document);
+  const taken = reservedIds(document);
   for (let count = 1; ; count += 1) {
     const id = `${stem}${count === 1 ? '' : count}`;
     if ([id, ...Object.values(boxIds(id))].every((one) => !taken.has(one))) return id;
@@ -216,24 +216,10 @@ export function addCommands(
     );
   const { id, commands } = newNodes(sketch, card, place, functionOf);
   const after = sketch.after(commands);
-  const isCode = card.form === undefined && (card.wait === undefined || !sketch.drawing.hasBlocks);
-  let lines: Edit = isCode ? [] : [setLoose(id, true)];
+  let lines: Edit = beginsGrey(sketch, after.card(id)?.kind) ? [setLoose(id, true)] : [];
   if (where.kind === 'after') lines = connectCommands(after, where, id, where.port);
   if (where.kind === 'line') lines = insertCommands(after, id, where.key, where.port);
   return typeof lines === 'string' ? lines : { id, commands: [...commands, ...lines] };
-}
-
-/** The lines around a card become one that only orders. An outcome that leaves it is never joined. */
-function joinedEdges(sketch: Sketch, into: readonly Line[], onward: readonly Line[]): DagEdge[] {
-  return onward.flatMap((next) =>
-    into.flatMap((line) => {
-      const edge = orderingEdge(sketch, line, sketch.card(next.to)?.entry ?? next.to);
-      const requiredOf = ({ edges }: Line) =>
-        edges.find(({ parameter }) => parameter === undefined)?.required;
-      const required = requiredOf(line) ?? (into.length === 1 ? requiredOf(next) : undefined);
-      return edge === undefined ? [] : { ...edge, ...(required !== undefined && { required }) };
-    }),
-  );
 }
 
 function removeOne(sketch: Sketch, card: Card, functionOf: FunctionOfBlock): readonly Command[] {
@@ -259,10 +245,10 @@ function removeOne(sketch: Sketch, card: Card, functionOf: FunctionOfBlock): rea
   const plain = into.length === 0 ? [] : leaving.filter(({ output }) => output.when === undefined);
   const commands: Command[] = [
     { type: 'remove', nodes: card.nodes, edges: [] },
-    ...drawCommands(joinedEdges(sketch, into, plain)),
+    ...joinedCommands(sketch, card, into, plain),
   ];
   const lost = leaving.filter((line) => plain.every(({ to }) => to !== line.to));
-  return [...commands, ...greyCommands(sketch, commands, lost)];
+  return cutCommands(sketch, commands, lost);
 }
 
 export function removeCardCommands(
@@ -333,7 +319,8 @@ export function receiverCommands(
 ): Command[] {
   const { drawing, document } = sketch;
   if (drawing.start.receiver !== undefined) return [];
-  const id = unusedNodeId(document, 'request');
+  // The chips of an earlier one have their source again.
+  const id = idBeside(takenIds(document), 'request');
   const first = drawing.lines
     .filter(({ from }) => from === START)
     .map(({ to }) => sketch.card(to)?.entry ?? to);
@@ -344,10 +331,8 @@ export function receiverCommands(
 }
 
 /** The cards after the node `request` then hang on the start, and the chips of its fields are amber. */
-export const removeReceiverCommands = ({ drawing: { start } }: Sketch): Command[] => [
-  {
-    type: 'remove',
-    nodes: [start.receiver, start.parts].flatMap((node) => node?.id ?? []),
-    edges: [],
-  },
-];
+export function removeReceiverCommands(sketch: Sketch): Command[] {
+  const { receiver, parts } = sketch.drawing.start;
+  const nodes = [receiver, parts].flatMap((node) => node?.id ?? []);
+  return cutCommands(sketch, [{ type: 'remove', nodes, edges: [] }], []);
+}

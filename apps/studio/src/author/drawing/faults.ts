@@ -22,6 +22,7 @@ import {
   slotsOf,
   storedFormOf,
 } from '../../base/document/forms.ts';
+import { chipOfEdge } from '../../base/document/released-forms.ts';
 import { joinOf } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
@@ -220,6 +221,20 @@ function openPortFaults(
     }));
 }
 
+function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card): Found[] {
+  const own = document.unfilled?.filter((one) => one.node === node.id && kind !== 'each') ?? [];
+  return own.map(({ port, chip: edge }): Found => {
+    const [row, chip] = [`port:${port}`, edge && chipOfEdge(edge)];
+    if (edge === undefined || chip === undefined)
+      return { kind: 'empty', row, headline: [MISSING, `Give ${id} its \`${port}\`.`] };
+    const advice = document.places.has(edge.from)
+      ? `${edge.from} does not come before ${id}.`
+      : 'Its source is gone. Choose another field.';
+    const { name } = chipNameOf(chip, program);
+    return { kind: 'chip', row, chip, headline: [`The field \`${name}\` cannot come.`, advice] };
+  });
+}
+
 function rivalOf({ drawing, possible }: Sketch, card: Card): Card | undefined {
   const responds = drawing.cards.filter(({ kind, isReached }) => kind === 'respond' && isReached);
   return responds
@@ -236,6 +251,7 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
   const hasForms = sketch.document.nodes.some((node) => storedFormOf(node) !== undefined);
   const join = hasForms && card.isReached ? joinOf(sketch, card) : undefined;
   const rival = card.kind === 'respond' ? rivalOf(sketch, card) : undefined;
+  const unfilled = unfilledFaults(sketch, card);
   const named = (source: string) => (source === START ? 'the start' : source);
   const found: readonly (Found | false)[] = [
     isFirstGrey && {
@@ -243,8 +259,11 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
       row: undefined,
       headline: [`Nothing leads to ${id}.`, 'Draw a line to it, or delete it.'],
     },
+    ...unfilled,
     ...(form === undefined
-      ? openPortFaults(sketch, card, published)
+      ? openPortFaults(sketch, card, published).filter(({ row }) =>
+          unfilled.every((one) => one.row !== row),
+        )
       : card.isReleased
         ? []
         : formFaults(sketch, card, form)),

@@ -1,11 +1,5 @@
 /** The commands that change what a card is given: a block's form, or a field in a port. Pure. */
-import {
-  afterAlternatives,
-  type DagEdge,
-  type FunctionName,
-  hasDefault,
-  type NodeId,
-} from '@stormglass/core';
+import { type DagEdge, type FunctionName, hasDefault, type NodeId } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
@@ -32,8 +26,10 @@ import {
 } from '../../base/document/forms.ts';
 import { drawCommands } from '../../base/document/lines.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
+import { unfilledCommand, withoutPort } from '../../base/document/port-chips.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
 import { memberPath } from '../fields/fields.ts';
+import { runsWith } from './join.ts';
 import { type Edit, removeEdges } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 
@@ -43,10 +39,12 @@ export type FunctionOfBlock = (block: StoredBlock | 'receive') => FunctionName;
 /** The id of the node that gives a request's query and headers. */
 export const PARTS = 'request-parts';
 
-export const rowOf = ({ node }: Card): readonly RowForm[] => {
+function rowFormOf({ node }: Card) {
   const form = storedFormOf(node);
-  return form?.block === 'row' ? form.row : [];
-};
+  return form?.block === 'row' ? form : undefined;
+}
+
+export const rowOf = (box: Card): readonly RowForm[] => rowFormOf(box)?.row ?? [];
 
 function storeForm(sketch: Sketch, id: NodeId, form: StoredForm): Edit {
   const node = nodeIn(sketch.document, id);
@@ -56,10 +54,11 @@ function storeForm(sketch: Sketch, id: NodeId, form: StoredForm): Edit {
 }
 
 export const rowCommands = (sketch: Sketch, box: Card, row: readonly RowForm[]): Edit =>
-  storeForm(sketch, box.node.id, { block: 'row', row });
+  storeForm(sketch, box.node.id, { ...rowFormOf(box), block: 'row', row });
 
 /** The lines of a released block as edges that only order; `undefined` if it would then run in other runs. */
-function orderingEdgesOf({ drawing, possible }: Sketch, id: NodeId): DagEdge[] | undefined {
+function orderingEdgesOf(sketch: Sketch, id: NodeId): DagEdge[] | undefined {
+  const { drawing, possible } = sketch;
   const { formulas } = possible;
   const all = possible.edgesInto(id);
   const drawn = all.filter((edge) => !drawing.portChips.has(edge));
@@ -77,17 +76,7 @@ function orderingEdgesOf({ drawing, possible }: Sketch, id: NodeId): DagEdge[] |
       const required = isRequired ? { required: true } : {};
       return { taken: possible.taken(edge), from: edge.from, to: id, when: edge.when, ...required };
     });
-    const needs = [
-      after,
-      afterAlternatives(after),
-      ...after.filter((one) => one.required).map((one) => [one]),
-    ];
-    const runs = formulas.all(
-      needs
-        .filter(({ length }) => length > 0)
-        .map((some) => formulas.any(some.map(({ taken }) => taken))),
-    );
-    if (runs === possible.runs(id) && !formulas.isExhausted)
+    if (runsWith(sketch, id, after) === possible.runs(id) && !formulas.isExhausted)
       return after.map(({ taken: _taken, when, ...edge }) =>
         when === undefined ? edge : { ...edge, when },
       );
@@ -185,7 +174,7 @@ export const zoneCommands = ({ document }: Sketch, zone: string | undefined): Co
 
 /** The fields that edges bring into a port of a function, a sub-DAG or a wait. An expression has no chip. */
 export const portFieldsOf = ({ document }: Sketch, { node }: Card, port: string) =>
-  document.edges
+  [...document.edges, ...(document.unfilled?.flatMap(({ chip }) => chip ?? []) ?? [])]
     .filter(({ to, parameter }) => to === node.id && parameter === port)
     .map((edge) => ({
       edge,
@@ -197,13 +186,12 @@ export const portFieldsOf = ({ document }: Sketch, { node }: Card, port: string)
           : chipOfEdge(edge),
     }));
 
-const withoutPort = ({ parameter: _port, value: _value, ...edge }: DagEdge): DagEdge => edge;
-
 /** Takes the port's edges away. Those that are drawn stay as lines. */
-function emptyPort({ drawing }: Sketch, node: NodeId, port: string): Command[] {
+function emptyPort({ document, drawing }: Sketch, node: NodeId, port: string): Command[] {
   const old = drawing.precedence.linesInto(node).filter(({ parameter }) => parameter === port);
   const drawn = old.filter((edge) => !drawing.portChips.has(edge));
-  return [removeEdges(old), ...drawCommands(drawn.map(withoutPort))];
+  const others = document.unfilled?.filter((one) => one.node !== node || one.port !== port) ?? [];
+  return [removeEdges(old), ...drawCommands(drawn.map(withoutPort)), unfilledCommand(others)];
 }
 
 /** The item of a box goes into this port of the function that it holds. */

@@ -1,8 +1,16 @@
 /** Whether a card with several lines runs after one of them, or only after all. Pure. */
-import { type DagEdge, NEVER } from '@stormglass/core';
-import type { Card } from '../../base/blocks/drawing.ts';
+import {
+  afterAlternatives,
+  type DagEdge,
+  type Formula,
+  NEVER,
+  type NodeId,
+} from '@stormglass/core';
+import type { Card, Line } from '../../base/blocks/drawing.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey } from '../../base/document/document.ts';
+import { drawCommands, isDashed } from '../../base/document/lines.ts';
+import { orderingEdge } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Join {
@@ -42,4 +50,75 @@ export function joinOf(sketch: Sketch, card: Card): Join | undefined {
     and: edges.map((edge) => require(edge, isAlternative(edge) ? undefined : true)),
     or: edges.map((edge) => require(edge, false)),
   };
+}
+
+type TakenEdge = DagEdge & { readonly taken: Formula };
+
+/** The runs in which the node would run if these were the edges into it. */
+export function runsWith({ possible }: Sketch, node: NodeId, edges: readonly TakenEdge[]): Formula {
+  const { formulas } = possible;
+  const needed = edges.filter(
+    ({ parameter }) => parameter !== undefined && possible.isNeeded(node, parameter),
+  );
+  const needs = [
+    edges,
+    afterAlternatives(edges),
+    ...edges.filter(({ required }) => required === true).map((one) => [one]),
+    ...Map.groupBy(needed, ({ parameter }) => parameter).values(),
+  ];
+  return formulas.all(
+    needs
+      .filter(({ length }) => length > 0)
+      .map((some) => formulas.any(some.map(({ taken }) => taken))),
+  );
+}
+
+const requiredOf = ({ edges }: Line) => edges.find(isDashed)?.required;
+
+/**
+ * The lines around a deleted card become lines that only order, with the *and* or *or* by which the card at
+ * their end runs as before. If there is none, its choice is open again.
+ */
+export function joinedCommands(
+  sketch: Sketch,
+  card: Card,
+  into: readonly Line[],
+  onward: readonly Line[],
+): Command[] {
+  const { possible, drawing } = sketch;
+  return onward.flatMap((next) => {
+    const to = sketch.card(next.to)?.entry ?? next.to;
+    const before = drawing.precedence
+      .linesInto(to)
+      .filter((edge) => !drawing.portChips.has(edge))
+      .map((edge) => ({
+        ...edge,
+        taken: edge.from === card.id ? possible.runs(card.entry) : possible.taken(edge),
+      }));
+    const others = before.filter(({ from }) => from !== card.id);
+    const joined = (required: (line: Line) => boolean | undefined) =>
+      into.flatMap((line): TakenEdge | [] => {
+        const edge = orderingEdge(sketch, line, to);
+        if (edge === undefined || others.some((one) => edgeKey(one) === edgeKey(edge))) return [];
+        const [own] = line.edges;
+        const taken = own === undefined ? possible.runs(edge.from) : possible.taken(own);
+        return { ...edge, required: required(line), taken };
+      });
+    const open = joined(() => undefined);
+    const runs = runsWith(sketch, to, before);
+    const alike = [
+      joined((line) => requiredOf(next) ?? (into.length > 1 ? requiredOf(line) : undefined)),
+      joined(requiredOf),
+      open,
+      joined(() => true),
+    ].find(
+      (edges) =>
+        runsWith(sketch, to, [...others, ...edges]) === runs && !possible.formulas.isExhausted,
+    );
+    const edges = (alike ?? open).map(({ taken: _taken, required, ...edge }) =>
+      required === undefined ? edge : { ...edge, required },
+    );
+    const reopened = alike === undefined ? others.filter(isDashed) : [];
+    return [...drawCommands(edges), ...reopened.map((edge) => require(edge, undefined))];
+  });
 }

@@ -1,11 +1,12 @@
 /** The commands that draw and delete lines. A text in their place says why an edit is refused. Pure. */
 import type { DagEdge, NodeId } from '@stormglass/core';
-import { type Card, type Line, START } from '../../base/blocks/drawing.ts';
+import { type Card, type CardKind, type Line, START } from '../../base/blocks/drawing.ts';
 import { endIntent, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { drawCommands, edgeBetween, linesOf } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
+import { lostChipCommands } from '../../base/document/port-chips.ts';
 import type { Sketch } from './sketch.ts';
 
 export type Edit = readonly Command[] | string;
@@ -68,26 +69,38 @@ export function orderingEdge(
   return node === undefined ? undefined : edgeBetween(sketch.document, { node, ...output }, end);
 }
 
+/** Whether a new or pasted card without a line is grey. Otherwise it hangs on the start. */
+export const beginsGrey = ({ drawing }: Sketch, kind: CardKind | undefined): boolean =>
+  kind === 'wait' ? drawing.hasBlocks : kind !== 'function' && kind !== 'dag';
+
 /**
- * A card that has lost its last line is grey, since it would otherwise run at once. Only in a DAG of
- * functions, the end of a plain line hangs on the start again.
+ * The commands of an edit that takes the `lost` lines away, with what follows from that. A card that has
+ * lost its last line is grey, since it would otherwise run at once. Only in a DAG of functions, the end of
+ * a plain line hangs on the start again.
  */
-export function greyCommands(
+export function cutCommands(
   sketch: Sketch,
   commands: readonly Command[],
   lost: readonly Line[],
 ): Command[] {
-  const { lines } = sketch.after(commands).drawing;
-  return lost
-    .filter(({ output }) => sketch.drawing.hasBlocks || output.when !== undefined)
+  const cut = sketch.after(commands);
+  const chips = lostChipCommands(sketch.drawing.portChips, cut.document);
+  const { lines } = cut.after(chips).drawing;
+  const grey = lost
+    .filter(
+      ({ output, from }) =>
+        sketch.drawing.hasBlocks ||
+        output.when !== undefined ||
+        sketch.card(from)?.isReached === false,
+    )
     .filter(({ to }) => lines.every((line) => line.to !== to || line.edges.length === 0))
     .map(({ to }) => setLoose(to, true));
+  return [...commands, ...chips, ...grey];
 }
 
 export function removeLineCommands(sketch: Sketch, keys: ReadonlySet<string>): readonly Command[] {
   const lost = sketch.drawing.lines.filter(({ key }) => keys.has(key));
-  const commands = [removeEdges(lost.flatMap(({ edges }) => edges))];
-  return [...commands, ...greyCommands(sketch, commands, lost)];
+  return cutCommands(sketch, [removeEdges(lost.flatMap(({ edges }) => edges))], lost);
 }
 
 /** Says that an outcome is meant to have no line. */

@@ -13,6 +13,7 @@ import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
 import { setRequired, type SetRequired } from './commands/set-required.ts';
 import { setTrigger, type SetTrigger } from './commands/set-trigger.ts';
+import { setUnfilled, type SetUnfilled } from './commands/set-unfilled.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 
@@ -29,7 +30,8 @@ export type Command =
   | SetOptions
   | SetOutput
   | SetRequired
-  | SetTrigger;
+  | SetTrigger
+  | SetUnfilled;
 
 /** One undo step: its label and its commands in order. */
 export interface Gesture {
@@ -65,6 +67,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return setRequired(document, command);
     case 'set-trigger':
       return setTrigger(document, command);
+    case 'set-unfilled':
+      return setUnfilled(document, command);
   }
 }
 

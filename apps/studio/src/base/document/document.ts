@@ -30,14 +30,24 @@ export interface TriggerChange {
   readonly etag?: string | undefined;
 }
 
+/** A port that has lost its value. */
+export interface UnfilledPort {
+  readonly node: NodeId;
+  readonly port: string;
+  /** The edge that its chip gets again when the source comes before it. */
+  readonly chip?: DagEdge | undefined;
+}
+
 export interface DagDocument extends WithOutputs, DagSettings {
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly notes?: readonly Note[] | undefined;
   /** The marks that the author has called intended. */
   readonly intents?: readonly Intent[] | undefined;
-  /** The nodes that hang on no start while they have no line. Only a draft has any. */
+  /** The cards that hang on no start while they have no line. Only a draft has any. */
   readonly loose?: readonly NodeId[] | undefined;
+  /** Only a draft has any. */
+  readonly unfilled?: readonly UnfilledPort[] | undefined;
   readonly triggers?: readonly TriggerChange[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;

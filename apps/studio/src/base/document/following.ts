@@ -5,8 +5,9 @@ import { applyGesture, type Command } from './command.ts';
 import { type DagDocument, edgeKey, optionsOf } from './document.ts';
 import { fieldEdgesOf, isFieldEdge, Precedence } from './field-edges.ts';
 import { isChip, isFieldChip, originOf } from './form-values.ts';
-import { chipsInForm, FORM_PORT, type StoredForm, storedFormOf } from './forms.ts';
+import { chipsInForm, FORM_PORT, type FormOf, type StoredForm, storedFormOf } from './forms.ts';
 import { drawCommands } from './lines.ts';
+import { portChipCommands } from './port-chips.ts';
 import { responderCommands } from './responders.ts';
 
 /** Its kind and its sources come first, where a reader of the file looks for them. */
@@ -30,12 +31,20 @@ function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm):
   return [formCommand(node, { ...form, block: 'parts', names: [...new Set(headers)].toSorted() })];
 }
 
+/** With a *Get* in the row, items take turns, so that two of one key both count. */
+function turnCommands(node: DagNode, { withoutGet, ...form }: FormOf<'row'>): Command[] {
+  const { concurrency } = node;
+  if (form.row.every(({ block }) => block !== 'get'))
+    return withoutGet ? [formCommand({ ...node, concurrency: withoutGet.concurrency }, form)] : [];
+  return concurrency === 1
+    ? []
+    : [formCommand({ ...node, concurrency: 1 }, { ...form, withoutGet: { concurrency } })];
+}
+
 function ownCommands(document: DagDocument, node: DagNode): Command[] {
   const form = storedFormOf(node);
   if (form?.block === 'parts') return partsCommands(document, node, form);
-  // Two items of one key must both count.
-  if (form?.block === 'row' && form.row.some(({ block }) => block === 'get'))
-    return [{ type: 'set-options', id: node.id, options: { ...optionsOf(node), concurrency: 1 } }];
+  if (form?.block === 'row') return turnCommands(node, form);
   if (form?.block !== 'count' || !isChip(form.results) || !isFieldChip(form.results)) return [];
   const { node: id } = originOf(form.results);
   const each = document.nodes.find((one) => one.id === id);
@@ -69,11 +78,6 @@ function fieldCommands(document: DagDocument): Command[] {
   ];
 }
 
-const looseCommands = ({ loose = [], edges }: DagDocument): Command[] =>
-  loose
-    .filter((node) => edges.some(({ to }) => to === node))
-    .map((node) => ({ type: 'set-loose', node, isLoose: false }));
-
 /** Only those that change something, with the document after them. */
 export function followingOf(before: DagDocument, drawn: DagDocument, own: readonly Command[]) {
   const commands: Command[] = [];
@@ -87,8 +91,8 @@ export function followingOf(before: DagDocument, drawn: DagDocument, own: readon
   };
   if (drawn.nodes !== before.nodes || drawn.edges !== before.edges) {
     apply(drawn.nodes.flatMap((node) => ownCommands(drawn, node)));
+    apply(portChipCommands(before, document));
     apply(fieldCommands(document));
-    apply(looseCommands(document));
     apply(responderCommands(before, document, own));
   }
   return { commands, document };

@@ -59,7 +59,12 @@ export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' }> & {
 /** With those of the nodes that the studio keeps by itself. */
 export type StoredForm = (
   | Form
-  | { readonly block: 'row'; readonly row: readonly RowForm[] }
+  | {
+      readonly block: 'row';
+      readonly row: readonly RowForm[];
+      /** What the node had before a *Get* made its items take turns. */
+      readonly withoutGet?: Pick<DagNode, 'concurrency'> | undefined;
+    }
   | {
       readonly block: 'count';
       readonly items: FormValue;

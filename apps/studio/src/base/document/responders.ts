@@ -11,14 +11,17 @@ import { storedFormOf } from './forms.ts';
 const respondsOf = ({ nodes }: DagShape): NodeId[] =>
   nodes.flatMap((node) => (storedFormOf(node)?.block === 'respond' ? node.id : []));
 
-/** The *Respond*s, else the last functions and sub-DAGs; `undefined` for a DAG without blocks. */
-export function respondersOf(dag: DagShape, isBlock = isBlockNode): NodeId[] | undefined {
-  if (!dag.nodes.some(isBlock)) return undefined;
-  if (respondsOf(dag).length > 0) return respondsOf(dag);
+function lastCodeOf(dag: DagShape, isBlock = isBlockNode): NodeId[] {
   const sinks = new Set(sinksOf(dag));
   return dag.nodes.flatMap((node) =>
     sinks.has(node.id) && node.wait === undefined && !isBlock(node) ? [node.id] : [],
   );
+}
+
+/** The *Respond*s, else the last functions and sub-DAGs; `undefined` for a DAG without blocks. */
+export function respondersOf(dag: DagShape, isBlock = isBlockNode): NodeId[] | undefined {
+  if (!dag.nodes.some(isBlock)) return undefined;
+  return respondsOf(dag).length > 0 ? respondsOf(dag) : lastCodeOf(dag, isBlock);
 }
 
 /**
@@ -34,6 +37,7 @@ export function responderCommands(
   const { respondWith: listed } = after;
   if (respondsOf(before).length + respondsOf(after).length > 0)
     return [{ type: 'configure', respondWith: respondersOf(after) ?? null }];
+  if (commands.some((one) => one.type === 'configure' && one.respondWith !== undefined)) return [];
   if (listed === undefined) {
     const respondWith = before.nodes.some(isBlockNode) ? undefined : respondersOf(after);
     return respondWith === undefined ? [] : [{ type: 'configure', respondWith }];
@@ -44,8 +48,13 @@ export function responderCommands(
       id,
     );
   const [earlier, kept] = [new Set(sinksOf(before).map(renamed)), new Set(listed.map(renamed))];
-  const added = new Set(respondersOf(after)?.filter((id) => !earlier.has(id)));
+  const hadBlocks = before.nodes.some(isBlockNode);
+  const last = hadBlocks ? lastCodeOf(after) : respondersOf(after);
+  const added = new Set(last?.filter((id) => !earlier.has(id)));
   const respondWith = sinksOf(after).filter((id) => kept.has(id) || added.has(id));
+  // The setting has come with the first block, and goes with the last.
+  if (hadBlocks && !after.nodes.some(isBlockNode) && last?.every((id) => respondWith.includes(id)))
+    return [{ type: 'configure', respondWith: null }];
   const isSame =
     respondWith.length === listed.length && respondWith.every((id) => listed.includes(id));
   return isSame ? [] : [{ type: 'configure', respondWith }];

@@ -10,6 +10,7 @@ import {
   sameDocument,
   toDagBody,
   type TriggerChange,
+  type UnfilledPort,
 } from './document.ts';
 import { currentDocument, restoreHistory, type UndoHistory } from './undo-history.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
@@ -48,6 +49,22 @@ const isTriggerChange = (value: unknown): value is TriggerChange =>
   isTextIfAny(value['etag']) &&
   triggerBody.optional().safeParse(value['body']).success;
 
+const isEdge = (edge: unknown): boolean =>
+  isRecord(edge) &&
+  isText(edge['from']) &&
+  isText(edge['to']) &&
+  isTextIfAny(edge['parameter']) &&
+  isOutputIfAny(edge);
+
+const areUnfilled = (ports: unknown): ports is UnfilledPort[] =>
+  Array.isArray(ports) &&
+  ports.every(
+    (one) =>
+      isRecord(one) &&
+      isTexts([one['node'], one['port']]) &&
+      (one['chip'] === undefined || isEdge(one['chip'])),
+  );
+
 const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
@@ -59,12 +76,7 @@ const commandChecks: {
       timeoutMs: timeoutMs ?? undefined,
       ...settingsOf(rest),
     }).success,
-  connect: ({ edge }) =>
-    isRecord(edge) &&
-    isText(edge['from']) &&
-    isText(edge['to']) &&
-    isTextIfAny(edge['parameter']) &&
-    isOutputIfAny(edge),
+  connect: ({ edge }) => isEdge(edge),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),
   'move-nodes': ({ places }) =>
     Array.isArray(places) &&
@@ -80,6 +92,7 @@ const commandChecks: {
   'set-output': ({ node, before, after }) => isText(node) && [before, after].every(isOutputIfAny),
   'set-required': ({ edge, required = false }) => isText(edge) && typeof required === 'boolean',
   'set-trigger': isTriggerChange,
+  'set-unfilled': ({ ports }) => areUnfilled(ports),
 };
 
 const isCommandType = (type: unknown): type is Command['type'] =>
@@ -108,14 +121,19 @@ export function parseStored(text: string): StoredDocument | undefined {
     return undefined;
   }
   if (!isRecord(value) || value['format'] !== 1) return undefined;
-  const { base: baseBody, triggers, loose, gestures, done, saved } = value;
+  const { base: baseBody, triggers, loose, unfilled, gestures, done, saved } = value;
   const base = parseDocument(baseBody);
   if (base === undefined || !Array.isArray(gestures) || !gestures.every(isGesture))
     return undefined;
   if (typeof done !== 'number') return undefined;
   const changes = Array.isArray(triggers) && { triggers: triggers.filter(isTriggerChange) };
   const history = restoreHistory(
-    { ...base, ...changes, ...(isTexts(loose) && { loose }) },
+    {
+      ...base,
+      ...changes,
+      ...(isTexts(loose) && { loose }),
+      ...(areUnfilled(unfilled) && { unfilled }),
+    },
     gestures,
     done,
   );
@@ -132,6 +150,7 @@ export function printStored({ history, saved }: StoredDocument): string {
     base: toDagBody(history.base),
     triggers: history.base.triggers,
     loose: history.base.loose,
+    unfilled: history.base.unfilled,
     gestures: history.gestures,
     done: history.done,
     ...(saved === undefined

@@ -3,7 +3,8 @@
  */
 import type { NodeId } from '@stormglass/core';
 import type { DagDocument } from './document.ts';
-import { storedFormOf } from './forms.ts';
+import { isFieldChip, originOf } from './form-values.ts';
+import { chipsInForm, storedFormOf } from './forms.ts';
 
 const ID_LENGTH_MAX = 64;
 
@@ -16,8 +17,21 @@ export const takenIds = ({ nodes }: Pick<DagDocument, 'nodes'>): ReadonlySet<Nod
     }),
   );
 
-export function unusedNodeId(document: DagDocument, base: string): NodeId {
-  const taken = takenIds(document);
+/** With those that chips still name. A new card with such a name would silently become their source. */
+export function reservedIds(document: DagDocument): ReadonlySet<NodeId> {
+  const forms = document.nodes.flatMap((node) => storedFormOf(node) ?? []);
+  const sources = forms.flatMap(chipsInForm).flatMap((chip) => {
+    if ('$link' in chip) return chip.$link;
+    return (isFieldChip(chip) ? originOf(chip).node : undefined) ?? [];
+  });
+  const ofPorts = document.unfilled?.flatMap(({ chip }) => chip?.from ?? []) ?? [];
+  return new Set([...takenIds(document), ...sources, ...ofPorts]);
+}
+
+export const unusedNodeId = (document: DagDocument, base: string): NodeId =>
+  idBeside(reservedIds(document), base);
+
+export function idBeside(taken: ReadonlySet<NodeId>, base: string): NodeId {
   if (!taken.has(base)) return base;
   for (let count = 2; ; count++) {
     const suffix = String(count);

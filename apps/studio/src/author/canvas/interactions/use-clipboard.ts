@@ -4,6 +4,7 @@
 import type { NodeId } from '@stormglass/core';
 import { type RefObject, useEffect, useEffectEvent } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
+import { START } from '../../../base/blocks/drawing.ts';
 import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
@@ -12,7 +13,7 @@ import { countText } from '../../../base/text/format-amount.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
 import { repeatCard } from '../adding.ts';
 import { removeSelected } from '../gestures.ts';
-import { copiedText, partOf, pasteOf } from '../clipboard.ts';
+import { copiedText, copyOf, pasteOf } from '../clipboard.ts';
 import { showNote } from '../interaction-store.ts';
 
 /**
@@ -29,14 +30,8 @@ export function isAboutNodes(region: HTMLElement | null): boolean {
   return isHere && marked === '' && document.querySelector('[role="dialog"]') === null;
 }
 
-/** The selected cards with all their nodes. A block in a box stands for the box. */
-export function selectedPart(backend: Backend): DagDocument {
-  const sketch = getSketch(backend);
-  const cards = [...selectionStore.getState().nodes].map((id) =>
-    sketch.card(sketch.card(id)?.box ?? id),
-  );
-  return partOf(getDocument(), new Set(cards.flatMap((card) => card?.nodes ?? [])));
-}
+export const selectedPart = (backend: Backend): DagDocument =>
+  copyOf(getSketch(backend), selectionStore.getState().nodes);
 
 /** Duplicates the selected cards and the lines among them. One block comes right after its original. */
 export function duplicateSelected(backend: Backend): void {
@@ -79,7 +74,8 @@ export const nodesText = (ids: Iterable<NodeId>): string => {
 export function insertPart(backend: Backend, part: DagDocument, verb: string) {
   const { commands, ids: nodes, leftOut } = pasteOf(getDocument(), part, getCallees(backend));
   const { ownerOf } = getSketch(backend).after(commands).drawing;
-  const ids = [...new Set(nodes.map((id) => ownerOf.get(id) ?? id))];
+  const owners = [...new Set(nodes.map((id) => ownerOf.get(id) ?? id))];
+  const ids = owners.length > 1 ? owners.filter((id) => id !== START) : owners;
   if (ids.length > 0) {
     performGesture(`${verb} ${nodesText(ids)}`, ...commands);
     selectMany(new Set(ids), new Set());

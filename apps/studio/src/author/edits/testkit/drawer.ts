@@ -5,9 +5,10 @@ import { START } from '../../../base/blocks/drawing.ts';
 import { BLOCK_STEMS } from '../../../base/document/block-functions.ts';
 import { codeOfBlock } from '../../../base/document/block-versions.ts';
 import { calleesOf } from '../../../base/document/callees.ts';
-import { EMPTY_DOCUMENT, fromDagBody } from '../../../base/document/document.ts';
+import { type DagDocument, EMPTY_DOCUMENT, fromDagBody } from '../../../base/document/document.ts';
 import { type Form, FORM_FUNCTIONS, isBlock } from '../../../base/document/forms.ts';
 import { currentDocument, perform, startHistory } from '../../../base/document/undo-history.ts';
+import { copyOf, pasteOf } from '../../canvas/clipboard.ts';
 import { type Example, playExample } from '../../example/play-example.ts';
 import { sourceOfCode } from '../../library/block-sources.ts';
 import {
@@ -20,7 +21,7 @@ import {
 } from '../../drawing/card-edits.ts';
 import { faultsOf } from '../../drawing/faults.ts';
 import { formCommands, type FunctionOfBlock } from '../../drawing/form-edits.ts';
-import { connectCommands, type Edit } from '../../drawing/line-edits.ts';
+import { connectCommands, type Edit, removeLineCommands } from '../../drawing/line-edits.ts';
 import { Sketch } from '../../drawing/sketch.ts';
 
 export const FUNCTIONS = Object.entries({
@@ -59,21 +60,21 @@ const functionOf: FunctionOfBlock = (block) =>
 const PLACE = { x: 0, y: 0 };
 
 export class Drawer {
-  #history;
+  history;
   sketch: Sketch;
 
   /** Without a body, it begins with the node `request`. */
   constructor(body?: DagBody) {
-    this.#history = startHistory(body === undefined ? EMPTY_DOCUMENT : fromDagBody(body));
-    this.sketch = new Sketch(this.#history.base, CALLEES, FUNCTIONS);
+    this.history = startHistory(body === undefined ? EMPTY_DOCUMENT : fromDagBody(body));
+    this.sketch = new Sketch(this.history.base, CALLEES, FUNCTIONS);
     if (body === undefined) this.edit(receiverCommands(this.sketch, PLACE, functionOf));
   }
 
   /** Answers with the reason for a refusal. */
   edit(commands: Edit): string | undefined {
     if (typeof commands === 'string') return commands;
-    this.#history = perform(this.#history, { label: '', commands });
-    this.sketch = new Sketch(currentDocument(this.#history), CALLEES, FUNCTIONS);
+    this.history = perform(this.history, { label: '', commands });
+    this.sketch = new Sketch(currentDocument(this.history), CALLEES, FUNCTIONS);
     return undefined;
   }
 
@@ -86,7 +87,12 @@ export class Drawer {
     };
   }
 
-  add(id: string, card: Form | NewCard, where: string | Where = START): string | undefined {
+  /** Without an id, the card keeps its first name. */
+  add(
+    id: string | undefined,
+    card: Form | NewCard,
+    where: string | Where = START,
+  ): string | undefined {
     const to =
       typeof where === 'string' ? ({ kind: 'after', ...this.wayOf(where) } as const) : where;
     const added = addCommands(
@@ -98,16 +104,24 @@ export class Drawer {
     );
     if (typeof added === 'string') return added;
     this.edit(added.commands);
-    return this.edit(renameCommands(this.sketch, added.id, id));
+    return this.edit(renameCommands(this.sketch, added.id, id ?? added.id));
   }
 
   connect = (way: string, to: string, port?: string) =>
     this.edit(connectCommands(this.sketch, this.wayOf(way), to, port));
   change = (id: string, form: Form) => this.edit(formCommands(this.sketch, id, form, functionOf));
   remove = (...ids: string[]) => this.edit(removeCardCommands(this.sketch, ids, functionOf));
+  copy = (...ids: string[]) => copyOf(this.sketch, ids);
+  paste = (part: DagDocument) => this.edit(pasteOf(this.sketch.document, part, CALLEES).commands);
+
+  /** @param line as in `a > b` */
+  cut(line: string) {
+    const lines = this.sketch.drawing.lines.filter(({ from, to }) => `${from} > ${to}` === line);
+    return this.edit(removeLineCommands(this.sketch, new Set(lines.map(({ key }) => key))));
+  }
 
   get faults(): string[] {
-    return faultsOf(this.sketch, this.#history.base).map(({ card, kind }) => `${card} ${kind}`);
+    return faultsOf(this.sketch, this.history.base).map(({ card, kind }) => `${card} ${kind}`);
   }
 
   get lines(): string[] {

@@ -31,6 +31,9 @@ export function remove(document: DagDocument, command: Remove): DagDocument {
       ),
     }),
     ...(document.loose && { loose: document.loose.filter((id) => !nodes.has(id)) }),
+    ...(document.unfilled && {
+      unfilled: document.unfilled.filter(({ node }) => !nodes.has(node)),
+    }),
     places: new Map([...document.places].filter(([id]) => !nodes.has(id))),
   };
 }

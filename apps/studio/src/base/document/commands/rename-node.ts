@@ -39,6 +39,13 @@ export function renameNode(document: DagDocument, { from, to }: RenameNode): Dag
       })),
     }),
     ...(document.loose && { loose: document.loose.map(named) }),
+    ...(document.unfilled && {
+      unfilled: document.unfilled.map(({ node, port, chip }) => ({
+        node: named(node),
+        port,
+        chip: chip && { ...chip, from: named(chip.from), to: named(chip.to) },
+      })),
+    }),
     places: new Map([...document.places].map(([id, place]) => [named(id), place])),
   };
 }
