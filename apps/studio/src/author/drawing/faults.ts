@@ -23,6 +23,7 @@ import {
   storedFormOf,
 } from '../../base/document/forms.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { isFieldPort } from '../../base/document/templates.ts';
 import { joinOf } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
@@ -225,8 +226,11 @@ function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card)
   const own = document.unfilled?.filter((one) => one.node === node.id && kind !== 'each') ?? [];
   return own.map(({ port, chip: edge }): Found => {
     const [row, chip] = [`port:${port}`, edge && chipOfEdge(edge)];
+    const ask = isFieldPort(port)
+      ? `${id} has lost its fields. Take a new block from the library.`
+      : `Give ${id} its \`${port}\`.`;
     if (edge === undefined || chip === undefined)
-      return { kind: 'empty', row, headline: [MISSING, `Give ${id} its \`${port}\`.`] };
+      return { kind: 'empty', row, headline: [MISSING, ask] };
     const advice = document.places.has(edge.from)
       ? `${edge.from} does not come before ${id}.`
       : 'Its source is gone. Choose another field.';

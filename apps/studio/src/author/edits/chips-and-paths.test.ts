@@ -9,7 +9,6 @@ import {
 } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isFieldEdge } from '../../base/document/field-edges.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { choices, damage, drawLines, fillForms } from './testkit/random-drawing.ts';
 
@@ -64,18 +63,30 @@ test('no chip, in a form or in a port, changes which nodes run', () =>
     { numRuns: 40 },
   ));
 
-test('nor does a chip whose source is deleted, or no longer comes before it', () =>
+test('nor after deleting and pasting, which may take its source away', () =>
   fc.assert(
     fc.asyncProperty(choices, async (draws) => {
-      const drawn = drawLines(draws, false);
+      const [{ drawer: bare }, drawn] = [drawLines(draws, true), drawLines(draws, true)];
       await fillForms(drawn, OPTIONS);
-      damage(drawn);
-      const { sketch } = drawn.drawer;
-      const { nodes, edges } = sketch.document;
-      const byId = new Map(nodes.map((node) => [node.id, node]));
-      const lines = edges.filter((edge) => !isFieldEdge(edge, byId));
-      for (const seed of SEEDS)
-        expect(pathOf(sketch, edges, seed)).toEqual(pathOf(sketch, lines, seed));
+      const { drawer } = drawn;
+      for (const draw of draws.slice(-3)) {
+        const grey = drawer.sketch.drawing.cards.filter(({ isReached }) => !isReached);
+        for (const one of [bare, drawer]) damage(one, draw);
+        const { sketch } = drawer;
+        expect(grey.filter(({ id }) => sketch.card(id)?.isReached)).toEqual([]);
+        const ids = sketch.drawing.cards.flatMap(({ id, row }) => [
+          id,
+          ...row.map((one) => one.id),
+        ]);
+        expect(new Set(ids).size).toBe(ids.length);
+        // A pasted card avoids the names that chips still have.
+        if (ids.some((id) => bare.sketch.card(id) === undefined)) return;
+        expect(drawer.lines).toEqual(bare.lines);
+        for (const seed of SEEDS.slice(0, 4))
+          expect(pathOf(sketch, sketch.document.edges, seed)).toEqual(
+            pathOf(bare.sketch, bare.sketch.document.edges, seed),
+          );
+      }
     }),
-    { numRuns: 25 },
+    { numRuns: 25, endOnFailure: true },
   ));

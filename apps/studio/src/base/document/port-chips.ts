@@ -6,6 +6,7 @@ import { type DagEdge, hasDefault, isErrorEdge } from '@stormglass/core';
 import type { Command } from './command.ts';
 import { type DagDocument, edgeKey, type UnfilledPort } from './document.ts';
 import { Precedence } from './field-edges.ts';
+import { storedFormOf } from './forms.ts';
 import { drawCommands, isDashed } from './lines.ts';
 import { nodeIn } from './outputs.ts';
 
@@ -50,6 +51,8 @@ export function portChipCommands(before: DagDocument, after: DagDocument): Comma
   const precedence = new Precedence(after);
   const unfilled = (after.unfilled ?? []).filter(({ node, port, chip }) => {
     const stored = nodeIn(after, node);
+    // An edit has given a block of an earlier release a form in place of its ports.
+    if (storedFormOf(stored) !== undefined) return false;
     const isFixed = chip === undefined && stored !== undefined && hasDefault(stored, port);
     return !isFixed && precedence.linesInto(node).every(({ parameter }) => parameter !== port);
   });

@@ -54,7 +54,8 @@ const storedTemplate: z.ZodType<Template> = z.lazy(() =>
 export const takesTemplates = (parameters: readonly string[] = []): boolean =>
   parameters.includes(TEMPLATES_PORT) && parameters.includes(FIELD_PORTS[3]);
 
-const isFieldPort = (port: string | undefined): boolean => FIELD_PORTS.some((one) => one === port);
+export const isFieldPort = (port: string | undefined): boolean =>
+  FIELD_PORTS.some((one) => one === port);
 
 /** The ports that a user fills. The studio fills those of forms and templates. */
 export const offeredPorts = (parameters: readonly string[]): readonly string[] =>

@@ -53,6 +53,7 @@ const KINDS = [
   'respond',
   'wait',
   'function',
+  'function',
 ] as const;
 
 interface Options {
@@ -78,7 +79,7 @@ export function drawLines(draws: readonly number[], hasFunctions: boolean) {
     return { from: card?.id ?? START, output: pick(outputs) };
   };
   for (let count = pick([3, 5, 7, 9]); count > 0; count -= 1) {
-    const [kind, id] = [pick(KINDS.slice(0, hasFunctions ? undefined : -1)), `n${count}`];
+    const [kind, id] = [pick(KINDS.slice(0, hasFunctions ? undefined : -2)), `n${count}`];
     const other =
       kind === 'wait'
         ? { wait: { answer: 'yes-no' as const } }
@@ -234,10 +235,13 @@ export async function fillForms(
   }
 }
 
-/** Deletes a card or a line, which may leave chips without their source. */
-export function damage({ drawer, pick }: ReturnType<typeof drawLines>): void {
+/** Deletes a card or a line, which may leave chips without their source, or pastes a copy of two cards. */
+export function damage(drawer: Drawer, draw: number): void {
   const { cards, lines } = drawer.sketch.drawing;
-  if (cards.length === 0) return;
-  if (pick([0, 1])) drawer.remove(pick(cards).id);
-  else drawer.edit(removeLineCommands(drawer.sketch, new Set([pick(lines).key])));
+  const [at, kind] = [Math.floor(draw / 4), draw % 4];
+  const ids = [at, at + 1].flatMap((one) => cards[one % cards.length]?.id ?? []);
+  const keys = lines.map(({ key }) => key).toSorted();
+  if (kind === 0) drawer.paste(drawer.copy(...ids));
+  else if (kind === 1) drawer.remove(...ids.slice(1));
+  else drawer.edit(removeLineCommands(drawer.sketch, new Set([keys[at % keys.length] ?? ''])));
 }
