@@ -55,7 +55,7 @@ function useRefusal() {
 export function useRunForm() {
   const backend = useBackend();
   const input = useInput();
-  const { dag, form, fields, mocked } = input;
+  const { dag, form, fields } = input;
   const { name } = dag;
   const [, navigate] = useLocation();
   const { from } = useAddressQuery();
@@ -92,7 +92,7 @@ export function useRunForm() {
     const begun = await startRun(backend, {
       send: { once: undefined, twice: sendTwo, try: sendTry }[way],
       session: form.continuesSession ? session : undefined,
-      mocked,
+      dag,
       prepare,
     });
     setIsStarting(false);

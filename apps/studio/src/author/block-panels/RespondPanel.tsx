@@ -1,4 +1,5 @@
 /** The panel of *Respond*. */
+import { parseJsonText } from '@stormglass/core';
 import { Select } from '../../base/ui/Select.tsx';
 import { EMPTY, rowsValue } from '../../base/document/form-values.ts';
 import { namesText } from '../../base/text/phrases.ts';
@@ -53,6 +54,8 @@ function Response({ card, shown, preview }: PanelProps<'respond'>) {
   if (preview?.error !== undefined || !isRecord(preview?.result)) return null;
   const { headers, body } = preview.result;
   const isText = bodyKindOf(shown) === 'text' && typeof body === 'string';
+  // The block has written a text or `null` as JSON already.
+  const written = typeof body === 'string' && !isText ? parseJsonText(body) : undefined;
   const rows = Object.entries(isRecord(headers) ? headers : {});
   return (
     <>
@@ -67,7 +70,11 @@ function Response({ card, shown, preview }: PanelProps<'respond'>) {
       {body !== undefined && (
         <Pieces
           card={card.id}
-          pieces={isText ? textPieces(body, shown.body) : jsonPieces(body, shown.body)}
+          pieces={
+            isText
+              ? textPieces(body, shown.body)
+              : jsonPieces(written?.ok ? written.value : body, shown.body)
+          }
         />
       )}
     </>

@@ -45,3 +45,15 @@ test('a wait for a time goes on where Yes did, and has no other line', () => {
     to0: 'always',
   });
 });
+
+test.each<[string[], Wait['answer'], object]>([
+  [['reject', 'accept'], 'yes-no', { to0: '!result.ok', to1: 'result.ok' }],
+  [['deny', 'allow'], 'yes-no', {}],
+  [['accept', 'reject'], ['no', 'yes'], {}],
+  [['deny', 'allow'], undefined, {}],
+])(
+  'the lines of %j go to %j by what they mean, and never by their place',
+  (from, answer, lines) => {
+    expect(linesAfter({ answer: from }, from.map(choice), { answer })).toEqual(lines);
+  },
+);

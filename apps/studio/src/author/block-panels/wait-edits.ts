@@ -54,9 +54,25 @@ export function lateCommands(sketch: Sketch, id: NodeId, to: string | undefined)
   return typeof added === 'string' ? added : [...cut, ...added];
 }
 
+type When = string | undefined;
+
+/** The conditions that mean the same in the kinds of wait, with the choices that `withKind` gives. */
+const ALIKE: readonly (readonly When[])[] = [
+  [undefined, 'result.ok', 'result.choice == "accept"'],
+  ['!result.ok', 'result.choice == "reject"'],
+];
+
+/** The answer that takes the place of one that is gone: the one renamed choice, or one of its meaning. */
+function successorsOf(when: When, before: readonly When[], after: readonly When[]): When[] {
+  const changed = after.filter((one, at) => one !== before[at]);
+  const areChoices = [...before, ...after].every((one) => one?.startsWith('result.choice'));
+  if (areChoices) return before.length === after.length && changed.length === 1 ? changed : [];
+  return after.filter((one) => ALIKE.some((alike) => alike.includes(when) && alike.includes(one)));
+}
+
 /**
  * The line of an answer that is gone would never be taken, and a plain one would be taken after No. So such
- * a line moves to the answer in the same place, or else goes.
+ * a line moves to the answer that takes its place, or else goes.
  */
 export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   const node = sketch.card(id)?.node;
@@ -79,16 +95,15 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
     ...(lost.length === 0 ? [] : removeLineCommands(sketch, new Set(lost.map(({ key }) => key)))),
     { type: 'set-options', id, options: optionsOf(node), wait },
   ];
-  for (const { output, to, port } of lost) {
-    const at = before.indexOf(output.when);
-    if (at === -1 || at >= after.length || before.includes(after[at])) continue;
-    const moved = connectCommands(
-      sketch.after(commands),
-      { from: id, output: { when: after[at] } },
-      to,
-      port,
-    );
-    if (typeof moved !== 'string') commands.push(...moved);
-  }
+  for (const { output, to, port } of lost.filter((line) => !isLate(line)))
+    for (const when of successorsOf(output.when, before, after)) {
+      const moved = connectCommands(
+        sketch.after(commands),
+        { from: id, output: { when } },
+        to,
+        port,
+      );
+      if (typeof moved !== 'string') commands.push(...moved);
+    }
   return commands;
 }

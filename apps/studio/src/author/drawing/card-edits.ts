@@ -280,7 +280,13 @@ export function reorderCommands(sketch: Sketch, id: NodeId, at: number): Edit {
   );
 }
 
-export function renameCommands(sketch: Sketch, from: NodeId, to: string): Edit {
+/** @param isNew the card has never run, so its idempotency key may follow the name */
+export function renameCommands(
+  sketch: Sketch,
+  from: NodeId,
+  to: string,
+  { isNew = false } = {},
+): Edit {
   const card = sketch.card(from);
   if (card === undefined || from === to) return [];
   if (!NAME_PATTERN.test(to)) return 'Letters, digits, - and _; a letter or _ first; 64 at most.';
@@ -301,13 +307,13 @@ export function renameCommands(sketch: Sketch, from: NodeId, to: string): Edit {
   const clash = renames.find(([old, name]) => old !== name && taken.has(name));
   if (clash !== undefined) return `There is already a ${clash[1]}.`;
   const row = storedFormOf(card.node);
-  if (card.box !== undefined && row?.block === 'row')
-    return [
-      formCommand(
-        card.node,
-        renameInForm(row, (id) => (id === from ? to : id)),
-      ),
-    ];
+  if (card.box !== undefined && row?.block === 'row') {
+    const blocks = row.row.map((one) =>
+      one.id === from && !isNew ? { ...one, firstId: one.firstId ?? from } : one,
+    );
+    const named = renameInForm({ ...row, row: blocks }, (id) => (id === from ? to : id));
+    return [formCommand(card.node, named)];
+  }
   return renames.map(([old, name]) => ({ type: 'rename-node', from: old, to: name }));
 }
 

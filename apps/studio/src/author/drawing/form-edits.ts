@@ -130,7 +130,11 @@ function ownFormCommands(
   return rowCommands(
     sketch,
     card,
-    rowOf(card).map((one) => (one.id === card.id ? { id: card.id, ...form } : one)),
+    rowOf(card).map((one) =>
+      one.id === card.id
+        ? { id: card.id, ...(one.firstId && { firstId: one.firstId }), ...form }
+        : one,
+    ),
   );
 }
 

@@ -230,7 +230,7 @@ export function settleNames(backend: Backend, { all = false } = {}): void {
       continue;
     const sketch = getSketch(backend);
     const name = unusedNameOf(sketch.document, better);
-    const commands = renameCommands(sketch, card.id, name);
+    const commands = renameCommands(sketch, card.id, name, { isNew: true });
     if (typeof commands === 'string') continue;
     amendGesture(last.label, ...last.commands, ...commands);
     followInner(backend, card.id, name);

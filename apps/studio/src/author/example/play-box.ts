@@ -1,4 +1,5 @@
 /** Plays a *For each* on the example. */
+import { refusalOfNames } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { FormOf } from '../../base/document/forms.ts';
 import { countOf } from '../library/block-code/form-count.ts';
@@ -14,6 +15,7 @@ import {
 import {
   type CardPreview,
   type Deed,
+  hasUnknown,
   isUnknown,
   type ItemPreview,
   memberAt,
@@ -88,6 +90,14 @@ async function playItem(
   return { row, end, error, isSure: way !== 'maybe' };
 }
 
+/** A run fails before its first item if two have one name, or one has none. */
+function errorOfNames({ id, node: { eachKey } }: Card, items: readonly ItemPreview[]) {
+  const known = items.filter(({ item, stays }) => stays === true && !hasUnknown(item));
+  const texts = known.map(({ item }) => JSON.stringify(item));
+  const refusal = eachKey === undefined ? undefined : refusalOfNames(id, texts, eachKey);
+  return refusal && { message: refusal.detail, at: undefined };
+}
+
 export async function playBox(
   box: Card,
   form: FormOf<'each'>,
@@ -141,6 +151,7 @@ export async function playBox(
     );
     deeds.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
   }
+  filterError ??= errorOfNames(box, items);
   const isRow = box.row.every(({ form: inner }) => inner !== undefined);
   const { standIn: other } = staying.length === 0 ? await standIn() : { standIn: undefined };
   const result =

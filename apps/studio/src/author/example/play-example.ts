@@ -27,7 +27,7 @@ import { playParts } from '../library/block-code/form-parts.ts';
 import receive from '../library/block-code/receive.ts';
 import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
-import { playForm, type Surroundings } from './play-form.ts';
+import { playForm, playReleasedAdd, type Surroundings } from './play-form.ts';
 import {
   type CardPreview,
   hasUnknown,
@@ -277,8 +277,12 @@ class Play {
     if (form.block === 'each') {
       const list = nodes.find((one) => one.id === card.entry) ?? node;
       const around = [this.#around(list, way), this.#around(node, way)] as const;
-      return playBox(card, form, { around, answerOf, ports: this.#portsOf(node, way) });
+      const given = { around, answerOf, ports: this.#portsOf(node, way) };
+      if (known.origin !== 'mock') return playBox(card, form, given);
+      return { ...(await playBox(card, { ...form, list: [] }, given)), ...known };
     }
+    if (card.isReleased && form.block === 'add' && known.origin !== 'mock')
+      return { ...NOTHING, ...playReleasedAdd(form, this.#portsOf(node, way)) };
     const played = await playForm(form, this.#around(node, way, known.result));
     const isKnown = known.origin === 'mock' || form.block === 'request';
     return { ...NOTHING, ...played, ...(isKnown && !played.error && known) };

@@ -16,6 +16,7 @@ import {
   type SlotPath,
   slotsOf,
 } from '../../base/document/forms.ts';
+import add from '../library/block-code/add.ts';
 import { holds, sidesOf } from '../library/block-code/conditions.ts';
 import { playRespond } from '../library/block-code/form-respond.ts';
 import { playBlock } from '../library/block-code/form-row.ts';
@@ -169,5 +170,18 @@ export async function playForm(
     // A value in place of a missing field may be the unknown one.
     const error = errorOf(form, thrown);
     return { result: UNKNOWN, deeds, error: isUnknown(error.message) ? undefined : error };
+  }
+}
+
+/** Until it is edited, it runs its own code, which takes more for a number than the form does. */
+export function playReleasedAdd(
+  form: Form,
+  ports: ReadonlyMap<string, unknown>,
+): Pick<PlayedForm, 'result' | 'error'> {
+  const [number, amount] = [ports.get('number'), ports.get('amount')];
+  try {
+    return { result: hasUnknown([number, amount]) ? UNKNOWN : add(number, amount) };
+  } catch (thrown) {
+    return { result: UNKNOWN, error: errorOf(form, thrown) };
   }
 }

@@ -31,6 +31,7 @@ test.each([
   ['user.address.city', ['user.address.city']],
   ['coupon', ['request.coupon', 'user.coupon']],
   ['headers.X-Event', [`${PARTS}.headers.x-event`]],
+  ['headers', ['request.headers', 'user.headers']],
   ['no such field', []],
 ])('%s finds %j', (query, paths) => {
   expect(findFields(GROUPS, query).map(({ chip }) => chip)).toEqual(

@@ -33,7 +33,9 @@ const namesIn = (query: string): string[] =>
 function typedChips(groups: readonly FieldGroup[], query: string): Chip[] {
   const [first, ...rest] = namesIn(query);
   if (first === undefined || /\s/u.test(query)) return [];
-  if (['query', 'headers'].includes(first) && groups.some(({ source }) => source === START)) {
+  // A run keeps only the headers that chips name, so no chip has them all.
+  const isPart = first === 'query' || (first === 'headers' && rest.length > 0);
+  if (isPart && groups.some(({ source }) => source === START)) {
     const inner = rest.map((name) => (first === 'headers' ? name.toLowerCase() : name));
     return [chipAt({ node: PARTS, isError: false, names: [first, ...inner] })];
   }

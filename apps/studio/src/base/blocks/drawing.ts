@@ -118,7 +118,12 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
   const [filter, played] = [storedFormOf(list), storedFormOf(node)];
   if (list === undefined || node === undefined || filter?.block !== 'each') return undefined;
   const inner = { node, entry: node.id, nodes: [], row: [], box: count.id, isReleased: false };
-  const cardOf = ({ id, ...one }: RowForm): Bare => ({ ...inner, id, kind: one.block, form: one });
+  const cardOf = ({ id, firstId: _firstId, ...one }: RowForm): Bare => ({
+    ...inner,
+    id,
+    kind: one.block,
+    form: one,
+  });
   const row =
     played?.block === 'row'
       ? played.row.map(cardOf)

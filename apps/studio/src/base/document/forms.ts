@@ -54,6 +54,8 @@ export type FormBlock = Form['block'];
 /** A block inside a *For each*. There, an *If* that says No ends the item. */
 export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' }> & {
   readonly id: NodeId;
+  /** Its id before a rename. Its idempotency key keeps ending with that, so that a retry sends nothing twice. */
+  readonly firstId?: NodeId | undefined;
 };
 
 /** With those of the nodes that the studio keeps by itself. */

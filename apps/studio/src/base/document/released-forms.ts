@@ -10,10 +10,11 @@ import {
   isChip,
   isFieldChip,
   rowsValue,
+  shapeOf,
   textValue,
 } from './form-values.ts';
 import type { Form } from './forms.ts';
-import { type Chip as OldChip, type Template, templateOfPort } from './templates.ts';
+import { type Chip as OldChip, type Template, templateOfPort, templatesOf } from './templates.ts';
 
 /** The port has something that no form can say. */
 class Unreadable extends Error {}
@@ -27,6 +28,18 @@ export function chipOfEdge(edge: DagEdge, further: readonly string[] = []): Fiel
   const names = expression.names.slice(1).map(String);
   return chipAt({ node: edge.from, isError, names: [...names, ...further] });
 }
+
+/** Whether a field in a text of the body is encoded, which it then is also where it stands alone. */
+function encodesFields(headers: FormValue = {}): boolean {
+  const shape = shapeOf(headers);
+  const rows = shape.kind === 'rows' ? shape.rows : [];
+  const [, type] = rows.find(([name]) => name.toLowerCase() === 'content-type') ?? [];
+  return typeof type === 'string' && /urlencoded|xml|html/iu.test(type);
+}
+
+/** The released *Add* takes `null` as 0. */
+const orZero = (value: FormValue): FormValue =>
+  isChip(value) && isFieldChip(value) ? { ...value, else: 0 } : value;
 
 /** `undefined` if a needed port is open, has several lines or reads a key, or the node has `each` or `repeat`. */
 export function formOfReleased(
@@ -82,11 +95,13 @@ export function formOfReleased(
     if (typeof method !== 'string' || isLed || Array.isArray(headers)) throw new Unreadable();
     const isBodyOpen = body === undefined && !['GET', 'HEAD'].includes(method);
     if (isBodyOpen) throw new Unreadable();
+    const isText = 'text' in (templatesOf(node).get('body') ?? {}) && encodesFields(headers);
     const isLine = linesInto('body').length > 0 && isChip(body) && isFieldChip(body);
     return {
       ...{ block: 'request', method, url: needed('url') },
       ...(headers !== undefined && { headers }),
       ...(body !== undefined && { body: isLine ? { ...body, leaveOut: true } : body }),
+      ...(isText && isChip(body) && { body: textValue([body]) }),
     };
   }
 
@@ -94,9 +109,7 @@ export function formOfReleased(
     if (block === 'get') return { block, key: needed('key') };
     if (block === 'put') return { block, key: needed('key'), value: needed('value') };
     if (block === 'request') return requestOf();
-    const number = needed('number');
-    const counted = isChip(number) && isFieldChip(number) ? { ...number, else: 0 } : number;
-    return { block, number: counted, amount: needed('amount') };
+    return { block, number: orZero(needed('number')), amount: orZero(needed('amount')) };
   }
 
   try {

@@ -17,7 +17,10 @@ export const takenIds = ({ nodes }: Pick<DagDocument, 'nodes'>): ReadonlySet<Nod
     }),
   );
 
-/** With those that chips still name. A new card with such a name would silently become their source. */
+/**
+ * With those that chips or idempotency keys still have. A new card with such a name would silently become
+ * their source, or share that key.
+ */
 export function reservedIds(document: DagDocument): ReadonlySet<NodeId> {
   const forms = document.nodes.flatMap((node) => storedFormOf(node) ?? []);
   const sources = forms.flatMap(chipsInForm).flatMap((chip) => {
@@ -25,7 +28,9 @@ export function reservedIds(document: DagDocument): ReadonlySet<NodeId> {
     return (isFieldChip(chip) ? originOf(chip).node : undefined) ?? [];
   });
   const ofPorts = document.unfilled?.flatMap(({ chip }) => chip?.from ?? []) ?? [];
-  return new Set([...takenIds(document), ...sources, ...ofPorts]);
+  const rows = forms.flatMap((form) => (form.block === 'row' ? form.row : []));
+  const ofKeys = rows.flatMap(({ firstId }) => firstId ?? []);
+  return new Set([...takenIds(document), ...sources, ...ofPorts, ...ofKeys]);
 }
 
 export const unusedNodeId = (document: DagDocument, base: string): NodeId =>

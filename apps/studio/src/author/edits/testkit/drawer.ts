@@ -104,7 +104,7 @@ export class Drawer {
     );
     if (typeof added === 'string') return added;
     this.edit(added.commands);
-    return this.edit(renameCommands(this.sketch, added.id, id ?? added.id));
+    return this.edit(renameCommands(this.sketch, added.id, id ?? added.id, { isNew: true }));
   }
 
   connect = (way: string, to: string, port?: string) =>

@@ -9,5 +9,12 @@ export async function playRespond(form: FormOf<'respond'>, scope: Scope) {
   const rows = Object.entries((await fill(form.headers, scope, inHeader)) ?? {});
   const headers = Object.fromEntries(rows.map(([name, value]) => [name, String(value)]));
   const encode = '$text' in Object(form.body) ? inTextOfBody(new Headers(headers)) : undefined;
-  return { statusCode: form.status, headers, body: await fill(form.body, scope, encode) };
+  const body = await fill(form.body, scope, encode);
+  const type = new Headers(headers).get('content-type');
+  const isJson = type === null || (/json/iu.test(type) && !/ndjson|jsonl/iu.test(type));
+  if (!isJson || (typeof body !== 'string' && body !== null))
+    return { statusCode: form.status, headers, body };
+  // The endpoint would send a text as it is, and nothing for null.
+  const typed = type === null ? { ...headers, 'content-type': 'application/json' } : headers;
+  return { statusCode: form.status, headers: typed, body: JSON.stringify(body) };
 }

@@ -15,7 +15,10 @@ export async function playRow({ row }: FormOf<'row'>, scope: Scope) {
   let result = scope.item;
   for (const form of row) {
     // Two requests of one item must not share a key.
-    const invocation = { ...cloud.invocation, key: `${cloud.invocation.key}-${form.id}` };
+    const invocation = {
+      ...cloud.invocation,
+      key: `${cloud.invocation.key}-${form.firstId ?? form.id}`,
+    };
     const own = await playBlock(form, { ...scope, cloud: { ...cloud, invocation } });
     results.set(form.id, own);
     if (form.block !== 'if') result = own;

@@ -4,8 +4,9 @@
  */
 import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Draft, Problem } from '@stormglass/contract';
-import type { DagName, InvocationId, NodeId } from '@stormglass/core';
+import type { DagName, DagShape, InvocationId, NodeId } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
+import { drawingOf } from '../../blocks/drawing.ts';
 import {
   type ArgumentField,
   argumentsOf,
@@ -26,8 +27,8 @@ export interface PreparedDag {
 export interface RunRequest {
   /** The token of the session to continue, when there is one. */
   readonly session: string | undefined;
-  /** The nodes of the DAG that have a mock in the form. */
-  readonly mocked?: readonly NodeId[];
+  /** The DAG as it is on the screen, for its mocks. */
+  readonly dag?: DagShape;
   /** Sends the request. By default it starts one run. */
   readonly send?:
     | ((dag: DagName, body: DagInvocationBody) => ReturnType<typeof startDag>)
@@ -60,6 +61,16 @@ function mockResultOf(form: RunForm, node: NodeId): [NodeId, unknown] {
   return [node, 'value' in typed ? typed.value : null];
 }
 
+/** A mocked *For each* gets no items, or its row would still send and put. */
+export function mockResultsOf(dag: DagShape, form: RunForm): Record<NodeId, unknown> {
+  const isMocked = ({ id }: { readonly id: NodeId }) => form.mocks.has(mockId(id));
+  const boxes = drawingOf(dag).cards.filter((card) => card.kind === 'each' && isMocked(card));
+  return Object.fromEntries([
+    ...dag.nodes.filter(isMocked).map(({ id }) => mockResultOf(form, id)),
+    ...boxes.map(({ entry }): [NodeId, unknown] => [entry, []]),
+  ]);
+}
+
 export async function startRun(backend: Backend, request: RunRequest): Promise<RunStart> {
   const prepared = await request.prepare();
   if (prepared === undefined) return { status: 'invalid-draft' };
@@ -69,10 +80,10 @@ export async function startRun(backend: Backend, request: RunRequest): Promise<R
   const args = argumentsOf(fields, form.texts);
   if (!args.ok) return { status: 'incomplete', errors: args.errors };
 
-  const mocks = request.mocked?.map((node) => mockResultOf(form, node)) ?? [];
+  const mockResults = request.dag === undefined ? {} : mockResultsOf(request.dag, form);
   const body = {
     ...invocationBodyOf(form, args.arguments, request.session),
-    ...(mocks.length > 0 && { mockResults: Object.fromEntries(mocks) }),
+    ...(Object.keys(mockResults).length > 0 && { mockResults }),
     draft,
     keepResults: true,
   };

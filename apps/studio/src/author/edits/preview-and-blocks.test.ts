@@ -1,0 +1,114 @@
+// The example shows what a run does, also with a mock, with names of items, and with blocks of earlier releases.
+import { expect, test } from 'vitest';
+import { storedFormOf } from '../../base/document/forms.ts';
+import { mockResultsOf } from '../../base/run/form/start-run.ts';
+import { renameCommands } from '../drawing/card-edits.ts';
+import { recordingScope } from '../example/play-form.ts';
+import { playRow } from '../library/block-code/form-row.ts';
+import { BLANK_FORMS } from './first-forms.ts';
+import { Drawer } from './testkit/drawer.ts';
+
+const POST = { block: 'request', method: 'POST', url: 'https://mail.example/send', body: {} };
+
+function boxWith(list: unknown, ...row: [id: string, form: object][]) {
+  const drawer = new Drawer();
+  drawer.add('all', { ...BLANK_FORMS.each, list });
+  for (const [id, form] of row) drawer.add(id, form, { kind: 'box', box: 'all' });
+  return drawer;
+}
+
+test('a mocked For each has no items, in a run and in the example', async () => {
+  const drawer = boxWith(['a', 'b'], ['mail', POST]);
+  const result = { count: 7 };
+  const form = { mocks: new Map([['all-', JSON.stringify(result)]]) };
+  expect(mockResultsOf(drawer.sketch.document, form)).toEqual({ all: result, 'all-list': [] });
+  const known = (card: string) => (card === 'all' ? { origin: 'mock', result } : undefined);
+  expect((await drawer.play({}, { known })).cards.get('all')).toMatchObject({ result, deeds: [] });
+});
+
+test.each([
+  [[{ id: 1 }, { id: 1 }], 'both have "1"'],
+  [[{ id: 1 }, {}], 'item 1 has no number'],
+  [[{ id: 1 }, { id: 2 }], undefined],
+])('the items %j, told apart by id, fail with %j', async (list, words) => {
+  const drawer = boxWith(list, ['mail', POST]);
+  const { id, function: _name, ...options } = drawer.sketch.card('all').node;
+  drawer.edit([{ type: 'set-options', id, options: { ...options, eachKey: 'id' } }]);
+  const { error, deeds } = (await drawer.play({})).cards.get('all');
+  expect([error?.message, deeds.length]).toEqual(
+    words === undefined ? [undefined, 2] : [expect.stringContaining(words), 0],
+  );
+});
+
+test('a block in a box keeps its idempotency key when it is renamed, and shares it with no other', async () => {
+  const keep = { block: 'put', key: 'k', value: { $run: 'key' } };
+  const drawer = boxWith([1], ['put2', keep]);
+  async function keys() {
+    const deeds = [];
+    const around = { item: 1, results: new Map(), startedAtMs: 0 };
+    await playRow(storedFormOf(drawer.sketch.card('all').node), recordingScope(around, deeds));
+    return deeds.map(({ value }) => value);
+  }
+  const [key] = await keys();
+  drawer.edit(renameCommands(drawer.sketch, 'put2', 'first'));
+  drawer.edit(renameCommands(drawer.sketch, 'first', 'kept'));
+  drawer.change('kept', { ...keep, key: 'other' });
+  for (const _ of [1, 2]) drawer.add(undefined, drawer.sketch.card('kept').form, 'kept');
+  const all = await keys();
+  expect([all[0], new Set(all).size]).toEqual([key, 3]);
+});
+
+test.each([
+  [undefined, 'ann', '"ann"', { 'content-type': 'application/json' }],
+  [undefined, null, 'null', { 'content-type': 'application/json' }],
+  [{ 'Content-Type': 'application/problem+json' }, 'ann', '"ann"', undefined],
+  [{ 'Content-Type': 'text/plain' }, 'ann', 'ann', undefined],
+  [undefined, { a: 1 }, { a: 1 }, {}],
+])('Respond with the headers %j gives %j as %j', async (headers, value, body, sent) => {
+  const drawer = new Drawer();
+  drawer.add('it', { block: 'respond', status: 200, headers, body: { $field: 'request.n' } });
+  const { result } = (await drawer.play({ body: { n: value } })).cards.get('it');
+  expect(result).toEqual({ statusCode: 200, headers: sent ?? headers, body });
+});
+
+const afterRequest = (node: object, edge: object) =>
+  new Drawer({
+    nodes: [
+      { id: 'request', function: 'requestFields' },
+      { id: 'it', ...node },
+    ],
+    edges: [{ from: 'request', to: 'it', ...edge }],
+  });
+
+/** Before and after an edit has moved the block to today's function. */
+async function beforeAndAfter(drawer: Drawer, body: object) {
+  const before = (await drawer.play({ body })).cards.get('it');
+  expect(drawer.change('it', drawer.sketch.card('it').form)).toBeUndefined();
+  return [before, (await drawer.play({ body })).cards.get('it')];
+}
+
+test.each([
+  ['application/xml', 'a&#60;b'],
+  ['application/x-www-form-urlencoded', 'a%3Cb'],
+  ['application/json', '"a<b"'],
+])('a released request with one field as its %s sends %s', async (type, sent) => {
+  const fixed = {
+    ...{ url: POST.url, method: 'POST', headers: { 'Content-Type': type } },
+    body: { $template: true },
+    templates: { body: { text: [{ port: 'fields', path: ['n'] }] } },
+  };
+  const drawer = afterRequest(
+    { function: 'httpRequest', arguments: fixed },
+    { parameter: 'fields' },
+  );
+  const played = await beforeAndAfter(drawer, { n: 'a<b' });
+  expect(played.map(({ deeds }) => deeds[0].body)).toEqual([sent, sent]);
+});
+
+test('a released Add takes an amount of null as 0, and fails without one', async () => {
+  const node = { function: 'addToNumber', arguments: { number: 5 } };
+  const drawer = afterRequest(node, { parameter: 'amount', value: 'result.tip' });
+  expect((await drawer.play({ body: {} })).cards.get('it').error).toBeDefined();
+  const played = await beforeAndAfter(drawer, { tip: null });
+  expect(played.map(({ result }) => result)).toEqual([5, 5]);
+});
