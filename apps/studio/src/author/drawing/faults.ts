@@ -1,5 +1,5 @@
 /** The amber and grey places of a drawing. While it has any, *Run* and *Publish…* only lead there. Pure. */
-import { NEVER } from '@stormglass/core';
+import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { calleeKey } from '../../base/document/callees.ts';
@@ -24,7 +24,7 @@ import {
 } from '../../base/document/forms.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
 import { isFieldPort } from '../../base/document/templates.ts';
-import { joinOf } from './join.ts';
+import { joinOf, runsWith } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
 
@@ -239,6 +239,31 @@ function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card)
   });
 }
 
+/** Lines that were drawn after a chip may let its card run without it, and a needed port would then skip the card. */
+function lackingFaults(sketch: Sketch, { id, node, form, kind }: Card): Found[] {
+  const { drawing, possible, program } = sketch;
+  const isChipEdge = (edge: DagEdge) => drawing.portChips.has(edge) && edge.required === false;
+  const into = form === undefined && kind !== 'each' ? drawing.precedence.linesInto(node.id) : [];
+  return into.filter(isChipEdge).flatMap((edge): Found | [] => {
+    const runsBy = (edges: readonly DagEdge[]) =>
+      runsWith(
+        sketch,
+        node.id,
+        edges.map((one) => ({ ...one, taken: possible.taken(one) })),
+      );
+    const [lines, chip] = [into.filter((one) => !isChipEdge(one)), chipOfEdge(edge)];
+    if (chip === undefined || runsBy(lines) === runsBy([...lines, edge])) return [];
+    return {
+      kind: 'or-else',
+      row: `port:${edge.parameter}`,
+      headline: [
+        `The field \`${chipNameOf(chip, program).name}\` may be missing.`,
+        `Give \`${edge.parameter}\` of ${id} a fixed value, or another field.`,
+      ],
+    };
+  });
+}
+
 function rivalOf({ drawing, possible }: Sketch, card: Card): Card | undefined {
   const responds = drawing.cards.filter(({ kind, isReached }) => kind === 'respond' && isReached);
   return responds
@@ -264,6 +289,7 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
       headline: [`Nothing leads to ${id}.`, 'Draw a line to it, or delete it.'],
     },
     ...unfilled,
+    ...(hasForms && card.isReached ? lackingFaults(sketch, card) : []),
     ...(form === undefined
       ? openPortFaults(sketch, card, published).filter(({ row }) =>
           unfilled.every((one) => one.row !== row),

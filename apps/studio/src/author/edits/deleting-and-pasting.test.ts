@@ -76,6 +76,18 @@ describe('a chip in a port', () => {
     expect(faultsOf(other)).toContain('charge chip');
   });
 
+  test('that is needed is amber once a line lets its card run without it', () => {
+    const drawer = drawn(
+      ['ok', when('ok')],
+      ['log', put(), 'ok Yes'],
+      ['f', { function: 'needs' }, 'log'],
+    );
+    drawer.edit(portFieldCommands(drawer.sketch, 'f', 'x', field('log')));
+    expect(faultsOf(drawer)).toEqual([]);
+    drawer.connect('ok No', 'f');
+    expect(faultsOf(drawer)).toEqual(['f or-else']);
+  });
+
   test('does not start a card that has only a line into another port left', async () => {
     const drawer = guarded();
     drawer.add('other', put(), 'ok No');

@@ -43,9 +43,9 @@ const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
   'form-request': { block: 'request', fingerprints: ['20mu4lph1u'] },
   'form-if': { block: 'if', fingerprints: ['1ejv0wrksc'] },
   'form-each': { block: 'each', fingerprints: ['1fn90w05b9'] },
-  'form-row': { block: 'row', fingerprints: ['18x02c8u4c'] },
+  'form-row': { block: 'row', fingerprints: ['2e7dbfgn22'] },
   'form-count': { block: 'count', fingerprints: ['2fi1pcw6z1'] },
-  'form-respond': { block: 'respond', fingerprints: ['19wfkeukyg'] },
+  'form-respond': { block: 'respond', fingerprints: ['1prnf5z67g'] },
   'form-resume': { block: 'resume', fingerprints: ['103gixu4gv'] },
   'form-parts': { block: 'parts', fingerprints: ['gt8bqh3cw'] },
 };
