@@ -8,13 +8,16 @@ import {
   putOutboundHosts,
   putTrigger,
   resumeInvocation,
+  startDag,
   unwrap,
 } from '@stormglass/client';
 import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
 import { toDagBody } from '../../base/document/document.ts';
-import { FUNCTIONS } from './testkit/drawer.ts';
+import { mockResultsOf } from '../../base/run/form/start-run.ts';
+import { BLANK_FORMS } from './first-forms.ts';
+import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
 import {
   ANSWER,
   choices,
@@ -132,7 +135,8 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       if (kinds.has('wait')) expect(response.status).toBe(202);
       else if (kinds.has('respond')) {
         expect(kinds.get('respond')).toMatchObject({ statusCode: response.status });
-        expect(kinds.get('respond').body).toEqual(JSON.parse(text));
+        const { body } = kinds.get('respond');
+        expect(typeof body === 'string' ? JSON.parse(body) : body).toEqual(JSON.parse(text));
         seen.responses += 1;
       }
       seen.requests += sent.length;
@@ -141,4 +145,20 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
     { numRuns: 150, endOnFailure: true },
   );
   expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(5);
+});
+
+test.each([
+  [[], 2],
+  [[['all-', '{"count": 7}']], 0],
+])('with the mocks %j, a For each sends %i requests', async (mocks, count) => {
+  const [drawer, name] = [new Drawer({ nodes: [] }), `mocked${count}`];
+  drawer.add('all', { ...BLANK_FORMS.each, list: ['a', 'b'] });
+  const post = { block: 'request', method: 'POST', url: URL_OF_SERVICE, body: {} };
+  drawer.add('mail', post, { kind: 'box', box: 'all' });
+  const { document } = drawer.sketch;
+  await api.putDag(name, toDagBody(document));
+  ledger.splice(0);
+  const mockResults = mockResultsOf(document, { mocks: new Map(mocks) });
+  const { invocation } = await unwrap(startDag(client, name, { mockResults }));
+  expect([(await ended(invocation)).status, ledger.length]).toEqual(['succeeded', count]);
 });

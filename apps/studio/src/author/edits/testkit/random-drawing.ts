@@ -208,7 +208,11 @@ export async function fillForms(
       }),
       if: () => ({ block: 'if', ...conditions() }),
       each: () => ({ block: 'each', list: chip('list', []), match: 'all', conditions: [] }),
-      respond: () => ({ block: 'respond', status: pick([200, 201]), body: { got: value() } }),
+      respond: () => ({
+        block: 'respond',
+        status: pick([200, 201]),
+        body: pick([{ got: value() }, text('t ')]),
+      }),
     };
     const form = forms[kind]?.();
     if (form !== undefined) drawer.change(id, form);
