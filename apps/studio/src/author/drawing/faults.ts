@@ -239,7 +239,7 @@ function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card)
   });
 }
 
-/** Lines that were drawn after a chip may let its card run without it, and a needed port would then skip the card. */
+/** A later line may lead to a card without its chip's field. A needed port would then skip the card. */
 function lackingFaults(sketch: Sketch, { id, node, form, kind }: Card): Found[] {
   const { drawing, possible, program } = sketch;
   const isChipEdge = (edge: DagEdge) => drawing.portChips.has(edge) && edge.required === false;

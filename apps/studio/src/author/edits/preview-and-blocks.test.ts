@@ -1,4 +1,4 @@
-// The example shows what a run does, also with a mock, with names of items, and with blocks of earlier releases.
+// The example shows what a run does, also with mocks, names of items and blocks of earlier releases.
 import { expect, test } from 'vitest';
 import { storedFormOf } from '../../base/document/forms.ts';
 import { mockResultsOf } from '../../base/run/form/start-run.ts';

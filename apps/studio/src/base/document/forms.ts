@@ -54,7 +54,7 @@ export type FormBlock = Form['block'];
 /** A block inside a *For each*. There, an *If* that says No ends the item. */
 export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' }> & {
   readonly id: NodeId;
-  /** Its id before a rename. Its idempotency key keeps ending with that, so that a retry sends nothing twice. */
+  /** The id before a rename. It still ends the idempotency key, so that a retry sends nothing twice. */
   readonly firstId?: NodeId | undefined;
 };
 
@@ -64,7 +64,7 @@ export type StoredForm = (
   | {
       readonly block: 'row';
       readonly row: readonly RowForm[];
-      /** What the node had before a *Get* made its items take turns. */
+      /** The node's setting before a *Get* made its items take turns. */
       readonly withoutGet?: Pick<DagNode, 'concurrency'> | undefined;
     }
   | {
