@@ -431,6 +431,7 @@ export class AcceptedRuns {
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
         tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,
+        ...(this.answers.isOnlyForRecovery(run) && { savesCheckpoint: true }),
       };
       const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
       return { run, reply: schedulers.send(machine, sent, segment) };

@@ -40,6 +40,7 @@ export interface BoundRequest extends Omit<
   | 'tryNumber'
   | 'shield'
   | 'recordsOnlyWrites'
+  | 'savesCheckpoint'
   | 'secrets'
 > {
   readonly target: InvocationTarget;

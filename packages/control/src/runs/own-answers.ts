@@ -1,10 +1,12 @@
 /**
- * Discards the answers that storage has recorded under the ids of accepted runs. That of a note's run stays
- * while the note may come again, since the history may have forgotten the run by then.
+ * Decides how long storage needs the answers that it records under the ids of accepted runs, and discards
+ * them. That of a note's run stays while the note may come again, since the history may have forgotten the
+ * run by then.
  */
 import type { InvocationId } from '@stormglass/core';
 import { acceptedIdentity, isNoteId } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
+import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
 
 export class OwnAnswers {
   readonly #cluster: ControlCluster;
@@ -26,6 +28,20 @@ export class OwnAnswers {
     this.#ofNotes.delete(id);
     if (!mayReturn && state === 'unused') this.discard(id);
     if (mayReturn && state !== undefined && state !== 'unused') this.#ofNotes.set(id, 'lasting');
+  }
+
+  /**
+   * Whether the record of the run's next try would serve only to recover its checkpoint. Otherwise it also
+   * keeps another try, another machine, a repeated request or a repeated note from taking effect
+   * (docs/internals/runs.md#read-only-segments).
+   */
+  isOnlyForRecovery(run: Run): boolean {
+    const { request, waiting } = run.saved;
+    if (waiting === undefined || !this.#cluster.machines.isAlone) return false;
+    const id = segmentIdOfRun(run);
+    const { retry, isRepeated, isTakenOver } = segmentOf(run) ?? {};
+    const isFirstTry = retry === undefined && isRepeated === false && isTakenOver !== true;
+    return isFirstTry && request?.identity.key === acceptedIdentity(id).key && !isNoteId(id);
   }
 
   /** Call when no stored record leads to the segment any more. */

@@ -100,10 +100,11 @@ export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly
 /**
  * Whether a recorded answer is the one that a commit brings again. An accepted invocation may run on two
  * machines under one id; the workers tell those runs apart, since each machine has its own. Its number passes
- * to the next machine only when all its commits are finished.
+ * to the next machine only when all its commits are finished. Two tries on one machine differ in `attempts`.
  */
 export const isSameRun = (a: InvocationAnswer, b: InvocationAnswer): boolean =>
   a.invocation === b.invocation &&
+  a.attempts === b.attempts &&
   a.durationUs === b.durationUs &&
   a.commit?.number === b.commit?.number &&
   a.workers?.join() === b.workers?.join();

@@ -452,6 +452,8 @@ const schedulerInvoke = z.object({
   identity: requestIdentity.optional(),
   /** A run that writes nothing gets no idempotency record. Its caller decides on one. */
   recordsOnlyWrites: z.boolean().optional(),
+  /** The sender saves the checkpoint, so a read-only segment that reaches one gets no idempotency record. */
+  savesCheckpoint: z.boolean().optional(),
   /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */

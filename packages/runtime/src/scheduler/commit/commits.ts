@@ -42,7 +42,12 @@ import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
-import { type Invocation, isUnrecorded, lockHolderOf } from '../state/invocation.ts';
+import {
+  type Invocation,
+  isReadOnlySegment,
+  isUnrecorded,
+  lockHolderOf,
+} from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
 import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
@@ -537,6 +542,8 @@ export class Commits {
 /** At the causal levels, even a flushed write gains dependencies, and early readers await its commit. */
 function needsCommit({ invocation, session }: Complete): boolean {
   const { level, writes, starts } = session;
+  if (invocation.request.savesCheckpoint === true && isReadOnlySegment(invocation, session))
+    return false;
   if (starts?.keys().some((id) => !invocation.attempt.commits.isStarted(id)) === true) return true;
   if (invocation.request.identity !== undefined)
     return writes.size > 0 || !isUnrecorded(invocation, false);

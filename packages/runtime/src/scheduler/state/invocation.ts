@@ -6,9 +6,11 @@ import {
   type ConsistencyLevel,
   type Dependencies,
   type Failure,
+  hasChanges,
   type InvocationId,
   type Key,
   NO_DEPENDENCIES,
+  type Session,
   type WorkerId,
 } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -95,6 +97,23 @@ export const isSentAgain = ({ request }: Invocation, failure: Failure | undefine
 export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolean): boolean {
   if (request.recordsOnlyWrites !== true) return false;
   return hasFailed ? !attempt.commits.anyMayHaveWritten : !attempt.commits.hasCommitted;
+}
+
+/**
+ * Whether the segment has reached a wait, and leaves nothing but its checkpoint. To run it again is then the
+ * same as after a crash before its commit (docs/internals/runs.md#read-only-segments).
+ */
+export function isReadOnlySegment(invocation: Invocation, session: Session): boolean {
+  const { attempt, exits } = invocation;
+  return (
+    attempt.results.checkpoint !== undefined &&
+    !hasChanges(session) &&
+    !attempt.commits.hasCommitted &&
+    exits.hasEffects === undefined &&
+    !mayHaveSent(invocation) &&
+    // The account of keyed requests may add concerns, which are saved ahead of the checkpoint.
+    judgeTermsOf(invocation) === undefined
+  );
 }
 
 /** The name under which the run holds locks. All tries of one request have the same. */
