@@ -33,6 +33,7 @@ import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 import { checkBills } from './check-bills.ts';
 import { checkChats } from './check-chats.ts';
+import { checkCheckpoints } from './check-checkpoints.ts';
 import { checkDeploys } from './check-deploys.ts';
 import { checkShapes } from './check-shapes.ts';
 import { checkShipments } from './check-shipments.ts';
@@ -80,6 +81,7 @@ const violationsOfKept = (
   ...checkShapes(history, scenario, meet),
   ...checkShipments(history, scenario, meet),
   ...checkDeploys(history, scenario, meet),
+  ...checkCheckpoints(history, scenario, meet),
   ...checkChats(history, scenario, meet),
   ...checkSchedules(history, scenario, meet),
   ...checkNotes(history, scenario, meet),

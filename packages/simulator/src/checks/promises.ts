@@ -42,6 +42,12 @@ export const PROMISES = {
   'no wait ends before its time-out': 'SVC10',
   'no wait ends before its "until"': 'SVC10',
   'no segment begins after a cancellation': 'SVC11',
+  'a read-only segment runs again unseen: after a request': 'SVC23',
+  'a read-only segment runs again unseen: after a note': 'SVC23',
+  'a read-only segment runs again unseen: after a due time': 'SVC23',
+  'a read-only segment runs again unseen: with a full disk': 'SVC23',
+  'a read-only segment runs again unseen: with a hold': 'SVC23',
+  'a read-only segment runs again unseen: with a cancellation': 'SVC23',
   'several retries ship once': 'SVC20',
   'a retry that fails is retried in turn': 'SVC20',
   'a link leads on to the retry': 'SVC20',
@@ -151,11 +157,20 @@ export type Meet = (promise: PromiseName, isMet?: boolean) => void;
 
 export const UNCOUNTED: Meet = () => undefined;
 
-/** Only a single server's clock is ever set, and only its removals of notes are followed. */
+/**
+ * Only a single server's clock is ever set, only its removals of notes are followed, and only it saves a
+ * checkpoint without a record in storage.
+ */
 export const OF_SINGLE_SERVER: ReadonlySet<string> = new Set<PromiseName>([
   'after five minutes only the newest time runs',
   'no time runs again when the clock is set back',
   'a note stays until its run is durable',
+  'a read-only segment runs again unseen: after a request',
+  'a read-only segment runs again unseen: after a note',
+  'a read-only segment runs again unseen: after a due time',
+  'a read-only segment runs again unseen: with a full disk',
+  'a read-only segment runs again unseen: with a hold',
+  'a read-only segment runs again unseen: with a cancellation',
 ]);
 
 export const OF_MACHINES: ReadonlySet<string> = new Set<PromiseName>([

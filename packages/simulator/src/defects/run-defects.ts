@@ -5,6 +5,7 @@ import { isRecord, termStore } from '@stormglass/control';
 import { type Key, segmentOfId } from '@stormglass/core';
 import {
   acceptedIdentity,
+  isNoteId,
   parseAddress,
   plainDataCodec,
   type RoleMessage,
@@ -96,6 +97,22 @@ const withoutCancellations: Plant = () =>
       : message,
   );
 
+const withoutCheckpointRecords: Plant = () =>
+  withSent((message) =>
+    message.type === 'storage.commit' &&
+    message.writes.length > 0 &&
+    message.idempotentResult?.answer.checkpoint !== undefined
+      ? { ...message, idempotentResult: undefined }
+      : message,
+  );
+
+const withoutRecordsOfNotes: Plant = () =>
+  withSent((message) =>
+    message.type === 'scheduler.invoke' && isNoteId(message.invocation)
+      ? { ...message, savesCheckpoint: true }
+      : message,
+  );
+
 const ofSweep = { level: 'lww', hasServices: true } as const;
 
 export const runDefects: readonly Defect[] = [
@@ -105,6 +122,20 @@ export const runDefects: readonly Defect[] = [
     source: 'SVC1',
     what: "a single server discards a run's answer while its record is still in the queue",
     plant: discardsEarly,
+  },
+  {
+    ...ofSweep,
+    name: 'unrecorded-writes',
+    source: 'WAIT8',
+    what: 'a segment that has written gets no record either, if it ends at a wait',
+    plant: withoutCheckpointRecords,
+  },
+  {
+    ...ofSweep,
+    name: 'unrecorded-note',
+    source: 'WAIT8',
+    what: "a read-only first segment gets no record, although its run's note may come again",
+    plant: withoutRecordsOfNotes,
   },
   {
     ...ofSweep,

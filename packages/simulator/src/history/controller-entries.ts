@@ -26,6 +26,7 @@ export interface RequestedEntry {
     | 'bill'
     | 'shape'
     | 'ship'
+    | 'checkpoints'
     | 'deployed run'
     | 'deployed retry'
     | 'deploy'

@@ -34,6 +34,7 @@ import { change, copyOf, planBatch, scheduleOf, submit } from './service-request
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
 import { sendBills } from './bill-client.ts';
 import { ChatClient } from './chat-client.ts';
+import { runWithCheckpoints } from './checkpoints-client.ts';
 import { DeployClient } from './deploy-client.ts';
 import { billShape } from './shape-client.ts';
 import { sendShipments } from './ship-client.ts';
@@ -92,6 +93,7 @@ export class ServiceClients {
   readonly do = (client: number, step: ServiceStep): Promise<void> => {
     if (step.do === 'accept') return this.#accept(client, step);
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
+    if (step.do === 'checkpoints') return runWithCheckpoints(this.#line, client, step);
     if (step.do === 'order') return this.#orders.do(client, step);
     if (step.do === 'limited')
       return new LimitedClient(this.#line, this.#options, client, step).play();

@@ -11,6 +11,7 @@ import type { OrderStep } from './order-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
 import type { ChatStep } from './chat-step.ts';
+import type { CheckpointsStep } from './checkpoints-step.ts';
 import type { DeployStep } from './deploy-step.ts';
 import type { ShapeStep } from './shape-step.ts';
 import type { ShipStep } from './ship-step.ts';
@@ -74,6 +75,7 @@ export type ServiceStep =
   | ShipStep
   | DeployStep
   | ChatStep
+  | CheckpointsStep
   | ScheduleStep
   | ChangeStep
   | BatchStep

@@ -9,7 +9,7 @@ import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 
 type Client = readonly ClientStep[];
 
-const mayFlush = (level: ConsistencyLevel): boolean => !levelTraits[level].validatesAll;
+export const mayFlush = (level: ConsistencyLevel): boolean => !levelTraits[level].validatesAll;
 
 /** @param bursts the steps that wait until the client is to act */
 export const drawStarts = (

@@ -10,9 +10,11 @@ import { seededRandom } from '../world/seeded-random.ts';
 import { EXACT_CLOCK } from '../world/sim-clock.ts';
 import { drawWaitingRun } from './draw-waiting-runs.ts';
 import { settleHomesOn, stayHomeDagOn } from './home-keys.ts';
+import { withCheckpoints } from './with-checkpoints.ts';
 import { withNeedsOf, withServices } from './with-services.ts';
 import { CROWD_DAG, drawScenario } from './workload.ts';
 
+const CHECKPOINTS_SHARE = 0.12;
 const LULL_SHARE = 0.02;
 const LULL_MS = 11 * 60_000;
 
@@ -37,6 +39,8 @@ export function drawServerScenario(seed: string, level: ConsistencyLevel): Scena
     pace: undefined,
     sharesMachine: drawChance(seededRandom(`${seed}/one batch`), 0.75),
   };
+  const checkpoints = seededRandom(`${seed}/${level}/checkpoints`);
+  if (drawChance(checkpoints, CHECKPOINTS_SHARE)) return withCheckpoints(checkpoints, level, world);
   const lull = seededRandom(`${seed}/${level}/lull`);
   return drawChance(lull, LULL_SHARE)
     ? withLull(lull, level, world)

@@ -39,6 +39,8 @@ import { appendLabel } from './with-hot-queues.ts';
 import { orderFunctions } from './with-orders.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 import { billFunctions } from './changing-lists.ts';
+import { chatFunctions } from './chats.ts';
+import { checkpointFunctions } from './with-checkpoints.ts';
 import { deployFunctions } from './deploys.ts';
 import { shapeFunctions } from './shape-functions.ts';
 import { shipFunctions } from './shipments.ts';
@@ -89,6 +91,8 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...shapeFunctions,
   ...shipFunctions,
   ...deployFunctions,
+  ...chatFunctions,
+  ...checkpointFunctions,
   ...appendingFunctions,
 ];
 
