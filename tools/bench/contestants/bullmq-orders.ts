@@ -12,13 +12,14 @@ import {
   type Bill,
   type Item,
   type Order,
+  type Saves,
 } from './functions/orders.ts';
 import { endRedis, redisPath } from './redis-server.ts';
 import { addJsonRoute, listen } from './serve.ts';
 
 interface Progress {
   readonly order: Order;
-  readonly savesItems: boolean;
+  readonly saves: Exclude<Saves, 'list'>;
   readonly due?: Bill;
 }
 
@@ -28,11 +29,12 @@ const itemWorker = new Worker<Item, number>('items', async ({ data }) => price(d
 const orderWorker = new Worker<Progress>(
   'orders',
   async (job, token) => {
-    const { order, savesItems, due } = job.data;
+    const { order, saves, due } = job.data;
     if (due !== undefined) return ship(due);
-    const prices = savesItems
-      ? Object.values(await job.getChildrenValues<number>())
-      : itemsOf(order).map(price);
+    const prices =
+      saves === 'items'
+        ? Object.values(await job.getChildrenValues<number>())
+        : itemsOf(order).map(price);
     // One connection keeps their order, so both can share a sync.
     await Promise.all([
       job.updateData({ ...job.data, due: settle(prices) }),
@@ -59,7 +61,7 @@ const opts = { removeOnComplete: 10_000 };
 addJsonRoute<{ request: Progress }>({
   path: '/api/v1/dags/start/invocations',
   handle: async ({ request: data }) => {
-    if (!data.savesItems) return (await orders.add('order', data, opts)).id;
+    if (data.saves === 'sum') return (await orders.add('order', data, opts)).id;
     const children = itemsOf(data.order).map((item) => ({
       name: 'price',
       queueName: 'items',

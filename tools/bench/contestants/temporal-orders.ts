@@ -5,13 +5,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { freePort } from '../../../packages/node/src/free-port.ts';
-import { itemsOf, price, settle, ship, type Bill, type Order } from './functions/orders.ts';
+import {
+  itemsOf,
+  price,
+  settle,
+  ship,
+  type Bill,
+  type Order,
+  type Saves,
+} from './functions/orders.ts';
 import { addJsonRoute, listen } from './serve.ts';
 import { supervise } from './supervise.ts';
 
 interface Request {
   readonly order: Order;
-  readonly savesItems: boolean;
+  readonly saves: Exclude<Saves, 'items'>;
 }
 
 const activities = {
@@ -51,15 +59,16 @@ interface ClientSdk {
 }
 
 /** The SDK bundles this function's text, so it may use only `itemsOf` and `ship` outside itself. */
-async function workflow(sdk: WorkflowSdk, { order, savesItems }: Request) {
+async function workflow(sdk: WorkflowSdk, { order, saves }: Request) {
   const options = { startToCloseTimeout: 60_000 };
   const local = sdk.proxyLocalActivities(options);
   // The results of local activities are saved with the next command: the sum's activity, or the timer.
-  const due = savesItems
-    ? await sdk
-        .proxyActivities(options)
-        .settle(await Promise.all(itemsOf(order).map((item) => local.price(item))))
-    : await local.settleAll(order);
+  const due =
+    saves === 'list'
+      ? await sdk
+          .proxyActivities(options)
+          .settle(await Promise.all(itemsOf(order).map((item) => local.price(item))))
+      : await local.settleAll(order);
   await sdk.sleep(order.waitMs);
   return ship(due);
 }

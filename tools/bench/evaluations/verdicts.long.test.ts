@@ -5,6 +5,7 @@ import { localityTables } from './locality.ts';
 import { judge, overloadTables } from './overload.ts';
 import { crossingOf } from './reads.ts';
 import { throughputTable } from './throughput.ts';
+import { checkKeptItems } from './workflow-stormglass.ts';
 import { checkReceipt, workflowsTables } from './workflows.ts';
 
 const barsOf = (group: string, medians: Record<string, number>) =>
@@ -88,7 +89,12 @@ test('workflows are compared within their granularity of saving, and losses are 
       'Stormglass, items in one function': 5,
       Restate: 10,
     }),
-    ...barsOf('Each item saved', { Stormglass: 30, Restate: 31 }),
+    ...barsOf('The list saved as a whole', { 'Stormglass, one checkpoint': 20, Restate: 10 }),
+    ...barsOf('Each item saved', {
+      'Stormglass, checkpoints': 40,
+      'Stormglass, flushes': 80,
+      Restate: 40,
+    }),
   ];
   const rates = bars.map(({ name, group, median }) => ({
     name,
@@ -96,9 +102,23 @@ test('workflows are compared within their granularity of saving, and losses are 
     count: 6_000 / median ** 2,
   }));
   expect(workflowsTables(bars, rates).map(({ rows }) => rows.map((row) => row.at(-1)))).toEqual([
-    ['0.25', '4.00', '1.07'],
-    ['2.00', '0.50', '0.97'],
+    ['0.25', '4.00', '0.25', '4.00', '1.00', '0.25'],
+    ['2.00', '0.50', '2.00', '0.50', '1.00', '2.00'],
   ]);
+  expect(workflowsTables(bars, rates)[0]?.rows[3]?.[2]).toBe('Restate, which keeps each item');
+});
+
+test('a kill must come before the sum, and repeat no more items than its way allows', () => {
+  const receipt = {
+    total: 1,
+    isLarge: false,
+    billedAtMs: 20,
+    shippedAtMs: 70,
+    pricedAtMs: [1, 11],
+  };
+  expect(() => checkKeptItems(receipt, 10, 1)).not.toThrow();
+  expect(() => checkKeptItems(receipt, 10, 0)).toThrow('1 of 2 items were priced anew');
+  expect(() => checkKeptItems(receipt, 30, 1)).toThrow('its sum before the kill');
 });
 
 test('a workflow with a wrong total or a short wait is refused', () => {

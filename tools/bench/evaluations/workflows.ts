@@ -1,4 +1,4 @@
-/** Durable workflows: an order with a list, a branch and a wait, at two granularities of saving. */
+/** Durable workflows: an order with a list, a branch and a wait, at three granularities of saving. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   itemsOf,
@@ -13,29 +13,30 @@ import { callsPerSecond, quantile, timeBatch } from '../harness/measure.ts';
 import { isStormglass, type Bar, type CountsPlot } from '../harness/plot.ts';
 import { type Compared, comparisonTable } from '../report/comparison.ts';
 import { figure, listOf } from '../report/wording.ts';
+import { ITEMS_AT_ONCE, openStormglass, WAYS } from './workflow-stormglass.ts';
 import {
   AT_WAIT,
   EACH_ITEM,
-  ONE_FUNCTION,
+  GROUPS,
   openBehindRoutes,
   openRestate,
-  openStormglass,
   type System,
+  WHOLE_LIST,
   type Workflow,
 } from './workflow-systems.ts';
 
 const ITEMS = 100;
 const WAIT_MS = 50;
 /** The wait of the runs whose servers are killed, half-way through it. */
-const LONG_WAIT_MS = 4_000;
+const LONG_WAIT_MS = 6_000;
 /** The clocks of timers and functions differ, so a wait may look this much shorter than it was. */
 const CLOCK_SLACK_MS = 10;
 
 /** A turn lasts until its last run ends. After this long, a contestant takes no further turn. */
 const MEASURED_MS_ENOUGH = 5_000;
 
-/** A run has a hundred items, and the slowest contestant of a group ends 20 or 5 a second. */
-const WARM_UP_RUNS = { [AT_WAIT]: 300, [EACH_ITEM]: 30 };
+/** A run has a hundred items, and the slowest contestant of a group ends 20, 10 or 5 a second. */
+const WARM_UP_RUNS = { [AT_WAIT]: 300, [WHOLE_LIST]: 50, [EACH_ITEM]: 30 };
 
 const plans = {
   quick: { rounds: 1, turnMs: 700, clients: 16 },
@@ -60,15 +61,27 @@ async function runOnce({ start, answer }: Workflow): Promise<void> {
   checkReceipt(order, await answer(await start(order)));
 }
 
-/** Kills every process of the system during a wait. Its runs must then end, with the bills from before. */
+/**
+ * Kills every process of the system while some runs wait, and others have stalled before their sums. All must
+ * then end: the first with the bills from before, and the others with the prices that they had saved.
+ */
 async function checkResumption({ server, workflows }: System): Promise<void> {
+  const untilMs = Date.now() + LONG_WAIT_MS;
   const runs = await Promise.all(
     workflows.map(async ({ start, answer }) => {
       const order = newOrder(LONG_WAIT_MS);
       return { order, answer, id: await start(order) };
     }),
   );
-  await sleep(LONG_WAIT_MS / 2);
+  const stalled = await Promise.all(
+    workflows.map(async ({ beforeSum, answer }) => {
+      if (beforeSum === undefined) return [];
+      const order = newOrder(WAIT_MS);
+      const id = await beforeSum.start(order, untilMs);
+      return [{ order, answer, id, check: beforeSum.check }];
+    }),
+  );
+  await sleep(Math.max(0, untilMs - LONG_WAIT_MS / 2 - Date.now()));
   await server.killEverything();
   const killedAtMs = Date.now();
   await server.relaunch();
@@ -78,26 +91,27 @@ async function checkResumption({ server, workflows }: System): Promise<void> {
     if (receipt.billedAtMs > killedAtMs) throw new Error('after a kill, a run began anew');
     if (receipt.shippedAtMs < killedAtMs) throw new Error('a run had ended before the kill');
   }
+  for (const { order, answer, id, check } of stalled.flat()) {
+    const receipt = await answer(id);
+    checkReceipt(order, receipt);
+    check(receipt, killedAtMs);
+  }
 }
 
 type Rates = CountsPlot['counts'];
 
-/** Stormglass's three cases, each beside the other systems that save as often. */
-function casesOf(figures: Rates): readonly [Compared, Compared, Compared] {
-  const caseOf = (label: string, group: string, name: string): Compared => {
-    const ofGroup = figures.filter((one) => one.group === group);
-    const own = ofGroup.find((one) => one.name === name);
+/** Each way beside the systems that keep as much, and one checkpoint also beside those that keep more. */
+function casesOf(figures: Rates): Compared[] {
+  const othersIn = (group: string, suffix = '') =>
+    figures
+      .filter((one) => one.group === group && !isStormglass(one.name))
+      .map((one) => ({ name: one.name + suffix, value: one.count }));
+  return WAYS.map(({ label, group, name }) => {
+    const own = figures.find((one) => one.group === group && one.name === name);
     if (own === undefined) throw new Error(`${name} was not measured`);
-    const beside = ofGroup
-      .filter((one) => !isStormglass(one.name))
-      .map((one) => ({ name: one.name, value: one.count }));
-    return { name: label, value: own.count, beside };
-  };
-  return [
-    caseOf(`${AT_WAIT}, a call for each item`, AT_WAIT, 'Stormglass'),
-    caseOf(`${AT_WAIT}, items in one function`, AT_WAIT, ONE_FUNCTION),
-    caseOf(EACH_ITEM, EACH_ITEM, 'Stormglass'),
-  ];
+    const keepingMore = group === WHOLE_LIST ? othersIn(EACH_ITEM, ', which keeps each item') : [];
+    return { name: label, value: own.count, beside: [...othersIn(group), ...keepingMore] };
+  });
 }
 
 export const workflowsTables = (bars: readonly Bar[], rates: Rates): Table[] => [
@@ -113,12 +127,15 @@ async function run(context: Context): Promise<Result> {
   const systems = [
     await openStormglass(context, [WAIT_MS, LONG_WAIT_MS]),
     await openRestate(context),
-    await openBehindRoutes(context, 'BullMQ', 'bullmq-orders'),
-    await openBehindRoutes(context, 'Temporal (development server)', 'temporal-orders'),
+    await openBehindRoutes(context, 'BullMQ', 'bullmq-orders', [AT_WAIT, EACH_ITEM]),
+    await openBehindRoutes(context, 'Temporal (development server)', 'temporal-orders', [
+      AT_WAIT,
+      WHOLE_LIST,
+    ]),
   ].filter((system) => system !== undefined);
   const isIn = ({ name }: { readonly name: string }): boolean => !context.isLeftOut(name);
   const remaining = (): Workflow[] =>
-    [AT_WAIT, EACH_ITEM].flatMap((group) =>
+    GROUPS.flatMap((group) =>
       systems
         .flatMap(({ workflows }) => workflows)
         .filter((one) => one.group === group && isIn(one)),
@@ -178,7 +195,8 @@ async function run(context: Context): Promise<Result> {
     workload:
       `A run prices the ${ITEMS} items of an order, adds them up, gives every second order a discount, waits ${WAIT_MS} ms and ships. ` +
       'Each system syncs the request to disk before it acknowledges it, the sum and the timer at the wait, and the answer before a client sees it. ' +
-      `"${AT_WAIT}" saves nothing else, so a crash before the wait repeats all items. "${EACH_ITEM}" also syncs each item's result before the sum uses it.`,
+      `"${AT_WAIT}" saves nothing else, so a crash before the wait repeats all items. ` +
+      `"${WHOLE_LIST}" also syncs all results together before the sum uses them, so only a crash inside the list repeats them. "${EACH_ITEM}" keeps the finished items through such a crash too.`,
     tables: workflowsTables(bars, counts),
     plots: [
       { kind: 'bars', title: `One run, beyond its wait of ${WAIT_MS} ms`, unit: 'ms', bars },
@@ -186,12 +204,14 @@ async function run(context: Context): Promise<Result> {
     ],
     differences: [
       'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. The items of such a list share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
-      'To save each item, Restate has a step for each and BullMQ a child job. Stormglass has no such setting: each item looks its key up, puts its result and flushes, eight at a time.',
+      'To save the list as a whole, Stormglass has a wait of 0 ms behind a call for each item, and Restate loops in a step of its own. That keeps less than a step for each item: a crash inside the list repeats all its items.',
+      `To save each item, Restate has a step for each and BullMQ a child job. Stormglass runs ${ITEMS_AT_ONCE} items at a time. Each is a sub-DAG with a wait of 0 ms, or else looks its key up, puts its result and flushes.`,
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
       'Temporal is its development server on SQLite, which syncs every commit, with one worker of its TypeScript SDK. That says little about a Temporal cluster on a database server. Its timers are set to fire within 10 ms, and not the default second.',
-      'Temporal loops in one local activity. To save each item it has a local activity for each, and saves their results together before the sum, which is an ordinary activity. Its client, like that of BullMQ, stands behind a Fastify route.',
+      'Temporal loops in one local activity. To save the list it has a local activity for each item, and saves their results together before the sum, which is an ordinary activity. Its client, like that of BullMQ, stands behind a Fastify route.',
       `A client starts a run with one request, and awaits it with another. With this wait, ${clients} clients cannot exceed ${figure((clients * 1_000) / WAIT_MS)} runs a second.`,
       `All processes of ${resumed} were killed during a longer wait. After a restart every run ended, with the sum from before.`,
+      `That kill also met Stormglass between the list's checkpoint and the sum, and no item ran again. It met both other ways inside the list, and at most ${ITEMS_AT_ONCE} prices were computed again.`,
     ],
   };
 }

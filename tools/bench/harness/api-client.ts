@@ -10,12 +10,13 @@ const API_ROOT = '/api/v1';
 
 /** A request rejects if the connection fails. */
 const clientOver = (pool: Pool, root: string): Client => ({
-  async request(method, path, { body }) {
+  async request(method, path, { body, headers = {} }) {
     const response = await pool.request({
       method,
       path: root + path.slice(API_ROOT.length),
+      headers,
       ...(body !== undefined && {
-        headers: { 'content-type': 'application/json' },
+        headers: { ...headers, 'content-type': 'application/json' },
         body: JSON.stringify(body),
       }),
     });

@@ -7,6 +7,9 @@ export interface Order {
   readonly waitMs: number;
 }
 
+/** The results that a run saves before its wait: only the sum, the whole list too, or each item. */
+export type Saves = 'sum' | 'list' | 'items';
+
 export interface Item {
   readonly order: number;
   readonly article: number;
@@ -22,6 +25,8 @@ export interface Bill {
 
 export interface Receipt extends Bill {
   readonly shippedAtMs: number;
+  /** Only in a run that is killed before its sum: when each item was priced. */
+  readonly pricedAtMs?: readonly number[];
 }
 
 /** Every second order is large, so runs take both ways of the branch. */
