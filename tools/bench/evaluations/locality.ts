@@ -27,6 +27,9 @@ const SUM_IN_PYTHON = `import numpy
 def main(keys, cloud):
     return sum(int(numpy.frombuffer(one, "uint8").sum(dtype="uint32")) for one in cloud.get(keys))`;
 
+/** Hot calls never miss, so the first size's cold calls would meet code that is not optimised yet. */
+const COLD_WARM_UP_CALLS = 200;
+
 /** `coldCalls` is per turn. The first size has the long warm-up that V8 needs to optimise the servers. */
 const sizes = [
   { label: '80 KB', bytes: 80e3, warmUpCalls: WARM_UP_CALLS.heavy, coldCalls: 40, turnMs: 500 },
@@ -153,8 +156,7 @@ export const locality: Evaluation = {
         };
         return { name, call, turn };
       };
-      const cold = (): Promise<number[]> => {
-        const calls = Math.ceil(share * coldCalls);
+      const cold = (calls = Math.ceil(share * coldCalls)): Promise<number[]> => {
         coldReads += calls * ARRAYS;
         return timeCold(own, bytes, calls);
       };
@@ -169,6 +171,10 @@ export const locality: Evaluation = {
             ]
           : []),
       ];
+      if (bars.length === 0) {
+        const plan = { of: `cold calls of ${label}`, calls: COLD_WARM_UP_CALLS, clients: 1 };
+        await context.warmUp([{ name: COLD, call: () => cold(1) }], plan);
+      }
       await context.warmUp(hotOnes, {
         of: `hot calls of ${label}`,
         calls: warmUpCalls,

@@ -109,27 +109,27 @@ export const throughput: Evaluation = {
     for (let rank = 0; rank < HOT_KEYS; rank += 1) await replicated.replicate(keyOf(rank));
     const preloaded = await replicated.writesOf('owner');
 
-    const points: { operation: string; name: string; x: number; y: number }[] = [];
-    for (const skew of skews) {
-      context.progress(`Zipf ${skew}`);
+    context.progress(`Zipf ${listOf(skews.map(String))} take turns`);
+    // Each round has every skew, or the first would be measured on servers that still get quicker.
+    const cases = skews.flatMap((skew) => {
       const zipf = new Zipf({ ranks: keys, exponent: skew });
-      const draw = (): number => zipf.draw({ next: Math.random });
-      for (const operation of ['put', 'get'] as const) {
-        const turns = await context.inTurns(remaining(), rounds, async (store) => {
-          const rate = await callsPerSecond(
-            CLIENTS,
-            (_, elapsedMs) => elapsedMs < turnMs,
-            () => store[operation](draw()),
-          );
-          await store.checkWrites();
-          return rate;
-        });
-        for (const [{ name }, rates] of turns) {
-          const sorted = rates.toSorted((a, b) => a - b);
-          points.push({ operation, name, x: skew, y: quantile(sorted, 0.5) });
-        }
-      }
-    }
+      return (['put', 'get'] as const).flatMap((operation) =>
+        remaining().map((store) => ({ name: store.name, store, operation, skew, zipf })),
+      );
+    });
+    const turns = await context.inTurns(cases, rounds, async ({ store, operation, zipf }) => {
+      const rate = await callsPerSecond(
+        CLIENTS,
+        (_, elapsedMs) => elapsedMs < turnMs,
+        () => store[operation](zipf.draw({ next: Math.random })),
+      );
+      await store.checkWrites();
+      return rate;
+    });
+    const points = Array.from(turns, ([{ name, operation, skew }, rates]) => {
+      const sorted = rates.toSorted((a, b) => a - b);
+      return { operation, name, x: skew, y: quantile(sorted, 0.5) };
+    });
 
     const linesOf = (operation: string): Lines =>
       remaining().map(({ name }) => ({
@@ -143,7 +143,7 @@ export const throughput: Evaluation = {
     const ofReplicas = await replicated.writesOf('replica');
     const writes = ofReplicas + (await replicated.writesOf('owner')) - preloaded;
     return {
-      workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
+      workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. The skews take turns too. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
       tables: [throughputTable('Durable puts', puts), throughputTable('Gets', gets)],
       caveat: REDIS_CAVEAT,
       plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],

@@ -270,8 +270,9 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
     const setups = await startSetups(postgres, started);
     row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000', 'at first');
     const figures: SetupFigures[] = [];
+    // All warm-ups come first, or the first call would be measured on colder servers than the last.
+    const warmed = [];
     for (const [call, request, warmUpShare] of calls) {
-      const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
       const warmUpCalls = Math.ceil(warmUpShare * callsMax);
       const first = await warmUp(
         setups,
@@ -281,6 +282,10 @@ export async function measureCluster(args: readonly string[]): Promise<ClusterFi
           return Promise.all(servers.map(({ url }) => drive(url, request, until)));
         },
       );
+      warmed.push({ call, request, warmUpCalls, first });
+    }
+    for (const { call, request, warmUpCalls, first } of warmed) {
+      const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
       for (let round = 0; round < rounds; round += 1) {
         for (const setup of round % 2 === 0 ? setups : setups.toReversed()) {
           const measured = await measureRound(setup, Number(pid), request, seconds);

@@ -15,7 +15,7 @@ import { reasonOf } from '../harness/context.ts';
 import { quantile } from '../harness/measure.ts';
 import { startContestant, startStormglass } from '../harness/servers.ts';
 import { untilTaken } from '../harness/until-taken.ts';
-import { callBatch, WARM_UP_CALLS, warmUp, type WarmUp } from '../harness/warm-up.ts';
+import { callBatch, FIRST_CALLS, WARM_UP_CALLS, warmUp, type WarmUp } from '../harness/warm-up.ts';
 import { ratio } from '../report/wording.ts';
 
 const SOURCE =
@@ -126,7 +126,11 @@ export async function measureCounter(args: readonly string[] = []): Promise<Coun
   for (const sentence of leftOut) console.log(sentence);
   const sides = [own, ...peers];
   for (const checkout of against) sides.push(await stormglassSide(checkout));
-  await warmUp(sides, { ...CROWD, calls: warmUpCalls }, (side, batch) => play(side, batch, level));
+  // A lone client takes other paths than a crowd, which waits in the key's queue.
+  const alone = { clients: 1, calls: Math.min(warmUpCalls, FIRST_CALLS) };
+  for (const plan of [alone, { ...CROWD, calls: warmUpCalls - alone.calls }]) {
+    if (plan.calls > 0) await warmUp(sides, plan, (side, batch) => play(side, batch, level));
+  }
   const loads: CounterFigures['loads'][number][] = [];
   for (const load of LOADS) {
     const taken = new Map(sides.map((side): [Side, Round[]] => [side, []]));

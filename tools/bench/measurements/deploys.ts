@@ -67,12 +67,15 @@ export async function measureDeploys(): Promise<void> {
   const watcher = spawn(process.execPath, args, { stdio: 'ignore' });
   try {
     await msUntilLive(api, 'plain', 0);
-    for (const { name, file, textOf, called } of cases) {
-      const times: number[] = [];
-      for (let value = 1; value <= SAVES; value += 1) {
+    const taken = new Map(cases.map((one): [typeof one, number[]] => [one, []]));
+    // The cases take turns, or the first would have all the saves that meet a new watcher and server.
+    for (let value = 1; value <= SAVES; value += 1) {
+      for (const [{ file, textOf, called }, times] of taken) {
         await writeFile(join(folder, file), textOf(value));
         times.push(await msUntilLive(api, called, value));
       }
+    }
+    for (const [{ name }, times] of taken) {
       const sorted = times.toSorted((a, b) => a - b);
       const [median, longest] = [quantile(sorted, 0.5), Math.max(...times)].map(Math.round);
       console.log(`${name.padEnd(36)} median ${median} ms, longest ${longest} ms`);

@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { assert } from '@stormglass/core';
 import type { ChildServer } from '../harness/child-server.ts';
 import { startStormglass } from '../harness/servers.ts';
+import { callBatch, WARM_UP_CALLS, warmUp } from '../harness/warm-up.ts';
 
 const SMALL = 1_000;
 const PUTS = 500;
@@ -87,6 +88,10 @@ async function measure(
     (round) =>
       api.write(prefix, round, 1, round + 1);
   const others = [putOf(small, 'other:'), putOf(large, 'other:')] as const;
+  // The filling has warmed up only the larger server.
+  await warmUp(others, { calls: WARM_UP_CALLS.heavy, clients: 8 }, (put, batch) =>
+    callBatch(batch, put),
+  );
   await compare('A put of another key, on two servers without indexes', ROUNDS, others);
   const startMs = performance.now();
   await large.declare('orders', 'order:', ['customer', 'at']);

@@ -10,9 +10,12 @@ import { quantile } from '../harness/measure.ts';
 import { anonymousMb } from '../harness/process-usage.ts';
 import { startStormglass } from '../harness/servers.ts';
 import { untilTaken } from '../harness/until-taken.ts';
+import { callBatch } from '../harness/warm-up.ts';
 
 const LOOP = 'export default () => { for (;;); }';
 const PAUSE_MS = 20;
+/** The case without loops comes first, and would otherwise be the only one that meets a new server. */
+const WARM_UP = { calls: 2_000, clients: 8 };
 
 const CASES = [
   { name: 'no loop', isQuoted: true, spaces: 0, nodes: 1, source: LOOP },
@@ -143,6 +146,10 @@ async function measure(
     const first = waitsOf(await Promise.all(spaces.map((space) => greet(api, space))));
     const filledMb = memoryMb();
     console.log(`${count} spaces run for the first time, all at once: ${waitsText(first).trim()}`);
+    let calls = 0;
+    await callBatch(WARM_UP, (client) =>
+      greet(api, client === 0 ? (spaces[(calls += 1) % count] ?? 'main') : 'main'),
+    );
     console.log(`${'Beside'.padEnd(36)}${'main'.padStart(16)}${'other spaces'.padStart(16)}`);
     const cases: SpacesFigures['cases'][number][] = [];
     for (const one of chosen) {

@@ -55,11 +55,14 @@ const clusterOptions = (quick: boolean): string[] => [
   '--no-snapshot',
 ];
 
-const QUICK_COUNTER = ['--rounds=1', `--warm-up=${shortened(WARM_UP_CALLS.small, true)}`];
+const counterOptions = (quick: boolean): string[] => [
+  `--rounds=${quick ? 1 : 5}`,
+  `--warm-up=${shortened(WARM_UP_CALLS.small / 2, quick)}`,
+];
 
 export const pageParts: readonly PagePart[] = [
   part('ratios', measureQuotedRatios, ratiosText),
-  part('counter', (quick) => measureCounter(quick ? QUICK_COUNTER : []), counterText),
+  part('counter', (quick) => measureCounter(counterOptions(quick)), counterText),
   part('neighbours', measureQuotedNeighbours, neighboursText),
   part('overload', measureQuotedOverload, overloadText),
   part('metadata', measureQuotedMetadata, metadataText),
