@@ -225,11 +225,10 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await expect(block.preview).toContainText('{ "total": 640, "email": "ann@example.com" }');
   await block.add('If');
   await block.type('Condition 1, field', '{query.test}');
-  await page.getByRole('dialog').getByRole('radio', { name: 'Leave out' }).click();
-  await expectFine(page, 'the choices of a chip');
-  await studio.press('Escape');
+  await expect(block.slot('Condition 1, field')).toContainText('or else leave out');
   await block.type('Condition 1, value', '1');
   await block.slot('Condition 1, field').getByRole('button').click();
+  await expectFine(page, 'the choices of a chip');
   // The click that closes the choices also adds the block.
   await block.add('Respond');
   await block.choose('Status', '502 Bad Gateway');

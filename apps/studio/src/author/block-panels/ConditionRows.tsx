@@ -100,7 +100,7 @@ export function ConditionRows({
       {conditions.map((one, at) => {
         const [label, path] = [`Condition ${at + 1}`, ['conditions', `${at}`]];
         const edit: Edit<Condition> = (next, how) =>
-          change(conditions.with(at, fitted(sketch, preview, next)), how);
+          change(conditions.with(at, fitted(sketch, preview, next, one)), how);
         const { left, test, right } = one;
         return (
           <div key={at} className={styles['condition']} data-compares={right !== undefined}>

@@ -1,19 +1,43 @@
 /** The settings of a condition that follow from its fields. Pure. */
-import { isChip, isFieldChip } from '../../base/document/form-values.ts';
+import {
+  chipId,
+  EMPTY,
+  type FormValue,
+  isChip,
+  isFieldChip,
+} from '../../base/document/form-values.ts';
 import type { Condition } from '../../base/document/forms.ts';
 import { isEmpty } from '../drawing/row-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { isUntyped } from '../example/fields.ts';
 import type { Preview } from '../example/preview.ts';
 
+const isOrder = ({ test }: Condition): boolean => /^[<>]/u.test(test);
+
+/** A missing amount is neither above a limit nor below it, so the user says what it is then. */
+function asking(side: FormValue, before: FormValue | undefined): FormValue {
+  if (!isChip(side) || !isFieldChip(side) || (isChip(before) && chipId(before) === chipId(side)))
+    return side;
+  const { leaveOut, ...bare } = side;
+  return leaveOut === true ? { ...bare, else: EMPTY } : side;
+}
+
+/** @param before the condition that was edited */
 export function fitted(
   sketch: Sketch,
   preview: Preview,
-  { left, test, right }: Condition,
+  edited: Condition,
+  before?: Condition,
 ): Condition {
+  const { left, test, right } = edited;
   if (right !== undefined) {
     const hasText = [left, right].some((side) => isChip(side) && isUntyped(sketch, preview, side));
-    return { left, test, right, ...(hasText && { isUntyped: true }) };
+    const settled = before !== undefined && isOrder(before) ? before : undefined;
+    const sides = isOrder(edited) && {
+      left: asking(left, settled?.left),
+      right: asking(right, settled?.right),
+    };
+    return { left, test, right, ...sides, ...(hasText && { isUntyped: true }) };
   }
   if (!isChip(left) || !isFieldChip(left)) return { left, test };
   // A test of emptiness needs no stand-in for a missing field.

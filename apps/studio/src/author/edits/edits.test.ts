@@ -556,3 +556,41 @@ test('a second Put on one way does not begin with the value of the first', async
   const drawer = drawn(['first', put(field('request'))], ['it', BLANK_FORMS.put, 'first']);
   expect(firstFormOf(drawer.sketch, await drawer.play({}), 'it')).toBeUndefined();
 });
+
+test('an If takes a missing parameter as no value, but asks before it compares amounts', async () => {
+  const drawer = drawn(['it', BLANK_FORMS.if]);
+  const [{ sketch }, preview] = [drawer, await drawer.play({})];
+  const left = offeredChip(sketch, preview, 'it', field('request.n'));
+  const [equal, above] = [
+    { left, test: 'is', right: 1 },
+    { left, test: '>', right: 1 },
+  ];
+  expect(fitted(sketch, preview, equal).left).toEqual({ $field: 'request.n', leaveOut: true });
+  expect(fitted(sketch, preview, above, equal).left).toEqual({ $field: 'request.n', else: EMPTY });
+  expect(fitted(sketch, preview, above, above).left).toEqual(left);
+});
+
+test('as a form, a released block still tells a missing field from null', async () => {
+  const url = 'https://pay.example/';
+  const drawer = new Drawer({
+    nodes: [
+      { id: 'request', function: 'requestFields' },
+      { id: 'add', function: 'addToNumber', arguments: { number: 5 } },
+      { id: 'send', function: 'httpRequest', arguments: { url, method: 'POST' } },
+    ],
+    edges: [
+      { from: 'request', to: 'add', parameter: 'amount', value: 'result.tip' },
+      { from: 'request', to: 'send', parameter: 'body', value: 'result.tip' },
+    ],
+  });
+  for (const id of ['add', 'send']) drawer.change(id, drawer.sketch.card(id).form);
+  const playedWith = async (body: object) => {
+    const { cards } = await drawer.play({ body });
+    return [
+      cards.get('add').error?.message ?? cards.get('add').result,
+      cards.get('send').deeds[0].body,
+    ];
+  };
+  expect(await playedWith({ tip: null })).toEqual([5, 'null']);
+  expect(await playedWith({})).toEqual(['The field tip is missing.', undefined]);
+});

@@ -58,6 +58,19 @@ export function ExampleHeadline() {
         </Button>
       </div>
     );
+  const [doubted, { error } = { error: undefined }] =
+    preview.cards.entries().find(([, { doubt }]) => doubt !== undefined) ?? [];
+  if (doubted !== undefined && error !== undefined)
+    return (
+      <div className={styles['line']}>
+        <Words
+          tone="amber"
+          lead={`A run that comes to ${doubted} would fail.`}
+          rest={error.message}
+        />
+        <Button onPress={() => openPanel(doubted, error.at?.join('.'))}>Show it</Button>
+      </div>
+    );
   if (mark === undefined)
     return <Words tone={lead.endsWith('.') ? 'plain' : 'example'} lead={lead} rest={rest} />;
   const [effect, situation] = mark.headline;

@@ -33,7 +33,9 @@ export function offeredChip(
   const block = card.form?.block;
   const offer = (asks: boolean) =>
     chipFor({ chip, isStored, mayBeMissing: asks }, block && { block, at: [] });
-  if (isOptional(sketch, preview, chip)) return offer(true);
+  // A parameter that is not sent is not 1, which needs no question.
+  if (isOptional(sketch, preview, chip))
+    return block === 'if' && holders.length === 0 ? { ...chip, leaveOut: true } : offer(true);
   const mayLack = (...chips: Chip[]) =>
     sketch.mayLack(card.entry, ...chips.filter(isFieldChip).map(originOf));
   // The answer to a wait may lack its note, even if the wait has run.

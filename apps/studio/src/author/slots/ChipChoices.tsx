@@ -55,7 +55,7 @@ const READ_HINTS = {
 };
 
 function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<FieldChip>) {
-  const { else: standIn, leaveOut, ...bare } = chip;
+  const { else: standIn, leaveOut, onlyIf, ...bare } = chip;
   const { as, ...unread } = chip;
   const { groups, about, offer } = useCardFields(card);
   const others = groups
@@ -75,6 +75,7 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
           value={standIn === undefined ? (leaveOut ? 'leave' : 'fail') : 'else'}
           onChange={(way) => onChange(ways[way], false)}
         />
+        {onlyIf !== undefined && <Hint>As in its release, only if the field is {onlyIf}.</Hint>}
         {leaveOut === true && <Hint>Its row is left out. In a condition it equals nothing.</Hint>}
         {standIn !== undefined && (
           <div className={styles['standIn']}>

@@ -72,7 +72,7 @@ function StandIn({ card, value }: { readonly card: string; readonly value: FormV
 export function OrElse({ card, chip }: { readonly card: string; readonly chip: Chip }) {
   if (!isFieldChip(chip) || (chip.else === undefined && chip.leaveOut === undefined)) return null;
   return (
-    <span className={styles['orElse']} data-or-else>
+    <span className={styles['orElse']}>
       {' '}
       or else {chip.else === undefined ? 'leave out' : <StandIn card={card} value={chip.else} />}
     </span>

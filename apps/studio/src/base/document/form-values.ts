@@ -13,6 +13,8 @@ export interface Reading {
   readonly else?: FormValue | undefined;
   /** Without the field, its row or item is left out, and in a text it is empty. */
   readonly leaveOut?: true | undefined;
+  /** Limits those two to one kind of absence, as a released block does. */
+  readonly onlyIf?: 'missing' | 'null' | undefined;
 }
 
 /** The path of `$field` and `$error` begins with a node. That of `$item` is empty for the whole item. */

@@ -37,9 +37,9 @@ function encodesFields(headers: FormValue = {}): boolean {
   return typeof type === 'string' && /urlencoded|xml|html/iu.test(type);
 }
 
-/** The released *Add* takes `null` as 0. */
-const orZero = (value: FormValue): FormValue =>
-  isChip(value) && isFieldChip(value) ? { ...value, else: 0 } : value;
+/** The released *Add* takes `null` as 0. It fails without an amount, but not without a number. */
+const orZero = (value: FormValue, rest?: Pick<FieldChip, 'onlyIf'>): FormValue =>
+  isChip(value) && isFieldChip(value) ? { ...value, else: 0, ...rest } : value;
 
 /** `undefined` if a needed port is open, has several lines or reads a key, or the node has `each` or `repeat`. */
 export function formOfReleased(
@@ -100,7 +100,9 @@ export function formOfReleased(
     return {
       ...{ block: 'request', method, url: needed('url') },
       ...(headers !== undefined && { headers }),
-      ...(body !== undefined && { body: isLine ? { ...body, leaveOut: true } : body }),
+      ...(body !== undefined && {
+        body: isLine ? { ...body, leaveOut: true, onlyIf: 'missing' } : body,
+      }),
       ...(isText && isChip(body) && { body: textValue([body]) }),
     };
   }
@@ -109,7 +111,11 @@ export function formOfReleased(
     if (block === 'get') return { block, key: needed('key') };
     if (block === 'put') return { block, key: needed('key'), value: needed('value') };
     if (block === 'request') return requestOf();
-    return { block, number: orZero(needed('number')), amount: orZero(needed('amount')) };
+    return {
+      block,
+      number: orZero(needed('number')),
+      amount: orZero(needed('amount'), { onlyIf: 'null' }),
+    };
   }
 
   try {

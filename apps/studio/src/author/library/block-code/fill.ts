@@ -20,7 +20,9 @@ interface Marks {
   readonly $rows?: Readonly<Record<string, FormValue>>;
 }
 
-type Marked = Marks & Pick<FieldChip, 'as' | 'else' | 'leaveOut'> & Omit<RunChip, '$run'>;
+type Marked = Marks &
+  Pick<FieldChip, 'as' | 'else' | 'leaveOut' | 'onlyIf'> &
+  Omit<RunChip, '$run'>;
 
 // A form is the JSON that it makes, with an object such as {"$field": "request.id"} for each chip.
 // With encode, each chip becomes a text. What is to be left out is undefined.
@@ -63,7 +65,7 @@ export function valueError(value: FormValue | undefined, filled: unknown, fault:
 export function blamed(error: unknown, value: FormValue | undefined, scope: Sources): unknown {
   const { source = '', names = [] } = fieldOf(Object(value)) ?? {};
   const { cause }: { cause?: object } = Object(error);
-  const isMissing = (memberAt(scope.results.get(source), names) ?? null) === null;
+  const isMissing = (memberAt(scope.results.get(source), names) ?? '') === '';
   if (cause !== undefined && scope.ofCaller?.includes(source) === true)
     Object.assign(cause, { code: isMissing ? 'missing-in-request' : 'unfit-in-request' });
   return error;
@@ -93,7 +95,8 @@ async function readChip(chip: Marked, scope: Scope): Promise<unknown> {
   if ($run !== undefined) return startOf({ ...chip, $run }, Date.parse(cloud.invocation.startedAt));
   const { source, names = [], name = '' } = fieldOf(chip) ?? {};
   const value = memberAt(source === undefined ? item : results.get(source), names);
-  const isAbsent = value === undefined || value === null;
+  const isAbsent =
+    value === undefined ? chip.onlyIf !== 'null' : value === null && chip.onlyIf !== 'missing';
   if (isAbsent && chip.leaveOut) return undefined;
   if (isAbsent && chip.else !== undefined) return fill(chip.else, scope);
   try {
