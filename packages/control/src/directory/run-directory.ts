@@ -354,13 +354,18 @@ export class RunDirectory {
     const filter = await this.#withSettledRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
     const suspended = await this.#suspended.list(filter, limit + 1);
+    // A run that was resumed meanwhile is in neither. It is in the memory of this machine now.
+    const woken = needsEvents(filter) ? [] : await this.#amongRecent(filter, limit + 1, []);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
       reached: 0,
     };
     const reached = Math.max(recorded.reached, suspended.reached);
     const byId = new Map(
-      [...recent, ...suspended.runs, ...recorded.runs].map((run) => [run.id, run]),
+      [...woken.map(listed), ...recent, ...suspended.runs, ...recorded.runs].map((run) => [
+        run.id,
+        run,
+      ]),
     );
     const all = [...byId.values()]
       .filter(({ ordinal }) => ordinal >= reached)
@@ -444,6 +449,14 @@ export class RunDirectory {
       await this.#deps.whenLogged();
       return [];
     }
+    return this.#amongRecent(filter, limit, elsewhere);
+  }
+
+  async #amongRecent(
+    filter: RunFilter,
+    limit: number,
+    elsewhere: readonly RunRecord[],
+  ): Promise<readonly RunRecord[]> {
     const runs: RunRecord[] = [];
     const matches = this.#deps.history.matcherOf(filter);
     const offer = (offered: RunRecord): void => {
