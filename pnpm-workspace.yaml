@@ -91,7 +91,6 @@ catalog:
   react: 19.3.1
   react-aria-components: 1.22.1
   react-dom: 19.3.1
-  react-resizable-panels: 4.24.0
   rolldown: 1.2.19
   semver: 7.8.6
   string_decoder: 1.3.0

@@ -116,7 +116,7 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
     form !== undefined &&
     'conditions' in form &&
     form.conditions[Number(at[1])]?.test.endsWith('empty') === true;
-  const isCovered = chip.else !== undefined || chip.leaveOut === true || asksEmpty;
+  const isCovered = chip.else !== undefined || (chip.leaveOut ?? chip.orFail) === true || asksEmpty;
   return !isCovered && sketch.mayLack(card.entry, ...chainTo(chip, form).map(originOf))
     ? {
         kind: 'or-else',

@@ -547,6 +547,9 @@ test('a field of a wait for a value asks for an or else, unless its time-out goe
     ['it or-else'],
     { $field: 'paid.amount', else: EMPTY },
   ]);
+  drawer.change('it', put({ ...field('paid.amount'), orFail: true }));
+  expect(drawer.faults).toEqual([]);
+  drawer.change('it', put(field('paid.amount')));
   drawer.add('late', put(), { kind: 'after', from: 'paid', output: { when: 'timeout' } });
   expect([drawer.faults, await offered()]).toEqual([[], field('paid.amount')]);
   expect(usedFieldsOf(drawer.sketch.document.nodes, 'paid')).toEqual(['amount']);

@@ -55,14 +55,15 @@ const READ_HINTS = {
 };
 
 function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<FieldChip>) {
-  const { else: standIn, leaveOut, onlyIf, ...bare } = chip;
+  const { else: standIn, leaveOut, onlyIf, orFail, ...bare } = chip;
   const { as, ...unread } = chip;
   const { groups, about, offer } = useCardFields(card);
+  const isUndecided = orFail !== true && about(chip).mayBeMissing;
   const others = groups
     .flatMap(({ isUsable, fields }) => (isUsable ? fields : []))
     .filter((one) => chipId(one.chip) !== chipId(chip));
   const ways = {
-    fail: bare,
+    fail: { ...bare, orFail: true },
     else: { ...bare, else: EMPTY },
     leave: { ...bare, leaveOut: true },
   } as const;
@@ -94,6 +95,11 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
               <Button>A field</Button>
             </Menu>
           </div>
+        )}
+        {isUndecided && standIn === undefined && leaveOut === undefined && (
+          <Button size="small" onPress={() => onChange(ways.fail, false)}>
+            Let it fail then
+          </Button>
         )}
       </Section>
       <Section title="Read it as">

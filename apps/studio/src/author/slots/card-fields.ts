@@ -27,6 +27,8 @@ export interface AboutChip {
   readonly value: unknown;
   /** Why it is amber. */
   readonly fault: string | undefined;
+  /** It is amber because a run can lack it. */
+  readonly mayBeMissing: boolean;
 }
 
 export interface CardFields {
@@ -73,6 +75,7 @@ function fieldsOf(
         tone: look.tone,
         value: valueOfChip(sketch, preview, chip, id),
         fault: faultOf(chip),
+        mayBeMissing: faults.some((one) => one.kind === 'or-else' && isSame(one.chip, chip)),
       };
     },
     offer: (chip, holders) => offeredChip(sketch, preview, id, chip, holders),

@@ -13,7 +13,9 @@ export interface Reading {
   readonly else?: FormValue | undefined;
   /** Without the field, its row or item is left out, and in a text it is empty. */
   readonly leaveOut?: true | undefined;
-  /** Limits those two to one kind of absence, as a released block does. */
+  /** Its author has chosen that the block fails without the field, so the editor asks no more. */
+  readonly orFail?: true | undefined;
+  /** Limits `else` and `leaveOut` to one kind of absence, as a released block does. */
   readonly onlyIf?: 'missing' | 'null' | undefined;
 }
 
