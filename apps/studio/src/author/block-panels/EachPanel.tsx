@@ -11,7 +11,7 @@ import { countError, countOf } from '../flow-forms/port-form.ts';
 import { changeOptions } from '../panel/change-options.ts';
 import { FailsRow, MoreRow } from '../panel/CommonRows.tsx';
 import { LiveField } from '../panel-parts/LiveField.tsx';
-import { Fold, Hint, LabelledRow, Segments } from '../panel-parts/parts.tsx';
+import { Fold, Hint, LabelledRow, PanelNotice, Segments } from '../panel-parts/parts.tsx';
 import { FormSlot } from '../slots/FormSlot.tsx';
 import { ConditionRows } from './ConditionRows.tsx';
 import { DeedLines, Pieces, TestedLines } from './Deeds.tsx';
@@ -206,6 +206,12 @@ export function EachPanel(props: PanelProps<'each'>) {
         value={form}
         onEdit={(next, how) => edit({ ...form, ...next }, how)}
       />
+      {form.conditions.length > 0 && card.node.continueOnError === true && (
+        <PanelNotice>
+          One item that the filter cannot test fails the whole run. For the others to go on, test
+          with an <i>If</i> inside the box.
+        </PanelNotice>
+      )}
       {items !== undefined && items.length < (length ?? 0) && (
         <Hint>
           The example plays the first {items.length} of {length} items.
