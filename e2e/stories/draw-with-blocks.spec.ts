@@ -225,6 +225,8 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await expect(block.preview).toContainText('{ "total": 640, "email": "ann@example.com" }');
   await block.add('If');
   await block.type('Condition 1, field', '{query.test}');
+  // The first chip of the query loads a function before the draft has it.
+  await idle(page);
   await expect(block.slot('Condition 1, field')).toContainText('or else leave out');
   await block.type('Condition 1, value', '1');
   await block.slot('Condition 1, field').getByRole('button').click();
