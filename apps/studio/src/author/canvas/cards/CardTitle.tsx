@@ -122,6 +122,12 @@ export function CardTitle({
           <span>{aside}</span>
         </small>
       )}
+      {aside === '' && !isNamed && kind !== 'each' && !isRenaming && (
+        // Fields and messages call a block by its id. A screen reader has it in the card's name.
+        <small className={styles['aside']} data-id aria-hidden>
+          <span>{id}</span>
+        </small>
+      )}
       {children}
       {problem !== undefined && isNamed && (
         <span className={styles['problem']} title={problem}>
