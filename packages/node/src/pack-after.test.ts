@@ -42,6 +42,19 @@ test('no result is written over or freed, whoever has packed it and whatever has
   expect(packed.map((bytes) => packr.unpack(bytes))).toEqual(texts.flatMap((text) => [text, text]));
 });
 
+test('the buffer of one huge value is not kept for a trickle of smaller ones', () => {
+  endScratchAfterwards();
+  const used = vi.spyOn(packr, 'useBuffer');
+  const lengthsUsedBy = (length: number) => {
+    used.mockClear();
+    packAfter(0, 'x'.repeat(length), packr);
+    vi.advanceTimersByTime(900);
+    return Math.max(...used.mock.calls.map(([buffer]) => buffer.length));
+  };
+  const lengths = [8e6, 3e5, 3e5, 3e5, 3e5].map(lengthsUsedBy);
+  expect([lengths[1] > 8e6, lengths[4] < 8e6]).toEqual([true, true]);
+});
+
 test('only a large buffer that shares its memory with no other is freed', () => {
   const buffers = [Buffer.alloc(100_000), Buffer.alloc(100_001).subarray(1), Buffer.alloc(100)];
   for (const buffer of buffers) freeBuffer(buffer);
