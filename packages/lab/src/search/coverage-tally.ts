@@ -6,6 +6,7 @@ import {
   type BlindSpot,
   type Coverage,
   type Experiment,
+  type LabRunState,
   targetName,
 } from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
@@ -23,12 +24,12 @@ const some = (names: Iterable<string>, max: number): string[] =>
 
 /** Whether the search has held a sleep or a pause of this way back until nothing else could happen. */
 function hasLateWake({ moves, states }: PlayedWay): boolean {
+  // Such a pause ends by the passing of time, which is no move of its run.
+  const isHeldBack = ({ segment = 1, waits = [] }: LabRunState): boolean =>
+    segment > EARLY_WAKES_MAX && waits.some(({ node }) => isPause(node));
+  if (states.some(({ runs }) => runs.some((run) => isHeldBack(run)))) return true;
   const sleeps = new Map<string, number>();
-  return moves.some((move, step) => {
-    if (move.kind === 'resume') {
-      const { segment = 1 } = states[step]?.runs.find(({ name }) => name === move.run) ?? {};
-      return isPause(move.node) && segment > EARLY_WAKES_MAX;
-    }
+  return moves.some((move) => {
     if (!('operation' in move) || move.operation !== 'sleep') return false;
     const call = `${move.run} ${move.node}`;
     const count = (sleeps.get(call) ?? 0) + 1;

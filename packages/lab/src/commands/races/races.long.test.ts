@@ -321,7 +321,7 @@ describe('no verdict', () => {
     const repeat = { while: 'result < 4', waitMs: 1_000 };
     const shop = folderOf({
       'functions/f.js': 'export default (previous = 0) => previous + 1;',
-      'functions/g.js': fn(COUNTS),
+      'functions/g.js': fn(LOSES),
       'dags/d.json': {
         nodes: [
           { id: 'f', function: 'f', repeat: { ...repeat, into: 'previous' } },
