@@ -7,7 +7,7 @@ import type { DagDocument } from '../../base/document/document.ts';
 import type { Shape } from '../../base/graph/fit-to-shape.ts';
 import { BLOCK_WIDTH, GRID, INDENT, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { stackLayout } from '../../base/graph/stack-layout.ts';
-import { MEASURES } from './measure/face.ts';
+import { keepsFirstWay, MEASURES } from './measure/face.ts';
 import { startHeightOf } from './measure/start-rows.ts';
 import { frameAround, holds } from './note-geometry.ts';
 import {
@@ -121,7 +121,11 @@ export function stackedPlaces(
     };
     return { id, roomAt, frame: members.get(id) };
   });
-  const { lines } = scene.input.sketch.drawing;
+  const { sketch } = scene.input;
+  const lines = sketch.drawing.lines.map((line) => ({
+    ...line,
+    isAside: order !== undefined && keepsFirstWay(sketch.card(line.from)),
+  }));
   return stackLayout({ cards, lines, shape, isOrdered: order !== undefined });
 }
 
@@ -138,7 +142,7 @@ function stackCornerOf(scene: Scene): NodePlace | undefined {
 
 /**
  * Stacks such a column anew after an edit. `undefined` for a drawing that its author has arranged.
- * @param added a new card, which comes right after the card that leads to it
+ * @param added a new card, which usually comes right after the card that leads to it
  */
 export function restackCommands(
   before: Scene,
@@ -153,7 +157,12 @@ export function restackCommands(
     lines.find(({ to }) => to === added)?.from,
     lines.find(({ from }) => from === added)?.to,
   ];
-  const rank = (id: string) => yOf(id) ?? (yOf(target) ?? (yOf(source) ?? Infinity) + 1) - 0.5;
+  // The way that was kept for it leads past the side branch.
+  const isLast =
+    keepsFirstWay(before.input.sketch.card(source)) &&
+    !keepsFirstWay(after.input.sketch.card(source));
+  const rank = (id: string) =>
+    yOf(id) ?? (yOf(target) ?? (isLast ? Infinity : (yOf(source) ?? Infinity) + 1)) - 0.5;
   const order = outerCards(after)
     .map(({ id }) => id)
     .toSorted((a, b) => rank(a) - rank(b));

@@ -78,6 +78,9 @@ export function facesOf(input: SceneInput) {
         callee: callees?.get(calleeKey(card.node)),
         edges: into.get(card.node.id) ?? [],
         leaving: [...new Set(lines.map(({ output }) => outputId(output)))],
+        leadsAside: lines.every(
+          (line) => placeOf(line).x >= (document.places.get(card.id)?.x ?? 0) + INDENT,
+        ),
       },
       inner,
     );

@@ -27,6 +27,10 @@ export interface Outcome {
   readonly isOpen: boolean;
 }
 
+/** An open outcome asks, since its author has yet to agree. */
+export const endText = ({ end, isOpen }: Outcome): string =>
+  end === undefined ? '' : `${end}${isOpen ? '?' : ''}`;
+
 /** Says that an outcome is meant to have no line. */
 export const endIntent = (node: NodeId, label: string): Intent => ({
   kind: 'ends',

@@ -17,7 +17,12 @@ interface StackedCard {
 export interface StackRequest {
   /** The order that decides between two cards that could both come next. */
   readonly cards: readonly StackedCard[];
-  readonly lines: readonly { readonly from: string; readonly to: string }[];
+  /** A line `isAside` if the way straight down is kept for an outcome that has no line yet. */
+  readonly lines: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly isAside?: boolean;
+  }[];
   /** Branches keep the order of `cards`, so that none changes sides while it is drawn. */
   readonly isOrdered?: boolean;
   /** The canvas that the layout should fill. Without it there is one column. */
@@ -70,7 +75,8 @@ function rowsOf({ cards, lines, isOrdered }: StackRequest): Row[] {
     for (const one of ready) {
       const isPassed = next.some((other) => other !== one && !rows.has(other.id));
       const least = Math.min(...before(one).map((row) => row?.depth ?? 0));
-      place(one, least + Number(isPassed));
+      const isAside = arriving.get(one.id)?.every((line) => line.isAside === true) === true;
+      place(one, least + Number(isPassed || isAside));
     }
   }
   for (const card of cards) if (isReady(card)) place(card, 0);

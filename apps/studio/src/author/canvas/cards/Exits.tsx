@@ -4,6 +4,7 @@ import { Plus } from 'lucide-react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
+import { endText } from '../../../base/blocks/outcomes.ts';
 import type { LinkSource } from '../../../base/document/lines.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { outputId } from '../../../base/document/outputs.ts';
@@ -117,7 +118,8 @@ function Pill({ card, exit: { outcome, hasLine } }: ExitProps) {
       onClick={choose}
       onDoubleClick={() => openPanel(card, `outcome:${id}`)}
     >
-      <span className="ellipsis">{label}</span> {end !== undefined && <small>{end}</small>}
+      <span className="ellipsis">{label}</span>{' '}
+      {end !== undefined && <small>{endText(outcome)}</small>}
     </button>
   );
 }

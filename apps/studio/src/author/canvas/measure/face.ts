@@ -2,7 +2,7 @@
 import { calleeOf, type DagEdge, type DagNode, hasDefault, portsNamedBy } from '@stormglass/core';
 import type { Card } from '../../../base/blocks/drawing.ts';
 import type { Look } from '../../../base/blocks/looks.ts';
-import type { Outcome } from '../../../base/blocks/outcomes.ts';
+import { endText, type Outcome } from '../../../base/blocks/outcomes.ts';
 import { type Part, verb } from '../../../base/blocks/parts.ts';
 import type { Callee } from '../../../base/document/callees.ts';
 import { offeredPorts } from '../../../base/document/templates.ts';
@@ -84,6 +84,8 @@ export interface FaceInput {
   readonly edges: readonly DagEdge[];
   /** The ids of its outcomes with a line, in the order in which those lines stand from the left. */
   readonly leaving: readonly string[];
+  /** All of its lines lead to cards that stand further right. */
+  readonly leadsAside: boolean;
 }
 
 export const upToGrid = (value: number): number => Math.ceil(value / GRID) * GRID;
@@ -121,13 +123,20 @@ function factsOf({ retry, timeoutMs, repeat, wait }: DagNode, isNamed: boolean):
   ].filter((text) => text !== false);
 }
 
-const pillWidth = ({ label, end }: Outcome): number =>
-  20 + 13 * emsOf(label) + (end === undefined ? 0 : 5 + 12 * emsOf(end));
+const pillWidth = (outcome: Outcome): number =>
+  20 +
+  13 * emsOf(outcome.label) +
+  (outcome.end === undefined ? 0 : 5 + 12 * emsOf(endText(outcome)));
+
+/** Its first outcome, such as Yes or Done, has no line yet, and keeps the way straight down. */
+export const keepsFirstWay = (card: Card | undefined): boolean =>
+  card?.outcomes[0]?.end !== undefined;
 
 /** The first line goes straight down, and each further one where a side branch has its icon. */
-function pillsOf({ card, leaving }: FaceInput) {
+function pillsOf({ card, leaving, leadsAside }: FaceInput) {
+  const kept = leadsAside ? card.outcomes[0]?.id : undefined;
   const rank = ({ id, label }: Outcome) =>
-    leaving.includes(id) ? leaving.indexOf(id) : label === '' ? -1 : leaving.length;
+    leaving.includes(id) ? leaving.indexOf(id) : label === '' || id === kept ? -1 : leaving.length;
   let right = -GRID / 2;
   const pills = card.outcomes
     .toSorted((a, b) => rank(a) - rank(b))
