@@ -2,9 +2,11 @@
 import { calleeOf, type DagNode } from '@stormglass/core';
 import { type Edge, type Node, Position } from '@xyflow/react';
 import { type Card, type Line, START } from '../../base/blocks/drawing.ts';
+import { endText } from '../../base/blocks/outcomes.ts';
 import { partsText } from '../../base/blocks/parts.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import { edgeKey } from '../../base/document/document.ts';
+import { isUnfilled } from '../../base/document/port-chips.ts';
 import type { Mark } from '../paths/mark.ts';
 import { portPartsOf } from './measure/card-words.ts';
 import type { Face } from './measure/face.ts';
@@ -66,9 +68,8 @@ function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[
     );
   const ports = face.ports.map((port) => {
     const from = port.edges.map((edge) => edge.from).join(' or ');
-    const given = port.isOpen
-      ? 'from the caller'
-      : `is ${partsText(portPartsOf(sketch, card, port))}`;
+    const open = isUnfilled(sketch.document, node.id, port.name) ? 'is missing' : 'from the caller';
+    const given = port.isOpen ? open : `is ${partsText(portPartsOf(sketch, card, port))}`;
     return `${node.each === port.name ? 'each ' : ''}${port.name} ${from === '' ? given : `from ${from}`}`;
   });
   return [
@@ -78,7 +79,7 @@ function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[
     isReached ? '' : 'No line leads to it, so it does not run',
     ...ports,
     ...outcomes.map(
-      ({ label, end }) => label && `Outcome ${label}${end === undefined ? '' : `, ${end}`}`,
+      (one) => one.label && [`Outcome ${one.label}`, endText(one)].filter(Boolean).join(', '),
     ),
     face.isNamed && face.aside === calleeOf(node) ? '' : face.aside,
     ...face.facts,

@@ -1,12 +1,13 @@
 /** The commands that draw and delete lines. A text in their place says why an edit is refused. Pure. */
-import type { DagEdge, NodeId } from '@stormglass/core';
+import { type DagEdge, hasDefault, type NodeId } from '@stormglass/core';
 import { type Card, type CardKind, type Line, START } from '../../base/blocks/drawing.ts';
 import { endIntent, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { drawCommands, edgeBetween, linesOf } from '../../base/document/lines.ts';
 import type { Output } from '../../base/document/outputs.ts';
-import { lostChipCommands } from '../../base/document/port-chips.ts';
+import { isUnfilled, lostChipCommands, unfilledCommand } from '../../base/document/port-chips.ts';
+import { chipOfEdge } from '../../base/document/released-forms.ts';
 import type { Sketch } from './sketch.ts';
 
 export type Edit = readonly Command[] | string;
@@ -69,9 +70,31 @@ export function orderingEdge(
   return node === undefined ? undefined : edgeBetween(sketch.document, { node, ...output }, end);
 }
 
-/** Whether a new or pasted card without a line is grey. Otherwise it hangs on the start. */
+/** Whether a new card without a line is grey. Otherwise it hangs on the start. */
 export const beginsGrey = ({ drawing }: Sketch, kind: CardKind | undefined): boolean =>
   kind === 'wait' ? drawing.hasBlocks : kind !== 'function' && kind !== 'dag';
+
+export const hasCode = ({ kind }: Card): boolean => kind === 'function' || kind === 'dag';
+
+/** Among blocks, a port that has lost its value is amber, since it would otherwise take the caller's. */
+function emptiedPortCommands(before: Sketch, { document }: Sketch): Command[] {
+  const { edges, places, unfilled = [] } = document;
+  const cards = before.drawing.hasBlocks ? [...before.drawing.cardById.values()] : [];
+  const emptied = cards
+    .filter((card) => hasCode(card) && places.has(card.node.id))
+    .flatMap(({ node }) => {
+      const into = before.document.edges.filter(({ to }) => to === node.id);
+      return [...new Map(into.map((edge) => [edge.parameter, edge]))].flatMap(([port, edge]) => {
+        if (port === undefined || hasDefault(node, port)) return [];
+        if (edges.some(({ to, parameter }) => to === node.id && parameter === port)) return [];
+        if (isUnfilled(document, node.id, port)) return [];
+        // The chip of a line that was deleted by itself would bring that line back.
+        const keepsChip = !places.has(edge.from) && chipOfEdge(edge) !== undefined;
+        return { node: node.id, port, ...(keepsChip && { chip: edge }) };
+      });
+    });
+  return emptied.length === 0 ? [] : [unfilledCommand([...unfilled, ...emptied])];
+}
 
 /**
  * The commands of an edit that takes the `lost` lines away, with what follows from that. A card that has
@@ -85,7 +108,8 @@ export function cutCommands(
 ): Command[] {
   const cut = sketch.after(commands);
   const chips = lostChipCommands(sketch.drawing.portChips, cut.document);
-  const { lines } = cut.after(chips).drawing;
+  const after = cut.after(chips);
+  const { lines } = after.drawing;
   const grey = lost
     .filter(
       ({ output, from }) =>
@@ -95,7 +119,7 @@ export function cutCommands(
     )
     .filter(({ to }) => lines.every((line) => line.to !== to || line.edges.length === 0))
     .map(({ to }) => setLoose(to, true));
-  return [...commands, ...chips, ...grey];
+  return [...commands, ...chips, ...emptiedPortCommands(sketch, after), ...grey];
 }
 
 export function removeLineCommands(sketch: Sketch, keys: ReadonlySet<string>): readonly Command[] {

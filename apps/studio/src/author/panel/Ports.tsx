@@ -5,6 +5,7 @@ import { useRef, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
+import { isUnfilled } from '../../base/document/port-chips.ts';
 import {
   chipsOf,
   dataValue,
@@ -190,6 +191,7 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
     );
   }
   const isOptional = sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true;
+  const isLost = isUnfilled(sketch.document, node.id, port);
   const open = placeholder ?? (isOptional ? 'its default' : 'from the caller');
   const fixed = node.arguments?.[port];
   return (
@@ -199,9 +201,15 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
         label={label}
         mode="value"
         isBare
-        isOptional
+        isOptional={!isLost}
         takes={isFieldChip}
-        placeholder={given === undefined ? open : `${open}: ${shortText(given)}`}
+        placeholder={
+          isLost
+            ? 'a value or a field'
+            : given === undefined
+              ? open
+              : `${open}: ${shortText(given)}`
+        }
         value={only?.chip ?? (hasDefault(node, port) ? dataValue(fixed) : EMPTY)}
         onChange={(value, isTyped) => setRefusal(change(value, isTyped))}
       />

@@ -70,3 +70,6 @@ export function portChipCommands(before: DagDocument, after: DagDocument): Comma
     unfilledCommand(unfilled.filter(({ chip }) => chip === undefined || !back.includes(chip))),
   ];
 }
+
+export const isUnfilled = ({ unfilled }: DagDocument, node: string, port: string): boolean =>
+  unfilled?.some((one) => one.node === node && one.port === port) === true;

@@ -6,6 +6,7 @@ import { LOOKS } from '../../../base/blocks/looks.ts';
 import { type Part, partsText } from '../../../base/blocks/parts.ts';
 import { isFieldChip } from '../../../base/document/form-values.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
+import { isUnfilled } from '../../../base/document/port-chips.ts';
 import { setPortField } from '../../edits/actions.ts';
 import { useSketch } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
@@ -62,7 +63,8 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   // In a narrow card, the line itself says what comes.
   const all = !isWide && line !== undefined ? [] : portPartsOf(sketch, card, port);
   const parts = isWide || partsText(all).length <= room + 2 ? all : [];
-  const isGiven = isOpen && (value !== undefined || !isOptional);
+  const isLost = isUnfilled(sketch.document, card.node.id, name);
+  const isGiven = isOpen && !isLost && (value !== undefined || !isOptional);
   function edit(event: MouseEvent) {
     if (event.shiftKey || event.ctrlKey || event.metaKey) return;
     event.stopPropagation();
@@ -96,7 +98,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
         className={styles['port']}
         title={
           isOpen
-            ? `${name}, from the caller${isOptional ? ', optional' : ''}`
+            ? `${name}, ${isLost ? 'missing' : `from the caller${isOptional ? ', optional' : ''}`}`
             : `${name}: ${partsText(portPartsOf(sketch, card, port))}`
         }
         data-testid={`port-name-${card.id}-${name}`}
@@ -106,7 +108,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
         {parts.length > 0 && <CardSentence card={card.id} parts={parts} />}
         {isGiven && room >= 0 && <CardSentence card={card.id} parts={[given]} />}
         {isOpen && (isWide || (!isGiven && room >= 5)) && (
-          <small>{isGiven ? 'from the caller' : 'optional'}</small>
+          <small>{isLost ? 'missing' : isGiven ? 'from the caller' : 'optional'}</small>
         )}
       </button>
       <PickNumber {...target} />
