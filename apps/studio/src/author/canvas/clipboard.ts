@@ -18,10 +18,11 @@ import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
 import { isFieldEdge } from '../../base/document/field-edges.ts';
 import { withRenamedChips } from '../../base/document/form-renames.ts';
+import { type Form, FORM_PORT, storedFormOf } from '../../base/document/forms.ts';
 import { unfilledCommand } from '../../base/document/port-chips.ts';
 import { chipsIn, templatesOf } from '../../base/document/templates.ts';
 import { idBeside, reservedIds, takenIds } from '../../base/document/unused-node-id.ts';
-import { beginsGrey, outerCard, setLoose } from '../drawing/line-edits.ts';
+import { hasCode, outerCard, setLoose } from '../drawing/line-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { refusalOf } from './connection-rule.ts';
 import { movedNote } from './note-geometry.ts';
@@ -38,9 +39,33 @@ export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocu
   };
 }
 
-/** A block in a box stands for the box. The node of the query and the headers comes with its chips. */
+/** One block of a box is copied alone. Whatever else a box holds stands for the box. */
+export function copiedCards(sketch: Sketch, ids: Iterable<string>): Card[] {
+  const cards = [...ids].flatMap((id) => sketch.card(id) ?? []);
+  if (cards.length === 1 && cards[0]?.form !== undefined) return cards;
+  return [...new Set(cards.flatMap(({ id }) => outerCard(sketch, id) ?? []))];
+}
+
+/** A block of a box has no node, so its copy is a row of one. */
+function innerCopyOf({ id, node, form }: Card): DagDocument {
+  const row = { block: 'row', row: [{ id, ...form }] };
+  return { ...EMPTY_DOCUMENT, nodes: [{ ...node, arguments: { [FORM_PORT]: row } }] };
+}
+
+/** The block, if these nodes are the copy of one in a box. */
+export function innerBlockOf(nodes: readonly DagNode[]): Form | undefined {
+  const stored = nodes.length === 1 ? storedFormOf(nodes[0]) : undefined;
+  const [only, second] = stored?.block === 'row' ? stored.row : [];
+  if (only === undefined || second !== undefined) return undefined;
+  const { id: _id, firstId: _firstId, ...form } = only;
+  return form;
+}
+
+/** The node of the query and the headers comes with its chips. */
 export function copyOf(sketch: Sketch, ids: Iterable<string>): DagDocument {
-  const nodes = new Set([...ids].flatMap((id) => outerCard(sketch, id)?.nodes ?? []));
+  const cards = copiedCards(sketch, ids);
+  if (cards[0]?.box !== undefined) return innerCopyOf(cards[0]);
+  const nodes = new Set(cards.flatMap((card) => card.nodes));
   const { parts } = sketch.drawing.start;
   if (parts && reservedIds(partOf(sketch.document, nodes)).has(parts.id)) nodes.add(parts.id);
   return partOf(sketch.document, nodes);
@@ -86,7 +111,7 @@ function newNamesOf(document: DagDocument, part: DagDocument): Map<NodeId, NodeI
   return names;
 }
 
-/** The ports in which a block of an earlier release needs a value. */
+/** The ports in which a function, a sub-DAG or a block of an earlier release needs a value. */
 function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
   const { parameters = [], optional = [] } = callees?.get(calleeKey(node)) ?? {};
   const chips = [...templatesOf(node).values()].flatMap(chipsIn);
@@ -94,19 +119,20 @@ function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
   return parameters.filter(
     (port) =>
       !optional.includes(port) ||
-      (port === 'body' && hasBody) ||
+      (port === 'body' && hasBody && blockOf(node) !== undefined) ||
       chips.some((chip) => 'port' in chip && chip.port === port),
   );
 }
 
-/** Blocks that were copied out of a drawing would otherwise run at once, and on values of the caller. */
+/** Among blocks, cards that were copied out of a drawing would otherwise run at once, and on values of the caller. */
 function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
   const { document, drawing, callees } = sketch;
   const cards = drawing.cards.filter(({ id }) => ids.includes(id));
   const isFirst = ({ id }: Card) =>
     drawing.lines.every(({ to, edges }) => to !== id || edges.length === 0);
   const open = cards
-    .filter(({ node, kind }) => blockOf(node) === kind)
+    .flatMap((card) => [card, ...card.row])
+    .filter((card) => blockOf(card.node) === card.kind || (drawing.hasBlocks && hasCode(card)))
     .flatMap(({ node }) =>
       neededPortsOf(node, callees)
         .filter((port) => !hasDefault(node, port))
@@ -117,7 +143,7 @@ function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
     );
   return [
     ...cards
-      .filter((card) => isFirst(card) && beginsGrey(sketch, card.kind))
+      .filter((card) => isFirst(card) && drawing.hasBlocks)
       .map(({ id }) => setLoose(id, true)),
     ...(open.length === 0 ? [] : [unfilledCommand([...(document.unfilled ?? []), ...open])]),
   ];

@@ -230,3 +230,44 @@ test.each([undefined, 1, 20])('a box has its concurrency of %s again without its
   drawer.remove('read');
   expect(bodyOf(drawer)).toEqual(before);
 });
+
+describe('among blocks, a port does not open to the caller unmarked', () => {
+  function fed() {
+    const drawer = drawn(['log', put()], ['f', { function: 'needs' }, { kind: 'apart' }]);
+    drawer.connect('log', 'f', 'x');
+    return drawer;
+  }
+
+  test('when the card that fed it is deleted', () => {
+    const drawer = fed();
+    drawer.remove('log');
+    expect([drawer.lines, drawer.faults]).toEqual([['@start > f'], ['f chip']]);
+    drawer.edit(portFieldCommands(drawer.sketch, 'f', 'x', field('request.total')));
+    expect(drawer.faults).toEqual([]);
+  });
+
+  test('when its line is deleted', () => {
+    const drawer = fed();
+    drawer.cut('log > f');
+    drawer.connect('@start', 'f');
+    expect(drawer.faults).toEqual(['f empty']);
+  });
+
+  test('when its function is pasted', () => {
+    const drawer = fed();
+    drawer.paste(drawer.copy('f'));
+    expect(drawer.faults).toEqual(['f2 grey', 'f2 empty']);
+    drawer.connect('log', 'f2', 'x');
+    expect(drawer.faults).toEqual([]);
+  });
+
+  test('but among functions it is a field of the start', () => {
+    const drawer = new Drawer({
+      nodes: ['a', 'b'].map((id) => ({ id, function: 'needs' })),
+      edges: [{ from: 'a', to: 'b', parameter: 'x' }],
+    });
+    drawer.paste(drawer.copy('b'));
+    drawer.remove('a');
+    expect(drawer.faults).toEqual([]);
+  });
+});

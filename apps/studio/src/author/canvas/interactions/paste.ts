@@ -14,6 +14,12 @@ import {
 } from '../../../base/document/function-store.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { addAt } from '../adding.ts';
+import { innerBlockOf } from '../clipboard.ts';
+import { nextPlace } from '../placement.ts';
+import { sceneNow } from '../scene-store.ts';
+import type { Form } from '../../../base/document/forms.ts';
+import { usesParts } from '../../drawing/form-edits.ts';
+import { addCard, changeForm } from '../../edits/actions.ts';
 import { readPasted } from '../read-pasted.ts';
 import { placeNodes } from '../layout/tidy.ts';
 import { type Destination, showNote } from '../interaction-store.ts';
@@ -29,7 +35,25 @@ export interface PasteRefusal {
   readonly showsShape: boolean;
 }
 
+/** The copy of a block of a box goes into the selected box. Without one it is grey, as other copies are. */
+async function pasteBlock(backend: Backend, form: Form): Promise<undefined> {
+  const selected = getSketch(backend).card(selectionStore.getState().selectedNode);
+  const box = selected?.kind === 'each' ? selected.id : selected?.box;
+  const what = { block: form.block, form };
+  const apart = () => addCard(backend, what, { kind: 'apart' }, nextPlace(sceneNow(backend)));
+  const added =
+    box === undefined ? await apart() : await addAt(backend, what, { box, behind: selected?.id });
+  if (box === undefined && typeof added === 'string') return void showNote(added);
+  const id = typeof added === 'object' ? added.id : added;
+  if (id === undefined) return;
+  // This adds the node of the query and the headers, if the DAG has none.
+  if (usesParts(form)) await changeForm(backend, id, form);
+  showNote(`Pasted ${id}.`);
+}
+
 async function pasteDag(backend: Backend, body: DagBody): Promise<undefined> {
+  const block = innerBlockOf(body.nodes);
+  if (block !== undefined) return pasteBlock(backend, block);
   const part = await placedDocument(backend, body, placeNodes);
   const { ids, leftOut } = insertPart(backend, part, 'Paste');
   showNote(

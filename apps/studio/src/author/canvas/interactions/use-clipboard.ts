@@ -13,7 +13,7 @@ import { countText } from '../../../base/text/format-amount.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
 import { repeatCard } from '../adding.ts';
 import { removeSelected } from '../gestures.ts';
-import { copiedText, copyOf, pasteOf } from '../clipboard.ts';
+import { copiedCards, copiedText, copyOf, pasteOf } from '../clipboard.ts';
 import { showNote } from '../interaction-store.ts';
 
 /**
@@ -33,6 +33,11 @@ export function isAboutNodes(region: HTMLElement | null): boolean {
 export const selectedPart = (backend: Backend): DagDocument =>
   copyOf(getSketch(backend), selectionStore.getState().nodes);
 
+export function copiedNote(backend: Backend): string {
+  const cards = copiedCards(getSketch(backend), selectionStore.getState().nodes);
+  return `Copied ${nodesText(cards.map(({ id }) => id))}.`;
+}
+
 /** Duplicates the selected cards and the lines among them. One block comes right after its original. */
 export function duplicateSelected(backend: Backend): void {
   const { nodes, selectedNode } = selectionStore.getState();
@@ -51,7 +56,7 @@ export function useClipboard(region: RefObject<HTMLElement | null>): void {
     if (part.nodes.length === 0 || !isAboutNodes(region.current)) return;
     event.preventDefault();
     event.clipboardData?.setData('text/plain', copiedText(part));
-    if (event.type === 'copy') showNote(`Copied ${nodesText(nodes)}.`);
+    if (event.type === 'copy') showNote(copiedNote(backend));
     else void removeSelected(backend, nodes, new Set(), 'Cut');
   });
   useEffect(() => {

@@ -15,7 +15,7 @@ import { getSketch } from '../../drawing/use-drawing.ts';
 import { copiedText } from '../clipboard.ts';
 import { focusNode } from '../focus-node.ts';
 import { type Destination, interact, showNote } from '../interaction-store.ts';
-import { nodesText, selectedPart } from '../interactions/use-clipboard.ts';
+import { copiedNote, selectedPart } from '../interactions/use-clipboard.ts';
 import { labelOf, nameOf } from '../links.ts';
 import { deleteNote, startFrame, startNote } from '../notes/note-gestures.ts';
 
@@ -43,9 +43,9 @@ const command = (id: CommandId, title: string = commands[id].title): MenuItem =>
 const copy = (backend: Backend): MenuItem => ({
   ...command('copy'),
   run() {
-    const { nodes } = selectionStore.getState();
+    const note = copiedNote(backend);
     writeClipboard(copiedText(selectedPart(backend))).then(
-      () => showNote(`Copied ${nodesText(nodes)}.`),
+      () => showNote(note),
       () => showNote('The browser allows copying only by keyboard.'),
     );
   },
