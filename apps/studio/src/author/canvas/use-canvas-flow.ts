@@ -30,6 +30,7 @@ import {
 import { moveTo } from './gestures.ts';
 import { interactionStore, markDropLine } from './interaction-store.ts';
 import { useRoutes } from './lines/use-routes.ts';
+import { pickedCards } from './picked-cards.ts';
 import { routeOf, wireThrough } from './routing/wires.ts';
 import { obstaclesOf, type Scene, sceneOf, wireOf, withDragged } from './scene.ts';
 import { getScene, sceneStore, showDragged } from './scene-store.ts';
@@ -42,17 +43,8 @@ function onNodesChange(changes: NodeChangeset<FlowNode>): void {
   const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();
-  const next = new Set(nodes);
-  for (const { id, selected } of picked) {
-    if (selected) next.add(id);
-    else next.delete(id);
-  }
-  // Among others, a box stands for what it holds, and the start for nothing.
-  const outer = [...next].filter(
-    (id) => id !== START && getScene().byId.get(id)?.box === undefined,
-  );
   const focus = picked.findLast(({ selected }) => selected)?.id ?? selectedNode;
-  selectMany(next.size > 1 && outer.length > 0 ? new Set(outer) : next, edges, focus);
+  selectMany(pickedCards(getScene(), nodes, picked), edges, focus);
 }
 
 function onEdgesChange(changes: EdgeChangeset<FlowEdge>): void {
