@@ -224,11 +224,16 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await block.drag('email', block.slot('Value'));
   await expect(block.preview).toContainText('{ "total": 640, "email": "ann@example.com" }');
   await block.add('If');
+  // The first chip of the query loads a function, and the typing goes on meanwhile.
+  const typed = Promise.withResolvers<void>();
+  await page.route(/\/api\/v1\/functions\//u, (route) =>
+    typed.promise.then(() => route.fallback()),
+  );
   await block.type('Condition 1, field', '{query.test}');
-  // The first chip of the query loads a function before the draft has it.
+  await block.type('Condition 1, value', '1');
+  typed.resolve();
   await idle(page);
   await expect(block.slot('Condition 1, field')).toContainText('or else leave out');
-  await block.type('Condition 1, value', '1');
   await block.slot('Condition 1, field').getByRole('button').click();
   await expectFine(page, 'the choices of a chip');
   // The click that closes the choices also adds the block.

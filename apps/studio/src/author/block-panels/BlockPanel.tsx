@@ -1,11 +1,12 @@
 /** The body of the panel of a block with a form, or of a wait. */
 import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { Chip } from '../../base/document/form-values.ts';
 import type { Form } from '../../base/document/forms.ts';
 import { showNote } from '../canvas/interaction-store.ts';
-import { changeForm } from '../edits/actions.ts';
+import { changeForm, waitingForms } from '../edits/actions.ts';
 import { setTrialForm, usePreview } from '../example/example-store.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { type Edit, FillingContext } from '../slots/FormSlot.tsx';
@@ -19,7 +20,8 @@ import { WaitPanel } from './WaitPanel.tsx';
 /** Each time a control gets the focus, its keystrokes begin a new step of undo. */
 let visits = 0;
 
-function FormPanel({ card, form }: { readonly card: Card; readonly form: Form }) {
+function FormPanel({ card, stored }: { readonly card: Card; readonly stored: Form }) {
+  const form = useStore(waitingForms, (forms) => forms.get(card.id)) ?? stored;
   const backend = useBackend();
   const { cards, label } = usePreview();
   const [tried, setTried] = useState<Form>();
@@ -81,5 +83,5 @@ export const BlockPanel = ({ card }: { readonly card: Card }) =>
   card.form === undefined ? (
     <WaitPanel key={card.id} card={card} />
   ) : (
-    <FormPanel key={card.id} card={card} form={card.form} />
+    <FormPanel key={card.id} card={card} stored={card.form} />
   );

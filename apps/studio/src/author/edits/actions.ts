@@ -3,6 +3,7 @@
  * All answer with the reason if they are refused.
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
+import { createStore } from 'zustand';
 import type { Backend } from '../../base/backend/backend.ts';
 import type { CalleeName } from '../../base/document/callees.ts';
 import type { Command, Gesture } from '../../base/document/command.ts';
@@ -146,6 +147,9 @@ export function addCard(
   });
 }
 
+/** By card, the newest form that waits for a function. The panel shows it, so the next edit builds on it. */
+export const waitingForms = createStore<ReadonlyMap<NodeId, Form>>(() => new Map());
+
 /** Takes effect at once, unless the edit needs a function that the DAG does not have yet. */
 export function changeForm(
   backend: Backend,
@@ -165,8 +169,13 @@ export function changeForm(
       ? (['parts'] as const)
       : []),
   ];
-  return withFunctions(backend, blocks, (functionOf) =>
+  const changed = withFunctions(backend, blocks, (functionOf) =>
     edit(backend, `Change ${id}`, (now) => withEachKey(now, id, form, functionOf), key),
+  );
+  if (waiting === undefined) return changed;
+  waitingForms.setState((forms) => new Map(forms).set(id, form), true);
+  return changed.finally(() =>
+    waitingForms.setState((forms) => new Map([...forms].filter(([, one]) => one !== form)), true),
   );
 }
 
