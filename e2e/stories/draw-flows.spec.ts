@@ -140,7 +140,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
       },
     });
     await studio.switchToDag(asking);
-    await expect(at('example-headline')).toContainText('Yes leads nowhere');
+    await expect(at('example-headline')).toContainText('Nothing follows “Yes”');
     await drag('port-cart-result', 'node-approve');
     await drag('output-approve-No', 'port-no-order');
     await drag('output-approve-Timed out', 'port-late-order');

@@ -165,7 +165,7 @@ describe('Tickets', () => {
     ['nowhere', true],
   ])('Yes nowhere, else onto %s, result %j: Yes leads nowhere', (otherwise, hasResult) => {
     const document = drawing('nowhere', otherwise, hasResult);
-    expect(headlinesOf(document)).toContain('Yes leads nowhere from the wait approve.');
+    expect(headlinesOf(document)).toContain('Nothing follows “Yes” of the wait approve.');
     expect(paymentsOf(mended(document))).toEqual(RIGHT);
   });
 

@@ -77,8 +77,8 @@ export function removeOutcome(
   node: NodeId,
   { id, label, output }: Outcome,
 ): void {
-  const [text, before] = [`Delete the outcome ${label} of ${node}`, getDocument()];
-  edit(backend, text, (sketch) => {
+  const [subject, before] = [`the outcome ${label} of ${node}`, getDocument()];
+  edit(backend, `Delete ${subject}`, (sketch) => {
     const lines = sketch.drawing.lines.filter(
       (one) => one.from === node && outputId(one.output) === id,
     );
@@ -87,7 +87,9 @@ export function removeOutcome(
   });
   selectNode(node);
   showNote(
-    getDocument() === before ? `${node} always has ${label}.` : `${text}. Undo brings it back.`,
+    getDocument() === before
+      ? `${node} always has ${label}.`
+      : `Deleted ${subject}. Undo brings it back.`,
   );
 }
 
@@ -118,7 +120,7 @@ export async function removeSelected(
   backend: Backend,
   selected: ReadonlySet<NodeId>,
   lines: ReadonlySet<string>,
-  verb = 'Delete',
+  verb: 'Delete' | 'Cut' = 'Delete',
 ): Promise<void> {
   const [nodes, before] = [selected.difference(new Set([START])), sceneNow(backend)];
   if (nodes.size + lines.size === 0) {
@@ -127,14 +129,14 @@ export async function removeSelected(
   }
   const [only] = nodes;
   const ofLines = lines.size === 1 ? 'a connection' : `${lines.size} connections`;
-  const label = `${verb} ${nodes.size > 1 ? `${nodes.size} nodes` : (only ?? ofLines)}`;
-  const refusal = await removeCards(backend, label, nodes, lines);
+  const subject = nodes.size > 1 ? `${nodes.size} nodes` : (only ?? ofLines);
+  const refusal = await removeCards(backend, `${verb} ${subject}`, nodes, lines);
   if (refusal !== undefined) return showNote(refusal);
   if (getDocument() === before.input.sketch.document)
     return showNote('A node without another line hangs on the start.');
   if (nodes.size > 0) closeGaps(backend, before);
   clearSelection();
-  showNote(`${label}. Undo brings it back.`);
+  showNote(`${verb === 'Cut' ? 'Cut' : 'Deleted'} ${subject}. Undo brings it back.`);
 }
 
 /** Removes the lines into the cards. */
@@ -144,11 +146,11 @@ export function disconnectInputs(backend: Backend, nodes: ReadonlySet<NodeId>): 
   );
   if (lines.length === 0) return;
   const [only] = nodes;
-  const label = nodes.size === 1 ? `Disconnect ${only}` : `Disconnect ${nodes.size} nodes`;
-  edit(backend, label, (sketch) =>
+  const subject = nodes.size === 1 ? only : `${nodes.size} nodes`;
+  edit(backend, `Disconnect ${subject}`, (sketch) =>
     removeLineCommands(sketch, new Set(lines.map(({ key }) => key))),
   );
-  showNote(`${label}. Undo brings it back.`);
+  showNote(`Disconnected ${subject}. Undo brings it back.`);
 }
 
 export function groupSelected(backend: Backend): void {

@@ -85,7 +85,7 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
     kind: 'chip',
     row,
     chip,
-    headline: [`The field ${name} cannot come.`, advice],
+    headline: [`The field ${name} is not available here.`, advice],
   });
   if ('$token' in chip)
     return {
@@ -235,7 +235,12 @@ function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card)
       ? `${edge.from} does not come before ${id}.`
       : 'Its source is gone. Choose another field.';
     const { name } = chipNameOf(chip, program);
-    return { kind: 'chip', row, chip, headline: [`The field \`${name}\` cannot come.`, advice] };
+    return {
+      kind: 'chip',
+      row,
+      chip,
+      headline: [`The field \`${name}\` is not available here.`, advice],
+    };
   });
 }
 

@@ -73,6 +73,7 @@ test.each([
   [field('gone', { leaveOut: true }), 'is not', 1, true],
   [field('gone', { leaveOut: true }), 'is', field('none', { leaveOut: true }), false],
   [field('gone', { leaveOut: true }), '<', 1, false],
+  ['x', '>', 1, '"x" cannot be compared with 1.'],
   [field('text'), '>', 1, 'The field text is "abc", which cannot be compared with 1.'],
   [field('n'), '>', field('text'), 'The field text is "abc", which cannot be compared with 5.'],
 ])('with a side from the URL, If %j %s %j', async (left, name, right, expected) => {

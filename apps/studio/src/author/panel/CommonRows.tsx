@@ -118,7 +118,11 @@ export function FailsRow(props: RowProps) {
   const { node, outcomes } = card;
   const failed = outcomes.find(({ output }) => isErrorEdge(output));
   const end =
-    failed === undefined || failed.end !== undefined ? 'the run fails' : 'it goes on from Failed';
+    failed === undefined
+      ? 'the run fails'
+      : failed.end === undefined
+        ? 'it goes on from Failed'
+        : 'Failed, which needs a line';
   const words = node.retry ? `${node.retry.maxRetries + 1} tries, then ${end}` : end;
   // The outcomes of a box are those of all its items.
   const hasOutcome = card.kind !== 'each' && card.kind !== 'respond';

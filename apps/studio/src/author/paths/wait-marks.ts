@@ -140,7 +140,7 @@ export function noYesMarks(paths: PathAnalysis, wait: NodeId): Mark[] {
   return [
     {
       ...{ kind: 'no-yes', node: wait, subject: wait, missing: drawn[0]?.missing },
-      headline: [`${label} leads nowhere`, `from the wait ${wait}`],
+      headline: [`Nothing follows “${label}”`, `of the wait ${wait}`],
       title: `No line leaves ${label}`,
       text: `${wait} asks, but no node waits for its ${label}.`,
       mends: [

@@ -1,6 +1,7 @@
 /** Says in a few lines how a draft differs from the published DAG. Pure. */
 import type { DagDetail } from '@stormglass/contract';
 import { canonicalJson, settingLinesOf } from '@stormglass/core';
+import { drawingOf } from '../../base/blocks/drawing.ts';
 import { type Change, dagChangesOf } from '../../base/diff/dag-changes.ts';
 import { levelOf } from '../../base/document/document.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
@@ -21,8 +22,11 @@ function settingLines(before: DagDetail, after: DagDetail): string[] {
 /** @param before `undefined` if the DAG is new */
 export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): string[] {
   const level = levelWords(levelOf(after));
-  if (before === undefined)
-    return [`${countText(after.nodes.length, 'node')}, at the level ${level}`];
+  if (before === undefined) {
+    const { cardById, start } = drawingOf(after);
+    const drawn = cardById.size + Number(start.receiver !== undefined);
+    return [`${countText(drawn, 'node')}, at the level ${level}`];
+  }
   const { nodes, edges } = dagChangesOf(before, after, []);
   const line = (change: Change, noun: string, names: readonly string[]) =>
     names.length === 0

@@ -17,7 +17,7 @@ export const putNote = (verb: string, note: Note): void =>
 
 export function deleteNote(note: Note): void {
   putNote('Delete', { ...note, text: '' });
-  showNote(`Delete ${nounOf(note)}. Undo brings it back.`);
+  showNote(`Deleted ${nounOf(note)}. Undo brings it back.`);
 }
 
 function freeId(): number | undefined {

@@ -85,7 +85,7 @@ function refusalOf(
   const fault =
     value === null
       ? 'has no value to compare'
-      : `is ${shortText(value)}, which cannot be compared with ${shortText(rival)}${advice}`;
+      : `${isField(slot) ? `is ${shortText(value)}, which ` : ''}cannot be compared with ${shortText(rival)}${advice}`;
   const error = valueError(slot, value, fault);
   const isSure = value === null || !isField(other) || (isOrder && typeof rival === 'number');
   return isSure ? blamed(error, slot, scope) : error;
