@@ -43,7 +43,10 @@ async function pasteBlock(backend: Backend, form: Form): Promise<undefined> {
   const apart = () => addCard(backend, what, { kind: 'apart' }, nextPlace(sceneNow(backend)));
   const added =
     box === undefined ? await apart() : await addAt(backend, what, { box, behind: selected?.id });
-  if (box === undefined && typeof added === 'string') return void showNote(added);
+  if (box === undefined && typeof added === 'string') {
+    showNote(added);
+    return;
+  }
   const id = typeof added === 'object' ? added.id : added;
   if (id === undefined) return;
   // This adds the node of the query and the headers, if the DAG has none.
