@@ -124,7 +124,7 @@ function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
   );
 }
 
-/** Among blocks, cards that were copied out of a drawing would otherwise run at once, and on values of the caller. */
+/** Among blocks, copied cards would otherwise run at once, and on values of the caller. */
 function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
   const { document, drawing, callees } = sketch;
   const cards = drawing.cards.filter(({ id }) => ids.includes(id));
