@@ -21,11 +21,10 @@ test('a list has a run that wakes while the list is read', async () => {
   const submitted = await invocations.submit(request, undefined, true, {});
   assert(submitted.ok);
   await untilIdle();
-  const { list } = SuspendedSearch.prototype;
   vi.spyOn(SuspendedSearch.prototype, 'list').mockImplementationOnce(async function (...args) {
     await clock.advance(1_000);
     await untilIdle();
-    return list.apply(this, args);
+    return this.list(...args);
   });
   expect((await runs.list({ targets: [] }, 10)).runs).toMatchObject([
     { id: submitted.value.invocation, status: 'running' },
