@@ -5,7 +5,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { isFieldChip } from '../../base/document/form-values.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { showItem } from '../example/example-store.ts';
-import { type CardPreview, type ItemPreview, memberAt } from '../example/preview.ts';
+import { type CardPreview, type ItemPreview, memberAt, readable } from '../example/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { countError, countOf } from '../flow-forms/port-form.ts';
 import { changeOptions } from '../panel/change-options.ts';
@@ -157,6 +157,7 @@ export function EachPanel(props: PanelProps<'each'>) {
   const { card, form, shown, preview, edit } = props;
   const { items, length } = preview ?? {};
   const staying = stayingOf(items);
+  const untested = items?.find(({ error }) => error !== undefined);
   const place = Math.min(preview?.shown ?? 0, staying.length - 1);
   const item = staying[place];
   const steps = item ?? (items === undefined ? preview?.standIn : undefined);
@@ -206,10 +207,9 @@ export function EachPanel(props: PanelProps<'each'>) {
         value={form}
         onEdit={(next, how) => edit({ ...form, ...next }, how)}
       />
-      {form.conditions.length > 0 && card.node.continueOnError === true && (
+      {untested?.error !== undefined && (
         <PanelNotice>
-          One item that the filter cannot test fails the whole run. For the others to go on, test
-          with an <i>If</i> inside the box.
+          An item that the filter cannot test counts as failed. {readable(untested.error.message)}
         </PanelNotice>
       )}
       {items !== undefined && items.length < (length ?? 0) && (

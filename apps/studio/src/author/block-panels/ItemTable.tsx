@@ -76,6 +76,12 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
       ({ left: field }, at) =>
         one.conditions[at]?.holds === false && pathOf(field)?.join('.') === names.join('.'),
     );
+  const failed = left.filter(({ error }) => error !== undefined).length;
+  const out = left.length - failed;
+  const others = [
+    ...(out === 0 ? [] : [`${out} ${out === 1 ? 'is' : 'are'} left out`]),
+    ...(failed === 0 ? [] : [`${failed} ${failed === 1 ? 'fails' : 'fail'}`]),
+  ];
   const toggle = items.length > ROWS_MAX && (
     <Button variant="link" size="small" onPress={() => setAll(!isAll)}>
       {isAll ? 'Fewer' : `All ${items.length}`}
@@ -84,11 +90,7 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
   return (
     <Section
       title={`${staying.length} ${staying.length === 1 ? 'stays' : 'stay'}`}
-      note={
-        left.length === 0
-          ? undefined
-          : `and ${left.length} ${left.length === 1 ? 'is' : 'are'} left out`
-      }
+      note={others.length === 0 ? undefined : `and ${others.join(', and ')}`}
       action={toggle}
     >
       <table className={styles['items']} aria-label="The items of the example">
@@ -129,7 +131,10 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
                       )}
                     </button>
                   ) : (
-                    <span className="visually-hidden">Left out</span>
+                    <>
+                      {one.error !== undefined && <b aria-hidden>!</b>}
+                      <span className="visually-hidden">{one.error ? 'Fails' : 'Left out'}</span>
+                    </>
                   )}
                 </td>
                 {columns.map((names) => {

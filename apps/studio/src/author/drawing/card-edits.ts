@@ -7,6 +7,7 @@ import { optionsOf } from '../../base/document/document.ts';
 import { formCommand } from '../../base/document/following.ts';
 import { renameInForm } from '../../base/document/form-renames.ts';
 import {
+  FILTERED_ITEMS,
   type Form,
   FORM_PORT,
   ITEM_PORT,
@@ -72,7 +73,7 @@ const formNode = (id: NodeId, form: StoredForm, place: NodePlace, functionOf: Fu
 const boxEdges = (list: NodeId, item: NodeId, count: NodeId, port: string): Command[] =>
   drawCommands([
     { from: list, to: item },
-    { from: list, to: item, parameter: port },
+    { from: list, to: item, parameter: port, value: FILTERED_ITEMS },
     { from: item, to: count },
   ]);
 

@@ -15,6 +15,7 @@ import {
 } from '../../base/document/form-values.ts';
 import {
   chipsInForm,
+  FILTERED_ITEMS,
   type Form,
   FORM_PORT,
   FROM_PORTS,
@@ -184,7 +185,7 @@ export const portFieldsOf = ({ document }: Sketch, { node }: Card, port: string)
       edge,
       chip:
         node.each === port &&
-        edge.value === undefined &&
+        edge.value === FILTERED_ITEMS &&
         storedFormOf(nodeIn(document, edge.from))?.block === 'each'
           ? { $item: '' }
           : chipOfEdge(edge),
@@ -208,7 +209,7 @@ function itemCommands({ drawing }: Sketch, { node, box }: Card, port: string): E
   return [
     removeEdges(old),
     { type: 'set-options', id: node.id, options: { ...optionsOf(node), each: port } },
-    ...drawCommands([{ from: list, to: node.id, parameter: port }]),
+    ...drawCommands([{ from: list, to: node.id, parameter: port, value: FILTERED_ITEMS }]),
   ];
 }
 

@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { storedFormOf } from '../../base/document/forms.ts';
 import { mockResultsOf } from '../../base/run/form/start-run.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
+import { exampleWordsOf } from '../example/example-words.ts';
 import { recordingScope } from '../example/play-form.ts';
+import { playCount } from '../library/block-code/form-count.ts';
+import { playEach } from '../library/block-code/form-each.ts';
 import { playRow } from '../library/block-code/form-row.ts';
 import { BLANK_FORMS } from './first-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
@@ -21,7 +24,10 @@ test('a mocked For each has no items, in a run and in the example', async () => 
   const drawer = boxWith(['a', 'b'], ['mail', POST]);
   const result = { count: 7 };
   const form = { mocks: new Map([['all-', JSON.stringify(result)]]) };
-  expect(mockResultsOf(drawer.sketch.document, form)).toEqual({ all: result, 'all-list': [] });
+  expect(mockResultsOf(drawer.sketch.document, form)).toEqual({
+    all: result,
+    'all-list': { items: [], failures: [] },
+  });
   const known = (card: string) => (card === 'all' ? { origin: 'mock', result } : undefined);
   expect((await drawer.play({}, { known })).cards.get('all')).toMatchObject({ result, deeds: [] });
 });
@@ -38,6 +44,32 @@ test.each([
   expect([error?.message, deeds.length]).toEqual(
     words === undefined ? [undefined, 2] : [expect.stringContaining(words), 0],
   );
+});
+
+test('an item that the filter cannot test fails alone, if the others go on', async () => {
+  const list = [{ left: 2 }, {}, { left: 'many' }, { left: 9 }];
+  const conditions = [{ left: { $item: 'left' }, test: '<', right: 5 }];
+  const [drawer, strict] = [boxWith(list, ['buy', POST]), boxWith(list)];
+  for (const one of [drawer, strict]) one.change('all', { ...BLANK_FORMS.each, list, conditions });
+  const played = (play, { sketch }: Drawer, id: string, results = {}) =>
+    play(
+      storedFormOf(sketch.document.nodes.find((node) => node.id === id)),
+      recordingScope({ results: new Map(Object.entries(results)), startedAtMs: 0 }, []),
+    );
+  const filtered = await played(playEach, drawer, 'all-list');
+  const results = { 'all-list': filtered, 'all-item': [{ result: 'bought' }] };
+  const counted = await played(playCount, drawer, 'all', results);
+  expect(counted).toMatchObject({
+    items: [list[0]],
+    failed: 2,
+    failures: [{ item: {}, error: { message: 'The field left is missing.' } }, { item: list[2] }],
+  });
+  const preview = await drawer.play({}, { known: () => ({ result: 'bought' }) });
+  expect(preview.cards.get('all').result).toEqual(counted);
+  expect(exampleWordsOf(drawer.sketch, preview).lead).toBe('2 of 3 items would fail at all.');
+
+  await expect(played(playEach, strict, 'all-list')).rejects.toThrow('left is missing');
+  expect((await strict.play({})).cards.get('all').error.message).toContain('left is missing');
 });
 
 test('a block in a box keeps its idempotency key when it is renamed, and shares it with no other', async () => {

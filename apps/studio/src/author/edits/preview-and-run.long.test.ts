@@ -91,8 +91,8 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       );
 
       // The headline also names an item that fails while the others go on.
-      const named = exampleWordsOf(drawer.sketch, preview).failing;
-      const failing = drawer.sketch.card(named)?.box === undefined ? named : undefined;
+      const { lead, failing: named } = exampleWordsOf(drawer.sketch, preview);
+      const failing = lead.includes('would fail') ? undefined : named;
       expect(run.status, JSON.stringify(run.error)).toBe(
         failing === undefined ? 'succeeded' : 'failed',
       );

@@ -76,10 +76,12 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
   return sent;
 }
 
-/** For each item that fails, the block at which it does. */
-const failuresAmong = (items: CardPreview['items']) =>
-  stayingOf(items).flatMap(({ row }) =>
-    [...row].filter(([, { way, error }]) => way === 'runs' && error !== undefined),
+/** For each item that fails, the card at which it does. */
+const failuresAmong = (box: string, items: CardPreview['items'] = []) =>
+  items.flatMap(({ error: ofFilter, row }) =>
+    ofFilter === undefined
+      ? [...row].flatMap(([id, { way, error }]) => (way === 'runs' && error ? [{ id, error }] : []))
+      : [{ id: box, error: ofFilter }],
   );
 
 /** The example also tells of two keys that are drawn differently, and turn out to be one. */
@@ -124,15 +126,15 @@ export function exampleWordsOf(
       rest: readable(failed.error.message),
       failing: failed.card.id,
     };
-  const lossy = running.find(({ items }) => failuresAmong(items).length > 0);
-  if (lossy !== undefined) {
-    const failures = failuresAmong(lossy.items);
-    const [[id, { error }] = ['', lossy]] = failures;
-    const count = `${failures.length} of ${countText(stayingOf(lossy.items).length, 'item')}`;
+  for (const { card, items = [] } of running) {
+    const failures = failuresAmong(card.id, items);
+    const [first] = failures;
+    if (first === undefined) continue;
+    const tried = items.filter(({ stays, error }) => stays !== false || error !== undefined);
     return {
-      lead: `${count} would fail at ${id}.`,
-      rest: readable(error?.message ?? ''),
-      failing: id,
+      lead: `${failures.length} of ${countText(tried.length, 'item')} would fail at ${first.id}.`,
+      rest: readable(first.error.message),
+      failing: first.id,
     };
   }
   const code = running.filter(({ card }) => card.form === undefined && card.kind !== 'wait');

@@ -137,6 +137,10 @@ export async function playBox(
   ];
   for (const item of list.slice(0, ITEMS_MAX)) {
     const { holds: stays, conditions, ...filter } = await playConditions(form, { ...scope, item });
+    if (mayFail && filter.error !== undefined && filter.error.isOfCaller !== true) {
+      items.push({ item, stays: false, error: filter.error, conditions, row: new Map() });
+      continue;
+    }
     filterError ??= filter.error;
     const played = stays === false ? undefined : await playItem(box, item, given, written);
     items.push({ item, stays, conditions, row: played?.row ?? new Map() });
@@ -154,9 +158,12 @@ export async function playBox(
   filterError ??= errorOfNames(box, items);
   const isRow = box.row.every(({ form: inner }) => inner !== undefined);
   const { standIn: other } = staying.length === 0 ? await standIn() : { standIn: undefined };
+  const failures = items.flatMap((one) =>
+    one.error === undefined ? [] : [{ item: one.item, error: { message: one.error.message } }],
+  );
   const result =
     isSure && (filterError ?? error) === undefined
-      ? countOf({ isRow, mayFail }, staying, ends)
+      ? countOf({ isRow, mayFail }, { items: staying, failures }, ends)
       : UNKNOWN;
   return {
     ...NOTHING,

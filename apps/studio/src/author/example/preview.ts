@@ -103,6 +103,8 @@ export interface ItemPreview {
   readonly item: unknown;
   /** Absent if the filter cannot tell. */
   readonly stays: boolean | undefined;
+  /** The filter cannot test it, so it counts as failed while the others go on. */
+  readonly error?: PreviewError | undefined;
   readonly conditions: readonly TestedCondition[];
   /** By the id of each block in the box. Empty for an item that is left out. */
   readonly row: ReadonlyMap<string, CardPreview>;

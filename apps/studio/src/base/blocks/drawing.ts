@@ -128,7 +128,7 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
     played?.block === 'row'
       ? played.row.map(cardOf)
       : [{ ...plainCard(node, drawn), nodes: [], box: count.id }];
-  const { from: _from, ofCaller: _ofCaller, ...shown } = filter;
+  const { from: _from, ofCaller: _ofCaller, mayFail: _mayFail, ...shown } = filter;
   return {
     ...{ id: count.id, kind: 'each', node, entry: list.id, box: undefined, isReleased: false },
     nodes: [list.id, node.id, count.id],

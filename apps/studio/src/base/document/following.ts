@@ -41,15 +41,25 @@ function turnCommands(node: DagNode, { withoutGet, ...form }: FormOf<'row'>): Co
     : [formCommand({ ...node, concurrency: 1 }, { ...form, withoutGet: { concurrency } })];
 }
 
+/** The filter and the count of a *For each* follow the node of its items. */
+function boxCommands({ nodes }: DagDocument, count: DagNode, form: FormOf<'count'>): Command[] {
+  const [list, each] = [form.items, form.results].map((value) =>
+    isChip(value) && isFieldChip(value)
+      ? nodes.find(({ id }) => id === originOf(value).node)
+      : undefined,
+  );
+  const [isRow, mayFail] = [storedFormOf(each)?.block === 'row', each?.continueOnError === true];
+  const [own, stored] = [formCommand(count, { ...form, isRow, mayFail }), storedFormOf(list)];
+  if (list === undefined || stored?.block !== 'each') return [own];
+  const { mayFail: _before, ...filter } = stored;
+  return [own, formCommand(list, mayFail ? { ...filter, mayFail: true } : filter)];
+}
+
 function ownCommands(document: DagDocument, node: DagNode): Command[] {
   const form = storedFormOf(node);
   if (form?.block === 'parts') return partsCommands(document, node, form);
   if (form?.block === 'row') return turnCommands(node, form);
-  if (form?.block !== 'count' || !isChip(form.results) || !isFieldChip(form.results)) return [];
-  const { node: id } = originOf(form.results);
-  const each = document.nodes.find((one) => one.id === id);
-  const [isRow, mayFail] = [storedFormOf(each)?.block === 'row', each?.continueOnError === true];
-  return [formCommand(node, { ...form, isRow, mayFail })];
+  return form?.block === 'count' ? boxCommands(document, node, form) : [];
 }
 
 const exactly = (edge: DagEdge): string => `${edgeKey(edge)} ${edge.required}`;

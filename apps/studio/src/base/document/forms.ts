@@ -37,7 +37,12 @@ export type Form =
   | { readonly block: 'make'; readonly name: string; readonly value: FormValue }
   | ({ readonly block: 'request'; readonly method: string; readonly url: FormValue } & Message)
   | ({ readonly block: 'if' } & Conditions)
-  | ({ readonly block: 'each'; readonly list: FormValue } & Conditions)
+  | ({
+      readonly block: 'each';
+      readonly list: FormValue;
+      /** The others go on after a failed item. It follows the node of the items, and only a stored form has it. */
+      readonly mayFail?: true | undefined;
+    } & Conditions)
   | ({ readonly block: 'respond'; readonly status: number } & Message)
   | {
       readonly block: 'resume';
@@ -104,6 +109,8 @@ export const FORM_FUNCTIONS: Readonly<Record<StoredBlock, string>> = {
 
 export const FORM_PORT = 'form';
 export const ITEM_PORT = 'item';
+/** The `value` of the edge that brings a *For each* the items that have passed its filter. */
+export const FILTERED_ITEMS = 'result.items';
 export const FROM_PORTS = Array.from({ length: 8 }, (_, at) => `from${at + 1}`);
 
 /** The ports that the studio fills, and that neither a user nor a caller should. */

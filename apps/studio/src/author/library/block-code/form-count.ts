@@ -14,11 +14,12 @@ export async function playCount(form: FormOf<'count'>, scope: Scope) {
 // The items that have passed, with their results, and those that have failed.
 export function countOf(
   { isRow, mayFail }: Pick<FormOf<'count'>, 'isRow' | 'mayFail'>,
-  all: readonly unknown[],
+  filtered: { readonly items: readonly unknown[]; readonly failures: readonly unknown[] },
   ends: readonly unknown[],
 ) {
-  const [items, results, failures]: [unknown[], unknown[], unknown[]] = [[], [], []];
-  for (const [at, item] of all.entries()) {
+  const [items, results]: [unknown[], unknown[]] = [[], []];
+  const failures = [...filtered.failures];
+  for (const [at, item] of filtered.items.entries()) {
     const end: { error?: unknown; result?: unknown; isSkipped?: true } = Object(ends[at]);
     if (mayFail && end.error !== undefined) failures.push({ item, error: end.error });
     else if (!isRow || end.isSkipped !== true) {

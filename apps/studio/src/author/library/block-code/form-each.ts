@@ -5,12 +5,20 @@ import { holdAll } from './conditions.ts';
 import { blamed, fillNeeded, valueError } from './fill.ts';
 import { shortText } from './read-as.ts';
 
-// The items that pass the filter.
-export async function playEach(form: FormOf<'each'>, scope: Scope): Promise<unknown[]> {
-  const items = [];
-  for (const item of await listOf(form, scope))
-    if (await holdAll(form, { ...scope, item })) items.push(item);
-  return items;
+// The items that pass the filter. If the others are to go on, one that it cannot test has failed.
+export async function playEach(form: FormOf<'each'>, scope: Scope) {
+  const [items, failures]: [unknown[], unknown[]] = [[], []];
+  for (const item of await listOf(form, scope)) {
+    try {
+      if (await holdAll(form, { ...scope, item })) items.push(item);
+    } catch (error) {
+      const { message, cause }: { message?: string; cause?: unknown } = Object(error);
+      // A cause with a code is a fault of the request, and not of this item.
+      if (form.mayFail !== true || 'code' in Object(cause)) throw error;
+      failures.push({ item, error: { message } });
+    }
+  }
+  return { items, failures };
 }
 
 export async function listOf(form: FormOf<'each'>, scope: Scope): Promise<unknown[]> {

@@ -67,7 +67,7 @@ export function mockResultsOf(dag: DagShape, form: RunForm): Record<NodeId, unkn
   const boxes = drawingOf(dag).cards.filter((card) => card.kind === 'each' && isMocked(card));
   return Object.fromEntries([
     ...dag.nodes.filter(isMocked).map(({ id }) => mockResultOf(form, id)),
-    ...boxes.map(({ entry }): [NodeId, unknown] => [entry, []]),
+    ...boxes.map(({ entry }): [NodeId, unknown] => [entry, { items: [], failures: [] }]),
   ]);
 }
 
