@@ -7,7 +7,7 @@ import { conditionOf } from './condition.ts';
 import type { Retry } from './dag.ts';
 import { evaluate } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
-import { errorOfFailure } from './taken-edges.ts';
+import { errorOfFailure, isUncaught } from './taken-edges.ts';
 
 /** The share by which a pause varies, so that runs that failed together do not retry together. */
 const JITTER = 0.2;
@@ -21,7 +21,7 @@ export function isRetried(
   retry: number,
   failure: Failure,
 ): Result<boolean> {
-  if (retry > maxRetries || failure.type === 'invalid-condition') return succeed(false);
+  if (retry > maxRetries || isUncaught(failure)) return succeed(false);
   const condition = when === undefined ? undefined : conditionOf(when);
   if (condition === undefined || !('expression' in condition)) return succeed(true);
   const holds = evaluate(condition, { error: errorOfFailure(failure) });

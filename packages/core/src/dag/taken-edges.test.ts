@@ -144,3 +144,15 @@ test('each text that a wait is compared with is an answer, with the nodes that f
   expect([labelOf({ way: 'post' }), labelOf(null)]).toEqual(['post', undefined]);
   expect(afterTake('{"isSmall":true}').onTimeout.runs).toEqual(['ship']);
 });
+
+test.each([
+  ['missing-in-request', false],
+  ['unfit-in-request', false],
+  [undefined, true],
+])('a block’s bad field with the cause %s is caught and retried: %s', (code, isCaught) => {
+  const thrown = { name: 'Error', message: 'id', stack: '' };
+  const error = { ...thrown, code: 'bad-field', cause: { ...thrown, code } };
+  const failure: Failure = { type: 'function-failed', detail: '', error };
+  expect(takenEdges(EDGES, { status: 'failed', failure }).size > 0).toBe(isCaught);
+  expect(isRetried({ maxRetries: 1 }, 1, failure)).toEqual(succeed(isCaught));
+});

@@ -27,9 +27,19 @@ export const errorOfFailure = ({ type, detail, node, error, hasCommitted }: Fail
   ...(hasCommitted === true && { hasCommitted }),
 });
 
+const OF_REQUEST = new Set<string | undefined>(['missing-in-request', 'unfit-in-request']);
+
+/**
+ * Whether the failure is the run's, so that no retry and no error edge catches it. That is a mistake in a
+ * condition, or a field of the request that a block refuses (docs/reference/blocks.md#a-request-that-does-not-fit).
+ */
+export const isUncaught = ({ type, error }: Failure): boolean =>
+  type === 'invalid-condition' ||
+  (error?.code === 'bad-field' && OF_REQUEST.has(error.cause?.code));
+
 /**
  * The taken edges, in their order, each with the JSON text that it carries. A result is parsed only if an
- * edge asks about it. The failure `invalid-condition` is the run's: nothing catches it.
+ * edge asks about it.
  * @param outgoing all edges from the node
  */
 export function takenEdges<Edge extends DagEdge>(
@@ -39,7 +49,7 @@ export function takenEdges<Edge extends DagEdge>(
   const taken = new Map<Edge, EncodedValue | undefined>();
   if (outcome.status === 'skipped') return succeed(taken);
   const isFailed = outcome.status === 'failed';
-  if (isFailed && outcome.failure.type === 'invalid-condition') return succeed(taken);
+  if (isFailed && isUncaught(outcome.failure)) return succeed(taken);
   const whole = isFailed ? JSON.stringify(errorOfFailure(outcome.failure)) : outcome.value;
   let subject: ConditionSubject | undefined;
   const valueOf = (text: string): Result<unknown> => {

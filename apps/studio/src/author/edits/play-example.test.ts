@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { FAILED } from '../../base/blocks/outcomes.ts';
 import { dataValue } from '../../base/document/form-values.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
@@ -178,6 +179,15 @@ test('the example takes its way, and a card that it passes by still shows what i
     way: 'skipped',
     deeds: [{ body: '{"amount":40}' }],
   });
+});
+
+test('a field of the request that does not fit takes no line from Failed', async () => {
+  const drawer = new Drawer();
+  const body = { $text: ['Dear ', field('name')] };
+  drawer.add('mail', { block: 'request', method: 'POST', url: URL, body });
+  const failed = { kind: 'after', from: 'mail', output: FAILED };
+  drawer.add('bounced', { block: 'put', key: 'bounced', value: 1 }, failed);
+  expect(await sentence(drawer, { name: [] })).toContain('This example fails at mail.');
 });
 
 test('the headline names the deeds in the order of the drawing', async () => {

@@ -73,6 +73,8 @@ function waysOut(
   edges: readonly DagEdge[],
   { result, error, isTimedOut }: Played,
 ): Map<DagEdge, Way> {
+  // The caller gets 400, whatever follows Failed.
+  if (error?.isOfCaller === true) return new Map(edges.map((edge) => [edge, 'skipped']));
   const outcome: NodeOutcome = error
     ? { status: 'failed', failure: { type: 'function-failed', detail: error.message } }
     : {

@@ -24,6 +24,7 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   const stop = runs.find(
     ({ id, kind, outcomes }) =>
       kind === 'wait' ||
+      preview.cards.get(id)?.error?.isOfCaller === true ||
       (preview.cards.get(id)?.error !== undefined &&
         !outcomes.some(({ output, end }) => isErrorEdge(output) && end === undefined)),
   );
