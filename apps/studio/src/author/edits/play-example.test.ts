@@ -170,7 +170,12 @@ test('the example takes its way, and a card that it passes by still shows what i
     'This example waits for Yes and sends `POST /send`.',
   );
   expect(await sentence(drawer, { total: 40 })).toBe('This example sends and puts nothing.');
-  expect(await sentence(drawer, {})).toBe('This example fails at big. The field total is missing.');
+  expect(await sentence(drawer, {})).toBe(
+    'This example is refused, and nothing runs. The field total is missing.',
+  );
+  expect(await sentence(drawer, { total: null })).toBe(
+    'This example fails at big. The field total has no value to compare.',
+  );
   const late = { known: (card: string) => (card === 'ask' ? { result: TIMED_OUT } : undefined) };
   expect(await sentence(drawer, { total: 640 }, late)).toBe(
     'This example fails at ask. ask has timed out.',

@@ -58,8 +58,9 @@ test.each([
   ['a key', [PUT], {}, lacks('id')],
   ['a key, with null', [PUT], { id: null }, lacks('id')],
   ['a key, with a list', [PUT], { id: [1] }, unfit('id')],
-  ['a key, after a put', [{ ...PUT, key: 'k' }, PUT], {}, lacks('id')],
-  ['a key, after a GET', [send('GET'), PUT], {}, lacks('id')],
+  ['a key, after a put', [{ ...PUT, key: 'k' }, PUT], { id: null }, lacks('id')],
+  ['a key, after a GET', [send('GET'), PUT], { id: null }, lacks('id')],
+  ['a key, after a POST that is never sent', [send('POST'), PUT], {}, lacks('id')],
   ['a key, before a wait', [PUT, { wait: { answer: 'yes-no' } }], {}, lacks('id')],
   ['a condition', [when(total, '>', 500)], { total: '900' }, unfit('total')],
   ['a sum', [{ block: 'add', number: 1, amount: total }], { total: 'x' }, unfit('total')],
@@ -74,7 +75,7 @@ test.each([
 });
 
 test('a run that has sent something by then needs a person too', async () => {
-  expect(await called([send('POST'), PUT], {})).toEqual({
+  expect(await called([send('POST'), PUT], { id: null })).toEqual({
     status: 400,
     detail: lacks('id'),
     toDo: 1,

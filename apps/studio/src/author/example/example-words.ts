@@ -110,6 +110,13 @@ export function exampleWordsOf(
         ? 'Add what comes after its start.'
         : 'Take its first node from the library.',
     };
+  const refusal = preview.cards.get(START)?.error?.message;
+  if (refusal !== undefined) {
+    const [user = START] =
+      [...preview.cards].find(([id, { error }]) => id !== START && error?.message === refusal) ??
+      [];
+    return { lead: 'This example is refused, and nothing runs.', rest: refusal, failing: user };
+  }
   const played = [...preview.cards].flatMap(([id, one]) => {
     const card = id === START ? undefined : sketch.card(id);
     return card === undefined || card.box !== undefined ? [] : { card, ...one };

@@ -18,11 +18,13 @@ import { type Card, START } from '../../base/blocks/drawing.ts';
 import { hasOwnCode } from '../../base/blocks/program.ts';
 import { sourceName } from '../../base/document/field-edges.ts';
 import { originOf } from '../../base/document/form-values.ts';
-import { FROM_PORTS, storedFormOf } from '../../base/document/forms.ts';
+import { FORM_PORT, FROM_PORTS, storedFormOf } from '../../base/document/forms.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { checksRequest } from '../../base/document/request-needs.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import type { Sketch } from '../drawing/sketch.ts';
+import checkedReceive from '../library/block-code/checked-receive.ts';
 import { playParts } from '../library/block-code/form-parts.ts';
 import receive from '../library/block-code/receive.ts';
 import { failureOnItsWay } from './passed-by.ts';
@@ -309,6 +311,17 @@ function withChipNames(card: CardPreview, sketch: Sketch): CardPreview {
   };
 }
 
+/** The reason why the start lets no block run. */
+function refusalAt(receiver: DagNode, request: object): CardPreview['error'] {
+  try {
+    if (checksRequest(receiver)) checkedReceive(request, receiver.arguments?.[FORM_PORT]);
+    return undefined;
+  } catch (thrown) {
+    const message = thrown instanceof Error ? thrown.message : String(thrown);
+    return { message, at: undefined, isOfCaller: true };
+  }
+}
+
 export async function playExample(sketch: Sketch, example: Example): Promise<Preview> {
   const { document, drawing } = sketch;
   const { receiver, parts } = drawing.start;
@@ -320,10 +333,13 @@ export async function playExample(sketch: Sketch, example: Example): Promise<Pre
   const start = { ...NOTHING, result: receiver && (request ? receive(request) : UNKNOWN) };
   const names = Object.keys(Object(request?.['headers'])).map((name) => name.toLowerCase());
   const all = playParts({ names }, request ?? {});
-  if (receiver) play.end(receiver.id, 'runs', start);
+  const error = receiver && request && refusalAt(receiver, request);
+  // The cards of a refused example still show what they would do with its fields.
+  const way = error === undefined ? 'runs' : 'skipped';
+  if (receiver) play.end(receiver.id, way, start);
   if (parts)
-    play.end(parts.id, 'runs', { ...NOTHING, result: isUnknown(start.result) ? UNKNOWN : all });
-  play.cards.set(START, { ...start, way: 'runs', taken: new Set() });
+    play.end(parts.id, way, { ...NOTHING, result: isUnknown(start.result) ? UNKNOWN : all });
+  play.cards.set(START, { ...start, error, way: 'runs', taken: new Set() });
   for (const id of topologicalOrder(document)) {
     const card = sketch.card(id);
     if (card !== undefined && card.box === undefined) await play.playCard(card);

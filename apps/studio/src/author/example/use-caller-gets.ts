@@ -1,6 +1,7 @@
 /** The status with which an endpoint will answer the current example. */
 import type { HttpTrigger } from '@stormglass/contract';
 import { isErrorEdge, sinksOf } from '@stormglass/core';
+import { START } from '../../base/blocks/drawing.ts';
 import { useDocument } from '../../base/document/document-store.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { usePreview } from './example-store.ts';
@@ -21,6 +22,8 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
     cards.filter(({ id }) => preview.cards.get(id)?.way === way);
   const [runs, maybe] = [on('runs'), on('maybe')];
   if (http?.async === true) return { status: 202, reason: ' at once' };
+  if (preview.cards.get(START)?.error !== undefined)
+    return { status: 400, reason: ', since this example lacks a field' };
   const stop = runs.find(
     ({ id, kind, outcomes }) =>
       kind === 'wait' ||

@@ -1,7 +1,7 @@
 /** The blocks without code. Each is an ordinary function, which becomes a draft when it is first used. */
 import type { FunctionName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
-import { BLOCK_STEMS } from '../../base/document/block-functions.ts';
+import { START_FUNCTION } from '../../base/document/block-functions.ts';
 import { codeOfBlock } from '../../base/document/block-versions.ts';
 import { FORM_FUNCTIONS, type StoredBlock } from '../../base/document/forms.ts';
 import { functionStoreOf, loadFunctions, loadSource } from '../../base/document/function-store.ts';
@@ -40,7 +40,7 @@ export async function functionsOfBlocks(
   for (const block of blocks) {
     const found =
       block === 'receive'
-        ? await functionWith(backend, BLOCK_STEMS.receive.plain, sourceOfCode(block))
+        ? await functionWith(backend, START_FUNCTION, sourceOfCode('checked-receive'))
         : await functionWith(backend, FORM_FUNCTIONS[block], sourceOfCode(codeOfBlock(block)));
     if (typeof found === 'string') return found;
     names.set(block, found.function);

@@ -10,6 +10,8 @@ import {
 } from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
 import { typedText } from '../../base/run/form/invocation-form.ts';
+import { FORM_PORT } from '../../base/document/forms.ts';
+import { checksRequest } from '../../base/document/request-needs.ts';
 import { offeredPorts } from '../../base/document/templates.ts';
 
 export interface Graph {
@@ -64,7 +66,7 @@ export function openPortsOf(
     const node = nodes.get(id);
     const declared = (node && signatureOf(node))?.parameters.map((one) => one.name) ?? [];
     const row = offeredPorts(declared).indexOf(name);
-    if (row === -1) return [];
+    if (row === -1 || (name === FORM_PORT && checksRequest(node))) return [];
     const isEvent =
       row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));
     const hasOwn = node?.wait === undefined ? !required && !isEvent : name === 'until';

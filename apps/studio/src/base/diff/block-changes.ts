@@ -3,6 +3,7 @@ import { canonicalJson, type DagNode } from '@stormglass/core';
 import { partsText } from '../blocks/parts.ts';
 import type { Row } from '../blocks/ports.ts';
 import { type BlockSentence, type Program, sentenceOf } from '../blocks/sentence.ts';
+import { checksRequest } from '../document/request-needs.ts';
 
 export interface RowChange {
   /** The later one, unless it was removed. */
@@ -70,6 +71,8 @@ export function withoutForms<Dag extends Program>(
   const formOf = (node: DagNode | undefined) => canonicalJson(node?.arguments ?? {});
   const isTold = (node: DagNode): boolean =>
     changes.some(({ id }) => id === node.id) ||
+    // The start's form follows from the blocks.
+    checksRequest(node) ||
     (node.wait === undefined && UNTOLD.has(sentenceOf(node, dag)?.kind)) ||
     (node.wait === undefined &&
       sentenceOf(node, dag) !== undefined &&

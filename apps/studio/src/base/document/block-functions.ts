@@ -10,8 +10,11 @@ interface Stems {
   readonly withFields?: string;
 }
 
+/** The function of a new start. Unlike the released one, it checks the request's fields. */
+export const START_FUNCTION = 'blockStart';
+
 /** A number follows the stem if a function with other code has the name. */
-export const BLOCK_STEMS: Readonly<Record<CodeBlockId, Stems>> = {
+const BLOCK_STEMS: Readonly<Record<CodeBlockId, Stems>> = {
   get: { plain: 'getKey', withFields: 'getKeyByFields' },
   put: { plain: 'putKey', withFields: 'putKeyByFields' },
   add: { plain: 'addToNumber' },
@@ -30,6 +33,7 @@ export const stemOf = (name = ''): string => name.replace(/\d+$/u, '');
  */
 export function blockOf(node: Pick<DagNode, 'function'>): CodeBlockId | undefined {
   const stem = stemOf(node.function);
+  if (stem === START_FUNCTION) return 'receive';
   return Object.keys(BLOCK_STEMS)
     .filter(isCodeBlock)
     .find((id) => BLOCK_STEMS[id].plain === stem || BLOCK_STEMS[id].withFields === stem);

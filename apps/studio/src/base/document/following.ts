@@ -8,6 +8,7 @@ import { isChip, isFieldChip, originOf } from './form-values.ts';
 import { chipsInForm, FORM_PORT, type FormOf, type StoredForm, storedFormOf } from './forms.ts';
 import { drawCommands } from './lines.ts';
 import { portChipCommands } from './port-chips.ts';
+import { needsCommands } from './request-needs.ts';
 import { responderCommands } from './responders.ts';
 
 /** Its kind and its sources come first, where a reader of the file looks for them. */
@@ -99,11 +100,13 @@ export function followingOf(before: DagDocument, drawn: DagDocument, own: readon
       document = next;
     }
   };
-  if (drawn.nodes !== before.nodes || drawn.edges !== before.edges) {
+  const isRedrawn = drawn.nodes !== before.nodes || drawn.edges !== before.edges;
+  if (isRedrawn) {
     apply(drawn.nodes.flatMap((node) => ownCommands(drawn, node)));
     apply(portChipCommands(before, document));
     apply(fieldCommands(document));
     apply(responderCommands(before, document, own));
   }
+  if (isRedrawn || drawn.runName !== before.runName) apply(needsCommands(document));
   return { commands, document };
 }

@@ -2,7 +2,7 @@
 import type { DagBody } from '@stormglass/contract';
 import { defineFunction } from '@stormglass/functions/page';
 import { START } from '../../../base/blocks/drawing.ts';
-import { BLOCK_STEMS } from '../../../base/document/block-functions.ts';
+import { START_FUNCTION } from '../../../base/document/block-functions.ts';
 import { codeOfBlock } from '../../../base/document/block-versions.ts';
 import { calleesOf } from '../../../base/document/callees.ts';
 import { type DagDocument, EMPTY_DOCUMENT, fromDagBody } from '../../../base/document/document.ts';
@@ -30,6 +30,7 @@ export const FUNCTIONS = Object.entries({
       .filter(isBlock)
       .map((block) => [FORM_FUNCTIONS[block], sourceOfCode(codeOfBlock(block))]),
   ),
+  [START_FUNCTION]: sourceOfCode('checked-receive'),
   requestFields: sourceOfCode('receive'),
   getKey: sourceOfCode('get'),
   putKey: sourceOfCode('put'),
@@ -56,7 +57,7 @@ const CALLEES = calleesOf(
 );
 
 const functionOf: FunctionOfBlock = (block) =>
-  block === 'receive' ? BLOCK_STEMS.receive.plain : FORM_FUNCTIONS[block];
+  block === 'receive' ? START_FUNCTION : FORM_FUNCTIONS[block];
 const PLACE = { x: 0, y: 0 };
 
 export class Drawer {

@@ -38,7 +38,7 @@ export function argumentFieldsOf(
   const receiver = dag.nodes.find((node) => blockOf(node) === 'receive' && takesRequest(node));
   const parts = receiver && dag.nodes.find((node) => storedFormOf(node)?.block === 'parts');
   return ports.flatMap(({ node, name, required }): ArgumentField | [] => {
-    if (node === parts?.id) return [];
+    if (node === parts?.id || (node === receiver?.id && name !== REQUEST_PORT)) return [];
     const own = dag.nodes.find(({ id }) => id === node);
     const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
     if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];

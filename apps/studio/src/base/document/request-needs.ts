@@ -1,0 +1,137 @@
+/**
+ * The fields that the start requires of a request, so that nothing is sent before a missing one is found
+ * (docs/reference/blocks.md#a-request-that-does-not-fit). Pure.
+ */
+import { type DagEdge, type DagNode, isErrorEdge, type NodeId } from '@stormglass/core';
+import { START_FUNCTION, stemOf } from './block-functions.ts';
+import type { Command } from './command.ts';
+import { type DagDocument, optionsOf } from './document.ts';
+import { Precedence } from './field-edges.ts';
+import { type FormValue, isFieldChip, type Origin, originOf, shapeOf } from './form-values.ts';
+import { FORM_PORT, slotsOf, type StoredForm, storedFormOf } from './forms.ts';
+
+type Names = readonly string[];
+
+/** The start's form. Each path is a list of names. */
+export interface RequestNeeds {
+  /** Paths among the fields that the start gives. */
+  readonly needs?: readonly Names[];
+  /** Paths that begin with `query` or `headers`. */
+  readonly needsParts?: readonly Names[];
+  /** The path of the run's name in the whole request. */
+  readonly runName?: Names;
+}
+
+/** The fields without which the value cannot be made. A stand-in is needed only sometimes. */
+function neededIn(value: FormValue | undefined): Origin[] {
+  const shape = shapeOf(value ?? null);
+  if (shape.kind === 'text') return shape.parts.flatMap((one) => neededIn(one));
+  if (shape.kind === 'list') return shape.items.flatMap((one) => neededIn(one));
+  if (shape.kind === 'rows') return shape.rows.flatMap(([, one]) => neededIn(one));
+  if (shape.kind !== 'chip' || !isFieldChip(shape.chip)) return [];
+  return shape.chip.else === undefined && !shape.chip.leaveOut ? [originOf(shape.chip)] : [];
+}
+
+function neededBy(form: StoredForm | undefined): Origin[] {
+  if (form === undefined) return [];
+  if (form.block === 'row') {
+    const last = form.row.findIndex(({ block }) => block === 'if');
+    return form.row.slice(0, last === -1 ? undefined : last + 1).flatMap((one) => neededBy(one));
+  }
+  // The first condition may decide alone.
+  const first = 'conditions' in form ? form.conditions[0] : undefined;
+  const isCompared = first !== undefined && !first.test.endsWith('empty');
+  return slotsOf(form)
+    .filter(({ at }) => at[0] !== 'conditions' || (at[1] === '0' && isCompared))
+    .flatMap(({ value }) => neededIn(value));
+}
+
+/** Whether the line's node runs whenever the line is taken. The edge of a chip in a port decides nothing. */
+function isEnough(precedence: Precedence, line: DagEdge): boolean {
+  const isOfChip = ({ parameter, required }: DagEdge) =>
+    parameter !== undefined && required === false;
+  const isNoHurdle = (other: DagEdge) =>
+    (other.from === line.from && other.when === line.when) ||
+    isOfChip(other) ||
+    ((line.parameter ?? other.parameter) === undefined && other.required !== true);
+  return !isOfChip(line) && precedence.linesInto(line.to).every((other) => isNoHurdle(other));
+}
+
+/**
+ * The fields that the nodes from `start` on need. A caller cannot know whether a service will fail, or what
+ * a wait will be answered, so only a condition on a result makes a field optional.
+ */
+function neededFrom(document: DagDocument, start: NodeId): Origin[] {
+  const precedence = new Precedence(document);
+  const nodes = new Map(document.nodes.map((node) => [node.id, node]));
+  const leaving = Map.groupBy(precedence.lines, ({ from }) => from);
+  const known = new Map<NodeId, ReadonlyMap<string, Origin>>();
+
+  function visit(id: NodeId): ReadonlyMap<string, Origin> {
+    const before = known.get(id);
+    if (before !== undefined) return before;
+    const node = nodes.get(id);
+    const form = storedFormOf(node);
+    const found = new Map(neededBy(form).map((origin) => [JSON.stringify(origin), origin]));
+    // It is known before its followers are, since a draft may have a circle.
+    known.set(id, found);
+    const lines = (leaving.get(id) ?? []).filter((line) => isEnough(precedence, line));
+    const behind = (isMeant: (line: DagEdge) => boolean) =>
+      new Map(lines.filter((line) => isMeant(line)).flatMap(({ to }) => [...visit(to)]));
+    const isOpen = node?.wait !== undefined || form?.block === 'count';
+    const sure = behind((line) => isOpen || line.when === undefined || isErrorEdge(line));
+    for (const [key, origin] of sure) found.set(key, origin);
+    if (form?.block !== 'if') return found;
+    const no = behind(({ when }) => when === '!result.ok' || when === 'else');
+    for (const [key, origin] of behind(({ when }) => when === 'result.ok'))
+      if (no.has(key)) found.set(key, origin);
+    return found;
+  }
+
+  return [...visit(start).values()];
+}
+
+const NAME = /\["([^"]*)"\]|\['([^']*)'\]|[^.[\]]+/gu;
+
+/** `undefined` unless the DAG's `runName` leads into the request. */
+function runNameIn({ runName }: DagDocument, start: NodeId): Names | undefined {
+  const [node, port, part, ...rest] = Array.from(
+    (runName ?? '').matchAll(NAME),
+    ([whole, double, single]) => double ?? single ?? whole,
+  );
+  if (node !== start || port !== 'request' || part === undefined) return undefined;
+  return [part, ...rest.map((name) => (part === 'headers' ? name.toLowerCase() : name))];
+}
+
+function needsOf(document: DagDocument, start: NodeId): RequestNeeds {
+  const all = neededFrom(document, start);
+  const pathsAt = (id: NodeId | undefined) =>
+    all
+      .filter(({ node, isError }) => node !== undefined && node === id && !isError)
+      .map(({ names }) => names)
+      .filter(({ length }) => length > 0);
+  const parts = document.nodes.find((node) => storedFormOf(node)?.block === 'parts');
+  const [needs, needsParts] = [pathsAt(start), pathsAt(parts?.id)];
+  const runName = runNameIn(document, start);
+  return {
+    ...(needs.length > 0 && { needs }),
+    ...(needsParts.length > 0 && { needsParts }),
+    ...(runName && { runName }),
+  };
+}
+
+/** The start of an earlier release has no port for a form, and checks nothing. */
+export const checksRequest = (node: DagNode | undefined): boolean =>
+  stemOf(node?.function) === START_FUNCTION;
+
+export const needsCommands = (document: DagDocument): Command[] =>
+  document.nodes
+    .filter((node) => checksRequest(node))
+    .map((node): Command => {
+      const fixed = { ...node.arguments, [FORM_PORT]: needsOf(document, node.id) };
+      return {
+        type: 'set-options',
+        id: node.id,
+        options: { ...optionsOf(node), arguments: fixed },
+      };
+    });
