@@ -29,8 +29,9 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
   await panel.getByLabel('Query').fill('lang=de');
   await press(page, /^A run’s name/u);
   await page.getByRole('menuitemradio', { name: /^id/u }).click();
-  await press(page, /^Drop by header/u);
-  await page.getByRole('option', { name: 'Drop by a field' }).click();
+  await expect(panel).toContainText('A request that comes twice starts two runs with one id.');
+  await press(page, 'Drop repeats by id');
+  await expect(panel).not.toContainText('comes twice');
   await expect(page.getByTestId('trigger-curl')).toContainText(`/${name}/north?lang=de`);
   await expectAccessibleInBothThemes(page, 'the panel of an endpoint');
   await expectLegible(page, 'the panel of an endpoint');

@@ -6,7 +6,7 @@ import { useRequest } from '../../base/backend/queries.ts';
 import { EMPTY, type FormValue, type Row, rowsValue } from '../../base/document/form-values.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { Select } from '../../base/ui/Select.tsx';
-import { Hint, LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
+import { LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
 import { memberAt } from '../example/preview.ts';
@@ -118,18 +118,7 @@ export function ResumePanel(props: PanelProps<'resume'>) {
     });
   }
   const foot = (
-    <ExampleFoot
-      title="It will answer"
-      note="when this run commits"
-      form={shown}
-      preview={preview}
-      after={
-        <Hint>
-          It reaches the open run of that name. If none or several have it, this run still succeeds,
-          and appears in <i>To do</i>.
-        </Hint>
-      }
-    >
+    <ExampleFoot title="It will answer" note="when this run commits" form={shown} preview={preview}>
       {preview?.deeds.map((deed, at) => (
         <DeedLines key={at} card={card.id} form={shown} deed={deed} />
       ))}
@@ -180,6 +169,10 @@ export function ResumePanel(props: PanelProps<'resume'>) {
           onEdit={(name, how) => edit({ ...form, name }, how)}
         />
       </LabelledRow>
+      <PanelNotice>
+        <b>If no open run has this name, or several have it, none is resumed.</b> The caller is not
+        told, and this run appears in <i>To do</i>.
+      </PanelNotice>
       <LabelledRow label="Wait" row="wait">
         <Select
           label="Wait"

@@ -45,7 +45,7 @@ import {
   Segments,
 } from '../../panel-parts/parts.tsx';
 import { focusIn, useAskedRow } from '../../panel-parts/use-asked-row.ts';
-import { fieldsOfRequest } from './example-fields.ts';
+import { fieldsOfRequest, undroppedNameOf } from './example-fields.ts';
 import { Examples } from './Examples.tsx';
 import { FieldPick } from './FieldPick.tsx';
 import { RunOptions } from './RunOptions.tsx';
@@ -121,6 +121,25 @@ function Repeats({ form, change, example }: FieldsProps & { readonly example: St
         Nothing runs.
       </Hint>
     </Section>
+  );
+}
+
+/** Neither setting changes the other by itself, since a name may be meant for many runs. */
+function SharedNames({ form, change, example }: FieldsProps & { readonly example: StartExample }) {
+  const { runName, nodes } = useDocument();
+  const name = example.nameFields.find(({ path }) => path === runName);
+  const field = undroppedNameOf(example.request, name, form.idempotencyKey);
+  if (field === undefined || !example.hasBody) return null;
+  const drop = (
+    <Button size="small" onPress={() => change({ idempotencyKey: field.path })}>
+      Drop repeats by {field.name}
+    </Button>
+  );
+  return (
+    <PanelNotice asks={nodes.some(({ wait }) => wait !== undefined)} actions={drop}>
+      <b>A request that comes twice starts two runs with one {field.name}.</b> While both wait,{' '}
+      <i>Resume a run</i> reaches neither.
+    </PanelNotice>
   );
 }
 
@@ -227,6 +246,7 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
         <RunName example={example} />
         {isEndpoint && <Repeats {...fields} example={example} />}
       </div>
+      {isEndpoint && <SharedNames {...fields} example={example} />}
       {state !== 'deleted' && (
         <Fold
           row="more"

@@ -33,3 +33,16 @@ export const fieldsOfRequest = (request: ExampleRequest, root: string): ExampleF
   ...fieldsIn(request.query, `${root}.query`, 'query'),
   ...fieldsIn(request.headers, `${root}.headers`, 'headers'),
 ];
+
+/**
+ * The field of the request that names the runs, if the endpoint does not drop repeats by it.
+ * @param name the field of `runName` among those of the run's arguments
+ */
+export function undroppedNameOf(
+  request: ExampleRequest,
+  name: ExampleField | undefined,
+  idempotencyKey: string,
+): ExampleField | undefined {
+  const own = fieldsOfRequest(request, 'request').filter((one) => one.name === name?.name);
+  return own.some(({ path }) => path === idempotencyKey.trim()) ? undefined : own[0];
+}
