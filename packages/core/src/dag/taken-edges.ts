@@ -31,7 +31,8 @@ const OF_REQUEST = new Set<string | undefined>(['missing-in-request', 'unfit-in-
 
 /**
  * Whether the failure is the run's, so that no retry and no error edge catches it. That is a mistake in a
- * condition, or a field of the request that a block refuses (docs/reference/blocks.md#a-request-that-does-not-fit).
+ * condition, or a field of the request that a block refuses
+ * (docs/reference/blocks.md#a-request-that-does-not-fit).
  */
 export const isUncaught = ({ type, error }: Failure): boolean =>
   type === 'invalid-condition' ||

@@ -40,7 +40,7 @@ export type Form =
   | ({
       readonly block: 'each';
       readonly list: FormValue;
-      /** The others go on after a failed item. It follows the node of the items, and only a stored form has it. */
+      /** The others go on after a failed item. Only a stored form has it, from the node of the items. */
       readonly mayFail?: true | undefined;
     } & Conditions)
   | ({ readonly block: 'respond'; readonly status: number } & Message)
