@@ -1,5 +1,6 @@
 /** The editor's part of the top bar: the state of the draft, undo, the level, publishing and *Run*. */
 import { Redo2, Undo2 } from 'lucide-react';
+import { useState } from 'react';
 import { useBackend } from '../base/backend/backend.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
 import { levelOf } from '../base/document/document.ts';
@@ -73,12 +74,17 @@ export function DraftState() {
 function PublishButton() {
   const backend = useBackend();
   const isPublishing = useOpenDocument((open) => open.isSaving);
+  const [isLoading, setLoading] = useState(false);
+  function publish() {
+    setLoading(true);
+    void publishDraft(backend, () => setLoading(false));
+  }
   return (
     <Button
       isDisabled={!useIsDraft()}
-      isPending={isPublishing}
+      isPending={isLoading || isPublishing}
       data-testid="save"
-      onPress={() => void publishDraft(backend)}
+      onPress={publish}
     >
       Publish…
     </Button>

@@ -7,9 +7,11 @@ export const loadPublishing = () => import('../author/saving/publish.ts');
 export const leadsToFault = async (backend: Backend): Promise<boolean> =>
   (await import('./lead-to-fault.ts')).leadToFault(backend);
 
-export async function publishDraft(backend: Backend): Promise<void> {
-  if (!(await leadsToFault(backend)))
-    await (await import('./publish-and-tell.ts')).publishAndTell(backend);
+/** @param onLoaded is called when the code is there, or cannot be loaded */
+export async function publishDraft(backend: Backend, onLoaded?: () => void): Promise<void> {
+  const loading = Promise.all([import('./lead-to-fault.ts'), import('./publish-and-tell.ts')]);
+  const [{ leadToFault }, { publishAndTell }] = await loading.finally(onLoaded);
+  if (!leadToFault(backend)) await publishAndTell(backend);
 }
 
 export const discardDraft = async (backend: Backend): Promise<void> =>
