@@ -10,13 +10,15 @@ import {
   EMPTINESS_TESTS,
   type Test,
 } from '../../base/document/forms.ts';
+import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
-import { AddButton, Section } from '../panel-parts/parts.tsx';
+import { AddButton, Hint, Section } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
-import { fitted } from './condition-edits.ts';
+import type { TestedCondition } from '../example/preview.ts';
+import { fitted, readAsNumbers } from './condition-edits.ts';
 import styles from './BlockPanels.module.css';
 
 export const TESTS: Readonly<Record<Test, { readonly label: string; readonly sign: string }>> = {
@@ -63,6 +65,8 @@ interface ConditionRowsProps {
   readonly value: Conditions;
   /** The last condition cannot be removed. */
   readonly needsOne: boolean;
+  /** The conditions on the example's values. */
+  readonly tested: readonly TestedCondition[] | undefined;
   readonly onEdit: Edit<Conditions>;
 }
 
@@ -70,12 +74,14 @@ export function ConditionRows({
   title,
   value: { match, conditions },
   needsOne,
+  tested = [],
   onEdit,
 }: ConditionRowsProps) {
   const [sketch, preview] = [useSketch(), usePreview()];
   const [added, setAdded] = useState<number>();
   const change = (next: readonly Condition[], how?: How) =>
     onEdit({ match, conditions: next }, how);
+  const lenient = readAsNumbers(sketch, conditions, tested);
   function add() {
     setAdded(conditions.length);
     change([...conditions, { left: EMPTY, test: 'is', right: EMPTY }]);
@@ -156,6 +162,14 @@ export function ConditionRows({
           </div>
         );
       })}
+      {lenient !== undefined && (
+        <Hint>
+          A number that comes as a text, such as <code>{'"7"'}</code>, fails here.{' '}
+          <Button variant="link" size="small" onPress={() => change(lenient)}>
+            Read it as a number
+          </Button>
+        </Hint>
+      )}
     </Section>
   );
 }

@@ -19,7 +19,7 @@ import {
 } from '../example/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
 import { pointField } from '../example/field-drag.ts';
-import { rowsOf } from '../drawing/row-edits.ts';
+import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
 import { TESTS } from './ConditionRows.tsx';
 import { jsonPieces, pairPieces, type Piece, textPieces } from './tinting.ts';
 import chips from '../slots/Chips.module.css';
@@ -242,7 +242,11 @@ interface TestedProps {
 export const TestedLines = ({ card, conditions, tested }: TestedProps) =>
   tested.map(({ left, right, holds }, at) => {
     const condition = conditions[at];
-    if (condition === undefined) return null;
+    if (
+      condition === undefined ||
+      [condition.left, condition.right ?? null].some((one) => isEmpty(one))
+    )
+      return null;
     if (condition.right === undefined && (left ?? null) === null)
       return (
         <div key={at}>

@@ -204,6 +204,7 @@ export function EachPanel(props: PanelProps<'each'>) {
       <ConditionRows
         title="Only those where"
         needsOne={false}
+        tested={(item ?? items?.[0])?.conditions}
         value={form}
         onEdit={(next, how) => edit({ ...form, ...next }, how)}
       />
@@ -212,6 +213,11 @@ export function EachPanel(props: PanelProps<'each'>) {
           An item that the filter cannot test counts as failed. {readable(untested.error.message)}
         </PanelNotice>
       )}
+      {untested === undefined &&
+        form.conditions.length > 0 &&
+        card.node.continueOnError === true && (
+          <Hint>An item that the filter cannot test counts as failed.</Hint>
+        )}
       {items !== undefined && items.length < (length ?? 0) && (
         <Hint>
           The example plays the first {items.length} of {length} items.

@@ -14,7 +14,7 @@ import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ValueRows } from './MessageRows.tsx';
 import { jsonPieces } from './tinting.ts';
 
-const KEY_EXAMPLE = 'Such as order: and a field';
+const KEY_EXAMPLE = 'Such as order:{id}';
 
 export function KeyPanel(props: PanelProps<'get' | 'put'>) {
   const { card, form, shown, preview, note, edit } = props;
@@ -155,9 +155,16 @@ export function IfPanel(props: PanelProps<'if'>) {
       <ConditionRows
         title="Conditions"
         needsOne
+        tested={preview?.conditions}
         value={form}
         onEdit={(next, how) => edit({ ...form, ...next }, how)}
       />
+      {form.conditions.some(({ test }) => test.endsWith('empty')) && (
+        <Hint>
+          A missing value is empty, and so are <code>null</code>, <code>{'""'}</code>,{' '}
+          <code>[]</code> and <code>{'{}'}</code>.
+        </Hint>
+      )}
       {card.box !== undefined && <Hint>With No, the item ends here.</Hint>}
     </FormBody>
   );

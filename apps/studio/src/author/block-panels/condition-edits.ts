@@ -5,12 +5,13 @@ import {
   type FormValue,
   isChip,
   isFieldChip,
+  originOf,
 } from '../../base/document/form-values.ts';
 import type { Condition } from '../../base/document/forms.ts';
 import { isEmpty } from '../drawing/row-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { isUntyped } from '../example/fields.ts';
-import type { Preview } from '../example/preview.ts';
+import type { Preview, TestedCondition } from '../example/preview.ts';
 
 const isOrder = ({ test }: Condition): boolean => /^[<>]/u.test(test);
 
@@ -43,4 +44,26 @@ export function fitted(
   // A test of emptiness needs no stand-in for a missing field.
   const { else: standIn = null, ...bare } = left;
   return { left: isEmpty(standIn) ? bare : left, test };
+}
+
+/**
+ * The conditions with each field read as a number that is one in the example, but could come as a text in a run.
+ * `undefined` if they have no such field.
+ */
+export function readAsNumbers(
+  sketch: Sketch,
+  conditions: readonly Condition[],
+  tested: readonly TestedCondition[],
+): Condition[] | undefined {
+  function read(side: FormValue, value: unknown): FormValue {
+    if (typeof value !== 'number' || !isChip(side) || !isFieldChip(side)) return side;
+    const kind = sketch.card(originOf(side).node ?? '')?.kind;
+    return side.as !== undefined || kind === 'add' ? side : { ...side, as: 'number' };
+  }
+  const next = conditions.map((one, at) => {
+    if (one.right === undefined || one.isUntyped === true || one.test === 'contains') return one;
+    const [left, right] = [read(one.left, tested[at]?.left), read(one.right, tested[at]?.right)];
+    return left === one.left && right === one.right ? one : { ...one, left, right };
+  });
+  return next.some((one, at) => one !== conditions[at]) ? next : undefined;
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { storedFormOf } from '../../base/document/forms.ts';
 import { mockResultsOf } from '../../base/run/form/start-run.ts';
+import { readAsNumbers } from '../block-panels/condition-edits.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { recordingScope } from '../example/play-form.ts';
@@ -70,6 +71,25 @@ test('an item that the filter cannot test fails alone, if the others go on', asy
 
   await expect(played(playEach, strict, 'all-list')).rejects.toThrow('left is missing');
   expect((await strict.play({})).cards.get('all').error.message).toContain('left is missing');
+});
+
+test('a condition on numbers offers to read its fields as numbers, and then takes a text', async () => {
+  const drawer = new Drawer();
+  const [amount, day] = [{ $field: 'request.amount' }, { $field: 'request.day' }];
+  const conditions = [
+    { left: amount, test: '>=', right: 100 },
+    { left: day, test: '>', right: '2027-01-01' },
+  ];
+  drawer.add('big', { ...BLANK_FORMS.if, conditions });
+  const played = async (value) =>
+    (await drawer.play({ body: { amount: value, day: '2027-01-02' } })).cards.get('big');
+  expect((await played('100')).error.message).toContain('cannot be compared');
+  const read = readAsNumbers(drawer.sketch, conditions, (await played(100)).conditions);
+  expect(read.map(({ left }) => left)).toEqual([{ ...amount, as: 'number' }, day]);
+  drawer.change('big', { ...BLANK_FORMS.if, conditions: read });
+  const { result, conditions: tested } = await played('100');
+  expect(result).toEqual({ ok: true });
+  expect(readAsNumbers(drawer.sketch, read, tested)).toBeUndefined();
 });
 
 test('a block in a box keeps its idempotency key when it is renamed, and shares it with no other', async () => {

@@ -44,7 +44,7 @@ const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
   'form-make': { block: 'make', fingerprints: ['u9e9hjf8i'] },
   'form-request': { block: 'request', fingerprints: ['1jf9wakeai'] },
   'form-if': { block: 'if', fingerprints: ['vbo503nz3'] },
-  'form-each': { block: 'each', fingerprints: ['30o7t3fnt'] },
+  'form-each': { block: 'each', fingerprints: ['24mfvoiveh'] },
   'form-row': { block: 'row', fingerprints: ['147nbfbi4'] },
   'form-count': { block: 'count', fingerprints: ['f2yca1tb0'] },
   'form-respond': { block: 'respond', fingerprints: ['1pennrcahj'] },

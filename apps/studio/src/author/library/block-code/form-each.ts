@@ -15,6 +15,7 @@ export async function playEach(form: FormOf<'each'>, scope: Scope) {
       const { message, cause }: { message?: string; cause?: unknown } = Object(error);
       // A cause with a code is a fault of the request, and not of this item.
       if (form.mayFail !== true || 'code' in Object(cause)) throw error;
+      console.warn(`The filter cannot test an item, which has thus failed. ${message}`);
       failures.push({ item, error: { message } });
     }
   }
