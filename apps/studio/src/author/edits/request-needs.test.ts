@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { START } from '../../base/blocks/drawing.ts';
 import { FAILED } from '../../base/blocks/outcomes.ts';
+import { neededNamesOf } from '../../base/document/request-needs.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { BLANK_FORMS } from './first-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
@@ -56,6 +57,7 @@ test('behind an If, a field is needed only if both ways need it', () => {
 test('without a needed field or header, the example runs no block', async () => {
   const drawer = drawn(['mail', MAIL], ['keep', put(1), 'mail']);
   drawer.change('keep', put([field('id'), { $field: 'request-parts.headers.x-shop' }]));
+  expect(neededNamesOf(drawer.sketch.drawing.start.receiver)).toEqual(['id', 'headers.x-shop']);
   const preview = await drawer.play({ body: {} });
   expect(preview.cards.get('mail').way).toBe('skipped');
   expect(exampleWordsOf(drawer.sketch, preview)).toMatchObject({ failing: 'keep' });

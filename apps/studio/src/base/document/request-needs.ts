@@ -120,6 +120,15 @@ function needsOf(document: DagDocument, start: NodeId): RequestNeeds {
   };
 }
 
+/** The fields and headers without which the start refuses a request. */
+export function neededNamesOf(start: DagNode | undefined): string[] {
+  const form: RequestNeeds = checksRequest(start) ? Object(start?.arguments?.[FORM_PORT]) : {};
+  const { needs = [], needsParts = [], runName = [] } = form;
+  const name = runName.slice(runName[0] === 'body' || runName[0] === 'params' ? 1 : 0);
+  const paths = [...needs, ...needsParts, name].filter(({ length }) => length > 0);
+  return [...new Set(paths.map((names) => names.join('.')))];
+}
+
 /** The start of an earlier release has no port for a form, and checks nothing. */
 export const checksRequest = (node: DagNode | undefined): boolean =>
   stemOf(node?.function) === START_FUNCTION;

@@ -4,9 +4,11 @@ import { type ReactNode, useState } from 'react';
 import { serverUrl } from '../../../base/address/base-path.ts';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { useAuth } from '../../../base/backend/use-rights.ts';
+import { neededNamesOf } from '../../../base/document/request-needs.ts';
 import { useIsDraft } from '../../../base/document/use-is-draft.ts';
 import { curlLine } from '../../../base/run/form/curl-line.ts';
 import { writeClipboard } from '../../../base/ui/clipboard.ts';
+import { useDrawing } from '../../drawing/use-drawing.ts';
 import { callOf } from '../../example/endpoint-call.ts';
 import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
@@ -16,6 +18,8 @@ import styles from '../Panel.module.css';
 
 /** A text or a number that follows a name in JSON. */
 const VALUE = /(?<=": ?)("(?:[^"\\]|\\.)*"|-?\d[\d.e+-]*|true|false)/u;
+
+const ANY = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 function Call(props: {
   readonly text: string;
@@ -59,6 +63,7 @@ export function EndpointCall(props: {
   const { origin } = useDrawnTriggers();
   const { status, reason } = useCallerGets(trigger.http);
   const isDraft = useIsDraft();
+  const needed = neededNamesOf(useDrawing().start.receiver);
   return (
     <Call
       text={callOf(origin, props.example.request, trigger.http?.auth === 'api-key')}
@@ -68,7 +73,12 @@ export function EndpointCall(props: {
       {status !== undefined && (
         <Hint>
           The caller gets <b>{status}</b>
-          {reason}.
+          {reason}.{' '}
+          {needed.length > 0 && (
+            <>
+              It gets <b>400</b> without <code>{ANY.format(needed)}</code>.
+            </>
+          )}
         </Hint>
       )}
     </Call>
