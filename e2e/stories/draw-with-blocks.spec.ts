@@ -386,3 +386,24 @@ test('a webhook resumes the run of its order', async ({ api, page, studio }) => 
     result: { ok: true },
   });
 });
+
+test('a field dropped below the last row adds one, and the words in a box add a block', async ({
+  studio,
+}) => {
+  const { page } = studio;
+  const block = await begin(studio, 'Endpoint');
+  await block.add('HTTP request');
+  await block.type('URL', 'mail.example/send');
+  await block.drag('email', block.button('Add: Row of Body'));
+  const row = await block.slot('Body, email').boundingBox();
+  await block.field('total').hover();
+  await page.mouse.down();
+  await page.mouse.move(row.x + 20, row.y + row.height + 24, { steps: 4 });
+  await page.mouse.up();
+  await expect(block.slot('Body, total')).toBeVisible();
+
+  await block.add('For each');
+  await block.fit();
+  await page.getByText('for each item', { exact: true }).click();
+  await expect(page.getByRole('option', { name: 'Put a key' })).toBeVisible();
+});

@@ -119,6 +119,7 @@ export function RowTarget({ label, value, isHeaders = false, onEdit, children }:
       className={styles['target']}
       data-takes-rows={isHeaders ? undefined : label}
       data-over={drop.isOver}
+      data-dragging={drop.dragged !== undefined}
     >
       {children(button)}
     </div>

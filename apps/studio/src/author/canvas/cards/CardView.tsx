@@ -120,7 +120,7 @@ function Row({ card, face, hasRun }: PartProps & { readonly hasRun: boolean }) {
       {takesMore(card) && (
         <Next
           to={{ box: card.id }}
-          label={`Add a block to ${card.id}`}
+          label={`Add a block to ${card.id}, for each item`}
           testId={`into-${card.id}`}
           at={{ x, y: face.height - 48, stem: held.length === 0 ? 0 : 20 }}
         >

@@ -54,8 +54,8 @@ export function Next({ to, label, testId, at, children }: NextProps) {
         onClick={(event) => addFrom(event, to)}
       >
         <Plus size={14} aria-hidden />
+        {Boolean(children) && <span>{children}</span>}
       </button>
-      {children}
     </span>
   );
 }
