@@ -193,6 +193,14 @@ export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
     );
   if (deed.kind === 'resume') {
     const own = form?.block === 'resume' ? form : undefined;
+    if (deed.dag === '' || deed.wait === '')
+      return (
+        <div>
+          <i>Choose a DAG and its wait.</i>
+        </div>
+      );
+    // The foot asks for the name.
+    if (own !== undefined && isEmpty(own.name)) return null;
     const words = answerWords(deed.answer);
     const isAll = words !== undefined && Object.keys(deed.answer ?? {}).length === 1;
     return (

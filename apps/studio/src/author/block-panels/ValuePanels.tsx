@@ -6,13 +6,13 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, LabelledRow } from '../panel-parts/parts.tsx';
 import { useCardFields } from '../slots/card-fields.ts';
 import { FormSlot } from '../slots/FormSlot.tsx';
-import { isChip, type FormValue } from '../../base/document/form-values.ts';
+import type { FormValue } from '../../base/document/form-values.ts';
 import { ConditionRows } from './ConditionRows.tsx';
 import { DeedLines, Pieces, TestedLines } from './Deeds.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ValueRows } from './MessageRows.tsx';
-import { jsonPieces } from './tinting.ts';
+import { jsonPieces, operandPieces } from './tinting.ts';
 
 const KEY_EXAMPLE = 'Such as order:{id}';
 
@@ -55,10 +55,7 @@ export function AddPanel(props: PanelProps<'add'>) {
   const { card, form, shown, preview, note, edit } = props;
   const { about } = useCardFields(card.id);
   const show = (value: FormValue) => (
-    <Pieces
-      card={card.id}
-      pieces={jsonPieces((isChip(value) ? about(value).value : value) ?? 0, value)}
-    />
+    <Pieces card={card.id} pieces={operandPieces(value, (chip) => about(chip).value)} />
   );
   const foot = (
     <ExampleFoot title="It will give" note={note} form={shown} preview={preview}>

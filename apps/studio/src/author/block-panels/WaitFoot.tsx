@@ -1,10 +1,13 @@
 /** The question that a wait will ask in the example, and the answer with which the example goes on. */
 import type { Wait } from '@stormglass/core';
+import { useState } from 'react';
 import type { Card } from '../../base/blocks/drawing.ts';
+import { ANSWERED } from '../../base/blocks/outcomes.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 import { ttlText } from '../../base/text/format-amount.ts';
 import { namesText } from '../../base/text/phrases.ts';
+import type { WaitKind } from '../../base/text/wait-outcomes.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { setAnswer, usePreview } from '../example/example-store.ts';
 import { isUnknown, readable, TIMED_OUT } from '../example/preview.ts';
@@ -12,7 +15,6 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, PreviewFoot, Segments } from '../panel-parts/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';
 import { answerWords } from './Deeds.tsx';
-import type { WaitKind } from './wait-edits.ts';
 import styles from './BlockPanels.module.css';
 
 const LATE = 'Timed out';
@@ -24,27 +26,49 @@ const questionText = (question: unknown): string =>
         .join(' · ')
     : shortText(question);
 
+function ExampleValue({ card }: { readonly card: string }) {
+  const preview = usePreview().cards.get(card);
+  const isLate = preview?.isTimedOut === true;
+  const given =
+    isLate || preview?.origin === undefined || isUnknown(preview.result)
+      ? undefined
+      : preview.result;
+  // A look at Timed out does not cost the typed value.
+  const [kept, keep] = useState<unknown>();
+  return (
+    <>
+      <footer>
+        Example
+        <Segments
+          label="The example’s outcome"
+          choices={[ANSWERED, LATE].map((id) => ({ id, label: id }))}
+          value={isLate ? LATE : ANSWERED}
+          onChange={(id) => {
+            keep(given);
+            setAnswer(card, id === LATE ? TIMED_OUT : kept);
+          }}
+        />
+      </footer>
+      {!isLate && (
+        <LiveField
+          label="The example’s answer"
+          isLabelHidden
+          placeholder="JSON, or a text"
+          value={given === undefined ? undefined : typedText(given)}
+          onChange={(text = '') => {
+            const typed = readTyped(text);
+            setAnswer(card, 'value' in typed ? typed.value : undefined);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
 function ExampleAnswer({ card, wait }: { readonly card: string; readonly wait: Wait }) {
   const preview = usePreview().cards.get(card);
   const { answer } = wait;
-  if (answer === undefined) {
-    const known =
-      preview?.origin === undefined || isUnknown(preview.result)
-        ? undefined
-        : typedText(preview.result);
-    return (
-      <LiveField
-        label="The example’s answer"
-        isLabelHidden
-        placeholder="JSON, or a text"
-        value={known}
-        onChange={(text = '') => {
-          const typed = readTyped(text);
-          setAnswer(card, 'value' in typed ? typed.value : undefined);
-        }}
-      />
-    );
-  }
+  if (answer === undefined) return <ExampleValue key={card} card={card} />;
   const answers = new Map<string, unknown>([
     ...(answer === 'yes-no'
       ? ([
@@ -55,12 +79,15 @@ function ExampleAnswer({ card, wait }: { readonly card: string; readonly wait: W
     [LATE, TIMED_OUT],
   ]);
   return (
-    <Segments
-      label="The example’s answer"
-      choices={Array.from(answers.keys(), (id) => ({ id, label: id }))}
-      value={answerWords(preview?.result) ?? LATE}
-      onChange={(id) => setAnswer(card, answers.get(id))}
-    />
+    <footer>
+      Example
+      <Segments
+        label="The example’s answer"
+        choices={Array.from(answers.keys(), (id) => ({ id, label: id }))}
+        value={answerWords(preview?.result) ?? LATE}
+        onChange={(id) => setAnswer(card, answers.get(id))}
+      />
+    </footer>
   );
 }
 
@@ -80,7 +107,7 @@ export function WaitFoot({ card: { id }, wait, kind }: WaitFootProps) {
   return (
     <PreviewFoot
       title={kind === 'time' ? 'It will wait' : 'It will ask'}
-      note={kind === 'time' ? undefined : 'whoever has the link'}
+      note={kind === 'time' || kind === 'value' ? undefined : 'whoever has the link'}
     >
       <div className={styles['asks']}>
         {kind === 'time' ? (
@@ -93,15 +120,15 @@ export function WaitFoot({ card: { id }, wait, kind }: WaitFootProps) {
             {questionText(question)}
           </code>
         )}
-        {kind !== 'time' && (
-          <footer>
-            Example
-            <ExampleAnswer card={id} wait={wait} />
-          </footer>
-        )}
+        {kind !== 'time' && <ExampleAnswer card={id} wait={wait} />}
       </div>
       <Hint>
         {cards.get(id)?.way === 'skipped' && 'This example does not come here. '}
+        {kind === 'value' && (
+          <>
+            It is answered by its link, or by a <i>Resume a run</i> block.{' '}
+          </>
+        )}
         {keys.length > 0 && (
           <>
             It first commits <code>{namesText(keys)}</code>.{' '}

@@ -4,8 +4,10 @@ import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
+import { ANSWERED } from '../../base/blocks/outcomes.ts';
 import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
+import { type WaitKind, waitKindOf } from '../../base/text/wait-outcomes.ts';
 import { Select } from '../../base/ui/Select.tsx';
 import { showNote } from '../canvas/interaction-store.ts';
 import { edit } from '../edits/actions.ts';
@@ -16,14 +18,7 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, LabelledRow, PanelBody, Section, Segments } from '../panel-parts/parts.tsx';
 import { Port, PortSlot } from '../panel/Ports.tsx';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
-import {
-  lateCommands,
-  lateLinesOf,
-  type WaitKind,
-  waitCommands,
-  waitKindOf,
-  withKind,
-} from './wait-edits.ts';
+import { lateCommands, lateLinesOf, waitCommands, withKind } from './wait-edits.ts';
 import { WaitFoot } from './WaitFoot.tsx';
 import styles from './BlockPanels.module.css';
 
@@ -41,10 +36,13 @@ const UNITS = [
   { id: 'seconds', label: 'seconds', ms: 1_000 },
 ] as const;
 
-/** No card has this name. */
-const NO_LINE = '@none';
+/** No card has these names. */
+const [NO_LINE, OPEN] = ['@none', '@open'];
 
 const originsOf = (text = ''): string[] => text.split(/[\s,]+/u).filter((one) => one !== '');
+
+const isAnswered = ({ outcomes }: Card): boolean =>
+  outcomes.some(({ label }) => label === ANSWERED);
 
 type SetWait = (changed: Wait, typedInto?: string) => void;
 
@@ -104,20 +102,26 @@ function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
   const [line] = lateLinesOf(sketch, card.id);
   const before = sketch.drawing.precedence.before(card.id);
   const others = sketch.drawing.cards.filter(({ id }) => id !== card.id && !before.has(id));
+  const isOpen = card.outcomes.some((one) => one.isOpen);
   return (
     <LabelledRow label="Then">
       <Select
         label="After the time-out"
         isLabelHidden
         choices={[
+          ...(isOpen ? [{ id: OPEN, label: 'Choose what happens' }] : []),
           {
             id: NO_LINE,
-            label: wait.answer === undefined ? 'it goes on with null' : 'the run fails',
+            label:
+              wait.answer === undefined
+                ? `it goes on ${isAnswered(card) ? `at ${ANSWERED} ` : ''}with null`
+                : 'the run fails',
           },
           ...others.map(({ id }) => ({ id, label: `it goes on at ${id}` })),
         ]}
-        value={line?.to ?? NO_LINE}
+        value={line?.to ?? (isOpen ? OPEN : NO_LINE)}
         onChange={(to) => {
+          if (to === OPEN) return;
           const refusal = edit(backend, `Change the time-out of ${card.id}`, (now) =>
             lateCommands(now, card.id, to === NO_LINE ? undefined : to),
           );
@@ -135,8 +139,8 @@ export function WaitPanel({ card }: { readonly card: Card }) {
   // A wait for a time and one for a value without a prompt are stored alike.
   const [chosen, choose] = useState(waitKindOf(wait));
   const kind =
-    wait.answer === undefined && wait.prompt === undefined && chosen === 'value'
-      ? chosen
+    wait.answer === undefined && (chosen === 'value' || isAnswered(card))
+      ? 'value'
       : waitKindOf(wait);
   const isOpen = useRun((state) => openWaitsOf(state, id).length > 0);
   const set: SetWait = (changed, typedInto) =>
@@ -168,7 +172,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
             <LiveField
               label="Asks"
               isLabelHidden
-              placeholder="May this order go on?"
+              placeholder={kind === 'value' ? 'How much was paid?' : 'May this order go on?'}
               hint={
                 wait.prompt?.includes('{')
                   ? 'This is only text. A field goes into Shows.'

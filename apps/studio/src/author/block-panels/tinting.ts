@@ -97,6 +97,12 @@ export function jsonPieces(made: unknown, value: FormValue | undefined, indent =
   return [plain(`${open} `), ...inner, plain(`${more} ${close}`)];
 }
 
+/** A number of an *Add*. A new key counts as 0. */
+export function operandPieces(value: FormValue, valueOf: (chip: Chip) => unknown): Piece[] {
+  if (shapeOf(value).kind === 'empty' || shapeOf(value).kind === 'text') return [plain('?')];
+  return jsonPieces((isChip(value) ? valueOf(value) : value) ?? 0, value);
+}
+
 /** The pairs of a form as they are sent, each on its line. */
 export function pairPieces(made: string, value: FormValue | undefined, separator: string): Piece[] {
   if (shapeOf(value ?? null).kind !== 'rows') return textPieces(made, value);

@@ -1,25 +1,29 @@
 /** The commands that change a wait, and keep its lines true to its outcomes. Pure. */
 import type { DagNode, NodeId, Wait } from '@stormglass/core';
 import type { Line } from '../../base/blocks/drawing.ts';
+import { LATE } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
 import { isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { chipsInForm, storedFormOf } from '../../base/document/forms.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
-import { declaredWhensOf } from '../../base/text/wait-outcomes.ts';
+import { declaredWhensOf, type WaitKind, waitKindOf } from '../../base/text/wait-outcomes.ts';
 import { APPROVAL } from '../library/blocks.ts';
-import { connectCommands, type Edit, removeLineCommands } from '../drawing/line-edits.ts';
+import {
+  acceptCommands,
+  askLateCommands,
+  connectCommands,
+  type Edit,
+  removeLineCommands,
+} from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 
-export type WaitKind = 'approval' | 'choices' | 'time' | 'value';
-
-export function waitKindOf({ answer, prompt, timeoutMs }: Wait): WaitKind {
-  if (answer !== undefined) return answer === 'yes-no' ? 'approval' : 'choices';
-  return prompt === undefined && timeoutMs !== undefined ? 'time' : 'value';
-}
+const VALUE_PROMPT = 'What is the value?';
 
 export function withKind(wait: Wait, kind: WaitKind): Wait {
-  const { prompt = APPROVAL.wait.prompt, timeoutMs = APPROVAL.wait.timeoutMs } = wait;
+  const { timeoutMs = APPROVAL.wait.timeoutMs } = wait;
+  const isOwn = ![undefined, APPROVAL.wait.prompt, VALUE_PROMPT].includes(wait.prompt);
+  const prompt = isOwn ? wait.prompt : kind === 'value' ? VALUE_PROMPT : APPROVAL.wait.prompt;
   if (kind === 'time') return { answer: undefined, prompt: undefined, timeoutMs };
   const answers = { approval: 'yes-no' as const, choices: ['accept', 'reject'], value: undefined };
   return { answer: answers[kind], prompt };
@@ -44,13 +48,15 @@ const isLate = ({ output }: Line): boolean => outputKindOf(output) === 'timeout'
 export const lateLinesOf = ({ drawing }: Sketch, id: NodeId): Line[] =>
   drawing.lines.filter((line) => line.from === id && isLate(line));
 
-/** Gives *Timed out* one line to this card, or none. */
+/** Gives *Timed out* one line to this card, or says that it is meant to have none. */
 export function lateCommands(sketch: Sketch, id: NodeId, to: string | undefined): Edit {
   const cut = removeLineCommands(sketch, new Set(lateLinesOf(sketch, id).map(({ key }) => key)));
+  const after = sketch.after(cut);
+  const open = after.card(id)?.outcomes.filter(({ isOpen }) => isOpen) ?? [];
   const added =
     to === undefined
-      ? []
-      : connectCommands(sketch.after(cut), { from: id, output: { when: 'timeout' } }, to);
+      ? open.flatMap((outcome) => acceptCommands(id, outcome))
+      : connectCommands(after, { from: id, output: LATE }, to);
   return typeof added === 'string' ? added : [...cut, ...added];
 }
 
@@ -84,8 +90,9 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
   };
   const [before, after] = [answersOf(node.wait), answersOf(wait)];
   const leaving = sketch.drawing.lines.filter(({ from }) => from === id);
+  const isSwitch = 'answer' in changed;
   // A wait for a time always times out, so with a line for that its plain line would never be taken.
-  const becomesTime = 'answer' in changed && waitKindOf(wait) === 'time';
+  const becomesTime = isSwitch && waitKindOf(wait) === 'time';
   const lost = leaving.filter((line) =>
     isLate(line)
       ? becomesTime
@@ -105,5 +112,7 @@ export function waitCommands(sketch: Sketch, id: NodeId, changed: Wait): Edit {
       );
       if (typeof moved !== 'string') commands.push(...moved);
     }
+  if (becomesTime) commands.push({ type: 'set-output', node: id, before: LATE });
+  else if (isSwitch) commands.push(...askLateCommands(sketch.after(commands).document, id));
   return commands;
 }

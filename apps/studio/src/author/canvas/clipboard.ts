@@ -22,7 +22,7 @@ import { type Form, FORM_PORT, storedFormOf } from '../../base/document/forms.ts
 import { unfilledCommand } from '../../base/document/port-chips.ts';
 import { chipsIn, templatesOf } from '../../base/document/templates.ts';
 import { idBeside, reservedIds, takenIds } from '../../base/document/unused-node-id.ts';
-import { hasCode, outerCard, setLoose } from '../drawing/line-edits.ts';
+import { askLateCommands, hasCode, outerCard, setLoose } from '../drawing/line-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { refusalOf } from './connection-rule.ts';
 import { movedNote } from './note-geometry.ts';
@@ -197,6 +197,7 @@ export function pasteOf(
     if (refusalOf(tried, callees, edge) === undefined) fitting.push(edge);
   }
   for (const edge of edges) if (fitting.includes(edge)) perform({ type: 'connect', edge });
+  for (const command of ids.flatMap((id) => askLateCommands(after, id))) perform(command);
   for (const note of part.notes ?? [])
     perform({
       ...movedNote(note, shift({ x: 0, y: 0 })),

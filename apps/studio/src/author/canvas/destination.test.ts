@@ -120,3 +120,13 @@ describe('among functions', () => {
     expect(['a', 'two', 'b'].map((id) => placeIn(scene, id).x)).toEqual([0, 264, 528]);
   });
 });
+
+test('the first block after a wait for a value follows Answered, and the next one Timed out', () => {
+  const first = added(added(clicked('get'), { wait: { prompt: 'Paid?' } }), { block: 'put' });
+  expect(linesIn(added(first, { block: 'add' }, {}, 'wait'))).toEqual([
+    '@start > get',
+    'get > wait',
+    'wait:Answered > put',
+    'wait:Timed out > add',
+  ]);
+});

@@ -1,6 +1,7 @@
 /** The connection of a new card, where the user has not said all of it. Pure. */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
+import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
 import type { LinkSource } from '../../base/document/lines.ts';
@@ -41,6 +42,7 @@ export function behind(scene: Scene, what: Addition, id: NodeId, chosen?: string
   const outcomes = card?.outcomes ?? [];
   const outcome =
     outcomes.find((one) => one.id === chosen) ??
+    outcomes.find(({ label, end }) => label === ANSWERED && end !== undefined) ??
     outcomes.find(({ isOpen, end }) => isOpen && end !== 'ignored') ??
     outcomes[0];
   const [line, second] = lines.filter((one) =>
@@ -70,7 +72,10 @@ function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: stri
   const point = { x: place.x + NODE_WIDTH / 2, y: place.y + MEASURES.rail };
   const ends = outerCards(scene).flatMap(({ id, x, y, card, face }) =>
     (card?.isReached === true ? (face?.exits ?? []) : [])
-      .filter(({ hasLine, outcome }, at) => !hasLine && (at === 0 || outcome.end === 'ends'))
+      .filter(
+        ({ hasLine, outcome }, at) =>
+          !hasLine && (at === 0 || outcome.end === 'ends' || goesOn(outcome)),
+      )
       .map((exit) => ({ id, outcome: exit.outcome.id, x: x + exit.x, y: y + exit.y })),
   );
   // The user aims below a card, and anywhere across its width.

@@ -1,8 +1,8 @@
 /** The edits that gestures on the canvas make, each with its undo label. `adding.ts` has those that add. */
-import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
+import { type DagEdge, isTimeoutEdge, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { START } from '../../base/blocks/drawing.ts';
-import type { Outcome } from '../../base/blocks/outcomes.ts';
+import { goesOn, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import {
   amendGesture,
@@ -13,6 +13,7 @@ import {
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import { clearSelection, selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { waitsForValue } from '../../base/text/wait-outcomes.ts';
 import { edit, removeCards } from '../edits/actions.ts';
 import { reorderCommands } from '../drawing/card-edits.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/line-edits.ts';
@@ -65,10 +66,13 @@ export function selectedOutcome(backend: Backend): Outcome | undefined {
 }
 
 export function acceptOutcome(card: NodeId, outcome: Outcome): void {
-  performGesture(`Let ${card} end at ${outcome.label}`, ...acceptCommands(card, outcome));
-  announce(
-    `${outcome.label} of ${card} ${outcome.end === 'ignored' ? 'is ignored' : 'ends here'}.`,
+  const { label, end } = outcome;
+  const fate = end === 'ignored' ? 'is ignored' : 'ends here';
+  performGesture(
+    `Let ${card} ${goesOn(outcome) ? 'go on' : 'end'} at ${label}`,
+    ...acceptCommands(card, outcome),
   );
+  announce(`${label} of ${card} ${goesOn(outcome) ? `${end} with null` : fate}.`);
 }
 
 /** An outcome that its card always has loses only its lines. */
@@ -83,7 +87,8 @@ export function removeOutcome(
       (one) => one.from === node && outputId(one.output) === id,
     );
     const cut = removeLineCommands(sketch, new Set(lines.map(({ key }) => key)));
-    return [...cut, { type: 'set-output', node, before: output }];
+    const isOwn = isTimeoutEdge(output) && waitsForValue(sketch.card(node)?.node);
+    return isOwn ? cut : [...cut, { type: 'set-output', node, before: output }];
   });
   selectNode(node);
   showNote(

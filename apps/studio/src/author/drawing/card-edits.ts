@@ -26,6 +26,7 @@ import { FIRST_NAMES } from './card-names.ts';
 import { type FunctionOfBlock, rowCommands, rowOf } from './form-edits.ts';
 import { joinedCommands } from './join.ts';
 import {
+  askLateCommands,
   beginsGrey,
   connectCommands,
   cutCommands,
@@ -220,7 +221,8 @@ export function addCommands(
   let lines: Edit = beginsGrey(sketch, after.card(id)?.kind) ? [setLoose(id, true)] : [];
   if (where.kind === 'after') lines = connectCommands(after, where, id, where.port);
   if (where.kind === 'line') lines = insertCommands(after, id, where.key, where.port);
-  return typeof lines === 'string' ? lines : { id, commands: [...commands, ...lines] };
+  if (typeof lines === 'string') return lines;
+  return { id, commands: [...commands, ...lines, ...askLateCommands(after.document, id)] };
 }
 
 function removeOne(sketch: Sketch, card: Card, functionOf: FunctionOfBlock): readonly Command[] {

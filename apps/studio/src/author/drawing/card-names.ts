@@ -12,6 +12,7 @@ import {
 import type { Form, FormBlock } from '../../base/document/forms.ts';
 import { unusedNodeId } from '../../base/document/unused-node-id.ts';
 import { looksRandom } from '../../base/text/looks-random.ts';
+import { waitsForValue } from '../../base/text/wait-outcomes.ts';
 
 /** Until its form says more. */
 export const FIRST_NAMES: Readonly<Record<FormBlock, string>> = {
@@ -73,7 +74,13 @@ function addressWordsOf(url: string): string[] {
 }
 
 /** Such as `put-order`; `undefined` unless the card still has its first name, and its form has a better one. */
-export function betterNameOf({ id, form }: Pick<Card, 'id' | 'form'>): string | undefined {
+export function betterNameOf({
+  id,
+  form,
+  node,
+}: Pick<Card, 'id' | 'form'> & Partial<Pick<Card, 'node'>>): string | undefined {
+  // The library adds each wait as an approval.
+  if (waitsForValue(node)) return stemOf(id) === 'approve' ? 'answer' : undefined;
   // A name with another status than the block's would mislead.
   const [, status] = /^respond-(\d{3})(?:-\d+)?$/u.exec(id) ?? [];
   const isStale = form?.block === 'respond' && status !== undefined && status !== `${form.status}`;

@@ -2,6 +2,7 @@
 import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { goesOn, type Outcome } from '../../base/blocks/outcomes.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import {
@@ -122,7 +123,12 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
         kind: 'or-else',
         row,
         chip,
-        headline: [`The field ${name} may be missing.`, 'Say what to take then.'],
+        headline: [
+          `The field ${name} may be missing.`,
+          sketch.mayGiveNull(node) && !isError
+            ? `Draw a line from “Timed out” of ${node}, or say what to take then.`
+            : 'Say what to take then.',
+        ],
       }
     : undefined;
 }
@@ -276,6 +282,13 @@ function rivalOf({ drawing, possible }: Sketch, card: Card): Card | undefined {
     .find(({ id }) => possible.formulas.and(possible.runs(id), possible.runs(card.id)) !== NEVER);
 }
 
+function adviceAt(end: Outcome['end']): string {
+  if (goesOn({ end })) return `Add a block there, or click it if the run ${end} with null.`;
+  return end === 'ignored'
+    ? 'If an item fails, the others go on. Add a block there, or click it to ignore that.'
+    : 'Add a block there, or click it if the run ends there.';
+}
+
 function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefined): Found[] {
   const { id, form, outcomes } = card;
   const { lines } = sketch.drawing;
@@ -330,12 +343,7 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
         isOpen && {
           kind: 'outcome',
           row: `outcome:${outcome}`,
-          headline: [
-            `Nothing follows “${label}”.`,
-            end === 'ignored'
-              ? 'If an item fails, the others go on. Add a block there, or click it to ignore that.'
-              : 'Add a block there, or click it if the run ends there.',
-          ],
+          headline: [`Nothing follows “${label}”.`, adviceAt(end)],
         },
     ),
   ];

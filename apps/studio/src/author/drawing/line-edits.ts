@@ -1,13 +1,14 @@
 /** The commands that draw and delete lines. A text in their place says why an edit is refused. Pure. */
-import { type DagEdge, hasDefault, type NodeId } from '@stormglass/core';
+import { type DagEdge, hasDefault, isTimeoutEdge, type NodeId } from '@stormglass/core';
 import { type Card, type CardKind, type Line, START } from '../../base/blocks/drawing.ts';
-import { endIntent, type Outcome } from '../../base/blocks/outcomes.ts';
+import { endIntent, LATE, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { drawCommands, edgeBetween, linesOf } from '../../base/document/lines.ts';
-import type { Output } from '../../base/document/outputs.ts';
+import { nodeIn, type Output, type WithOutputs } from '../../base/document/outputs.ts';
 import { isUnfilled, lostChipCommands, unfilledCommand } from '../../base/document/port-chips.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { waitsForValue } from '../../base/text/wait-outcomes.ts';
 import type { Sketch } from './sketch.ts';
 
 export type Edit = readonly Command[] | string;
@@ -30,6 +31,16 @@ export const setLoose = (node: NodeId, isLoose: boolean): Command => ({
   node,
   isLoose,
 });
+
+/**
+ * Makes *Timed out* of a wait for a value amber, if it has no line. A run that nobody answers would
+ * otherwise go on as if somebody had.
+ */
+export const askLateCommands = (document: WithOutputs, node: NodeId): Command[] =>
+  waitsForValue(nodeIn(document, node)) &&
+  !document.edges.some((edge) => edge.from === node && isTimeoutEdge(edge))
+    ? [{ type: 'set-output', node, after: LATE }]
+    : [];
 
 /** A block in a box has the lines of the box. */
 export const outerCard = (sketch: Sketch, id: string): Card | undefined =>
@@ -119,7 +130,10 @@ export function cutCommands(
     )
     .filter(({ to }) => lines.every((line) => line.to !== to || line.edges.length === 0))
     .map(({ to }) => setLoose(to, true));
-  return [...commands, ...chips, ...emptiedPortCommands(sketch, after), ...grey];
+  const late = lost
+    .filter(({ output }) => isTimeoutEdge(output))
+    .flatMap(({ from }) => askLateCommands(after.document, from));
+  return [...commands, ...chips, ...emptiedPortCommands(sketch, after), ...grey, ...late];
 }
 
 export function removeLineCommands(sketch: Sketch, keys: ReadonlySet<string>): readonly Command[] {

@@ -544,11 +544,11 @@ test('a field of a wait for a value asks for an or else, unless its time-out goe
   const offered = async () =>
     offeredChip(drawer.sketch, await drawer.play({}), 'it', field('paid.amount'));
   expect([drawer.faults, await offered()]).toEqual([
-    ['it or-else'],
-    { $field: 'paid.amount', else: EMPTY },
+    ['it or-else', 'paid outcome'],
+    field('paid.amount'),
   ]);
   drawer.change('it', put({ ...field('paid.amount'), orFail: true }));
-  expect(drawer.faults).toEqual([]);
+  expect(drawer.faults).toEqual(['paid outcome']);
   drawer.change('it', put(field('paid.amount')));
   drawer.add('late', put(), { kind: 'after', from: 'paid', output: { when: 'timeout' } });
   expect([drawer.faults, await offered()]).toEqual([[], field('paid.amount')]);

@@ -1,6 +1,8 @@
 /** The sentence that says what the example will do. Backticks stand around keys and addresses. Pure. */
+import { isTimeoutEdge } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
 import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { racingPutOf } from '../drawing/lost-updates.ts';
@@ -61,17 +63,12 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
     ];
   }
   if (card.kind === 'wait') {
-    const answer = card.outcomes.find(
-      ({ id, label }) => played.taken.has(id) && label !== '' && label !== 'Done',
-    );
     if (card.node.wait?.timeoutMs === 0) return [];
-    return [
-      answer === undefined
-        ? `waits at ${card.id}`
-        : answer.label === 'Timed out'
-          ? 'waits in vain'
-          : `waits for ${answer.label}`,
-    ];
+    const taken = card.outcomes.filter(({ id }) => played.taken.has(id));
+    if (taken.some(({ output }) => isTimeoutEdge(output)))
+      return ['waits in vain', ...(taken.some(goesOn) ? ['goes on with null'] : [])];
+    const answer = taken.find(({ label }) => !['', 'Done', ANSWERED].includes(label));
+    return [answer === undefined ? `waits at ${card.id}` : `waits for ${answer.label}`];
   }
   return sent;
 }

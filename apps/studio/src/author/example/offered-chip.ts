@@ -38,6 +38,8 @@ export function offeredChip(
     return block === 'if' && holders.length === 0 ? { ...chip, leaveOut: true } : offer(true);
   const mayLack = (...chips: Chip[]) =>
     sketch.mayLack(card.entry, ...chips.filter(isFieldChip).map(originOf));
+  // Such a chip is amber by itself, but only until Timed out has a line. An empty stand-in would stay.
+  if (sketch.mayGiveNull(originOf(chip).node)) return offer(false);
   // The answer to a wait may lack its note, even if the wait has run.
   if (!mayBeMissing || sketch.card(originOf(chip).node)?.kind === 'wait')
     return offer(mayBeMissing);

@@ -55,7 +55,7 @@ export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
 }
 
 type Way = CardPreview['way'];
-type Played = Omit<CardPreview, 'way' | 'taken'> & { readonly isTimedOut?: boolean };
+type Played = Omit<CardPreview, 'way' | 'taken'>;
 
 const NOTHING = { deeds: [], ports: new Map<string, unknown>() };
 const FAILED = { name: 'Error', type: 'function-failed' };
@@ -158,9 +158,8 @@ class Play {
   async playCard(card: Card): Promise<void> {
     const way = card.isReached ? this.#wayOf(card.entry) : 'skipped';
     const played = await this.#play(card, way);
-    const { isTimedOut: _late, ...shown } = played;
     const preview = {
-      ...shown,
+      ...played,
       way,
       shown: this.#example.shown.get(card.id),
       taken: this.end(card.id, way, played, card),
@@ -198,7 +197,10 @@ class Play {
   }
 
   #wholeOf(edge: DagEdge): unknown {
-    const { result, error } = this.#ends.get(edge.from) ?? { result: UNKNOWN };
+    const { result, error, isTimedOut } = this.#ends.get(edge.from) ?? { result: UNKNOWN };
+    // A run that comes this way has an answer, and not the time-out's `null`.
+    if (isTimedOut === true && result === null && this.#ways.get(edge) === 'skipped')
+      return UNKNOWN;
     if (!isErrorEdge(edge)) return error ? UNKNOWN : result;
     return error ? { ...FAILED, message: error.message, code: UNKNOWN, node: edge.from } : UNKNOWN;
   }

@@ -16,7 +16,7 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { useCardFields } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
-import { shortText } from './field-texts.ts';
+import { ifMissingOf, shortText } from './field-texts.ts';
 import styles from './Chips.module.css';
 
 interface Choosing<Kind extends Chip> {
@@ -73,7 +73,7 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
         <Segments
           label="If it is missing"
           choices={IF_MISSING}
-          value={standIn === undefined ? (leaveOut ? 'leave' : 'fail') : 'else'}
+          value={ifMissingOf(chip, isUndecided)}
           onChange={(way) => onChange(ways[way], false)}
         />
         {onlyIf !== undefined && <Hint>As in its release, only if the field is {onlyIf}.</Hint>}
@@ -95,11 +95,6 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
               <Button>A field</Button>
             </Menu>
           </div>
-        )}
-        {isUndecided && standIn === undefined && leaveOut === undefined && (
-          <Button size="small" onPress={() => onChange(ways.fail, false)}>
-            Let it fail then
-          </Button>
         )}
       </Section>
       <Section title="Read it as">

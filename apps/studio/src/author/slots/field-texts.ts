@@ -1,5 +1,5 @@
 /** The words for a field's value, and for the way in which a chip reads it. Pure. */
-import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
+import { type Chip, type FieldChip, isFieldChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { readable, UNKNOWN } from '../example/preview.ts';
 
@@ -9,6 +9,13 @@ const READINGS = { number: 'as a number', count: 'as a count', lines: 'as lines'
 
 export const readingText = (chip: Chip): string | undefined =>
   isFieldChip(chip) ? chip.as && READINGS[chip.as] : undefined;
+
+/** The choice that a chip has for a missing field. While the editor asks for one, it has none. */
+export function ifMissingOf({ else: standIn, leaveOut }: FieldChip, isAsked: boolean) {
+  if (standIn !== undefined) return 'else';
+  if (leaveOut === true) return 'leave';
+  return isAsked ? undefined : 'fail';
+}
 
 /** `640`, `"eur"`, `3 fields`, or `?` */
 export function shortText(value: unknown): string {

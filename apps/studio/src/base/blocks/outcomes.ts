@@ -1,5 +1,11 @@
 /** The ways out of a card, and what happens at those without a line. Pure. */
-import { type DagNode, type Intent, isErrorEdge, type NodeId } from '@stormglass/core';
+import {
+  type DagNode,
+  type Intent,
+  isErrorEdge,
+  isTimeoutEdge,
+  type NodeId,
+} from '@stormglass/core';
 import {
   labelAmong,
   type Output,
@@ -8,11 +14,15 @@ import {
   whensAmong,
 } from '../document/outputs.ts';
 import { outputKindOf } from '../text/conditions.ts';
+import { waitsForValue } from '../text/wait-outcomes.ts';
 
 export const YES: Output = { when: 'result.ok' };
 /** Unlike `else`, it means the same while Yes has no line. */
 export const NO: Output = { when: '!result.ok' };
 export const FAILED: Output = { when: 'error' };
+export const LATE: Output = { when: 'timeout' };
+/** The label of the plain way out of a wait for a value. */
+export const ANSWERED = 'Answered';
 const SOME_FAILED: Output = { when: 'result.failed > 0' };
 
 export interface Outcome {
@@ -22,14 +32,21 @@ export interface Outcome {
   /** Such as `Yes`, `Failed` or `total > 500`. Empty for the one plain way out. */
   readonly label: string;
   /** The run's fate there. Absent if it has a line, or no label. */
-  readonly end: 'ends' | 'fails' | 'ignored' | undefined;
+  readonly end: 'ends' | 'fails' | 'ignored' | 'goes on' | 'goes on at Answered' | undefined;
   /** It is amber: it has no line, and its author has not said that this is meant. */
   readonly isOpen: boolean;
 }
 
+/** It is the time-out of a wait, after which the run takes the wait's other lines with `null`. */
+export const goesOn = ({ end }: Pick<Outcome, 'end'>): boolean =>
+  end?.startsWith('goes on') === true;
+
 /** An open outcome asks, since its author has yet to agree. */
-export const endText = ({ end, isOpen }: Outcome): string =>
-  end === undefined ? '' : `${end}${isOpen ? '?' : ''}`;
+export function endText(outcome: Outcome, isBrief = false): string {
+  const { end, isOpen } = outcome;
+  const text = goesOn(outcome) ? `${isBrief ? 'goes on' : end} with null` : end;
+  return text === undefined ? '' : `${text}${isOpen ? '?' : ''}`;
+}
 
 /** Says that an outcome is meant to have no line. */
 export const endIntent = (node: NodeId, label: string): Intent => ({
@@ -71,6 +88,9 @@ function outputsOfCard(
   drawn: readonly Output[],
 ) {
   const all = outputsAmong(kind === 'each' ? undefined : node, added, drawn);
+  // The label of a condition says what it does with a time-out.
+  if (waitsForValue(node) && all.every((one) => /always|error/u.test(outputKindOf(one))))
+    return outputsAmong(node, [...added, LATE], drawn);
   const isDrawn = (output: Output) => drawn.some((one) => outputId(one) === outputId(output));
   const own = new Map([
     ['if', [YES, drawn.find(({ when }) => when === 'else') ?? NO]],
@@ -92,9 +112,12 @@ export function outcomesOf(
   const [added, drawn] = [draft.outputs?.get(id) ?? [], lines.map(({ output }) => output)];
   const [outputs, whens] = [outputsOfCard(card, added, drawn), whensAmong(added, drawn)];
   const hasFailed = outputs.some((one) => isErrorEdge(one));
+  const isPlain = ({ when, value }: Output) => (when ?? value) === undefined;
+  const isLateShown = kind === 'wait' && outputs.some((one) => isTimeoutEdge(one));
+  const isForValue = isLateShown && node.wait?.answer === undefined && node.each === undefined;
 
   function labelOf(output: Output): string {
-    if ((output.when ?? output.value) === undefined) return hasFailed ? 'Done' : '';
+    if (isPlain(output)) return isForValue ? ANSWERED : hasFailed ? 'Done' : '';
     const own = output.value === undefined ? LABELS.get(kind)?.get(output.when) : undefined;
     const label = own ?? labelAmong(node, output, whens);
     return { error: 'Failed', else: 'otherwise' }[label] ?? label;
@@ -104,6 +127,8 @@ export function outcomesOf(
     const about = outputKindOf(output);
     if (about === 'error' || (about === 'timeout' && node.wait?.answer !== undefined))
       return 'fails';
+    if (about === 'timeout' && isForValue && !drawn.some((one) => isTimeoutEdge(one)))
+      return outputs.some(isPlain) ? 'goes on at Answered' : 'goes on';
     return kind === 'each' && about === 'when' ? 'ignored' : 'ends';
   }
 
@@ -114,12 +139,16 @@ export function outcomesOf(
     const isMeant = draft.intents?.some(
       (one) => one.kind === meant && one.node === id && one.subject === subject,
     );
+    const end = hasLine || label === '' ? undefined : endOf(output);
+    // Only an edit adds the output, so the wait of a DAG that is merely opened is not amber.
+    const isNewlyLate = goesOn({ end }) && added.some((one) => isTimeoutEdge(one));
+    const asks = isNewlyLate || LABELS.get(kind)?.has(output.when) === true;
     return {
       id: outputId(output),
       output,
       label,
-      end: hasLine || label === '' ? undefined : endOf(output),
-      isOpen: !hasLine && isMeant !== true && LABELS.get(kind)?.has(output.when) === true,
+      end,
+      isOpen: !hasLine && isMeant !== true && asks,
     };
   });
 }

@@ -1,5 +1,5 @@
 /** The outcomes of a wait, such as Yes and No, and the conditions that stand for them. Pure. */
-import { type DagNode, type Expression, parseCondition } from '@stormglass/core';
+import { type DagNode, type Expression, parseCondition, type Wait } from '@stormglass/core';
 import { outputKindOf } from './conditions.ts';
 
 /** The part of a declared answer that is what the wait was asked about. */
@@ -16,6 +16,17 @@ const YES: WaitOutcome = { kind: 'yes', label: 'Yes', verb: 'says Yes' };
 const NO: WaitOutcome = { kind: 'no', label: 'No', verb: 'says No' };
 const NO_OR_LATE: WaitOutcome = { ...NO, label: 'No or timed out', verb: 'says No or times out' };
 const LATE: WaitOutcome = { kind: 'timeout', label: 'Timed out', verb: 'times out' };
+
+export type WaitKind = 'approval' | 'choices' | 'time' | 'value';
+
+export function waitKindOf({ answer, prompt, timeoutMs }: Wait): WaitKind {
+  if (answer !== undefined) return answer === 'yes-no' ? 'approval' : 'choices';
+  return prompt === undefined && timeoutMs !== undefined ? 'time' : 'value';
+}
+
+/** Whether the node is one wait for a value, and not for a time or a declared answer. */
+export const waitsForValue = (node: DagNode | undefined): boolean =>
+  node?.wait !== undefined && node.each === undefined && waitKindOf(node.wait) === 'value';
 
 /** Whether the node's result is one declared answer, which has the question in it. */
 export const passesQuestion = (node: DagNode | undefined): boolean =>

@@ -4,7 +4,7 @@ import { Plus } from 'lucide-react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
-import { endText } from '../../../base/blocks/outcomes.ts';
+import { ANSWERED, endText } from '../../../base/blocks/outcomes.ts';
 import type { LinkSource } from '../../../base/document/lines.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { outputId } from '../../../base/document/outputs.ts';
@@ -85,7 +85,7 @@ interface ExitProps {
   readonly exit: ExitFace;
 }
 
-function Pill({ card, exit: { outcome, hasLine } }: ExitProps) {
+function Pill({ card, exit: { outcome, hasLine, side } }: ExitProps) {
   const { id, label, end, isOpen, output } = outcome;
   const press = usePressLink();
   const line = useDrawing().lines.find((one) => one.from === card && outputId(one.output) === id);
@@ -119,7 +119,7 @@ function Pill({ card, exit: { outcome, hasLine } }: ExitProps) {
       onDoubleClick={() => openPanel(card, `outcome:${id}`)}
     >
       <span className="ellipsis">{label}</span>{' '}
-      {end !== undefined && <small>{endText(outcome)}</small>}
+      {end !== undefined && <small>{endText(outcome, side === 'right')}</small>}
     </button>
   );
 }
@@ -169,6 +169,7 @@ export function Exits({
       !hasLine &&
       (outcome.id === selected ||
         (outcome.label === '' && exits.length <= 2) ||
+        outcome.label === ANSWERED ||
         outcome.isOpen ||
         (isLast && at === 0)),
   );
