@@ -12,7 +12,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { COMMAND, startCommand, writeFiles } from '../drivers/command-process.ts';
 import { clockSetBy } from '../drivers/moved-clock.ts';
 import { HANG_MS, ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
-import { read } from './history-requests.ts';
+import { findRuns, read } from './history-requests.ts';
 
 async function startSite(isLast: boolean) {
   await using stack = new AsyncDisposableStack();
@@ -93,6 +93,31 @@ const PROGRAMS: Record<string, (site: Site) => Promise<void>> = {
     await run('invoke', 'asking');
     for (let times = 0; times < 2; times += 1)
       expect(await deploy('approve', '--rename', 'review=approve')).toMatchObject({ code: 0 });
+  },
+
+  async 'a rerun is refused if the history has left out its argument'({ api }) {
+    await api.putFunction('note', 'export default (text) => 1');
+    await api.putDag('note', { nodes: [{ id: 'note', function: 'note' }], edges: [] });
+    const http = { method: 'POST', path: '/note', auth: 'none', keepBodies: false, async: true };
+    await api.http.send('PUT', '/api/v1/triggers/note', { dag: 'note', http });
+    const { url } = await read(api, 'triggers/note');
+    const { invocation } = await (await fetch(`${url}?text=private`, { method: 'POST' })).json();
+    await api.awaitInvocation(invocation);
+    const rerun = { invocation, from: ['note'] };
+    const refusal = await api.http.send('POST', '/api/v1/dags/note/invocations', { rerun });
+    expect(refusal.body).toMatchObject({ type: 'result-not-kept' });
+  },
+
+  async 'a list has a run once, while it waits and after it has woken'({ api }) {
+    await api.putDag('waking', { nodes: [{ id: 'ask', wait: {} }], edges: [] });
+    const { invocation } = await api.invokeDag('waking');
+    expect(await findRuns(api, { dag: 'waking' })).toEqual([invocation]);
+    await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, {
+      node: 'ask',
+      value: 1,
+    });
+    expect(await findRuns(api, { dag: 'waking' })).toEqual([invocation]);
+    expect(await api.awaitInvocation(invocation)).toMatchObject({ status: 'succeeded' });
   },
 
   // The last, since it moves the clock.
