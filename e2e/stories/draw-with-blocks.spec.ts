@@ -387,9 +387,7 @@ test('a webhook resumes the run of its order', async ({ api, page, studio }) => 
   });
 });
 
-test('a field dropped below the last row adds one, and the words in a box add a block', async ({
-  studio,
-}) => {
+test('a field that is dropped below the last row adds one', async ({ studio }) => {
   const { page } = studio;
   const block = await begin(studio, 'Endpoint');
   await block.add('HTTP request');
@@ -401,9 +399,26 @@ test('a field dropped below the last row adds one, and the words in a box add a 
   await page.mouse.move(row.x + 20, row.y + row.height + 24, { steps: 4 });
   await page.mouse.up();
   await expect(block.slot('Body, total')).toBeVisible();
+});
 
+test('a click on the words in a box adds a block', async ({ page, studio }) => {
+  const block = await begin(studio, 'Endpoint');
   await block.add('For each');
   await block.fit();
   await page.getByText('for each item', { exact: true }).click();
   await expect(page.getByRole('option', { name: 'Put a key' })).toBeVisible();
+});
+
+test('undo on a chip takes back the last edit, and no text that was typed before', async ({
+  page,
+  studio,
+}) => {
+  const block = await begin(studio, 'Endpoint');
+  await block.add('Put a key');
+  await block.type('Key', 'shipped');
+  await block.drag('total', block.slot('Value'));
+  await block.slot('Value').getByRole('button').first().focus();
+  await page.keyboard.press('Control+z');
+  await expect(block.slot('Value')).not.toContainText('total');
+  await expect(block.slot('Key')).toHaveText('shipped');
 });

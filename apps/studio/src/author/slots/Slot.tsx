@@ -9,7 +9,6 @@ import {
   useRef,
   useState,
 } from 'react';
-import { redoGesture, undoGesture } from '../../base/document/document-store.ts';
 import {
   type Chip,
   type FormValue,
@@ -43,6 +42,7 @@ import {
 } from './slot-text.ts';
 import { ExampleValue, TypeSwitch } from './SlotAside.tsx';
 import { SlotChips } from './SlotChips.tsx';
+import { useDocumentUndo } from './use-document-undo.ts';
 import { useFieldSearch } from './use-field-search.ts';
 import { useSlotText } from './use-slot-text.ts';
 import styles from './Slot.module.css';
@@ -171,6 +171,7 @@ export function Slot(props: SlotProps) {
       if (takes?.(chip) !== false) take(chip, spanFor(chip, aimed[1] > text.length ? end : aimed));
     });
   });
+  useDocumentUndo(box);
   useAskedRow(props.row, () => box.current?.focus());
   useEffect(() => {
     if (props.autoFocus === true && text === '') box.current?.focus();
@@ -233,9 +234,7 @@ export function Slot(props: SlotProps) {
   ): boolean {
     const [from, to] = selection();
     const [before, after] = [text[from - 1], text[from]];
-    if ((ctrlKey || metaKey) && /^[yz]$/iu.test(key))
-      (shiftKey || key === 'y' ? redoGesture : undoGesture)();
-    else if (key === 'Enter' && !ctrlKey && !metaKey) pressEnter(shiftKey);
+    if (key === 'Enter' && !ctrlKey && !metaKey) pressEnter(shiftKey);
     else if (from !== to || shiftKey || ctrlKey || metaKey || altKey) return false;
     else if (key === 'Backspace' && (text === '' || before === CHIP || before === '\n'))
       insert('', [Math.max(0, from - 1), from], true);
