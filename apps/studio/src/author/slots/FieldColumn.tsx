@@ -141,8 +141,10 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
   const listed = isAll || (isUsable && fields.length <= max + 1) ? fields : fields.slice(0, max);
   const nameOf = ({ chip, depth, name }: Field) =>
     isFieldChip(chip) && depth > 1 ? (originOf(chip).names.at(-1) ?? name) : name;
-  const textOf = ({ chip, value }: Field) =>
-    '$link' in chip || chipId(chip) === chipId({ $run: 'key' }) ? '' : shortText(value);
+  function textOf({ chip, value }: Field): string {
+    if ('$link' in chip) return `to ${chip.$link}`;
+    return chipId(chip) === chipId({ $run: 'key' }) ? '' : shortText(value);
+  }
   const canLink =
     source === 'run' &&
     ['request', 'put', 'make'].includes(card.kind) &&

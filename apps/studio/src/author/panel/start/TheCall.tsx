@@ -70,13 +70,17 @@ export function EndpointCall(props: {
       isDraft={isDraft || state !== 'published'}
     >
       {origin === undefined && <Hint>Publishing gives it its address.</Hint>}
-      {status !== undefined && (
+      {(status !== undefined || needed.length > 0) && (
         <Hint>
-          The caller gets <b>{status}</b>
-          {reason}.{' '}
+          {status !== undefined && (
+            <>
+              The caller gets <b>{status}</b>
+              {reason}.{' '}
+            </>
+          )}
           {needed.length > 0 && (
             <>
-              It gets <b>400</b> without <code>{ANY.format(needed)}</code>.
+              A request without <code>{ANY.format(needed)}</code> gets <b>400</b>.
             </>
           )}
         </Hint>
