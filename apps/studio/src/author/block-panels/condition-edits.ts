@@ -47,8 +47,8 @@ export function fitted(
 }
 
 /**
- * The conditions with each field read as a number that is one in the example, but could come as a text in a run.
- * `undefined` if they have no such field.
+ * The conditions, with each field that is a number in the example read as one, since a run may get it as a
+ * text. `undefined` if they have no such field.
  */
 export function readAsNumbers(
   sketch: Sketch,
