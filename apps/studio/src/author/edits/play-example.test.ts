@@ -173,8 +173,8 @@ test('the example takes its way, and a card that it passes by still shows what i
   expect(await sentence(drawer, {})).toBe(
     'This example is refused, and nothing runs. The field total is missing.',
   );
-  expect(await sentence(drawer, { total: null })).toBe(
-    'This example fails at big. The field total has no value to compare.',
+  expect(await sentence(drawer, { total: true })).toBe(
+    'This example fails at big. The field total is true, which cannot be compared with 500.',
   );
   const late = { known: (card: string) => (card === 'ask' ? { result: TIMED_OUT } : undefined) };
   expect(await sentence(drawer, { total: 640 }, late)).toBe(

@@ -77,6 +77,23 @@ test.each([
   expect(await refusalOf(drawer, { body })).toBe(refusal);
 });
 
+test('null is refused before any block runs, if a block would fail at it', async () => {
+  const key = { $text: ['round:', field('round')] };
+  const drawer = drawn(
+    ['mail', MAIL],
+    ['keep', { block: 'put', key, value: [field('note'), field('n', { as: 'number' })] }, 'mail'],
+    ['big', when(above('total')), 'keep'],
+  );
+  const body = { round: 1, note: 'a', n: 1, total: 2 };
+  const withNull = (name: string) => refusalOf(drawer, { body: { ...body, [name]: null } });
+  expect(await Promise.all(Object.keys(body).map((name) => withNull(name)))).toEqual([
+    'The field round is missing.',
+    undefined,
+    'The field n is missing.',
+    'The field total is missing.',
+  ]);
+});
+
 test('the start of an earlier release stays as it is', () => {
   const request = { id: 'request', function: 'requestFields' };
   const drawer = new Drawer({ nodes: [request] });

@@ -75,9 +75,10 @@ test.each([
 });
 
 test('a run that has sent something by then needs a person too', async () => {
-  expect(await called([send('POST'), PUT], { id: null })).toEqual({
+  expect(await called([send('POST'), PUT], { id: null })).toMatchObject({ status: 400, toDo: 0 });
+  expect(await called([send('POST'), PUT], { id: [1] })).toEqual({
     status: 400,
-    detail: lacks('id'),
+    detail: unfit('id'),
     toDo: 1,
   });
 });

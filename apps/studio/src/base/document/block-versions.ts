@@ -37,7 +37,7 @@ const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
   request: { block: 'request', fingerprints: ['5y109t5bg', '23azo9wws0'] },
   'plain-request': { block: 'request', fingerprints: ['25ocbyzuxa', '1yneoootr6'] },
   receive: { block: 'receive', fingerprints: ['24qatpo11t'] },
-  'checked-receive': { block: 'receive', fingerprints: ['24eecp7nnh'] },
+  'checked-receive': { block: 'receive', fingerprints: ['ky8tbwugx'] },
   'form-get': { block: 'get', fingerprints: ['1a6i1qwnr8'] },
   'form-put': { block: 'put', fingerprints: ['2qeo60xff2'] },
   'form-add': { block: 'add', fingerprints: ['x1kmlt6z4'] },

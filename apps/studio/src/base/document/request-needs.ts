@@ -7,7 +7,14 @@ import { START_FUNCTION, stemOf } from './block-functions.ts';
 import type { Command } from './command.ts';
 import { type DagDocument, optionsOf } from './document.ts';
 import { Precedence } from './field-edges.ts';
-import { type FormValue, isFieldChip, type Origin, originOf, shapeOf } from './form-values.ts';
+import {
+  chipsOf,
+  type FormValue,
+  isFieldChip,
+  type Origin,
+  originOf,
+  shapeOf,
+} from './form-values.ts';
 import { FORM_PORT, slotsOf, type StoredForm, storedFormOf } from './forms.ts';
 
 type Names = readonly string[];
@@ -16,23 +23,33 @@ type Names = readonly string[];
 export interface RequestNeeds {
   /** Paths among the fields that the start gives. */
   readonly needs?: readonly Names[];
+  /** Those of them that may not be `null` either. */
+  readonly needsValues?: readonly Names[];
   /** Paths that begin with `query` or `headers`. */
   readonly needsParts?: readonly Names[];
   /** The path of the run's name in the whole request. */
   readonly runName?: Names;
 }
 
+/** A field that may not be `null` is listed twice, so that two ways can agree on the weaker need. */
+type Need = Origin & { readonly refusesNull?: true };
+
+/** The slots whose block fails if the whole value is `null`. */
+const REFUSING_NULL = new Set(['key', 'url', 'number', 'amount', 'list', 'conditions']);
+
 /** The fields without which the value cannot be made. A stand-in is needed only sometimes. */
-function neededIn(value: FormValue | undefined): Origin[] {
+function neededIn(value: FormValue | undefined, refusesNull = false): Need[] {
   const shape = shapeOf(value ?? null);
-  if (shape.kind === 'text') return shape.parts.flatMap((one) => neededIn(one));
+  if (shape.kind === 'text') return shape.parts.flatMap((one) => neededIn(one, true));
   if (shape.kind === 'list') return shape.items.flatMap((one) => neededIn(one));
   if (shape.kind === 'rows') return shape.rows.flatMap(([, one]) => neededIn(one));
   if (shape.kind !== 'chip' || !isFieldChip(shape.chip)) return [];
-  return shape.chip.else === undefined && !shape.chip.leaveOut ? [originOf(shape.chip)] : [];
+  if (shape.chip.else !== undefined || shape.chip.leaveOut) return [];
+  const origin = originOf(shape.chip);
+  return refusesNull || shape.chip.as ? [origin, { ...origin, refusesNull: true }] : [origin];
 }
 
-function neededBy(form: StoredForm | undefined): Origin[] {
+function neededBy(form: StoredForm | undefined): Need[] {
   if (form === undefined) return [];
   if (form.block === 'row') {
     const last = form.row.findIndex(({ block }) => block === 'if');
@@ -41,9 +58,13 @@ function neededBy(form: StoredForm | undefined): Origin[] {
   // The first condition may decide alone.
   const first = 'conditions' in form ? form.conditions[0] : undefined;
   const isCompared = first !== undefined && !first.test.endsWith('empty');
+  // Nothing is compared with a side that is left out.
+  const sides = [first?.left, first?.right].flatMap((side) => chipsOf(side ?? null));
+  const mayLeaveOut = sides.some((chip) => isFieldChip(chip) && chip.leaveOut);
+  const refusesNull = (slot = '') => REFUSING_NULL.has(slot) && !mayLeaveOut;
   return slotsOf(form)
     .filter(({ at }) => at[0] !== 'conditions' || (at[1] === '0' && isCompared))
-    .flatMap(({ value }) => neededIn(value));
+    .flatMap(({ value, at }) => neededIn(value, refusesNull(at[0])));
 }
 
 /** Whether the line's node runs whenever the line is taken. The edge of a chip in a port decides nothing. */
@@ -61,13 +82,13 @@ function isEnough(precedence: Precedence, line: DagEdge): boolean {
  * The fields that the nodes from `start` on need. A caller cannot know whether a service will fail, or what
  * a wait will be answered, so only a condition on a result makes a field optional.
  */
-function neededFrom(document: DagDocument, start: NodeId): Origin[] {
+function neededFrom(document: DagDocument, start: NodeId): Need[] {
   const precedence = new Precedence(document);
   const nodes = new Map(document.nodes.map((node) => [node.id, node]));
   const leaving = Map.groupBy(precedence.lines, ({ from }) => from);
-  const known = new Map<NodeId, ReadonlyMap<string, Origin>>();
+  const known = new Map<NodeId, ReadonlyMap<string, Need>>();
 
-  function visit(id: NodeId): ReadonlyMap<string, Origin> {
+  function visit(id: NodeId): ReadonlyMap<string, Need> {
     const before = known.get(id);
     if (before !== undefined) return before;
     const node = nodes.get(id);
@@ -105,16 +126,22 @@ function runNameIn({ runName }: DagDocument, start: NodeId): Names | undefined {
 
 function needsOf(document: DagDocument, start: NodeId): RequestNeeds {
   const all = neededFrom(document, start);
-  const pathsAt = (id: NodeId | undefined) =>
+  const pathsAt = (id: NodeId | undefined, refusesNull?: true) =>
     all
+      .filter((need) => need.refusesNull === refusesNull)
       .filter(({ node, isError }) => node !== undefined && node === id && !isError)
       .map(({ names }) => names)
       .filter(({ length }) => length > 0);
   const parts = document.nodes.find((node) => storedFormOf(node)?.block === 'parts');
-  const [needs, needsParts] = [pathsAt(start), pathsAt(parts?.id)];
+  const [needs, needsValues, needsParts] = [
+    pathsAt(start),
+    pathsAt(start, true),
+    pathsAt(parts?.id),
+  ];
   const runName = runNameIn(document, start);
   return {
     ...(needs.length > 0 && { needs }),
+    ...(needsValues.length > 0 && { needsValues }),
     ...(needsParts.length > 0 && { needsParts }),
     ...(runName && { runName }),
   };

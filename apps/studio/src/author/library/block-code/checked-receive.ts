@@ -12,7 +12,7 @@ interface Received {
 // The fields of the body, or without one those of the query, and the parameters of the path.
 // It fails if the request lacks a field that its form names, so no block runs.
 export default (request: Received, form: unknown = {}): unknown => {
-  const { needs = [], needsParts = [], runName }: RequestNeeds = Object(form);
+  const { needs = [], needsValues = [], needsParts = [], runName }: RequestNeeds = Object(form);
   const { body, query, params } = request;
   const given = body ?? query ?? {};
   const isObject = Object.getPrototypeOf(given) === Object.prototype;
@@ -22,6 +22,7 @@ export default (request: Received, form: unknown = {}): unknown => {
   );
   const whole = { ...request, headers };
   for (const names of needs) if (valueAt(fields, names) === undefined) throw refusalOf(names);
+  for (const names of needsValues) if (valueAt(fields, names) === null) throw refusalOf(names);
   for (const names of needsParts) if (valueAt(whole, names) === undefined) throw refusalOf(names);
   if (runName === undefined) return fields;
   const name = valueAt(whole, runName) ?? '';
