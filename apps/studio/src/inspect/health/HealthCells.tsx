@@ -48,7 +48,7 @@ export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
 }
 
 const CHECKED =
-  'Traced runs are marked for lost updates, write skew, repeated requests, stale reads and siblings. ' +
+  'Traced runs are marked for lost updates, write skew, unaccounted requests, stale reads and siblings. ' +
   'Their results are not checked.';
 
 interface MarksProps {

@@ -68,7 +68,7 @@ test('write skew and refused requests are marks, and reach the headline', () => 
   expect(headline([row('a', { writeSkews: 2 })]).text).toMatch(/^had write skew in 2 of 10 runs/u);
   const repeating = row('a', { repeatedRequests: 2 });
   expect(marksOf(repeating)).toMatchObject([{ filter: { 'repeated-request': true } }]);
-  expect(headline([repeating]).text).toMatch(/^repeated requests in 2 of 10 runs/u);
+  expect(headline([repeating]).text).toMatch(/^had unaccounted requests in 2 of 10 runs/u);
   expect(headline([], [], [row('t', { runs: 0, refused })]).text).toMatch(
     /3 requests were refused$/u,
   );

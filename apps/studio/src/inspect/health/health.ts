@@ -44,7 +44,7 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
   const [failures, calls, settled] = [openFailuresOf(row), failedCallsOf(row), row.settled ?? 0];
   const marks: readonly (HealthMark | false)[] = [
     repeatedRequests > 0 && {
-      text: `repeated requests in ${countText(repeatedRequests, 'run')}`,
+      text: `unaccounted requests in ${countText(repeatedRequests, 'run')}`,
       tone: 'danger',
       filter: { 'repeated-request': true },
     },
@@ -127,7 +127,7 @@ function harmText(row: TrafficRow): string {
   if ((row.lostUpdates ?? 0) > 0) return `lost ${lostText(row, 'update')}`;
   const ofAll = `of ${countText(row.runs, 'run')}`;
   if (row.repeatedRequests !== undefined)
-    return `repeated requests in ${row.repeatedRequests.toLocaleString('en')} ${ofAll}`;
+    return `had unaccounted requests in ${row.repeatedRequests.toLocaleString('en')} ${ofAll}`;
   if (row.writeSkews !== undefined)
     return `had write skew in ${row.writeSkews.toLocaleString('en')} ${ofAll}`;
   return row.settled === undefined

@@ -117,8 +117,8 @@ const repeatsHeadline = (traffic: Counted, count: number): Headline => ({
     text: `${count.toLocaleString('en')} of ${countText(traffic.runs, 'run')}`,
     href: runsOf(traffic, { 'repeated-request': true }),
   },
-  ending: 'repeated a request.',
-  note: 'A service may have acted twice. The log of each run names the host and the remedies.',
+  ending: 'had an unaccounted request.',
+  note: 'A service may have acted twice, or without a record. The log of each run names the host and the remedies.',
 });
 
 function failuresHeadline(traffic: Counted): Headline {

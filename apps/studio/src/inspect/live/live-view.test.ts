@@ -53,7 +53,9 @@ test('the headline names lost updates, else failures, else stale reads, else hit
   const nodes = [{ ...reserve, errors: 22, stale: 25 }];
   const keys = [key('a'), key('stock', { lostUpdates: 66 })];
   expect(sentenceOf({ keys, failed: 22, nodes })).toBe('66 of 99 updates of stock were lost.');
-  expect(sentenceOf({ repeatedRequests: 3, failed: 22 })).toBe('3 of 100 runs repeated a request.');
+  expect(sentenceOf({ repeatedRequests: 3, failed: 22 })).toBe(
+    '3 of 100 runs had an unaccounted request.',
+  );
   expect(sentenceOf({ failed: 22, nodes })).toBe('22 of 100 runs failed at reserve .');
   expect(sentenceOf({ nodes })).toBe('25 reads were stale.');
   expect(sentenceOf({ nodes, judged: 10 })).toBe('About 25 reads were stale.');

@@ -34,7 +34,7 @@ const rareNames = [
 const markLabels = {
   'lost-update': 'a lost update',
   'write-skew': 'write skew',
-  'repeated-request': 'a repeated request',
+  'repeated-request': 'an unaccounted request',
   stale: 'a stale read',
   siblings: 'siblings',
   restarted: 'a restart',

@@ -40,9 +40,9 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
           href={listedRunAddress(run)}
           className={badges['badge']}
           data-tone="danger"
-          title={`The service at ${hosts} may have acted twice. The run's log says why.`}
+          title={`The service at ${hosts} may have acted twice, or without a record. The run's log says why.`}
         >
-          repeated request <code>{hosts}</code>
+          unaccounted request <code>{hosts}</code>
         </Link>
       )}
       {anomaliesOf(run).map(({ mark, name, keys }) => (
@@ -79,7 +79,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
       {marks?.incomplete === true && status !== 'running' && status !== 'suspended' && (
         <span
           className={styles['unknown']}
-          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, repeated requests, stale reads or siblings that are not marked."
+          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, unaccounted requests, stale reads or siblings that are not marked."
         >
           unknown
         </span>
