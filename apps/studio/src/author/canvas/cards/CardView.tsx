@@ -227,9 +227,7 @@ function DrawnCard({
       ))}
       {kind === 'each' && <Row card={card} face={face} hasRun={hasRun} />}
       {hasRun && <Ran card={card} face={face} />}
-      {(!isRunShown || box !== undefined) && foot > 0 && (
-        <Example card={card} face={face} problem={problem} />
-      )}
+      {!isRunShown && foot > 0 && <Example card={card} face={face} problem={problem} />}
       <Exits card={id} face={face} hasRoom={hasRoom} />
     </div>
   );
