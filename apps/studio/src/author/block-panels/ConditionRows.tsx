@@ -2,7 +2,7 @@
 import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
-import { EMPTY } from '../../base/document/form-values.ts';
+import { EMPTY, type FormValue, isChip } from '../../base/document/form-values.ts';
 import {
   COMPARISONS,
   type Condition,
@@ -14,6 +14,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { AddButton, Hint, Section } from '../panel-parts/parts.tsx';
+import { readingText } from '../slots/field-texts.ts';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
@@ -59,6 +60,10 @@ export function QuietChoice<Id extends string>(props: QuietChoiceProps<Id>) {
     </Menu>
   );
 }
+
+/** Words such as *as a number* leave a narrow slot no room for the field's name. */
+const hasReading = (side: FormValue | undefined): boolean =>
+  isChip(side) && readingText(side) !== undefined;
 
 interface ConditionRowsProps {
   readonly title: string;
@@ -109,7 +114,12 @@ export function ConditionRows({
           change(conditions.with(at, fitted(sketch, preview, next, one)), how);
         const { left, test, right } = one;
         return (
-          <div key={at} className={styles['condition']} data-compares={right !== undefined}>
+          <div
+            key={at}
+            className={styles['condition']}
+            data-compares={right !== undefined}
+            data-long={hasReading(left) || hasReading(right)}
+          >
             <FormSlot
               at={[...path, 'left']}
               label={`${label}, field`}

@@ -275,6 +275,7 @@ export function Slot(props: SlotProps) {
       data-fault={props.isAtFault === true && !isEmpty(made)}
       data-drop={drop.isOver ? (isReplaced ? 'replaces' : 'inserts') : undefined}
       data-multiline={props.isMultiline}
+      data-narrow={props.isNarrow}
       onMouseDown={(event) => {
         if (!(event.target instanceof Element && event.target.matches('[data-slot] > small')))
           return;
