@@ -145,7 +145,7 @@ test('a field of a node that may be skipped needs an or else, and one of a later
     ['@start', undefined],
     ['ask', 'may be skipped'],
     ['run', undefined],
-    ['log', 'does not come before this node'],
+    ['log', 'is not before this node'],
   ]);
 });
 

@@ -188,7 +188,7 @@ export function fieldGroupsOf(
         : sketch.mayGiveNull(source.id)
           ? 'may time out'
           : 'may be skipped';
-    const note = isUsable ? (mayBeMissing ? absence : undefined) : 'does not come before this node';
+    const note = isUsable ? (mayBeMissing ? absence : undefined) : 'is not before this node';
     return {
       source: isError ? `${source.id}:error` : source.id,
       title: isError ? `The error of ${source.id}` : source.id,
