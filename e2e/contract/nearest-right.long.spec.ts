@@ -110,14 +110,17 @@ const PROGRAMS: Record<string, (site: Site) => Promise<void>> = {
 
   async 'a list has a run once, while it waits and after it has woken'({ api }) {
     await api.putDag('waking', { nodes: [{ id: 'ask', wait: {} }], edges: [] });
-    const { invocation } = await api.invokeDag('waking');
-    expect(await findRuns(api, { dag: 'waking' })).toEqual([invocation]);
+    const invocation = await api.startDag('waking');
+    const waiting = () => findRuns(api, { dag: 'waking', status: 'suspended' });
+    await expect.poll(waiting).toEqual([invocation]);
     await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, {
       node: 'ask',
       value: 1,
     });
-    expect(await findRuns(api, { dag: 'waking' })).toEqual([invocation]);
     expect(await api.awaitInvocation(invocation)).toMatchObject({ status: 'succeeded' });
+    await api.settled(invocation);
+    expect(await waiting()).toEqual([]);
+    expect(await findRuns(api, { dag: 'waking' })).toEqual([invocation]);
   },
 
   // The last, since it moves the clock.

@@ -32,7 +32,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
   }
   const paid = await order(`{"id":${ID},"statusCode":503,"total":40}`);
   // The start would refuse a request without the field, and the If is to fail.
-  const lacking = await order('{"id":18,"statusCode":200,"total":null}');
+  const lacking = await order('{"id":18,"statusCode":200,"total":true}');
   expect([paid.status, lacking.status]).toEqual([200, 400]);
   expect(bank.ledger).toMatchObject([{ body: { id: ID, amount: 40 } }]);
   expect(await unwrap(getKey(api.client, `order:${ID}`))).toMatchObject({
@@ -47,7 +47,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await expectLegible(page, 'the runs of a webhook');
     await expect(runs.row(paid.invocation)).toContainText(`Sent POST /charge, put order:${ID}`);
     await expect(runs.row(paid.invocation)).toContainText('statusCode 503 total 40');
-    await expect(runs.row(lacking.invocation)).toContainText('The field total has no value');
+    await expect(runs.row(lacking.invocation)).toContainText('The field total is true');
   });
 
   await test.step('the run’s page shows the request as the bank got it', async () => {
@@ -73,11 +73,11 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await expect(pane).toContainText('export default');
   });
 
-  await test.step('a field without a value is told by its row, and asks for no retry', async () => {
+  await test.step('a field that does not fit is told by its row, and asks for no retry', async () => {
     await runs.open('All runs');
     await runs.runs.first().click();
     await expect(headline(page)).toHaveText(
-      /^id 18 failed at If .*: The field total has no value to compare\.$/u,
+      /^id 18 failed at If .*: The field total is true, which cannot be compared with .+$/u,
     );
     await expect(page.getByTestId('block-problem')).toContainText('at Condition');
     await expect(part(page, 'Next step').getByRole('link').first()).toHaveText(
