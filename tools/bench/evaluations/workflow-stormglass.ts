@@ -1,5 +1,6 @@
 /** The workflow on Stormglass, in each way to save it, and the kills that show what a way keeps. */
 import type { DagBody } from '@stormglass/client';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   bill,
   discount,
@@ -13,6 +14,7 @@ import type { Context } from '../harness/context.ts';
 import { AT_WAIT, EACH_ITEM, type System, WHOLE_LIST, type Workflow } from './workflow-systems.ts';
 
 const ANSWER_MS_MAX = 60_000;
+const POLL_MS = 100;
 /** The default `concurrency` of a list. */
 export const ITEMS_AT_ONCE = 8;
 
@@ -188,6 +190,14 @@ export async function openStormglass(
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a result has no schema
     return result as Receipt;
   };
+  const untilWaiting = async (id: string): Promise<void> => {
+    const { status, waits = [] } = await api.awaitInvocation(id, 0);
+    if (waits.some(({ node }) => node === 'hold')) return;
+    if (status !== 'running' && status !== 'suspended')
+      throw new Error(`the run is ${status} before the kill`);
+    await sleep(POLL_MS);
+    await untilWaiting(id);
+  };
   const workflows: Workflow[] = [];
   for (const { saves, name, group } of WAYS) {
     for (const ms of waitsMs) await api.putDag(`order-${saves}-${ms}`, dagOf(saves, ms));
@@ -195,7 +205,7 @@ export async function openStormglass(
     const start = (order: Order) =>
       api.startDag(`order-${saves}-${order.waitMs}`, { [first]: { order } });
     if (group === AT_WAIT) {
-      workflows.push({ name, group, start, answer });
+      workflows.push({ name, group, start, answer, untilWaiting });
       continue;
     }
     await api.putDag(`killed-${saves}`, dagOf(saves, waitsMs[0], 'killed-'));
@@ -208,7 +218,7 @@ export async function openStormglass(
         }),
       check: (receipt, atMs) => checkKeptItems(receipt, atMs, isWhole ? 0 : ITEMS_AT_ONCE),
     };
-    workflows.push({ name, group, start, answer, beforeSum });
+    workflows.push({ name, group, start, answer, untilWaiting, beforeSum });
   }
   return { name: 'Stormglass', server, workflows };
 }

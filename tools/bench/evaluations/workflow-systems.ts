@@ -25,6 +25,8 @@ export interface Workflow {
   /** Resolves with the run's id when the request is on disk. */
   readonly start: (order: Order) => Promise<string>;
   readonly answer: (id: string) => Promise<Receipt>;
+  /** Resolves when the run is at its long wait, if the system tells that. */
+  readonly untilWaiting?: (id: string) => Promise<void>;
   /** A run that stalls before its sum until `untilMs`, and the check of what a kill there has kept. */
   readonly beforeSum?: {
     readonly start: (order: Order, untilMs: number) => Promise<string>;

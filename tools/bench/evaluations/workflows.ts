@@ -28,7 +28,7 @@ import {
 const ITEMS = 100;
 const WAIT_MS = 50;
 /** The wait of the runs whose servers are killed, half-way through it. */
-const LONG_WAIT_MS = 6_000;
+const LONG_WAIT_MS = 12_000;
 /** The clocks of timers and functions differ, so a wait may look this much shorter than it was. */
 const CLOCK_SLACK_MS = 10;
 
@@ -68,9 +68,11 @@ async function runOnce({ start, answer }: Workflow): Promise<void> {
 async function checkResumption({ server, workflows }: System): Promise<void> {
   const untilMs = Date.now() + LONG_WAIT_MS;
   const runs = await Promise.all(
-    workflows.map(async ({ start, answer }) => {
+    workflows.map(async ({ start, answer, untilWaiting }) => {
       const order = newOrder(LONG_WAIT_MS);
-      return { order, answer, id: await start(order) };
+      const id = await start(order);
+      await untilWaiting?.(id);
+      return { order, answer, id };
     }),
   );
   const stalled = await Promise.all(
@@ -143,11 +145,9 @@ async function run(context: Context): Promise<Result> {
 
   context.progress('Killing each system during a wait');
   await context.inTurns(remaining(), 1, runOnce);
-  await Promise.all(
-    systems
-      .filter(isIn)
-      .map((system) => context.attempt(system.name, () => checkResumption(system))),
-  );
+  // One at a time, or they would keep each other from reaching their waits before the kill.
+  for (const system of systems.filter(isIn))
+    await context.attempt(system.name, () => checkResumption(system));
 
   for (const [group, calls] of Object.entries(WARM_UP_RUNS)) {
     await context.warmUp(
