@@ -25,6 +25,7 @@ export const readPackageList = () =>
 
 /** @param {readonly string[]} names */
 export async function installPackages(names) {
+  if (names.length === 0) return;
   const removeSetting = () => rmSync(NO_SERVICE.file, { force: true });
   if (names.includes('postgresql')) {
     mkdirSync(dirname(NO_SERVICE.file), { recursive: true });
