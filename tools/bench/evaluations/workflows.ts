@@ -67,20 +67,21 @@ async function runOnce({ start, answer }: Workflow): Promise<void> {
  */
 async function checkResumption({ server, workflows }: System): Promise<void> {
   const untilMs = Date.now() + LONG_WAIT_MS;
-  const runs = await Promise.all(
-    workflows.map(async ({ start, answer, untilWaiting }) => {
-      const order = newOrder(LONG_WAIT_MS);
-      const id = await start(order);
-      await untilWaiting?.(id);
-      return { order, answer, id };
-    }),
-  );
+  // These tell nobody when they have stalled, so they begin first.
   const stalled = await Promise.all(
     workflows.map(async ({ beforeSum, answer }) => {
       if (beforeSum === undefined) return [];
       const order = newOrder(WAIT_MS);
       const id = await beforeSum.start(order, untilMs);
       return [{ order, answer, id, check: beforeSum.check }];
+    }),
+  );
+  const runs = await Promise.all(
+    workflows.map(async ({ start, answer, untilWaiting }) => {
+      const order = newOrder(LONG_WAIT_MS);
+      const id = await start(order);
+      await untilWaiting?.(id);
+      return { order, answer, id };
     }),
   );
   await sleep(Math.max(0, untilMs - LONG_WAIT_MS / 2 - Date.now()));

@@ -18,8 +18,6 @@ const OPENED_TOGETHER = 20;
 const CHANGES = 11;
 /** Long enough for one comment on each connection. */
 const IDLE_MS = 15_000;
-/** A new server still compiles and starts its spare worker, which is no cost of being idle. */
-const SETTLE_MS = 5_000;
 const SOURCE =
   'export default (room, user, cloud) => cloud.watch([`room:${room}`, `user:${user}`])';
 
@@ -65,10 +63,12 @@ export interface WatchesFigures {
   };
 }
 
-async function idleCostOf(pid: number, ms = IDLE_MS): Promise<IdleCost> {
+async function idleCostOf(pid: number): Promise<IdleCost> {
+  // What came before still has V8 compile and collect, and the history take in runs.
+  await sleep(IDLE_MS);
   const beforeNs = cpuNs(pid);
-  await sleep(ms);
-  const cpuPercent = (cpuNs(pid) - beforeNs) / (ms * 10_000);
+  await sleep(IDLE_MS);
+  const cpuPercent = (cpuNs(pid) - beforeNs) / (IDLE_MS * 10_000);
   return { cpuPercent: Number(cpuPercent.toFixed(1)), mb: Math.round(anonymousMb(pid)) };
 }
 
@@ -87,16 +87,13 @@ export async function measureWatches(): Promise<WatchesFigures> {
     await api.putFunction('room', SOURCE);
     const http = { method: 'GET', path: '/rooms', auth: 'none', stream: true } as const;
     const { url = '' } = await unwrap(putTrigger(api.client, 'room', { function: 'room', http }));
-    await sleep(SETTLE_MS);
-    const without = await idleCostOf(server.pid, SETTLE_MS);
+    const without = await idleCostOf(server.pid);
     while (sockets.length < WATCHES) {
       const users = Array.from({ length: OPENED_TOGETHER }, (_, n) => sockets.length + n);
       sockets.push(...(await Promise.all(users.map((user) => openWatch(new URL(url), user)))));
     }
-    // The history still takes in the runs.
-    await sleep(IDLE_MS);
-    const open = await readMetric(server.url, 'stormglass_watch_connections');
     const idle = await idleCostOf(server.pid);
+    const open = await readMetric(server.url, 'stormglass_watch_connections');
     console.table({ 'no watch': without, [`${open} watches`]: idle });
     const durations: number[] = [];
     for (let change = 0; change < CHANGES; change += 1) {
