@@ -138,6 +138,17 @@ test('[FIT5] an entry needs a request that is not accounted for, or a crash that
     expect(kindsIn([...RETRIED, BEN, notDone(status)], committed, TOLD)).toEqual(['false-mark']);
 });
 
+test('[FIT5] a rejection that comes after the end of its run cannot spare the entry', () => {
+  const committed = [sent('retry', 'ben', 'first-0', 1)];
+  const ann = charge('first', 'ann', 'first-1', undefined, false);
+  const rejected = { ...ann, status: 402, atUs: 10, outcomeAtUs: 20 };
+  const kindsAfterEnd = (run, atUs) =>
+    kindsIn([...RETRIED, BEN, rejected, { kind: 'judged', run, atUs }], committed, TOLD);
+  expect(kindsAfterEnd('first', 15)).toEqual([]);
+  expect(kindsAfterEnd('first', 25)).toEqual(['false-mark']);
+  expect(kindsAfterEnd('retry', 15)).toEqual(['false-mark']);
+});
+
 test("[FIT1] a request that a node's retry commits again behind a checkpoint is one", () => {
   const [first, again] = [sent('retry', 'ben', 'a', 1), sent('retry~2', 'ben', 'b', 1)];
   expect(kindsIn([...RETRIED, BEN], [first, { ...again, isRetried: true }])).toEqual([]);

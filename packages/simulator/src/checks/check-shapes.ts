@@ -34,6 +34,8 @@ interface Family {
   /** Oldest first. */
   readonly runs: readonly { id: InvocationId; outcome: string; isMarked: boolean }[];
   readonly arrived: readonly ChargeEntry[];
+  /** Whether the request's segment had ended before its outcome came, as when another item fails the run. */
+  readonly isLate: (request: ChargeEntry) => boolean;
   readonly committed: readonly CommittedRequest[];
   /** The hosts of its last run's entries at rest. Absent if that run has failed, or is forgotten. */
   readonly entries: readonly string[] | undefined;
@@ -116,7 +118,10 @@ function mayHaveActed({ status, course }: ChargeEntry): boolean {
 
 /** Whether the requests to one host show why a person should look at them. */
 function hasCause(family: Family, host: string): boolean {
-  const arrived = family.arrived.filter(({ item }) => hostOf(item) === host);
+  const arrived = family.arrived
+    .filter(({ item }) => hostOf(item) === host)
+    // A failure waits for no service, so for the run such a request has got no answer.
+    .map((one) => (family.isLate(one) ? { ...one, status: undefined, course: undefined } : one));
   const committed = family.committed.filter(({ item }) => hostOf(item) === host);
   const lastRun = family.runs.at(-1)?.id;
   const done = arrived.filter(
@@ -249,6 +254,9 @@ export function checkShapes(
   const marked = new Set(
     history.flatMap((entry) => (entry.kind === 'marked' ? segmentOfId(entry.run).run : [])),
   );
+  const ends = history.filter((entry) => entry.kind === 'judged');
+  const isLate = ({ run, atUs, outcomeAtUs }: ChargeEntry): boolean =>
+    ends.some((end) => end.run === run && atUs <= end.atUs && end.atUs <= outcomeAtUs);
   const wasInterrupted =
     history.some((entry) => entry.kind === 'crash' && entry.machine === CONTROL_MACHINE) ||
     machines?.faults.some(({ kind }) => kind !== 'worker crash') === true;
@@ -262,6 +270,7 @@ export function checkShapes(
     const family: Family = {
       step,
       wasInterrupted,
+      isLate,
       entries,
       runs: history
         .filter((entry) => entry.kind === 'billed')

@@ -93,6 +93,10 @@ export class MessageRecorder {
         this.#record({ kind: 'flush', atUs, invocation, attempt, node, isDone });
         break;
       }
+      case 'outbound-end':
+        if (message.judged)
+          this.#record({ kind: 'judged', atUs: this.#nowUs(), run: message.invocation });
+        break;
       case 'storage.get-result':
         for (const { key, found } of answersOfGet(message)) this.#onServed(key, found);
         break;

@@ -152,6 +152,15 @@ export interface ChargeEntry extends Served {
   /** With its segment. */
   readonly run: InvocationId;
   readonly path: string;
+  /** When its outcome reaches the sender. */
+  readonly outcomeAtUs: number;
+}
+
+/** The gateway is told to account for the requests of a segment that has ended. */
+interface JudgedEntry {
+  readonly kind: 'judged';
+  readonly atUs: number;
+  readonly run: InvocationId;
 }
 
 export type SentEntry = OutboundEntry | PaymentEntry | ParcelEntry | BillEntry | ChargeEntry;
@@ -240,6 +249,7 @@ export type ServiceEntry =
   | SentEntry
   | ChunkEntry
   | BilledEntry
+  | JudgedEntry
   | MarkedEntry
   | QueuedEntry
   | FetchedEntry

@@ -52,8 +52,10 @@ export function simFetchService(
       count += 1;
       let body = `response ${count} at ${atUs}`;
       const served = askShop(queue, request);
+      const drawnMs = drawOne(random, DELAYS_MS);
+      const delayMs = served?.course === 'never answered' ? timeoutMs : drawnMs;
       if (served !== undefined) {
-        record({ kind: 'charge', atUs, run, path, ...served });
+        record({ kind: 'charge', atUs, run, path, outcomeAtUs: atUs + 1000 * delayMs, ...served });
         body = String(served.receipt ?? '');
       } else if (url.startsWith(CARRIER_URL)) {
         body = askCarrier(queue, request);
@@ -84,9 +86,8 @@ export function simFetchService(
         isBase64Encoded: false,
         bytes: body.length,
       };
-      const delayMs = drawOne(random, DELAYS_MS);
       const outcome = queue
-        .wait(served?.course === 'never answered' ? timeoutMs : delayMs)
+        .wait(delayMs)
         .then(() => (served === undefined ? response : outcomeOf(served, response)));
       return { outcome, abort: () => undefined };
     },
