@@ -63,8 +63,10 @@ export function checkPayments(
     const isAnswerOfOwn = payments.every(
       ({ run }) => run === invocation || !run.startsWith(`${invocation}~`),
     );
+    const isPayer = isOrder(invocation) || payments.some(({ run }) => run === invocation);
     if (
       failure === undefined &&
+      isPayer &&
       isAnswerOfOwn &&
       marked.has(invocation) &&
       !repeaters.has(invocation)

@@ -209,6 +209,13 @@ test('[PAY1] a payment arrives once, or again with its key and a mark', () => {
   expect(judged(paid(run, '1'), ...twice, marked, answer)).toEqual([]);
   expect(judged(...twice, answer)).toEqual(['unmarked-repeat']);
   expect(judged(paid(late, '1'), marked, answer)).toEqual(['needless-mark']);
+  const flow = [
+    { kind: 'marked', run: 'flow-1' },
+    { kind: 'answer', invocation: 'flow-1' },
+  ];
+  // A run that is no order may be marked for its requests to other services.
+  expect(judged(paid(late, '1'), ...flow)).toEqual([]);
+  expect(judged(paid('flow-1', '1'), ...flow)).toEqual(['needless-mark']);
   expect(judged(paid(late, '1'), paid(late, '1'))).toEqual(['paid-again']);
   expect(judged(paid(late, '1'), paid(late, '2', 'other'))).toEqual(['changed-key']);
   expect(judged(paid(late, '1'), paid(run, '2', late))).toEqual(['shared-key']);
