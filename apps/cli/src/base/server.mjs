@@ -146,9 +146,12 @@ export class Server {
   #noAnswer = (error) => {
     // The file that is being sent may have failed.
     if (error instanceof CommandFailure || error.path !== undefined) throw error;
+    const advice =
+      error.code === 'ECONNRESET'
+        ? 'The connection broke, so the request may have taken effect. Before you start a run again, look for it with `stormglass runs`.'
+        : 'Start one with `stormglass`, or name another with --url.';
     throw unreachable(
-      `No server answers at ${this.address} (${error.code ?? error.message}). ` +
-        'Start one with `stormglass`, or name another with --url.',
+      `No server answers at ${this.address} (${error.code ?? error.message}). ${advice}`,
     );
   };
 
