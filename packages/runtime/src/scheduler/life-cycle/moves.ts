@@ -126,7 +126,9 @@ export class Moves {
       this.#options.history.withholdSlice(id, id === own ? Infinity : untilUs),
     );
     const reason = () =>
-      lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
+      lostReason(
+        `${definition.name} flushes or sends, and must not be interrupted. So runs that share a function with its run begin again without a time slice.`,
+      );
     if (newly.length > 0) this.#endSlices(newly, reason());
     return reason;
   }
