@@ -107,7 +107,7 @@ test('grade goes on after files that it cannot read, and tells equal names apart
 });
 
 test.each([
-  ['grade a-casual-cut x.txt', 'one of: a-cache-hit'],
+  ['grade a-casual-cut x.txt', 'one of: why-a-cache, a-cache-hit'],
   ['check --ordinary many', 'takes a number'],
 ])('%s is refused on stderr', (command, message) => {
   expect(run(command)).toMatchObject({

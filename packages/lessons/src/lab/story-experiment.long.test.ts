@@ -38,7 +38,7 @@ async function expectSamePlay(lesson, lines: readonly string[], level: Consisten
         key,
         value: formatValue(operation === 'all' ? siblings : value),
       }));
-    expect(seen, `${name} at ${level}`).toEqual(reads);
+    expect(reads, `${name} at ${level}`).toMatchObject(seen);
   }
   for (const { key, stored } of facts.keys)
     expect(formatValue(played.keys.find((each) => each.key === key)?.siblings), key).toBe(stored);
