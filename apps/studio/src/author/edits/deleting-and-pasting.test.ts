@@ -1,6 +1,8 @@
 // Deleting and pasting never make a card run in other cases, or on other values, without a mark.
 import { describe, expect, test } from 'vitest';
+import { FAILED } from '../../base/blocks/outcomes.ts';
 import { fromDagBody, toDagBody } from '../../base/document/document.ts';
+import { chipAt } from '../../base/document/form-values.ts';
 import { parseStored, printStored } from '../../base/document/stored-document.ts';
 import { currentDocument } from '../../base/document/undo-history.ts';
 import { removeReceiverCommands, renameCommands } from '../drawing/card-edits.ts';
@@ -86,6 +88,23 @@ describe('a chip in a port', () => {
     expect(faultsOf(drawer)).toEqual([]);
     drawer.connect('ok No', 'f');
     expect(faultsOf(drawer)).toEqual(['f or-else']);
+  });
+
+  test.each([
+    ['log', 'log > f'],
+    [{ kind: 'after', from: 'pay', output: FAILED }, 'pay > f'],
+  ])('of an error draws no line, and leaves none behind (%#)', (where, line) => {
+    const drawer = drawn(
+      ['pay', put()],
+      ['log', put(), { kind: 'after', from: 'pay', output: FAILED }],
+      ['f', { function: 'wrap' }, where],
+    );
+    const { lines } = drawer;
+    const message = chipAt({ node: 'pay', isError: true, names: ['message'] });
+    expect(drawer.edit(portFieldCommands(drawer.sketch, 'f', 'y', message))).toBeUndefined();
+    expect(drawer.lines).toEqual(lines);
+    drawer.cut(line);
+    expect(bodyOf(drawer).edges.filter(({ to }) => to === 'f')).toEqual([]);
   });
 
   test('does not start a card that has only a line into another port left', async () => {

@@ -55,8 +55,11 @@ export class Precedence {
   /** Whether an edge into a port says nothing about the order that other lines do not. */
   isImplied(edge: DagEdge): boolean {
     const { from, to, parameter, when, required } = edge;
-    if (parameter === undefined || when !== undefined || required === true) return false;
-    return this.#waysOut(from, to).some(
+    const isOfError = required === false && isErrorEdge(edge);
+    if (parameter === undefined || required === true || (when !== undefined && !isOfError))
+      return false;
+    const ways = this.#waysOut(from, to).filter((other) => !isOfError || other.when === when);
+    return ways.some(
       (other) =>
         other.to !== to ||
         (required === false && (other.parameter === undefined || other.required !== false)) ||
