@@ -183,39 +183,41 @@ test('projects share a space, and runs are listed, retried and cancelled', async
 
 test('a deploy renames the wait of a run, and retry tells of a cancellation that it goes against', async ({
   server,
-  api,
   unique,
 }) => {
-  const space = unique('people');
-  await sdk.unwrap(sdk.putSpace(api.client, space));
-  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
+  // In `main`, since another space would end the run after two seconds, while the commands still start.
+  const env = { STORMGLASS_URL: server.url };
+  const [charge, buy, bill, down] = ['charge', 'buy', 'invoice', 'down'].map((one) => unique(one));
   const run = (...args: string[]) => startCommand(args, env).ended;
   const folder = test.info().outputPath('billing');
-  const charge = `export default async (cloud) => {
+  const source = `export default async (cloud) => {
     console.log('begun');
-    while (!(await cloud.list('down')).length) await cloud.sleep(20);
+    while (!(await cloud.list('${down}')).length) await cloud.sleep(20);
     throw new Error('Down.');
   }`;
   writeFiles(folder, {
-    'functions/charge.js': charge,
-    'dags/buy.json': { nodes: [{ id: 'charge', function: 'charge', shield: true }] },
-    'dags/invoice.json': { nodes: [{ id: 'settled', wait: {} }] },
+    [`functions/${charge}.js`]: source,
+    [`dags/${buy}.json`]: {
+      nodes: [{ id: 'charge', function: charge, shield: true, timeoutMs: 120_000 }],
+      timeoutMs: 120_000,
+    },
+    [`dags/${bill}.json`]: { nodes: [{ id: 'settled', wait: {} }] },
   });
   await run('deploy', folder);
-  const invoice = (await run('invoke', 'invoice')).stdout.trim();
-  writeFiles(folder, { 'dags/invoice.json': { nodes: [{ id: 'confirmed', wait: {} }] } });
+  const invoice = (await run('invoke', bill)).stdout.trim();
+  writeFiles(folder, { [`dags/${bill}.json`]: { nodes: [{ id: 'confirmed', wait: {} }] } });
   const moved = await run('deploy', folder, '--move', '--rename', 'settled=confirmed');
-  expect(moved.stderr).toBe('dags/invoice: 1 run moved.\n');
+  expect(moved.stderr).toBe(`dags/${bill}: 1 run moved.\n`);
   expect(await run('resume', invoice, 'confirmed')).toMatchObject({ code: 0 });
 
-  const id = (await run('invoke', 'buy', '--async')).stdout.trim();
+  const id = (await run('invoke', buy, '--async')).stdout.trim();
   const logs = async () => (await run('logs', id)).stdout;
   await expect.poll(logs).toContain('begun');
   const cancelled = run('cancel', id);
   await expect.poll(logs).toContain('A cancellation waits');
-  await run('put', 'down', 'true');
+  await run('put', down, 'true');
   await cancelled;
-  expect((await run('retry', '--all', 'buy')).stdout).toMatch(/skipped +It was cancelled/u);
+  expect((await run('retry', '--all', buy)).stdout).toMatch(/skipped +It was cancelled/u);
   expect((await run('retry', id)).stderr).toMatch(/warning: .*was cancelled/u);
 });
 
