@@ -27,4 +27,11 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     now: "'{id}/resume': { node: 'wait' }, '{name}/resume': { name, node: 'wait' } };",
     documented: MORE_ROUTES,
   },
+  {
+    // The test takes from its own contract which events the server withholds from old clients.
+    file: 'e2e/contract/released-client.long.spec.ts',
+    was: 'Object.entries(versionOfKind)',
+    now: "Object.entries({ ...versionOfKind, 'cache.refused': 23 })",
+    documented: 'A read that restarts its run is now an event',
+  },
 ];
