@@ -197,7 +197,7 @@ export class ValidRequests {
       'POST /invocations/move': { dag: 'used', renamed: { a: 'b' }, dryRun: isFailing },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'POST /invocations/{id}/resume': { node: 'w', value: { list: [1] } },
-      'POST /dags/{name}/resume': { name: 7, node: 'w', value: { list: [1] } },
+      'POST /dags/{name}/resume': { name: this.#count, node: 'w', value: { list: [1] } },
       'PUT /keys/{key}': { value: { list: [1] } },
       'PUT /key-replicas/{key}': { count: 1 },
       'PUT /spaces/{space}': { title: 'Team', people: [] },
@@ -227,6 +227,11 @@ export class ValidRequests {
   ): Promise<Record<string, string>> {
     const api = this.#api;
     const [collection] = path.split('/').slice(3);
+    if (path.endsWith('{name}/resume')) {
+      await api.http.putDag('named', { runName: 'w.question', nodes: [{ id: 'w', wait: {} }] });
+      await api.http.invokeDag('named', { w: { question: this.#count } });
+      return { name: 'named' };
+    }
     if (path.endsWith('/resume')) {
       await api.http.putDag('waiting', { nodes: [{ id: 'w', wait: {} }], edges: [] });
       return { id: (await api.http.invokeDag('waiting', {})).body.invocation };
