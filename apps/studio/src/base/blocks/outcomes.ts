@@ -44,7 +44,8 @@ export const goesOn = ({ end }: Pick<Outcome, 'end'>): boolean =>
 /** An open outcome asks, since its author has yet to agree. */
 export function endText(outcome: Outcome, isBrief = false): string {
   const { end, isOpen } = outcome;
-  const text = goesOn(outcome) ? `${isBrief ? 'goes on' : end} with null` : end;
+  const withNull = isBrief ? 'gives null' : `${end} with null`;
+  const text = goesOn(outcome) ? withNull : end;
   return text === undefined ? '' : `${text}${isOpen ? '?' : ''}`;
 }
 
