@@ -150,9 +150,11 @@ export function StoryPicture(props: StoryPictureProps) {
       .flatMap((line) => (line.machine === machine ? (line.asked ?? []) : []));
     return isCompared && asked.length > 0 ? keys.filter((key) => asked.includes(key)) : keys;
   };
+  // Below a question, a slide needs the room for the answers and the invitation.
+  const maskedKeys = room.isSlide ? firstOf(keys, [now?.key], 1) : keys;
   const heldAt = (machine: string) =>
     isMasked
-      ? keys.map((key) => ({ machine, key, value: '', siblings: [] }))
+      ? maskedKeys.map((key) => ({ machine, key, value: '', siblings: [] }))
       : keysAt(machine).flatMap(
           (key) => copies.find((one) => one.machine === machine && one.key === key) ?? [],
         );
