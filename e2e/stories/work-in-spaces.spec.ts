@@ -178,6 +178,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await open('DAGs', 'This space is read-only.');
     await open(/^trip/u, 'Read-only.');
     await studio.selectNode('bill');
+    await studio.panel.getByRole('button', { name: 'Code' }).click();
     await asOwner(room, 'PUT', 'spaces/class/functions/bill', {
       source: 'export default (sum) => sum + 2;',
     });
