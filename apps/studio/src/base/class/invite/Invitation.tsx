@@ -20,13 +20,13 @@ function Small({ children }: { readonly children: ReactNode }) {
   const invitation = wallInvitation(state);
   const link = invitation && linkOf(state, invitation);
   return (
-    <div className={styles['small']}>
+    <div className={styles['small']} data-invitation>
       {link && <QrCode text={link.href} />}
       <div>
         {children}
         {link && (
           <p>
-            Late? Scan, or open{' '}
+            <span className={styles['late']}>Late? Scan, or open</span>{' '}
             <code>
               {link.host}
               <wbr />
