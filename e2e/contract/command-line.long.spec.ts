@@ -183,10 +183,12 @@ test('projects share a space, and runs are listed, retried and cancelled', async
 
 test('a deploy renames the wait of a run, and retry tells of a cancellation that it goes against', async ({
   server,
+  api,
   unique,
 }) => {
-  // In `main`, since another space would end the run after two seconds, while the commands still start.
-  const env = { STORMGLASS_URL: server.url };
+  const space = unique('people');
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
   const [charge, buy, bill, down] = ['charge', 'buy', 'invoice', 'down'].map((one) => unique(one));
   const run = (...args: string[]) => startCommand(args, env).ended;
   const folder = test.info().outputPath('billing');
@@ -197,10 +199,6 @@ test('a deploy renames the wait of a run, and retry tells of a cancellation that
   }`;
   writeFiles(folder, {
     [`functions/${charge}.js`]: source,
-    [`dags/${buy}.json`]: {
-      nodes: [{ id: 'charge', function: charge, shield: true, timeoutMs: 120_000 }],
-      timeoutMs: 120_000,
-    },
     [`dags/${bill}.json`]: { nodes: [{ id: 'settled', wait: {} }] },
   });
   await run('deploy', folder);
@@ -210,6 +208,11 @@ test('a deploy renames the wait of a run, and retry tells of a cancellation that
   expect(moved.stderr).toBe(`dags/${bill}: 1 run moved.\n`);
   expect(await run('resume', invoice, 'confirmed')).toMatchObject({ code: 0 });
 
+  // Any other space would end the run after two seconds, while the commands still start.
+  env.STORMGLASS_SPACE = 'main';
+  const nodes = [{ id: 'charge', function: charge, shield: true, timeoutMs: 120_000 }];
+  writeFiles(folder, { [`dags/${buy}.json`]: { nodes, timeoutMs: 120_000 } });
+  expect(await run('deploy', folder)).toMatchObject({ code: 0 });
   const id = (await run('invoke', buy, '--async')).stdout.trim();
   const logs = async () => (await run('logs', id)).stdout;
   await expect.poll(logs).toContain('begun');

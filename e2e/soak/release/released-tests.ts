@@ -77,8 +77,10 @@ const ITS_PYTHON_KIT: Replacement = {
 /** In another space than `main` its run ends after two seconds, in which three commands have to start. */
 const NO_RACE_WITH_THE_LIMIT: Replacement = {
   file: 'e2e/contract/command-line.long.spec.ts',
-  was: "const folder = test.info().outputPath('billing');",
-  now: "const folder = test.info().outputPath('billing'); env.STORMGLASS_SPACE = 'main';",
+  was: "const id = (await run('invoke', 'buy', '--async'))",
+  now: `env.STORMGLASS_SPACE = 'main';
+    await run('deploy', folder);
+    const id = (await run('invoke', 'buy', '--async'))`,
 };
 
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
