@@ -1,5 +1,5 @@
 /**
- * Delivers the signals for one run or one address one after another, in the order in which they were sent.
+ * Delivers the signals for one run or one address one after another, in the order of their commits.
  * Storage hands them out in that order only while nothing fails, and only node by node.
  */
 import type { SignalNote } from '@stormglass/runtime';
@@ -20,11 +20,14 @@ interface Entry {
 const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =>
   address === undefined ? run : JSON.stringify([address.dag, address.name]);
 
-/** The calls of one segment may be on machines whose clocks differ. A note of 1.2.0 has neither field. */
+/**
+ * Not by the time of the call: a run that calls first may commit last, and a worker's clock may be wrong or be
+ * set back. A note of 1.2.0 has neither field.
+ */
 const isLater = (one: SignalNote, other: SignalNote): boolean =>
   one.segment === other.segment
     ? (one.order ?? 0) > (other.order ?? Infinity)
-    : (one.sentAtMs ?? 0) > (other.sentAtMs ?? Infinity);
+    : (one.committedAtMs ?? 0) > (other.committedAtMs ?? Infinity);
 
 export class SignalLines {
   readonly #lines = new Map<string, Entry[]>();

@@ -43,6 +43,8 @@ export const signalNote = z.object({
   address: z.object({ dag: z.string(), name: z.string() }).optional(),
   order,
   sentAtMs,
+  /** When its commit began, by the time that stamps writes, which never goes back. Absent up to 1.2.0. */
+  committedAtMs: z.number().optional(),
   /** The path of a wait, and its result as JSON text. Absent for a cancellation. */
   resume: z.object({ node: z.string(), value: z.string() }).optional(),
   /** A cancellation also takes a run that has failed. */

@@ -40,3 +40,29 @@ test('[NAME1] each message reaches one round, in its order, and the checker know
   expect(alarmsOf(0, 1, 2)).toEqual(['chat has not got the message 3, and nobody was told']);
   expect(alarmsOf(1, 2, 3)).toContain('chat has not got the message 0, which followed its start');
 });
+
+test.each(['1', '3'])(
+  '[NAME1] seed %s: a worker’s wrong clock does not reorder messages',
+  async (seed) => {
+    const turns = Array.from({ length: 12 }, (_, turn) => ({
+      ...({ by: 'function', afterMs: 0 } as const),
+      ...{ starts: turn === 0, sends: true },
+    }));
+    const names = ['chatA', 'chatB', 'chatC', 'chatD'];
+    const skewed = withNeedsOf({
+      ...CALM_SCENARIO,
+      workers: [5_000, 0].map((skewMs, at) => ({
+        ...{ id: `w${at + 1}`, executors: 1 },
+        clock: { skewMs, driftPpm: 0 },
+      })),
+      network: { ...CALM_SCENARIO.network, slowShare: 0.2, slowUs: { min: 5_000, max: 100_000 } },
+      // Several at once, so that the calls of each go to both workers.
+      clients: names.map((name) => [{ ...step, name, movesAfter: undefined, turns }]),
+      machines: { count: 3, leaseMs: 4_000, faults: [], hasServices: true },
+    });
+    const { history } = await runMachines(seed, skewed, { isStrict: false });
+    const { values } = history.find((one) => one.kind === 'effects')!;
+    for (const name of names)
+      expect(JSON.parse(values.get(chatKeyOf(name, 0))!).heard).toEqual([...turns.keys()]);
+  },
+);

@@ -274,7 +274,7 @@ export class Commits {
       if (known.status === 'done') this.replyToFlush(message, known.failure);
       return;
     }
-    const starts = startNotesOf(invocation, session);
+    const starts = startNotesOf(invocation, session, this.#options.ports.clock);
     const refusal = refusalOfStarts(session);
     const isEmpty = session.writes.size === 0 && starts === undefined;
     if (refusal !== undefined || isEmpty || invocation.request.isDryRun === true) {
@@ -314,7 +314,8 @@ export class Commits {
     then: (result: Pick<MessageOf<'storage.write-result'>, 'failure' | 'earlier'>) => void,
   ): void {
     const seen = versionsToValidate(session);
-    if (answer === undefined && session.writes.size === 0 && !startNotesOf(invocation, session)) {
+    const hasNotes = startNotesOf(invocation, session, this.#options.ports.clock) !== undefined;
+    if (answer === undefined && session.writes.size === 0 && !hasNotes) {
       if (seen === undefined) then({});
       else this.validate(seen, (failure) => then({ failure }));
       return;
@@ -437,7 +438,7 @@ export class Commits {
     seen: Dependencies | undefined,
     answer: InvocationAnswer | undefined,
   ): MessageOf<'storage.commit'> {
-    const starts = startNotesOf(invocation, session);
+    const starts = startNotesOf(invocation, session, this.#options.ports.clock);
     const next = this.#nextCommit(invocation, writes, answer);
     const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });

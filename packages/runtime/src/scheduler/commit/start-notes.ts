@@ -10,6 +10,7 @@ import {
   START_LIMITS,
   startsFailure,
 } from '@stormglass/core';
+import type { Clock } from '../../ports/clock.ts';
 import type { CommitNote } from '../../protocol/values/note.ts';
 import type { Invocation } from '../state/invocation.ts';
 
@@ -24,11 +25,13 @@ export function refusalOfStarts({ starts }: Session): Failure | undefined {
 export function startNotesOf(
   invocation: Invocation,
   { starts }: Session,
+  clock: Pick<Clock, 'wallMs'>,
 ): CommitNote[] | undefined {
   if (starts === undefined) return undefined;
   const { level: consistency, attempt, request } = invocation;
   const { run: by, segment } = segmentOfId(invocation.id);
   const { space = MAIN_SPACE, depth: own = 0 } = request;
+  const committedAtMs = clock.wallMs();
   const notes = starts
     .entries()
     .map(([id, start], at) => ({ id, start, order: segment * START_LIMITS.countMax + at }))
@@ -41,6 +44,7 @@ export function startNotesOf(
           space,
           ...start,
           order,
+          committedAtMs,
           segment: invocation.id,
           attempt: attempt.number,
         };

@@ -106,7 +106,8 @@
  *    An intent may be `keyed`, a saved response `isUnheard` or a `claim`, and an answer have a `tryNumber`.
  *    An accepted run that has failed may have `forRetry`.
  * 18: a function and a DAG may have `runName`, and a run a `name`, an entry under it, and `leftValues`.
- *    A signal may have an `address` and `sentAtMs`, and a note its `order`. The runs that one has chosen.
+ *    A signal may have an `address`, `sentAtMs` and `committedAtMs`, and a note its `order`. The runs that a
+ *    signal has chosen.
  *    A schedule's mark may have `sinceMs` and `earlier`, a hold `isWithFunction`, and a deploy its `folder`.
  *    An answer may have `receipts`, `marks`, `withdrawn` and `openMarks`, a saved response its `delivery`, and
  *    a claim `otherKey`. A function may have `idempotencyKeys`, and the hosts a list of the harmless ones.
