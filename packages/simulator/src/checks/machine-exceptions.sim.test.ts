@@ -1,8 +1,10 @@
 // The exceptions that only running machines meet: each schedule asserts that it does.
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
+import { limitedDagOf } from '../schedule/limited-step.ts';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
+import { limitedFunctions } from '../workload/limited-runs.ts';
 
 const ALONE = { name: 'alone', nodes: [{ id: 'n1', function: 'perform' }], edges: [] };
 const ENGINE_FAULT = { id: 'engine', kind: 'engine', host: 'h1', share: 1, lateMs: 0 };
@@ -61,4 +63,44 @@ test('[SIM18] a full engine refuses a request for replicas, but the request must
     plant: () => ({ machine: withoutRefusals }),
   });
   expect(silent.violations.map(({ kind }) => kind)).toContain('answers');
+});
+
+/** A run waits for an hour. The engine is full until the client's last write, which it refuses. */
+async function restAfterFullEngine(options = {}) {
+  const step = {
+    ...{ do: 'limited', name: 'x', level: 'lww', limits: [{ concurrent: 1 }], waitMs: 3_600_000 },
+    runs: [{ manner: 'accepted', workMs: 1, afterMs: 0 }],
+  };
+  const full = { ...ENGINE_FAULT, manner: 'full', hitsAll: true, atMs: 1_000, durationMs: 5_000 };
+  const scenario = {
+    ...CALM_SCENARIO,
+    functions: limitedFunctions,
+    dags: [limitedDagOf(step)],
+    clients: [[step, { do: 'put', key: 'k', value: 1 }]],
+    machines: { count: 1, leaseMs: 4_000, faults: [full], hasServices: true },
+  };
+  const { simulation, violations } = await runSchedule(
+    { seed: '1', scenario },
+    { isStrict: false, keepsEvents: false, ...options },
+  );
+  return {
+    resumes: simulation.history.flatMap(({ what, outcome }) => (what === 'resume' ? outcome : [])),
+    sentences: violations.map(({ sentence }) => sentence),
+  };
+}
+
+test('[SIM36] a resume at rest may be refused just after the engine was full, and is sent again', async () => {
+  const { resumes, sentences } = await restAfterFullEngine();
+  expect(sentences).toEqual([]);
+  expect([resumes[0], resumes.at(-1)]).toEqual(['storage-full', 'ok']);
+});
+
+test('[SIM36] a controller that goes on refusing after the engine was full leaves its run suspended', async () => {
+  let shortage;
+  const controllerStore = (store) => ({
+    ...store,
+    reserve: (bytes) => (shortage ??= store.reserve(bytes)),
+  });
+  const { sentences } = await restAfterFullEngine({ plant: () => ({ controllerStore }) });
+  expect(sentences).toEqual(['x has left x/0 suspended']);
 });

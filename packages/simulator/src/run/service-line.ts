@@ -25,6 +25,8 @@ export const TRIES_MAX = 5;
 const PATIENCE_MS = 60_000;
 /** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
 const REST_MS_MAX = 45_000;
+/** Over all tries, twice the time for which a machine refuses writes after its engine was full. */
+const ROOM_PAUSE_MS = 500;
 const RUNS_MAX = 1_000;
 
 /** The machines of a cluster, or a single server. */
@@ -116,14 +118,38 @@ export class ServiceLine {
   /**
    * Sends a request and records it. Resolves with `undefined` if no answer comes.
    *
+   * The checks count on the requests at rest. The first may come while a machine still takes its engine for
+   * full, so one that gets 507 is sent again a few times.
+   */
+  request<Answer>(
+    subject: Subject,
+    send: Send<Answer>,
+    detailsOf: (answer: Answer) => Partial<RequestedEntry> = () => ({}),
+  ): Promise<Result<Answer> | undefined> {
+    const once = () => this.#requestOnce(subject, send, detailsOf);
+    return this.#isAtRest ? this.#untilRoom(once) : once();
+  }
+
+  async #untilRoom<Answer>(
+    request: () => Promise<Result<Answer> | undefined>,
+  ): Promise<Result<Answer> | undefined> {
+    for (let tries = 1; ; tries += 1) {
+      const answer = await request();
+      const lacksRoom = answer?.ok === false && answer.failure.type === 'storage-full';
+      if (!lacksRoom || tries === TRIES_MAX) return answer;
+      await this.wait(ROOM_PAUSE_MS);
+    }
+  }
+
+  /**
    * The server holds a request until the machine has a lease. Here it goes in all the same, like one that was
    * under way when the lease ended, and only its answer is held. A controller that another has followed would
    * else answer from outdated tables wherever it finds nothing to save.
    */
-  async request<Answer>(
+  async #requestOnce<Answer>(
     { client, ...subject }: Subject,
     send: Send<Answer>,
-    detailsOf: (answer: Answer) => Partial<RequestedEntry> = () => ({}),
+    detailsOf: (answer: Answer) => Partial<RequestedEntry>,
   ): Promise<Result<Answer> | undefined> {
     const { queue, record, onAnswer } = this.#options;
     const sinceUs = queue.nowUs;
