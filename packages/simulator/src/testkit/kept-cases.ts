@@ -205,6 +205,11 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
             key === late.key && newestTimestamp(capsule) > newestTimestamp(late.capsule),
         ),
     ),
+  'pays-again-after-another-try-has-committed': (played) =>
+    entriesOf(played, 'answer').some(({ invocation }) => {
+      const paid = entriesOf(played, 'payment').filter(({ run }) => run === `${invocation}~2`);
+      return new Set(paid.map(({ path }) => path)).size < paid.length;
+    }),
   'promises-on-a-delete-that-is-not-durable': (played) =>
     entriesOf(played, 'write-result').some(
       (gone) =>

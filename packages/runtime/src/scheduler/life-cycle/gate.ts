@@ -357,16 +357,24 @@ function mayHaveAbandoned(
   return attempt.number > 1 || request.isAccepted === true;
 }
 
+/**
+ * Each try is judged by the receipts of the answer with which it ends. If another invocation has given that
+ * answer, its commit accounts for the requests that both have made, and for no other of this one.
+ */
 function endToJudge(
   invocation: Invocation,
   { invocation: answered, attempts, tryNumber, checkpoint, failure, receipts }: InvocationAnswer,
 ): MessageOf<'outbound-end'>['judged'] {
-  const { id, request } = invocation;
-  const terms = answered === id ? judgeTermsOf(invocation) : undefined;
+  const { id, request, attempt } = invocation;
+  const terms = judgeTermsOf(invocation);
   if (terms === undefined || isSentAgain(invocation, failure)) return undefined;
   return {
     terms,
-    attempt: attemptTagOf(tryNumber, attempts),
+    // The gateway's records name only the attempts of this invocation.
+    attempt:
+      answered === id
+        ? attemptTagOf(tryNumber, attempts)
+        : attemptTagOf(request.tryNumber, attempt.number),
     checkpoint,
     hasFailed: failure !== undefined,
     receipts,
