@@ -37,7 +37,13 @@ import { leftPathsOf } from '../runs/former-paths.ts';
 import { refit } from '../runs/refit.ts';
 import type { FittedRun } from '../runs/step.ts';
 import { progressOf } from '../runs/waiting-record.ts';
-import { fitRetry, nodeAt, type NodeTree, type RetryTarget } from './renamed-nodes.ts';
+import {
+  fitRetry,
+  nodeAt,
+  type NodeTree,
+  type Renamed,
+  type RetryTarget,
+} from './renamed-nodes.ts';
 import {
   dagAround,
   type DagChange,
@@ -45,8 +51,6 @@ import {
   type Passage,
   passageThrough,
 } from './skipped-steps.ts';
-
-export type Renamed = Readonly<Record<string, string | null>>;
 
 export interface MoveTarget extends Pick<RetryTarget, 'nameOf'> {
   readonly dag: Dag;

@@ -15,7 +15,8 @@ import { follow } from '../runs/follow-target.ts';
 import { isAtRest, type Run } from '../runs/run.ts';
 import { nameUnder } from '../runs/run-names.ts';
 import type { Take } from '../runs/run-table.ts';
-import { fitMove, type MoveTarget, ownRenames, type Renamed } from './fit-move.ts';
+import { fitMove, type MoveTarget, ownRenames } from './fit-move.ts';
+import type { Renamed } from './renamed-nodes.ts';
 
 export interface MoveOptions {
   readonly renamed?: Renamed | undefined;

@@ -22,9 +22,13 @@ import {
 } from '@stormglass/core';
 import { type ActedNode, type GivenOutcomes, parseFamilyKeys } from '@stormglass/runtime';
 import type { PastRun } from '../protocol/run-topics.ts';
+import { currentPathOf } from '../runs/former-paths.ts';
 import { shown } from '../service/json-values.ts';
 
 type Nodes = Pick<Dag, 'nodes'>;
+
+/** The new path for each node that has moved, or `null` for one that is gone. */
+export type Renamed = Readonly<Record<string, string | null>>;
 
 /** A DAG with its sub-DAGs. */
 export interface NodeTree<Shape extends Nodes = Nodes> {
@@ -139,12 +143,28 @@ function keyNamesAfter(earlier: NodeMoves, moves: NodeMoves, gone: readonly stri
   return names;
 }
 
+/** `renamed` by the failed run's paths. A caller need not know which of its entries an earlier retry took. */
+function byCurrentPaths(
+  renamed: Renamed,
+  family: string | undefined,
+  exists: (path: string) => boolean,
+): Renamed {
+  const left = new Map(parseFamilyKeys(family).keyNames);
+  return Object.fromEntries(
+    Object.entries(renamed).flatMap(([from, to]): [string, string | null][] => {
+      if (exists(from) || !left.has(from)) return [[from, to]];
+      const now = currentPathOf(family, from, exists);
+      return now === to || (to === null && !exists(now)) ? [] : [[now, to]];
+    }),
+  );
+}
+
 /**
  * @param given the outcomes that the retry would begin with, by their paths in the failed run
  * @param holder the part of the request that has `renamed`
  */
 export function fitRetry(
-  { renamed = {} }: Pick<Rerun, 'renamed'>,
+  { renamed: asked = {} }: Pick<Rerun, 'renamed'>,
   past: Pick<PastRun, 'dags' | 'family' | 'senders'>,
   given: GivenOutcomes,
   now: RetryTarget,
@@ -163,11 +183,11 @@ export function fitRetry(
     ...family.acted,
     ...actedAt(before, [...committed, ...family.senders, ...senders]),
   ]);
+  const exists = (path: string): boolean =>
+    dags.length === 0 || acted.has(path) || nodeAt(before, path) !== undefined;
+  const renamed = byCurrentPaths(asked, past.family, exists);
   const entries = Object.entries(renamed);
-  const [unknown] =
-    entries.find(
-      ([path]) => dags.length > 0 && !acted.has(path) && nodeAt(before, path) === undefined,
-    ) ?? [];
+  const [unknown] = entries.find(([path]) => !exists(path)) ?? [];
   if (unknown !== undefined) {
     const detail = `"renamed" names the node ${shown(unknown)}, which the failed run did not have.`;
     return fail({ type: 'unknown-node', node: unknown, detail });

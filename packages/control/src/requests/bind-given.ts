@@ -233,8 +233,11 @@ function fitTo(
   });
   if (!fitted.ok) return fitted;
   if (rerun.renamed === undefined) return succeed({ ...fitted.value, past });
+  // A retry that has left no event is read as the run before it, but its arguments have the new ids already.
+  const isNewer = (node: string): boolean =>
+    past.dags?.[0]?.nodes.some(({ id }) => id === node) === false;
   const args = entriesOf(JSON.parse(past.arguments || '{}')).flatMap(([node, values]) => {
-    const path = fitted.value.pathOf(node);
+    const path = isNewer(node) ? node : fitted.value.pathOf(node);
     return path === undefined ? [] : [[topNodeOf(path), values]];
   });
   return succeed({

@@ -1,5 +1,5 @@
 /**
- * The paths that a wait had before retries and moves renamed its nodes. Links still name those.
+ * The paths that nodes had before retries and moves renamed them. Links and repeated requests still name those.
  */
 import { movedPath, type NodeMoves } from '@stormglass/core';
 import { parseFamilyKeys } from '@stormglass/runtime';
@@ -11,15 +11,19 @@ const renamesIn = (family: string | undefined): readonly NodeMoves[] =>
 const through = (path: string, renames: readonly NodeMoves[]): string =>
   renames.reduce((moved, moves) => movedPath(moved, moves), path);
 
-/** The path of the wait that has this path, or has had it last. */
+/** Whether a retry or a move has renamed a node, or has said that one is gone. */
+export const hasLeftPaths = (family: string | undefined): boolean =>
+  parseFamilyKeys(family).keyNames.length > 0;
+
+/** The path of the node that has this path, or has had it last. */
 export function currentPathOf(
   family: string | undefined,
   path: string,
-  isWait: (path: string) => boolean,
+  exists: (path: string) => boolean,
 ): string {
-  if (family === undefined || isWait(path)) return path;
+  if (family === undefined || exists(path)) return path;
   const renames = renamesIn(family);
-  return renames.map((_, at) => through(path, renames.slice(at))).findLast(isWait) ?? path;
+  return renames.map((_, at) => through(path, renames.slice(at))).findLast(exists) ?? path;
 }
 
 /** The path, and all that the same wait has had before. */

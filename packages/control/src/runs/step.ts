@@ -47,6 +47,7 @@ import {
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { InvocationTarget, Program } from '../protocol/program.ts';
 import type { SavedNotice } from './failure-notices.ts';
+import { hasLeftPaths } from './former-paths.ts';
 import { failedAnswer, mayHaveSucceeded } from './invocation-record.ts';
 import { hasLostTooOften, isGivenUp, givenUp, withFault } from './pauses.ts';
 import {
@@ -598,9 +599,11 @@ function conclude(
   const isLostFailure =
     (segment.isTakenOver === true || segment.isRepeated) && isOwn && answer.failure !== undefined;
   const mayHaveTrace = hasBegun || isLostFailure;
+  // The next retry cannot read the run before in its place, whose nodes had other paths.
+  const isRenamed = isOwn && answer.failure !== undefined && hasLeftPaths(saved.request?.family);
   const isUntold =
     checkpoint !== undefined ||
-    (answer.attempts === 0 ? mayHaveTrace || isLater : mayHaveTrace && isRecalled);
+    (answer.attempts === 0 ? mayHaveTrace || isLater || isRenamed : mayHaveTrace && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
   // The caller's credentials must not outlast the run, and unused values only for its retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };

@@ -37,7 +37,7 @@ async function start() {
   onTestFinished(() => server.app.close());
   const send = async (method, path: string, body?: unknown, headers?) => {
     const answer = await server.send(method, `/api/v1/${path}`, body, headers);
-    return { code: answer.statusCode, ...answer.json() };
+    return { code: answer.statusCode, ...(answer.body !== '' && answer.json()) };
   };
   const put = async (path: string, body: object) =>
     expect(await send('PUT', path, body)).not.toHaveProperty('detail');
@@ -275,6 +275,50 @@ test('a node that has sent keeps its keys over renames, also into a sub-DAG, and
   const rerun = { invocation: failed, renamed: { charge: 'sub/take' } };
   await run({ rerun, arguments: { pay: { customer: BEN } } });
   expect([sent().length, paid()]).toEqual([4, ['ann', 'ben']]);
+});
+
+test.each([
+  ['no "renamed"', 'charge', undefined, 'full'],
+  ['the same "renamed", without a trace', 'charge', { pay: 'charge' }, 'off'],
+  ['the same "renamed"', 'charge', { pay: 'charge' }, 'full'],
+  ['a rename of the new id', 'take', { charge: 'take' }, 'full'],
+  ['a rename of the old id', 'take', { pay: 'take' }, 'full'],
+])(
+  'a rename outlasts a retry that was cancelled before it began: %s',
+  async (_name, id, renamed, trace) => {
+    const { put, send, fail, retry, sent, paid } = await start();
+    const direct = (pays: string) => ({
+      nodes: [
+        { id: pays, function: 'bill' },
+        { id: 'close', function: 'close' },
+      ],
+      edges: [{ from: pays, to: 'close' }],
+    });
+    const failed = await fail(direct('pay'), [], ORDER);
+    await put('dags/d', direct('charge'));
+    await send('PUT', 'holds/all');
+    const rerun = { invocation: failed, renamed: { pay: 'charge' } };
+    const { invocation } = await send('POST', 'dags/d/invocations', { rerun, trace });
+    expect(await send('DELETE', `invocations/${invocation}`)).toMatchObject({
+      status: 'cancelled',
+    });
+    await send('DELETE', 'holds/all');
+    await put('dags/d', direct(id));
+    expect(await retry(invocation, undefined, renamed)).toMatchObject({ status: 'succeeded' });
+    expect([sent().length, paid()]).toEqual([2, ['ann']]);
+  },
+);
+
+test('a retry may say again that a node is gone', async () => {
+  const { put, fail, run, paid } = await start();
+  const failed = await fail(paying('pay'), [], ORDER);
+  await put('dags/d', paying('charge'));
+  const rerun = { invocation: failed, renamed: { pay: null } };
+  await put('keys/broken', { value: true });
+  await run({ rerun, arguments: { charge: { customer: BEN } } });
+  await put('keys/broken', { value: false });
+  expect(await run({ rerun })).toMatchObject({ status: 'succeeded' });
+  expect(paid()).toEqual(['ann', 'ben']);
 });
 
 test('a renamed list keeps the keys of its items', async () => {
