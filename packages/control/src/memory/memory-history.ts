@@ -39,6 +39,8 @@ export class MemoryHistory implements HistoryPort {
   runsHandled = 0;
   /** The most saved runs that it shows. It forgets the oldest, as a full history does. */
   runsMax = Infinity;
+  /** How many of the oldest runs had been forgotten at {@link recallAll}. */
+  #recalled = 0;
   readonly #options: MemoryHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();
   /** The saved runs → how many were saved before. */
@@ -56,6 +58,17 @@ export class MemoryHistory implements HistoryPort {
 
   hasForgotten(id: InvocationId): boolean {
     return (this.#saved.get(id) ?? Infinity) < this.#saved.size - this.runsMax;
+  }
+
+  /** Shows all runs again, for checks that read them at the end. */
+  recallAll(): void {
+    if (this.runsMax !== Infinity) this.#recalled = this.#saved.size - this.runsMax;
+    this.runsMax = Infinity;
+  }
+
+  /** Also if the run was recalled since. */
+  hadForgotten(id: InvocationId): boolean {
+    return this.hasForgotten(id) || (this.#saved.get(id) ?? Infinity) < this.#recalled;
   }
 
   async open(): Promise<void> {

@@ -134,7 +134,7 @@ export class SimServices {
       const { prefix } = RECORDS.retried;
       for (const key of keys.filter((one) => one.startsWith(prefix))) {
         const run = key.slice(prefix.length);
-        const areForgotten = [run, retryIdOf(run)].every((id) => this.history.hasForgotten(id));
+        const areForgotten = [run, retryIdOf(run)].every((id) => this.history.hadForgotten(id));
         options.onLinkRemoved(run, areForgotten);
       }
       return store.remove(keys);

@@ -234,7 +234,7 @@ export class ServiceLine {
     const { hosts, queue } = this.#options;
     for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
       const { controller } = hosts;
-      if (this.#isAtRest && controller?.services) controller.services.history.runsMax = Infinity;
+      if (this.#isAtRest) controller?.services?.history.recallAll();
       if (controller !== undefined) return controller;
       await queue.wait(POLL_MS);
     }
