@@ -195,3 +195,27 @@ test.describe('on a cluster', () => {
     expect(service.count(`GET /${moved.ref}`)).toBeGreaterThan(1);
   });
 });
+
+test('a run keeps its keys over a crash, although a deploy has renamed its node', async ({
+  ownServer,
+}) => {
+  const api = new ApiDriver(ownServer.url);
+  using service = await startService(api);
+  await api.putFunction(
+    'pay',
+    `export default async (cloud) => { await fetch('${service.url}/' + cloud.invocation.key, { method: 'POST' }) }`,
+    LIMITS,
+  );
+  const deploy = (id: string) =>
+    api.http.send('PUT', '/api/v1/dags/order', { nodes: [{ id, function: 'pay' }], edges: [] });
+  await deploy('take');
+  const id = await api.startDag('order');
+  await service.whenHeld(1);
+  await deploy('charge');
+  await ownServer.killEverything();
+  await ownServer.start();
+
+  await expect.poll(() => service.ledger.length).toBe(2);
+  expect(service.ledger[1]).toBe(service.ledger[0]);
+  expect(await api.awaitInvocation(id)).toMatchObject({ status: 'succeeded' });
+});

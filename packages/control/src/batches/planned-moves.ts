@@ -4,7 +4,7 @@
 import type { BundleBody, BundleImported } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
-import { nodeAt } from '../directory/renamed-nodes.ts';
+import { nodeAt } from '../runs/renamed-nodes.ts';
 import type { DeployMove } from '../protocol/accepted-records.ts';
 import { shown } from '../service/json-values.ts';
 import type { Batch } from './batch-writer.ts';

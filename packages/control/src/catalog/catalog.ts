@@ -415,6 +415,10 @@ export class Catalog {
     return reachOf(target.dag, this.lookup(brought));
   };
 
+  /** Today's name of a function or a DAG that may have been renamed. */
+  readonly nameOf = (kind: DefinitionKind, name: string): string =>
+    this.of(kind).find(name)?.name ?? name;
+
   readonly earlierDefinitionsOf = (program: Program, atMs: number) =>
     earlierDefinitionsOf(this, program, atMs);
 

@@ -16,7 +16,7 @@ import { randomHex } from '../service/random-ids.ts';
 import { repeat } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Moves } from './moves.ts';
-import type { NodeTree } from './renamed-nodes.ts';
+import type { NodeTree } from '../runs/renamed-nodes.ts';
 import type { RunDirectory } from './run-directory.ts';
 import { refusalOfUnmatched } from './unmatched-renames.ts';
 

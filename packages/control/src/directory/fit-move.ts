@@ -43,7 +43,7 @@ import {
   type NodeTree,
   type Renamed,
   type RetryTarget,
-} from './renamed-nodes.ts';
+} from '../runs/renamed-nodes.ts';
 import {
   dagAround,
   type DagChange,

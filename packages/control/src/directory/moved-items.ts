@@ -13,7 +13,7 @@ import { begunIn, STATE } from '@stormglass/runtime';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { isRecord } from '../service/json-values.ts';
-import type { FittedRetry } from './renamed-nodes.ts';
+import type { FittedRetry } from '../runs/renamed-nodes.ts';
 
 const memberOf = (holder: unknown, name: string): unknown =>
   isRecord(holder) && Object.hasOwn(holder, name) ? holder[name] : undefined;

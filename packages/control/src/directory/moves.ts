@@ -16,7 +16,7 @@ import { isAtRest, type Run } from '../runs/run.ts';
 import { nameUnder } from '../runs/run-names.ts';
 import type { Take } from '../runs/run-table.ts';
 import { fitMove, type MoveTarget, ownRenames } from './fit-move.ts';
-import type { Renamed } from './renamed-nodes.ts';
+import type { Renamed } from '../runs/renamed-nodes.ts';
 
 export interface MoveOptions {
   readonly renamed?: Renamed | undefined;
@@ -129,10 +129,10 @@ export class Moves {
   async #misfitOfUnpinned(run: Run): Promise<string | undefined> {
     const { catalog } = this.#deps;
     if (catalog.targetOf(run.program) === undefined) return DELETED;
-    const followed = await follow(catalog, run);
+    const followed = await follow(catalog, run, { senders: this.#deps.accepted.sendersOf(run) });
     return followed?.ok === true && followed.value.earlier === undefined
       ? undefined
-      : 'Its arguments do not fit the newest version.';
+      : 'Its arguments, or the keys of its requests, do not fit the newest version.';
   }
 
   #newestOf(dag: Dag): MoveTarget {
@@ -144,7 +144,7 @@ export class Moves {
     );
     return {
       ...{ dag, find, definitions: reachOf(dag, find) },
-      nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
+      nameOf: catalog.nameOf,
       handlerPortsOf: ({ onFailure }) =>
         (onFailure && signatureOf(handlerNodeOf(onFailure)))?.parameters.map(({ name }) => name) ??
         [],

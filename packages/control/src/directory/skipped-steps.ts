@@ -16,7 +16,7 @@ import {
   topologicalOrder,
 } from '@stormglass/core';
 import type { GivenOutcomes } from '@stormglass/runtime';
-import { nodeAt, type NodeTree, parentOf } from './renamed-nodes.ts';
+import { nodeAt, type NodeTree, parentOf } from '../runs/renamed-nodes.ts';
 
 export interface DagChange {
   readonly before: NodeTree<Dag>;

@@ -5,7 +5,7 @@
 import { type Failure, nearestName } from '@stormglass/core';
 import { distance } from 'fastest-levenshtein';
 import { shown } from '../service/json-values.ts';
-import { nodeAt, type NodeTree, parentOf } from './renamed-nodes.ts';
+import { nodeAt, type NodeTree, parentOf } from '../runs/renamed-nodes.ts';
 
 interface Trees {
   /** The DAGs as the waiting runs have them. */

@@ -186,7 +186,7 @@ const retryRequest = z.object({
   bound: storedRequest
     .unwrap()
     .omit({ identity: true })
-    .extend({ target, consistency, draft, related })
+    .extend({ target, consistency, draft, related, fittedTo: z.string().optional() })
     .optional(),
   identity: storedIdentity.optional(),
   isAsync: z.boolean(),

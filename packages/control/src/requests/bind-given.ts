@@ -27,9 +27,10 @@ import {
 import { NOUNS } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import { refusalOfMovedItems } from '../directory/moved-items.ts';
-import { fitRetry } from '../directory/renamed-nodes.ts';
+import { dagOfFunction, dagOfTarget, fitRetry } from '../runs/renamed-nodes.ts';
 import { givenOfRerun, mocked } from '../directory/rerun.ts';
 import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
+import type { InvocationTarget } from '../protocol/program.ts';
 import { hasRunFailed } from '../protocol/run-record.ts';
 import { FIND_PAST_RUN, type PastRun } from '../protocol/run-topics.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
@@ -49,6 +50,7 @@ export interface BoundGiven {
   readonly firstRun: string | undefined;
   readonly nominalStartMs: number | undefined;
   readonly family: BoundRequest['family'];
+  readonly fittedTo: BoundRequest['fittedTo'];
   readonly requestLog: BoundRequest['requestLog'];
   readonly keyedRequests: BoundRequest['keyedRequests'];
   /** Set if the new run joins that family. */
@@ -98,12 +100,6 @@ async function withChangedValues(
   }
   return { ...past, arguments: JSON.stringify(args) };
 }
-
-/** A function runs as a single node that has its name. */
-const dagOfFunction = (name: string): Dag => ({
-  ...{ name, version: 0, edges: [] },
-  nodes: [{ id: name, function: name }],
-});
 
 /** A function has no checkpoint, so its retry needs nothing from the trace. */
 const asRunOfDag = (past: PastRun, name: string): PastRun => ({
@@ -229,7 +225,7 @@ function fitTo(
   const fitted = fitRetry(rerun, past, given, {
     dag,
     dagOf: catalog.lookup(brought).dag,
-    nameOf: (kind, name) => catalog.of(kind).find(name)?.name ?? name,
+    nameOf: catalog.nameOf,
   });
   if (!fitted.ok) return fitted;
   if (rerun.renamed === undefined) return succeed({ ...fitted.value, past });
@@ -278,7 +274,7 @@ async function bindGivenOfDag(
   }
   const past = rerun && (await findEarlier(context, rerun.invocation, joinsFamily(request), 'dag'));
   if (past?.ok === false) return past;
-  return bindEarlier(context, dag, request, {
+  return bindEarlier(context, { kind: 'dag', dag }, request, {
     past: past?.value,
     mocks,
     sent: body.get('arguments'),
@@ -306,7 +302,7 @@ async function bindRetryOfFunction(
   const rerun = { invocation, ...(ran.name !== name && { renamed: { [ran.name]: name } }) };
   const sent = { [name]: new Map(entriesOf(request.rawBody)).get('arguments') };
   const parts = { past: past.value, mocks: new Map(), sent };
-  const bound = bindEarlier(context, dagOfFunction(name), { ...request, rerun }, parts);
+  const bound = bindEarlier(context, { kind: 'function', name }, { ...request, rerun }, parts);
   if (!bound.ok || 'newest' in bound.value) return bound;
   return succeed({
     ...bound.value,
@@ -332,11 +328,12 @@ export function bindGiven(
 
 function bindEarlier(
   context: RequestServices,
-  dag: Dag,
+  target: InvocationTarget,
   request: GivenRequest,
   { past, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },
 ): Result<BoundGiven | NeedlessRetry> {
   const { rerun, brought } = request;
+  const dag = dagOfTarget(target);
   const isInFamily = joinsFamily(request);
   const retried = isRetryBy(rerun) ? past : undefined;
   if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
@@ -365,6 +362,7 @@ function bindEarlier(
     firstRun,
     nominalStartMs: retried?.nominalStartMs,
     family: fitted?.value.family,
+    fittedTo: fitted?.value.family && context.catalog.programOf(target, brought).text,
     requestLog: retried && requestLogOf(context, dag, retried),
     keyedRequests: retried?.keyedRequests,
     related: isInFamily

@@ -73,6 +73,7 @@ const withEarlierRun = (
   firstRun: given.firstRun,
   nominalStartMs: given.nominalStartMs,
   family: given.family,
+  ...(given.fittedTo && { fittedTo: given.fittedTo }),
   requestLog: given.requestLog,
   keyedRequests: given.keyedRequests,
   related: given.related,

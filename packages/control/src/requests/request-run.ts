@@ -11,7 +11,7 @@ import {
 } from '@stormglass/runtime';
 import type { RecordedDraft } from '../protocol/run-record.ts';
 import type { RetryAnswer } from '../protocol/run-topics.ts';
-import type { BoundRequest } from '../runs/bound-request.ts';
+import { type BoundRequest, CHANGED_MEANWHILE } from '../runs/bound-request.ts';
 import type { Submission } from '../runs/calls.ts';
 import type { SubmitOptions } from '../runs/invocation-service.ts';
 import { bindGiven, type TargetName } from './bind-given.ts';
@@ -50,6 +50,8 @@ export interface RunCaller extends Pick<SubmitOptions, 'onClose' | 'onRun'> {
 }
 
 export type Requested = Result<Submission | RetryAnswer>;
+
+const FITTINGS_MAX = 3;
 
 const hasGiven = ({ options }: RunBody): boolean =>
   (options.mockResults ?? options.rerun) !== undefined;
@@ -152,6 +154,15 @@ async function requestTrial(
     : retry(services, newest, request, caller);
 }
 
+/** Fits a retry anew if a deploy has come between its fitting and its acceptance. */
+async function requestUntilFitted(...request: Parameters<typeof requestTrial>): Promise<Requested> {
+  for (let fittings = 1; ; fittings += 1) {
+    const answer = await requestTrial(...request);
+    const isStale = !answer.ok && answer.failure.detail === CHANGED_MEANWHILE.detail;
+    if (!isStale || fittings === FITTINGS_MAX) return answer;
+  }
+}
+
 /** A plain call is bound and submitted in the same turn. */
 export function requestRun(
   services: RequestServices,
@@ -160,7 +171,7 @@ export function requestRun(
   caller: RunCaller = {},
 ): Promise<Requested> {
   if ((body.drafted ?? body.dryRun) !== undefined || hasGiven(body))
-    return requestTrial(services, target, body, caller);
+    return requestUntilFitted(services, target, body, caller);
   const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
   return submit(services, bound, caller);
 }

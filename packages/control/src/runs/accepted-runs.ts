@@ -286,7 +286,12 @@ export class AcceptedRuns {
 
   /** Whether a try of the run's segment has sent an unsafe request, also under an earlier controller. */
   hasSent(run: Run): boolean {
-    return (this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders.length ?? 0) > 0;
+    return this.sendersOf(run).length > 0;
+  }
+
+  /** The paths of the calls that have. */
+  sendersOf(run: Run): readonly string[] {
+    return this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders ?? [];
   }
 
   /** Whether this is the id of a segment that is under way. */
@@ -405,7 +410,9 @@ export class AcceptedRuns {
     if (before === undefined || last === undefined) return 'gone';
     if (status !== 'queued' && status !== 'running') return 'gone';
     const kept = isPinned(before) ? await this.programs.definitionsOf(before) : undefined;
-    const following = isPinned(before) ? undefined : follow(this.#deps.catalog, before);
+    const following = isPinned(before)
+      ? undefined
+      : follow(this.#deps.catalog, before, { senders: this.sendersOf(before) });
     const followed = following instanceof Promise ? await following : following;
     const machine = schedulers.place(last.machine);
     if (machine === undefined) return 'no machine';

@@ -2,7 +2,13 @@
  * A request that is ready to run, its forms in the store, for the gateway and in lists, and its answer as a
  * client gets it.
  */
-import { type ConsistencyLevel, copyOfText, type InvocationId, must } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  copyOfText,
+  type Failure,
+  type InvocationId,
+  must,
+} from '@stormglass/core';
 import {
   type ArgumentMap,
   type BroughtDefinitions,
@@ -55,11 +61,19 @@ export interface BoundRequest extends Omit<
   readonly related?: InvocationRecord['related'];
   /** The draft that `definitions` were made from. */
   readonly draft?: InvocationRecord['draft'];
+  /** For a retry: the text of the program to whose nodes its outcomes and keys were fitted. */
+  readonly fittedTo?: string | undefined;
   /** The run is suspended until then, in milliseconds since 1970. */
   readonly startAtMs?: number | undefined;
   /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
   readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
+
+/** The refusal of a retry whose program is no longer the one in `fittedTo`. */
+export const CHANGED_MEANWHILE: Failure = {
+  type: 'unavailable',
+  detail: 'A deploy has changed what the retry would run. Try again.',
+};
 
 /** An answer on its way to a caller, with the keys of `cloud.watch`. */
 export type CallAnswer = InvocationAnswer & { readonly watched?: readonly string[] | undefined };
@@ -88,7 +102,17 @@ export function savedOf(
   { id, startedAtMs, ordinal, program }: Arrival,
   identity: RequestIdentity,
 ): Run['saved'] {
-  const { target, consistency, name, trigger, note, related, draft, ...rest } = bound;
+  const {
+    target,
+    consistency,
+    name,
+    trigger,
+    note,
+    related,
+    draft,
+    fittedTo: _fittedTo,
+    ...rest
+  } = bound;
   const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, nominalStartMs, ...options } = rest;
   const sealed = mapArguments(options.arguments, seal);
   const given = options.given && mapGiven(options.given, seal);

@@ -1,9 +1,11 @@
 /**
- * Chooses the versions for an accepted run that has not fixed any: the newest, if its arguments fit them, and
- * otherwise those that the arguments were bound to.
+ * Chooses the versions for an accepted run that has not fixed any: the newest, if its arguments and the keys
+ * of its requests fit them, and otherwise those that the arguments were bound to.
  */
-import { fail, type Result, succeed } from '@stormglass/core';
+import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
+import { dagOfFunction, dagOfTarget, fitRetry } from './renamed-nodes.ts';
+import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { refit } from './refit.ts';
 import type { Run } from './run.ts';
@@ -25,8 +27,41 @@ async function earlierOr(catalog: RunCatalog, run: Run, otherwise: Outcome): Pro
   return earlier === undefined ? otherwise : succeed({ target: saved.target, program, earlier });
 }
 
+interface Tries {
+  /** The paths of the run's own calls that have sent an unsafe request. */
+  readonly senders: readonly string[];
+  /** The DAGs with which it was accepted, once they are loaded. */
+  readonly dags?: readonly Dag[];
+}
+
+/** Whether a new node of the target would repeat, with new keys, what the run or its family has done. */
+function repeatsWork(
+  catalog: RunCatalog,
+  run: Run,
+  target: InvocationTarget,
+  tries: Tries,
+): boolean {
+  const { family, given = new Map(), definitions } = run.saved.request ?? {};
+  const { senders, dags = [] } = tries;
+  const now = { dag: dagOfTarget(target), dagOf: catalog.lookup(definitions).dag };
+  const past = { dags: [...dags], family, senders: [...senders] };
+  return !fitRetry({}, past, given, { ...now, nameOf: catalog.nameOf }).ok;
+}
+
+async function dagsBefore(catalog: RunCatalog, { program, saved }: Run): Promise<readonly Dag[]> {
+  if (program.kind === 'function') return [dagOfFunction(program.name)];
+  return (await catalog.earlierDefinitionsOf(program, saved.startedAtMs))?.dags ?? [];
+}
+
+const REPEATS_WORK: Failure = {
+  type: 'retry-does-not-fit',
+  detail:
+    'A deploy has replaced a node that had committed or sent a request, and the version before is not kept. ' +
+    'Retry the run, and say in "renamed" where the node went.',
+};
+
 /** A promise only if the archive is needed, so that no change of the catalog comes before the run is sent. */
-export function follow(catalog: RunCatalog, run: Run): Outcome | Promise<Outcome> {
+export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | Promise<Outcome> {
   const { request, waiting } = run.saved;
   const drafts = request?.definitions;
   // A draft names its parts as they were called when it was sent.
@@ -43,5 +78,9 @@ export function follow(catalog: RunCatalog, run: Run): Outcome | Promise<Outcome
   const fitting = { isByPort: isDelayed, given: request.given };
   const fitted = definition && refit(request.arguments, definition, find, fitting);
   if (fitted?.ok === false) return earlierOr(catalog, run, fail(fitted.failure));
+  if (tries.dags === undefined && (request.family ?? tries.senders[0]) !== undefined)
+    return dagsBefore(catalog, run).then((dags) => follow(catalog, run, { ...tries, dags }));
+  if (tries.dags !== undefined && repeatsWork(catalog, run, target, tries))
+    return earlierOr(catalog, run, fail(REPEATS_WORK));
   return succeed({ target, program, arguments: isDelayed ? fitted?.value : undefined });
 }

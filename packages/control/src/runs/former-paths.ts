@@ -1,5 +1,5 @@
 /**
- * The paths that nodes had before retries and moves renamed them. Links and repeated requests still name those.
+ * The paths that nodes had before retries and moves renamed them. Links and repeated requests name those.
  */
 import { movedPath, type NodeMoves } from '@stormglass/core';
 import { parseFamilyKeys } from '@stormglass/runtime';

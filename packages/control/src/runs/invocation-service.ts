@@ -33,6 +33,7 @@ import { AcceptedRuns, type AcceptedRunsDependencies } from './accepted-runs.ts'
 import { HERE } from './assigner.ts';
 import {
   type BoundRequest,
+  CHANGED_MEANWHILE,
   changeArguments,
   forClient,
   nameOf,
@@ -378,6 +379,9 @@ export class InvocationService {
         options.savedWith === undefined &&
         this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
       if (tooMany) return this.#counted(request, options, fail(tooMany));
+      const { fittedTo, target, definitions } = request;
+      if (fittedTo !== undefined && fittedTo !== catalog.programOf(target, definitions).text)
+        return fail(CHANGED_MEANWHILE);
       const arrival = this.#records.arrive(id, request);
       if (!isAccepted) {
         holdsLock = false;

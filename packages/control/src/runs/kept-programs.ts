@@ -44,6 +44,7 @@ export interface RunCatalog {
     drafts?: BroughtDefinitions,
   ) => BroughtDefinitions | undefined;
   readonly lookup: (drafts?: BroughtDefinitions) => Lookup;
+  readonly nameOf: (kind: Program['kind'], name: string) => string;
   /** The program with all that it ran at that time; `undefined` if a version is gone. */
   readonly earlierDefinitionsOf: (
     program: Program,

@@ -21,8 +21,8 @@ const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =
   address === undefined ? run : JSON.stringify([address.dag, address.name]);
 
 /**
- * Not by the time of the call: a run that calls first may commit last, and a worker's clock may be wrong or be
- * set back. A note of 1.2.0 has neither field.
+ * Not by the time of the call: a run that calls first may commit last, and a worker's clock may be wrong or
+ * be set back. A note of 1.2.0 has neither field.
  */
 const isLater = (one: SignalNote, other: SignalNote): boolean =>
   one.segment === other.segment

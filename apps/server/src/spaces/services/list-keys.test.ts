@@ -72,7 +72,10 @@ async function start() {
       await put('keys/due', { value: due });
       await put('keys/broken', { value: true });
       const { invocation, error } = await run(body);
-      expect(error).toMatchObject({ type: 'function-failed', node: 'close' });
+      expect(error).toMatchObject({
+        type: 'function-failed',
+        node: expect.stringMatching(/close$/u),
+      });
       await put('keys/broken', { value: false });
       return invocation;
     },
@@ -308,6 +311,65 @@ test.each([
     expect([sent().length, paid()]).toEqual([2, ['ann']]);
   },
 );
+
+const chain = (pays: string | undefined, closes = 'close') => ({
+  nodes: [
+    { id: 'due', function: 'due' },
+    ...(pays === undefined ? [] : [{ id: pays, function: 'bill' }]),
+    { id: 'close', function: closes },
+  ],
+  edges:
+    pays === undefined
+      ? []
+      : [
+          { from: 'due', to: pays, parameter: 'customer' },
+          { from: pays, to: 'close' },
+        ],
+});
+
+test.each([
+  ['renames the node that has sent', 'd', chain('charge', 'mended'), 'closed'],
+  ['renames it in a sub-DAG', 'inner', chain('charge', 'mended'), 'closed'],
+  ['changes another node', 'd', chain('pay', 'mended'), 'mended'],
+  ['deletes the node that has sent', 'd', chain(undefined, 'mended'), 'mended'],
+])('a retry on hold pays once, if a deploy %s', async (_name, name, changed, result) => {
+  const { put, send, define, fail, paid } = await start();
+  await put('dags/inner', chain('pay'));
+  const outer = { nodes: [{ id: 'close', dag: 'inner' }], edges: [] };
+  const invocation = await fail(name === 'd' ? chain('pay') : outer, ANN);
+  await define('close', "(cloud) => cloud.put('last', 'closed')");
+  await define('mended', "(cloud) => cloud.put('last', 'mended')");
+  await send('PUT', 'holds/all');
+  const retry = await send('POST', 'dags/d/invocations', { rerun: { invocation } });
+  await put(`dags/${name}`, changed);
+  await send('DELETE', 'holds/all');
+  const ended = await send('GET', `invocations/${retry.invocation}?wait=30000`);
+  expect(paid()).toEqual(['ann']);
+  expect(ended).toMatchObject({ status: 'succeeded' });
+  expect(await send('GET', 'keys/last')).toMatchObject({ value: result });
+});
+
+test('a retry on hold pays once, if its function is renamed', async () => {
+  const { put, send, define, post, sent, paid } = await start();
+  await define(
+    'once',
+    `async (customer, cloud) => { await ${post('cloud.invocation.key')}; if (await cloud.get('broken')) throw new Error('Planned.') }`,
+  );
+  await put('keys/broken', { value: true });
+  const accept = async (body: object) =>
+    (await send('POST', 'functions/once/invocations', body, { prefer: 'respond-async' }))
+      .invocation;
+  const endOf = async (id: string) => (await send('GET', `invocations/${id}?wait=30000`)).status;
+  const invocation = await accept({ arguments: { customer: ANN }, consistency: 'serializable' });
+  expect(await endOf(invocation)).toBe('failed');
+  await put('keys/broken', { value: false });
+  await send('PUT', 'holds/all');
+  const retry = await accept({ rerun: { invocation } });
+  expect(await send('PATCH', 'functions/once', { name: 'twice' })).not.toHaveProperty('detail');
+  await send('DELETE', 'holds/all');
+  expect(await endOf(retry)).toBe('succeeded');
+  expect([sent().length, paid()]).toEqual([2, ['ann']]);
+});
 
 test('a retry may say again that a node is gone', async () => {
   const { put, fail, run, paid } = await start();

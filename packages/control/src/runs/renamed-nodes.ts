@@ -21,8 +21,9 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { type ActedNode, type GivenOutcomes, parseFamilyKeys } from '@stormglass/runtime';
+import type { InvocationTarget } from '../protocol/program.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
-import { currentPathOf } from '../runs/former-paths.ts';
+import { currentPathOf } from './former-paths.ts';
 import { shown } from '../service/json-values.ts';
 
 type Nodes = Pick<Dag, 'nodes'>;
@@ -47,6 +48,15 @@ export interface FittedRetry {
   /** A node that is gone has no new path. */
   readonly pathOf: (earlier: string) => string | undefined;
 }
+
+/** A function runs as a single node that has its name. */
+export const dagOfFunction = (name: string): Dag => ({
+  ...{ name, version: 0, edges: [] },
+  nodes: [{ id: name, function: name }],
+});
+
+export const dagOfTarget = (target: InvocationTarget): Dag =>
+  target.kind === 'dag' ? target.dag : dagOfFunction(target.name);
 
 /** The nodes from the outermost to the one at the path. It is shorter than the path if a node is missing. */
 function nodesAlong({ dag, dagOf }: NodeTree, path: string): DagNode[] {

@@ -1,0 +1,81 @@
+// A deploy that comes between the fitting of a retry and its acceptance.
+import { assert, expect, test } from 'vitest';
+import { startMemoryServer } from '../memory/memory-server.ts';
+import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
+import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
+import { requestRun } from './request-run.ts';
+
+const paying = (name: string, id: string, last = 'close') => ({
+  name,
+  nodes: [
+    { id, function: 'pay' },
+    { id: 'saved', wait: { timeoutMs: 0 } },
+    { id: last, function: 'close' },
+  ],
+  edges: [
+    { from: id, to: 'saved' },
+    { from: 'saved', to: last },
+  ],
+});
+
+/** The run pays, commits that and fails. The deploy comes during its retry's request. */
+async function retryDuring(moment: string, name: string, id: string, last?: string) {
+  const called: string[] = [];
+  const host = hostOf(({ definition }, listener) =>
+    listener.finished(
+      called.push(definition.name) === 2
+        ? { status: 'failed', failure: { type: 'function-failed', detail: 'Planned.' } }
+        : { status: 'returned', value: '1' },
+    ),
+  );
+  const clock = new ManualClock();
+  const server = await startMemoryServer({ ...testOptions(), host, clock });
+  const { catalog, runs, retries } = server;
+  for (const one of ['pay', 'close']) await putFunction(catalog, one);
+  await catalog.putDag(paying(name, 'take'));
+  if (name === 'inner')
+    await catalog.putDag({ name: 'order', nodes: [{ id: 'sub', dag: name }], edges: [] });
+  const request = async (options = {}) => {
+    const target = { kind: 'dag', name: 'order' } as const;
+    const answer = await requestRun(server, target, { raw: {}, options }, { isAsync: true });
+    await clock.advance(1_000);
+    await untilIdle();
+    return answer;
+  };
+  const first = await request();
+  assert(first.ok && first.value.status === 'accepted');
+  const deployBefore = (holder, method: string): void => {
+    const original = holder[method].bind(holder);
+    holder[method] = async (...args) => {
+      holder[method] = original;
+      await catalog.putDag(paying(name, id, last));
+      return original(...args);
+    };
+  };
+  if (moment === 'reading') deployBefore(runs, 'findPast');
+  else deployBefore(retries, 'retry');
+  const answer = await request({ rerun: { invocation: first.value.invocation } });
+  return { answer, called };
+}
+
+const MOMENTS = [
+  ['reading', 'order'],
+  ['reading', 'inner'],
+  ['submitting', 'order'],
+  ['submitting', 'inner'],
+];
+
+test.each(MOMENTS)('a node that is renamed while %s does not pay again: %s', async (...where) => {
+  const { answer, called } = await retryDuring(...where, 'charge');
+  expect(called.filter((name) => name === 'pay')).toHaveLength(1);
+  // A retry that has fixed the versions before the deploy goes on with them.
+  const isBefore = where.join() === 'submitting,order';
+  expect(answer).toMatchObject(
+    isBefore ? { ok: true } : { failure: { type: 'retry-does-not-fit' } },
+  );
+});
+
+test.each(MOMENTS)('another change while %s lets the retry run: %s', async (...where) => {
+  const { answer, called } = await retryDuring(...where, 'take', 'finish');
+  expect([answer.ok, called]).toEqual([true, ['pay', 'close', 'close']]);
+});
