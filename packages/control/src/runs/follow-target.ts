@@ -4,7 +4,7 @@
  */
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
-import { dagOfFunction, dagOfTarget, fitRetry } from './renamed-nodes.ts';
+import { dagOfTarget, fitRetry, hasCallAt, treeOf } from './renamed-nodes.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { refit } from './refit.ts';
@@ -34,31 +34,40 @@ interface Tries {
   readonly dags?: readonly Dag[];
 }
 
-/** Whether a new node of the target would repeat, with new keys, what the run or its family has done. */
-function repeatsWork(
-  catalog: RunCatalog,
-  run: Run,
-  target: InvocationTarget,
-  tries: Tries,
-): boolean {
-  const { family, given = new Map(), definitions } = run.saved.request ?? {};
-  const { senders, dags = [] } = tries;
-  const now = { dag: dagOfTarget(target), dagOf: catalog.lookup(definitions).dag };
-  const past = { dags: [...dags], family, senders: [...senders] };
-  return !fitRetry({}, past, given, { ...now, nameOf: catalog.nameOf }).ok;
-}
-
+/** Only the DAGs are read, since the archive may have lost a version of a function. */
 async function dagsBefore(catalog: RunCatalog, { program, saved }: Run): Promise<readonly Dag[]> {
-  if (program.kind === 'function') return [dagOfFunction(program.name)];
-  return (await catalog.earlierDefinitionsOf(program, saved.startedAtMs))?.dags ?? [];
+  const drafts = saved.request?.definitions?.dags ?? [];
+  const subDags = program.subDags.map(async (reference) => {
+    const { name } = reference;
+    const dag = drafts.find((one) => one.name === name) ?? (await catalog.dags.version(reference));
+    return dag === undefined ? [] : [{ ...dag, name }];
+  });
+  return [dagOfTarget(saved.target), ...(await Promise.all(subDags)).flat()];
 }
 
 const REPEATS_WORK: Failure = {
   type: 'retry-does-not-fit',
   detail:
-    'A deploy has replaced a node that had committed or sent a request, and the version before is not kept. ' +
-    'Retry the run, and say in "renamed" where the node went.',
+    'A deploy has replaced a node that had committed or sent a request, and the version with that node ' +
+    'is not kept. Look at what the run has done before you retry it.',
 };
+
+/** `undefined` unless the target may repeat, with new keys, what the run or its family has done. */
+function insteadOfRepeating(
+  catalog: RunCatalog,
+  run: Run,
+  target: InvocationTarget,
+  { senders, dags }: Required<Tries>,
+): Outcome | Promise<Outcome> {
+  const { family, given = new Map(), definitions } = run.saved.request ?? {};
+  const { nameOf } = catalog;
+  const now = { dag: dagOfTarget(target), dagOf: catalog.lookup(definitions).dag, nameOf };
+  // A run that follows a deploy is not saved for that, so after a crash its record may lack the sender.
+  if (senders.some((path) => !hasCallAt(treeOf(dags), path) && !hasCallAt(now, path)))
+    return fail(REPEATS_WORK);
+  const fitted = fitRetry({}, { dags: [...dags], family, senders: [...senders] }, given, now);
+  return fitted.ok ? undefined : earlierOr(catalog, run, fail(REPEATS_WORK));
+}
 
 /** A promise only if the archive is needed, so that no change of the catalog comes before the run is sent. */
 export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | Promise<Outcome> {
@@ -78,9 +87,11 @@ export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | P
   const fitting = { isByPort: isDelayed, given: request.given };
   const fitted = definition && refit(request.arguments, definition, find, fitting);
   if (fitted?.ok === false) return earlierOr(catalog, run, fail(fitted.failure));
-  if (tries.dags === undefined && (request.family ?? tries.senders[0]) !== undefined)
-    return dagsBefore(catalog, run).then((dags) => follow(catalog, run, { ...tries, dags }));
-  if (tries.dags !== undefined && repeatsWork(catalog, run, target, tries))
-    return earlierOr(catalog, run, fail(REPEATS_WORK));
-  return succeed({ target, program, arguments: isDelayed ? fitted?.value : undefined });
+  const { senders, dags } = tries;
+  if (dags === undefined && (request.family ?? senders[0]) !== undefined)
+    return dagsBefore(catalog, run).then((found) => follow(catalog, run, { senders, dags: found }));
+  return (
+    (dags && insteadOfRepeating(catalog, run, target, { senders, dags })) ??
+    succeed({ target, program, arguments: isDelayed ? fitted?.value : undefined })
+  );
 }

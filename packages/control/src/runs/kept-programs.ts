@@ -2,13 +2,13 @@
  * Keeps the definitions that waiting runs began with, whatever happens to the catalog. The runs of one
  * program share a copy, which goes some time after the last of them has ended.
  */
-import { type InvocationId, must, type OnFailure } from '@stormglass/core';
+import { type Dag, type InvocationId, must, type OnFailure } from '@stormglass/core';
 import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { storedDefinitions } from '../protocol/accepted-records.ts';
-import type { InvocationTarget, Limited, Program } from '../protocol/program.ts';
+import type { InvocationTarget, Limited, Program, VersionReference } from '../protocol/program.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Run } from './run.ts';
@@ -44,6 +44,7 @@ export interface RunCatalog {
     drafts?: BroughtDefinitions,
   ) => BroughtDefinitions | undefined;
   readonly lookup: (drafts?: BroughtDefinitions) => Lookup;
+  readonly dags: { readonly version: (reference: VersionReference) => Promise<Dag | undefined> };
   readonly nameOf: (kind: Program['kind'], name: string) => string;
   /** The program with all that it ran at that time; `undefined` if a version is gone. */
   readonly earlierDefinitionsOf: (

@@ -58,6 +58,12 @@ export const dagOfFunction = (name: string): Dag => ({
 export const dagOfTarget = (target: InvocationTarget): Dag =>
   target.kind === 'dag' ? target.dag : dagOfFunction(target.name);
 
+/** @param dags a DAG, followed by its sub-DAGs */
+export const treeOf = (dags: readonly Dag[]): NodeTree => ({
+  dag: dags[0] ?? { nodes: [] },
+  dagOf: (name) => dags.find((one) => one.name === name),
+});
+
 /** The nodes from the outermost to the one at the path. It is shorter than the path if a node is missing. */
 function nodesAlong({ dag, dagOf }: NodeTree, path: string): DagNode[] {
   const found: DagNode[] = [];
@@ -94,6 +100,9 @@ function actedAt(tree: NodeTree, paths: readonly string[]): [string, ActedNode][
     return [[along.map(({ id }) => id).join('/'), acted]];
   });
 }
+
+export const hasCallAt = (tree: NodeTree, path: string): boolean =>
+  actedAt(tree, [path]).length > 0;
 
 /** The nodes that call one of the functions, each with its path. */
 function* callersOf(
@@ -181,10 +190,7 @@ export function fitRetry(
   holder = '"rerun"',
 ): Result<FittedRetry> {
   const { dags = [], senders = [] } = past;
-  const before: NodeTree = {
-    dag: dags[0] ?? { nodes: [] },
-    dagOf: (name) => dags.find((one) => one.name === name),
-  };
+  const before = treeOf(dags);
   const family = parseFamilyKeys(past.family);
   const committed = [...given].flatMap(([path, one]) =>
     one.status === 'returned' && one.isMock !== true ? path : [],

@@ -1,0 +1,35 @@
+// The version with which a run goes on after a fault, if its calls have sent requests.
+import { expect, test } from 'vitest';
+import { startMemoryServer } from '../memory/memory-server.ts';
+import { putFunction, testOptions } from '../testkit/test-server.ts';
+import { follow } from './follow-target.ts';
+
+const dagOf = (ids: string) => ({
+  name: 'd',
+  nodes: ids.split(' ').map((id) => ({ id, function: id === 'close' ? id : 'pay' })),
+  edges: [],
+});
+
+test.each([
+  // The nodes of the run's record and of today, the sender, whether the archive is whole, and the outcome.
+  ['take', 'take close', 'take', true, 'newest'],
+  ['take', 'take close', 'take', false, 'newest'],
+  ['take', 'charge', 'take', true, 'earlier'],
+  ['take', 'charge', 'take', false, 'retry-does-not-fit'],
+  ['take other', 'other', 'take', false, 'newest'],
+  // The run had followed a version in between, which its record does not name.
+  ['take', 'charge', 'charge', true, 'newest'],
+  ['take', 'bill', 'charge', true, 'retry-does-not-fit'],
+])('from "%s" to "%s", after %s has sent (%s): %s', async (then, now, sender, isWhole, outcome) => {
+  const { catalog } = await startMemoryServer(testOptions());
+  for (const name of ['pay', 'close']) await putFunction(catalog, name);
+  await catalog.putDag(dagOf(then));
+  const target = { kind: 'dag', dag: catalog.dags.named('d') };
+  const saved = { target, startedAtMs: Infinity, request: { arguments: new Map() } };
+  const run = { saved, program: catalog.programOf(target) };
+  await catalog.putDag(dagOf(now));
+  if (!isWhole) catalog.earlierDefinitionsOf = async () => undefined;
+  const followed = await follow(catalog, run, { senders: [sender] });
+  const version = followed.value?.earlier === undefined ? 'newest' : 'earlier';
+  expect(followed.failure?.type ?? version).toBe(outcome);
+});
