@@ -81,5 +81,7 @@ export async function sendRetry(
     return succeed(undefined);
   if (answer.failure.type !== 'result-not-kept') return answer;
   const run = await own.runs.find(request.rerun.invocation);
-  return run?.attempts === 0 && run.retriedBy === undefined ? succeed(undefined) : answer;
+  // The history may forget the run while the request reads it.
+  if (run === undefined) return own.history.isFull ? succeed(undefined) : answer;
+  return run.attempts === 0 && run.retriedBy === undefined ? succeed(undefined) : answer;
 }
