@@ -45,6 +45,8 @@ export class SimJointLog {
   /** Since when this machine is the controller that collects. */
   collectsSinceUs = Infinity;
   readonly #joint: JointLog;
+  /** All that the log was given. It keeps only the newest, and here no history takes the others. */
+  readonly #given: Pick<ClosedGroup, 'open'>[] = [];
 
   constructor({ ports, machines }: ControlCluster, links: SimLinksPort) {
     this.#joint = new JointLog({
@@ -65,6 +67,7 @@ export class SimJointLog {
     this.whenLogged = this.#joint.whenLogged;
     const onEvent = (entry: LogEntry): void => {
       this.eventsHandled += entry.count;
+      this.#given.push({ open: () => [entry] });
       this.router.append(entry);
     };
     const onClosed = (group: ClosedGroup): boolean => {
@@ -74,6 +77,7 @@ export class SimJointLog {
       };
       const isTaken = this.router.appendClosed({ ...group, open });
       this.closedGroups += Number(isTaken);
+      if (isTaken) this.#given.push(group);
       return isTaken;
     };
     this.collector = {
@@ -91,13 +95,15 @@ export class SimJointLog {
     return entry;
   }
 
-  /** Opens the whole log. */
+  /** Opens the whole log, after the events that it has dropped. */
   entries(): readonly LogEntry[] {
     const { log } = this;
     const { oldest, newest } = log;
-    return Array.from(
+    const given = this.#given.values().flatMap((group) => group.open());
+    const kept = Array.from(
       { length: newest - oldest + 1 },
       (_, at) => log.entry(oldest + at) ?? [],
-    ).flat();
+    );
+    return [...given.take(oldest - 1), ...kept.flat()];
   }
 }
