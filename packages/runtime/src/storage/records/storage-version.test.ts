@@ -27,7 +27,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: 'acea45fb',
   16: '588a19ca',
   17: '90baa51b',
-  18: 'f7e6f5e2',
+  18: '5c21d5dc',
 };
 
 test('the record schemas are those of this storage version', () => {
