@@ -12,7 +12,7 @@ import { startCommand, writeFiles } from '../drivers/command-process.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 
 const PAGE = new URL('../../docs/guides/other-platforms.md', import.meta.url);
-const HEAD = '| Platform | `form` | A function that returns what it is sent |';
+const HEAD = '| Platform | `form` | A function that echoes its input |';
 
 const SAMPLES: readonly (readonly [platform: string, source: string])[] = [
   [
