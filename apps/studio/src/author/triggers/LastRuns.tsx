@@ -42,8 +42,8 @@ export function LastRuns({ trigger: { name, http, dag } }: { readonly trigger: T
   ).value?.invocations;
   const target = useRequest(
     ['DAG of endpoint', dag],
-    async (): Promise<ApiResult<DagDetail | undefined>> =>
-      dag === undefined ? { ok: true, value: undefined } : getDag(backend, dag),
+    async (): Promise<ApiResult<DagDetail | null>> =>
+      dag === undefined ? { ok: true, value: null } : getDag(backend, dag),
   ).value;
   return (
     <>
@@ -56,7 +56,11 @@ export function LastRuns({ trigger: { name, http, dag } }: { readonly trigger: T
       {runs !== undefined && runs.length > 0 && (
         <ol aria-label={`Last runs of ${name}`}>
           {runs.map((run) => (
-            <RunRow key={run.invocation} run={run} code={http && httpStatusOf(run, target)} />
+            <RunRow
+              key={run.invocation}
+              run={run}
+              code={http && httpStatusOf(run, target ?? undefined)}
+            />
           ))}
         </ol>
       )}

@@ -23,7 +23,7 @@ interface VersionsProps<T> {
   readonly name: string;
 }
 
-function Comparison<T>({
+function Comparison<T extends Definition>({
   of,
   name,
   deleted,

@@ -10,6 +10,9 @@ import { type Backend, perBackend, useBackend } from './backend.ts';
 /** The cache key of a request: every value that its result depends on. */
 export type QueryKey = readonly unknown[];
 
+/** A query that gives `undefined` throws, so "nothing" is `null`. */
+type Loaded = object | string | number | boolean | null;
+
 export const POLL_INTERVAL_MS = 2_000;
 
 // Results are dropped with their screen. Requests also go out offline, since the server may be local.
@@ -30,7 +33,7 @@ export const reloadQueries = (backend: Backend): Promise<void> =>
   whileBusy(queryClientOf(backend).invalidateQueries());
 
 /** The last good value stays while there is a problem. */
-export function useRequest<T>(
+export function useRequest<T extends Loaded>(
   key: QueryKey,
   load: () => Promise<ApiResult<T>>,
   intervalMs?: number | ((value: T | undefined) => number | false),
@@ -49,7 +52,7 @@ export function useRequest<T>(
 }
 
 /** Like {@link useRequest}, but only {@link reloadQueries} loads it again, and no return to the tab. */
-export function useSnapshot<T>(key: QueryKey, load: () => Promise<ApiResult<T>>) {
+export function useSnapshot<T extends Loaded>(key: QueryKey, load: () => Promise<ApiResult<T>>) {
   const { data, error, isFetched } = useQuery(
     { queryKey: key, queryFn: () => unwrap(load()), staleTime: Infinity },
     queryClientOf(useBackend()),
