@@ -11,7 +11,7 @@ import {
 } from '@stormglass/runtime';
 import type { RecordedDraft } from '../protocol/run-record.ts';
 import type { RetryAnswer } from '../protocol/run-topics.ts';
-import { type BoundRequest, CHANGED_MEANWHILE } from '../runs/bound-request.ts';
+import { type BoundRequest, isStale } from '../runs/bound-request.ts';
 import type { Submission } from '../runs/calls.ts';
 import type { SubmitOptions } from '../runs/invocation-service.ts';
 import { bindGiven, type TargetName } from './bind-given.ts';
@@ -132,17 +132,12 @@ export async function bindRun(
   return bound.ok ? succeed({ ...bound.value, ...drafted, isDryRun }) : bound;
 }
 
-async function requestTrial(
+async function submitTrial(
   services: RequestServices,
-  target: TargetName,
+  request: BoundRequest,
   body: RunBody,
   caller: RunCaller,
 ): Promise<Requested> {
-  const bound = await bindRun(services, target, body);
-  // A repeat of the request gets its first answer, also if it could not be bound any more.
-  if (!bound.ok) return submit(services, bound, caller);
-  const request = bound.value;
-  if ('newest' in request) return retry(services, request.newest, undefined, caller);
   if (body.dryRun === 'hold') {
     const traces = must(caller.traces, 'a dry run that holds has the traces of earlier runs');
     const hold = { invocation: body.options.rerun?.invocation, ...body.options.hold };
@@ -154,13 +149,24 @@ async function requestTrial(
     : retry(services, newest, request, caller);
 }
 
-/** Fits a retry anew if a deploy has come between its fitting and its acceptance. */
-async function requestUntilFitted(...request: Parameters<typeof requestTrial>): Promise<Requested> {
-  for (let fittings = 1; ; fittings += 1) {
-    const answer = await requestTrial(...request);
-    const isStale = !answer.ok && answer.failure.detail === CHANGED_MEANWHILE.detail;
-    if (!isStale || fittings === FITTINGS_MAX) return answer;
-  }
+async function requestTrial(
+  services: RequestServices,
+  target: TargetName,
+  body: RunBody,
+  caller: RunCaller,
+  fittings = 1,
+): Promise<Requested> {
+  const bound = await bindRun(services, target, body);
+  // A repeat of the request gets its first answer, also if it could not be bound any more.
+  if (!bound.ok) return submit(services, bound, caller);
+  const request = bound.value;
+  if ('newest' in request) return retry(services, request.newest, undefined, caller);
+  const answer = await submitTrial(services, request, body, caller);
+  // A retry is fitted anew if a deploy has come between its fitting and its acceptance.
+  const isRefused = !answer.ok && answer.failure.type === 'unavailable';
+  return isRefused && isStale(services.catalog, request) && fittings < FITTINGS_MAX
+    ? requestTrial(services, target, body, caller, fittings + 1)
+    : answer;
 }
 
 /** A plain call is bound and submitted in the same turn. */
@@ -171,7 +177,7 @@ export function requestRun(
   caller: RunCaller = {},
 ): Promise<Requested> {
   if ((body.drafted ?? body.dryRun) !== undefined || hasGiven(body))
-    return requestUntilFitted(services, target, body, caller);
+    return requestTrial(services, target, body, caller);
   const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
   return submit(services, bound, caller);
 }

@@ -25,6 +25,7 @@ import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invocation-record.ts';
+import type { RunCatalog } from './kept-programs.ts';
 import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
@@ -69,7 +70,13 @@ export interface BoundRequest extends Omit<
   readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
 
-/** The refusal of a retry whose program is no longer the one in `fittedTo`. */
+/** Whether a deploy has changed what a retry would run since it was fitted. */
+export const isStale = (
+  { programOf }: Pick<RunCatalog, 'programOf'>,
+  { fittedTo, target, definitions }: BoundRequest,
+): boolean => fittedTo !== undefined && fittedTo !== programOf(target, definitions).text;
+
+/** The refusal of such a retry. */
 export const CHANGED_MEANWHILE: Failure = {
   type: 'unavailable',
   detail: 'A deploy has changed what the retry would run. Try again.',

@@ -36,6 +36,7 @@ import {
   CHANGED_MEANWHILE,
   changeArguments,
   forClient,
+  isStale,
   nameOf,
   recordOf,
   savedOf,
@@ -379,9 +380,7 @@ export class InvocationService {
         options.savedWith === undefined &&
         this.accepted.limits.refusalOf(limited.id, sealed, isAsync);
       if (tooMany) return this.#counted(request, options, fail(tooMany));
-      const { fittedTo, target, definitions } = request;
-      if (fittedTo !== undefined && fittedTo !== catalog.programOf(target, definitions).text)
-        return fail(CHANGED_MEANWHILE);
+      if (isStale(catalog, request)) return fail(CHANGED_MEANWHILE);
       const arrival = this.#records.arrive(id, request);
       if (!isAccepted) {
         holdsLock = false;
