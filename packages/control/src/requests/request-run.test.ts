@@ -1,4 +1,4 @@
-// A deploy that comes between the fitting of a retry and its acceptance.
+// A deploy that comes between the fitting of a retry and its start.
 import { assert, expect, test } from 'vitest';
 import { startMemoryServer } from '../memory/memory-server.ts';
 import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
@@ -16,6 +16,13 @@ const paying = (name: string, id: string, last = 'close') => ({
     { from: id, to: 'saved' },
     { from: 'saved', to: last },
   ],
+});
+
+/** The retry of a DAG without a wait fixes no versions. */
+const withoutWait = (name: string, id: string) => ({
+  name,
+  nodes: paying(name, id).nodes.filter(({ wait }) => wait === undefined),
+  edges: [{ from: id, to: 'close' }],
 });
 
 /** The run pays, commits that and fails. The deploy comes during its retry's request. */
@@ -44,16 +51,20 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
   };
   const first = await request();
   assert(first.ok && first.value.status === 'accepted');
-  const deployBefore = (holder, method: string): void => {
+  const deployBefore = (holder, method: string, dag = paying(name, id, last)): void => {
     const original = holder[method].bind(holder);
     holder[method] = async (...args) => {
       holder[method] = original;
-      await catalog.putDag(paying(name, id, last));
+      await catalog.putDag(dag);
       return original(...args);
     };
   };
   if (moment === 'reading') deployBefore(runs, 'findPast');
-  else deployBefore(retries, 'retry');
+  else if (moment === 'submitting') deployBefore(retries, 'retry');
+  else {
+    await catalog.putDag(withoutWait(name, 'take'));
+    deployBefore(server.cluster.gateway, 'invokeUnlocked', withoutWait(name, id));
+  }
   const answer = await request({ rerun: { invocation: first.value.invocation } });
   return { answer, called };
 }
@@ -74,6 +85,14 @@ test.each(MOMENTS)('a node that is renamed while %s does not pay again: %s', asy
     isBefore ? { ok: true } : { failure: { type: 'retry-does-not-fit' } },
   );
 });
+
+test.each(['order', 'inner'])(
+  'a node that is renamed while the retry goes to its scheduler does not pay again: %s',
+  async (name) => {
+    const { answer, called } = await retryDuring('sending', name, 'charge');
+    expect([answer.ok, called]).toEqual([true, ['pay', 'close', 'close']]);
+  },
+);
 
 test.each(MOMENTS)('another change while %s lets the retry run: %s', async (...where) => {
   const { answer, called } = await retryDuring(...where, 'take', 'finish');

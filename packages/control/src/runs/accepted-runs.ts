@@ -62,7 +62,7 @@ import {
 } from './invocation-record.ts';
 import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
-import { type Followed, follow } from './follow-target.ts';
+import { checkedDagsOf, type Followed, follow } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { type End, KeyedAccount, lineOfMark, logLines } from './keyed-account.ts';
 import { OwnAnswers } from './own-answers.ts';
@@ -404,15 +404,14 @@ export class AcceptedRuns {
 
   /** It sends within the run's turn, so that a later cancellation finds the segment at its scheduler. */
   async #send(before: Run | undefined, take: Take) {
-    const { schedulers, masking } = this.#deps;
+    const { catalog, schedulers, masking } = this.#deps;
     const status = before?.state.status;
     const last = segmentOf(before);
     if (before === undefined || last === undefined) return 'gone';
     if (status !== 'queued' && status !== 'running') return 'gone';
     const kept = isPinned(before) ? await this.programs.definitionsOf(before) : undefined;
-    const following = isPinned(before)
-      ? undefined
-      : follow(this.#deps.catalog, before, { senders: this.sendersOf(before) });
+    const senders = this.sendersOf(before);
+    const following = isPinned(before) ? undefined : follow(catalog, before, { senders });
     const followed = following instanceof Promise ? await following : following;
     const machine = schedulers.place(last.machine);
     if (machine === undefined) return 'no machine';
@@ -433,8 +432,10 @@ export class AcceptedRuns {
       if (run.state.status !== 'running') return 'gone';
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
+      const checked = isPinned(run) ? undefined : checkedDagsOf(catalog, run, senders, followed);
       const request = {
         ...segmentRequestOf(this.#deps, run, program),
+        ...(checked && { program: await checked }),
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
         tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,

@@ -11,7 +11,7 @@ const dagOf = (ids: string) => ({
 });
 
 test.each([
-  // The nodes of the run's record and of today, the sender, whether the archive is whole, and the outcome.
+  // The nodes of the record and of each later version, the sender, whether the archive is whole, the outcome.
   ['take', 'take close', 'take', true, 'newest'],
   ['take', 'take close', 'take', false, 'newest'],
   ['take', 'charge', 'take', true, 'earlier'],
@@ -20,6 +20,11 @@ test.each([
   // The run had followed a version in between, which its record does not name.
   ['take', 'charge', 'charge', true, 'newest'],
   ['take', 'bill', 'charge', true, 'retry-does-not-fit'],
+  ['take', 'charge, bill', 'charge', true, 'retry-does-not-fit'],
+  ['take', 'charge, take', 'charge', true, 'retry-does-not-fit'],
+  ['take', 'take tip, take', 'tip', true, 'newest'],
+  ['take', 'take tip, take tip close, take close', 'tip', true, 'newest'],
+  ['take', 'take tip, tip, take', 'tip', true, 'retry-does-not-fit'],
 ])('from "%s" to "%s", after %s has sent (%s): %s', async (then, now, sender, isWhole, outcome) => {
   const { catalog } = await startMemoryServer(testOptions());
   for (const name of ['pay', 'close']) await putFunction(catalog, name);
@@ -27,9 +32,25 @@ test.each([
   const target = { kind: 'dag', dag: catalog.dags.named('d') };
   const saved = { target, startedAtMs: Infinity, request: { arguments: new Map() } };
   const run = { saved, program: catalog.programOf(target) };
-  await catalog.putDag(dagOf(now));
+  for (const ids of now.split(', ')) await catalog.putDag(dagOf(ids));
   if (!isWhole) catalog.earlierDefinitionsOf = async () => undefined;
   const followed = await follow(catalog, run, { senders: [sender] });
   const version = followed.value?.earlier === undefined ? 'newest' : 'earlier';
   expect(followed.failure?.type ?? version).toBe(outcome);
+});
+
+test.each([
+  ['take tip', 'take', 'newest'],
+  ['tip', 'take', 'retry-does-not-fit'],
+])('a sub-DAG had "%s" when tip sent, and has "%s": %s', async (between, now, outcome) => {
+  const { catalog } = await startMemoryServer(testOptions());
+  await putFunction(catalog, 'pay');
+  await catalog.putDag(dagOf('take'));
+  await catalog.putDag({ name: 'outer', nodes: [{ id: 'sub', dag: 'd' }], edges: [] });
+  const target = { kind: 'dag', dag: catalog.dags.named('outer') };
+  const saved = { target, startedAtMs: Infinity, request: { arguments: new Map() } };
+  const run = { saved, program: catalog.programOf(target) };
+  for (const ids of [between, now]) await catalog.putDag(dagOf(ids));
+  const followed = await follow(catalog, run, { senders: ['sub/tip'] });
+  expect(followed.failure?.type ?? 'newest').toBe(outcome);
 });

@@ -30,19 +30,54 @@ async function earlierOr(catalog: RunCatalog, run: Run, otherwise: Outcome): Pro
 interface Tries {
   /** The paths of the run's own calls that have sent an unsafe request. */
   readonly senders: readonly string[];
-  /** The DAGs with which it was accepted, once they are loaded. */
-  readonly dags?: readonly Dag[];
+  /** The DAGs with which it may have sent, once they are loaded. Those of its record come first. */
+  readonly versions?: readonly (readonly Dag[])[];
 }
 
-/** Only the DAGs are read, since the archive may have lost a version of a function. */
-async function dagsBefore(catalog: RunCatalog, { program, saved }: Run): Promise<readonly Dag[]> {
-  const drafts = saved.request?.definitions?.dags ?? [];
+/** Whether a deploy must leave the run's keys as they are. */
+const hasKeysInUse = ({ saved }: Run, senders: readonly string[]): boolean =>
+  (saved.request?.family ?? senders[0]) !== undefined;
+
+/** A DAG and its sub-DAGs. No function is read, since the archive may have lost a version of one. */
+async function dagsOf(
+  catalog: RunCatalog,
+  { target, program }: Pick<Followed, 'target' | 'program'>,
+  drafts: BroughtDefinitions | undefined,
+): Promise<Dag[]> {
   const subDags = program.subDags.map(async (reference) => {
     const { name } = reference;
-    const dag = drafts.find((one) => one.name === name) ?? (await catalog.dags.version(reference));
+    const dag =
+      drafts?.dags.find((one) => one.name === name) ?? (await catalog.dags.version(reference));
     return dag === undefined ? [] : [{ ...dag, name }];
   });
-  return [dagOfTarget(saved.target), ...(await Promise.all(subDags)).flat()];
+  return [dagOfTarget(target), ...(await Promise.all(subDags)).flat()];
+}
+
+/**
+ * A run that follows a deploy is not saved for that, so after a crash its record may lack a sender. Then
+ * each later version that has the sender counts.
+ */
+async function versionsThatSent(
+  catalog: RunCatalog,
+  { program, saved }: Run,
+  senders: readonly string[],
+): Promise<Required<Tries>['versions']> {
+  const { target, request } = saved;
+  const recorded = await dagsOf(catalog, { target, program }, request?.definitions);
+  const unknown = senders.filter((path) => !hasCallAt(treeOf(recorded), path));
+  const versions = [recorded];
+  if (unknown.length === 0 || target.kind !== 'dag') return versions;
+  for (const reference of [program, ...program.subDags]) {
+    const { name } = reference;
+    const isDraft = request?.definitions?.dags.some((one) => one.name === name) === true;
+    const newest = isDraft ? 0 : (catalog.dags.newest(reference)?.version ?? 0);
+    for (let version = reference.version + 1; version < newest; version += 1) {
+      const later = await catalog.dags.version({ ...reference, version });
+      const dags = recorded.map((one) => (later && one.name === name ? { ...later, name } : one));
+      if (unknown.some((path) => hasCallAt(treeOf(dags), path))) versions.push(dags);
+    }
+  }
+  return versions;
 }
 
 const REPEATS_WORK: Failure = {
@@ -57,16 +92,25 @@ function insteadOfRepeating(
   catalog: RunCatalog,
   run: Run,
   target: InvocationTarget,
-  { senders, dags }: Required<Tries>,
+  { senders, versions }: Required<Tries>,
 ): Outcome | Promise<Outcome> {
   const { family, given = new Map(), definitions } = run.saved.request ?? {};
   const { nameOf } = catalog;
   const now = { dag: dagOfTarget(target), dagOf: catalog.lookup(definitions).dag, nameOf };
-  // A run that follows a deploy is not saved for that, so after a crash its record may lack the sender.
-  if (senders.some((path) => !hasCallAt(treeOf(dags), path) && !hasCallAt(now, path)))
+  const [recorded = [], ...later] = versions;
+  // A sender that the target has keeps its keys, but one that only a later version had may not.
+  const isGone = (path: string): boolean =>
+    !hasCallAt(treeOf(recorded), path) && !hasCallAt(now, path);
+  const gone = senders.filter(isGone);
+  if (gone.some((path) => !later.some((dags) => hasCallAt(treeOf(dags), path))))
     return fail(REPEATS_WORK);
-  const fitted = fitRetry({}, { dags: [...dags], family, senders: [...senders] }, given, now);
-  return fitted.ok ? undefined : earlierOr(catalog, run, fail(REPEATS_WORK));
+  const repeatsGone = (dags: readonly Dag[]): boolean =>
+    !fitRetry({}, { dags: [...dags], senders: gone }, new Map(), now).ok;
+  if (later.some(repeatsGone)) return fail(REPEATS_WORK);
+  const past = { dags: [...recorded], family, senders: [...senders] };
+  if (fitRetry({}, past, given, now).ok) return undefined;
+  // The recorded version lacks such a sender, so it may repeat its work too.
+  return gone.length > 0 ? fail(REPEATS_WORK) : earlierOr(catalog, run, fail(REPEATS_WORK));
 }
 
 /** A promise only if the archive is needed, so that no change of the catalog comes before the run is sent. */
@@ -87,11 +131,36 @@ export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | P
   const fitting = { isByPort: isDelayed, given: request.given };
   const fitted = definition && refit(request.arguments, definition, find, fitting);
   if (fitted?.ok === false) return earlierOr(catalog, run, fail(fitted.failure));
-  const { senders, dags } = tries;
-  if (dags === undefined && (request.family ?? senders[0]) !== undefined)
-    return dagsBefore(catalog, run).then((found) => follow(catalog, run, { senders, dags: found }));
+  const { senders, versions } = tries;
+  if (versions === undefined && hasKeysInUse(run, senders))
+    return versionsThatSent(catalog, run, senders).then((found) =>
+      follow(catalog, run, { senders, versions: found }),
+    );
   return (
-    (dags && insteadOfRepeating(catalog, run, target, { senders, dags })) ??
+    (versions && insteadOfRepeating(catalog, run, target, { senders, versions })) ??
     succeed({ target, program, arguments: isDelayed ? fitted?.value : undefined })
   );
+}
+
+/**
+ * The DAGs that an unpinned run takes to its scheduler if its keys are in use. The scheduler would find
+ * its DAG by name, and so take a version that was deployed after `follow` had looked.
+ */
+export function checkedDagsOf(
+  catalog: RunCatalog,
+  run: Run,
+  senders: readonly string[],
+  followed: Outcome,
+): Promise<BroughtDefinitions> | undefined {
+  const { target, request } = run.saved;
+  if (followed === undefined || target.kind !== 'dag' || !hasKeysInUse(run, senders))
+    return undefined;
+  // A run that is sent to its machine once more stays with its record if the newest version does not fit.
+  const isNewest = followed.ok && followed.value.earlier === undefined;
+  const checked = isNewest ? followed.value : { target, program: run.program };
+  const drafts = request?.definitions;
+  return dagsOf(catalog, checked, drafts).then((dags) => ({
+    dags,
+    functions: drafts?.functions ?? [],
+  }));
 }

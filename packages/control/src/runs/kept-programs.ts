@@ -44,7 +44,10 @@ export interface RunCatalog {
     drafts?: BroughtDefinitions,
   ) => BroughtDefinitions | undefined;
   readonly lookup: (drafts?: BroughtDefinitions) => Lookup;
-  readonly dags: { readonly version: (reference: VersionReference) => Promise<Dag | undefined> };
+  readonly dags: {
+    readonly newest: (reference: VersionReference) => Dag | undefined;
+    readonly version: (reference: VersionReference) => Promise<Dag | undefined>;
+  };
   readonly nameOf: (kind: Program['kind'], name: string) => string;
   /** The program with all that it ran at that time; `undefined` if a version is gone. */
   readonly earlierDefinitionsOf: (
