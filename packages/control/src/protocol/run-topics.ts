@@ -303,6 +303,8 @@ const assignment = z.object({
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */
   isCancelled: z.boolean(),
+  /** A deploy may have changed its keys, so it only joins a try that is under way, or gets its answer. */
+  mustNotStart: z.boolean().optional(),
   /** The controller has responses to requests that it sent before. */
   hasResponses: z.boolean().optional(),
   tryNumber: z.number().optional(),

@@ -51,11 +51,15 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
   };
   const first = await request();
   assert(first.ok && first.value.status === 'accepted');
-  const deployBefore = (holder, method: string, dag = paying(name, id, last)): void => {
+  const deployBefore = (
+    holder,
+    method: string,
+    deploy = () => catalog.putDag(paying(name, id, last)),
+  ): void => {
     const original = holder[method].bind(holder);
     holder[method] = async (...args) => {
       holder[method] = original;
-      await catalog.putDag(dag);
+      await deploy();
       return original(...args);
     };
   };
@@ -63,7 +67,11 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
   else if (moment === 'submitting') deployBefore(retries, 'retry');
   else {
     await catalog.putDag(withoutWait(name, 'take'));
-    deployBefore(server.cluster.gateway, 'invokeUnlocked', withoutWait(name, id));
+    deployBefore(server.cluster.gateway, 'invokeUnlocked', async () => {
+      await catalog.putDag(withoutWait(name, id));
+      // The DAGs that were checked need the functions of their time.
+      assert((await catalog.rename('function', 'close', 'finish')).ok);
+    });
   }
   const answer = await request({ rerun: { invocation: first.value.invocation } });
   return { answer, called };

@@ -62,7 +62,7 @@ import {
 } from './invocation-record.ts';
 import type { Holds } from './holds.ts';
 import { missingKeyText } from './limit-keys.ts';
-import { checkedDagsOf, type Followed, follow } from './follow-target.ts';
+import { type Followed, follow, hasKeysInUse } from './follow-target.ts';
 import { KeptPrograms, type RunCatalog } from './kept-programs.ts';
 import { type End, KeyedAccount, lineOfMark, logLines } from './keyed-account.ts';
 import { OwnAnswers } from './own-answers.ts';
@@ -432,24 +432,27 @@ export class AcceptedRuns {
       if (run.state.status !== 'running') return 'gone';
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
-      const checked = isPinned(run) ? undefined : checkedDagsOf(catalog, run, senders, followed);
+      const newest = followed?.ok === true && !isPinned(run) ? followed.value : undefined;
+      // A run that its machine may have already is not bound anew, so it returns before it starts again.
+      const isUnbound = newest?.program.text !== run.program.text || newest.earlier !== undefined;
+      const mustNotStart = !isNew && !isPinned(run) && isUnbound && hasKeysInUse(run, senders);
       const request = {
         ...segmentRequestOf(this.#deps, run, program),
-        ...(checked && { program: await checked }),
+        ...(!isUnbound && newest.checked && { program: this.programs.renumbered(newest.checked) }),
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
         tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,
         ...(this.answers.isOnlyForRecovery(run) && { savesCheckpoint: true }),
       };
       const sent = this.limits.takesTurns(run) ? withFreshSession(request) : request;
-      return { run, reply: schedulers.send(machine, sent, segment) };
+      return { run, reply: schedulers.send(machine, sent, { ...segment, mustNotStart }) };
     } finally {
       release();
     }
   }
 
   /** A change of the target since the run was accepted may have brought a wait. */
-  #bindingOf(run: Run, { earlier, ...followed }: Followed): Binding {
+  #bindingOf(run: Run, { earlier, checked: _checked, ...followed }: Followed): Binding {
     const { catalog, history } = this.#deps;
     const { id, ordinal, request, waiting, isDryRun } = run.saved;
     const drafts = request?.definitions;

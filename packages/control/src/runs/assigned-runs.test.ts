@@ -29,3 +29,20 @@ test('a success whose answer is lost shows no attempt', async () => {
   const lost = { attempts: 0, failure: { type: 'internal' } };
   expect(await answerAgain({ attempts: 1 })).toMatchObject(lost);
 });
+
+test.each([
+  ['whose try here has met a fault', 1],
+  ['that has never come here', 0],
+])('a run %s is not started if it may only be joined', async (_name, attempts) => {
+  const served = new Map();
+  const calls = { serve: (topic, serve) => served.set(topic, serve) };
+  const failure = { type: 'unavailable', detail: 'Planned.' };
+  const invokeUnlocked = vi.fn(async () => ({ invocation: 'i', attempts, failure }));
+  const client = { unansweredInvocations: 0, invokeUnlocked, recall: async () => undefined };
+  const runs = new AssignedRuns({ calls }, client, new AbortController().signal, () => true);
+  const assignment = { invocation: 'i', identity: { key: 'k' }, isAccepted: true };
+  if (attempts > 0) await served.get(ASSIGN)(assignment);
+  const answer = await served.get(ASSIGN)({ ...assignment, isRepeated: true, mustNotStart: true });
+  expect(answer).toMatchObject({ attempts, failure: { type: 'unavailable' } });
+  expect([runs.has('i'), invokeUnlocked.mock.calls.length]).toEqual([false, attempts]);
+});

@@ -30,6 +30,12 @@ const CHECKPOINT_LOST: Failure = {
     'It has reached a wait, but its checkpoint was lost with the controller. Check what it wrote.',
 };
 
+/** A fault of the platform, after which the controller chooses the run's versions anew. */
+const NOT_STARTED: Failure = {
+  type: 'unavailable',
+  detail: 'A deploy came while the run was on its way to a machine.',
+};
+
 interface Run {
   readonly answer: Promise<InvocationAnswer>;
   readonly hasResponses: boolean;
@@ -112,11 +118,21 @@ export class AssignedRuns {
     }
     // A new controller does not know of the attempts here, and this scheduler takes no number twice.
     const { attempts = 0, failure } = this.#ended.get(id) ?? {};
+    if (assignment.mustNotStart === true)
+      return {
+        ...failedAnswer({ id, consistency: assignment.consistency ?? 'lww' }, NOT_STARTED),
+        attempts,
+      };
     const isAhead = failure !== undefined && attempts > (assignment.earlier?.attempts ?? 0);
     const earlier = isAhead
       ? { ...assignment.earlier, attempts, cause: failure.detail }
       : assignment.earlier;
-    const { isRepeated: _isRepeated, isCancelled: _isCancelled, ...request } = assignment;
+    const {
+      isRepeated: _isRepeated,
+      isCancelled: _isCancelled,
+      mustNotStart: _mustNotStart,
+      ...request
+    } = assignment;
     const invoked = this.#client.invokeUnlocked({ ...request, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;

@@ -11,6 +11,7 @@ import type { Machines } from '../ports/machines.ts';
 import {
   ASSIGN,
   type AssignedAnswer,
+  type Assignment,
   CANCEL_ASSIGNED,
   LIST_ASSIGNED,
 } from '../protocol/run-topics.ts';
@@ -30,7 +31,7 @@ export interface Schedulers {
   readonly send: (
     machine: MachinePeer,
     request: InvocationRequest,
-    segment: Pick<Segment, 'isRepeated' | 'isCancelled'>,
+    segment: Pick<Segment, 'isRepeated' | 'isCancelled'> & Pick<Assignment, 'mustNotStart'>,
   ) => Promise<AssignedAnswer | null | undefined>;
   readonly cancel: (machine: MachinePeer, segment: InvocationId) => void;
 }
@@ -115,6 +116,7 @@ export class Assigner implements Schedulers {
       identity: must(request.identity, 'an accepted invocation has an identity'),
       isRepeated: segment.isRepeated || request.earlier !== undefined,
       isCancelled: segment.isCancelled,
+      ...(segment.mustNotStart === true && { mustNotStart: true }),
       hasResponses: this.#hasResponses(request.invocation),
     };
     const release = this.reserve({ id: machine });

@@ -6,7 +6,9 @@ import { follow } from './follow-target.ts';
 
 const dagOf = (ids: string) => ({
   name: 'd',
-  nodes: ids.split(' ').map((id) => ({ id, function: id === 'close' ? id : 'pay' })),
+  nodes: ids
+    .split(' ')
+    .map((id) => ({ id, function: ['close', 'needy'].includes(id) ? id : 'pay' })),
   edges: [],
 });
 
@@ -25,16 +27,21 @@ test.each([
   ['take', 'take tip, take', 'tip', true, 'newest'],
   ['take', 'take tip, take tip close, take close', 'tip', true, 'newest'],
   ['take', 'take tip, tip, take', 'tip', true, 'retry-does-not-fit'],
+  // The recorded version is no way out if it would repeat the work of a later one.
+  ['a take', 'a charge, b charge', 'a charge', true, 'retry-does-not-fit'],
+  ['take', 'charge, charge needy', 'charge', true, 'retry-does-not-fit'],
+  ['take', 'take tip, take needy', 'tip', true, 'earlier'],
 ])('from "%s" to "%s", after %s has sent (%s): %s', async (then, now, sender, isWhole, outcome) => {
   const { catalog } = await startMemoryServer(testOptions());
   for (const name of ['pay', 'close']) await putFunction(catalog, name);
+  await putFunction(catalog, 'needy', ['amount']);
   await catalog.putDag(dagOf(then));
   const target = { kind: 'dag', dag: catalog.dags.named('d') };
   const saved = { target, startedAtMs: Infinity, request: { arguments: new Map() } };
   const run = { saved, program: catalog.programOf(target) };
   for (const ids of now.split(', ')) await catalog.putDag(dagOf(ids));
   if (!isWhole) catalog.earlierDefinitionsOf = async () => undefined;
-  const followed = await follow(catalog, run, { senders: [sender] });
+  const followed = await follow(catalog, run, { senders: sender.split(' ') });
   const version = followed.value?.earlier === undefined ? 'newest' : 'earlier';
   expect(followed.failure?.type ?? version).toBe(outcome);
 });

@@ -103,12 +103,7 @@ export class KeptPrograms {
     const versions = versionsOf({ dags, functions });
     const known = isOwn ? undefined : this.#current.get(versions);
     if (known !== undefined) return known;
-    // Executors know code by name and version, and a name may come to stand for another function. So the
-    // copies get versions that no registered function has, as a draft has already.
-    const renumbered = functions.map((one) =>
-      one.version < 0 ? one : { ...one, version: -1 - this.#draw() },
-    );
-    const definitions = { dags, functions: renumbered };
+    const definitions = this.renumbered({ dags, functions });
     if (isOwn) return { draft: definitions };
     const programKey = [this.#draw(), this.#draw()].map((part) => part.toString(36)).join('-');
     const entries = [{ key: PREFIX + programKey, bytes: this.#codec.encode(definitions) }];
@@ -116,6 +111,19 @@ export class KeptPrograms {
     this.#remember(programKey, definitions);
     this.sweepLater();
     return { programKey, entries };
+  }
+
+  /**
+   * Executors know code by name and version, and a name may come to stand for another function. So copies
+   * get versions that no registered function has, as a draft has already.
+   */
+  renumbered({ dags, functions }: BroughtDefinitions): BroughtDefinitions {
+    return {
+      dags,
+      functions: functions.map((one) =>
+        one.version < 0 ? one : { ...one, version: -1 - this.#draw() },
+      ),
+    };
   }
 
   /** Call when a run is durable with its pin. @param programKey absent for a draft */
