@@ -41,7 +41,7 @@ test('in a real run, a refused read is a step, and the next attempt has a need',
     'look',
     `export default async (cloud) => {
   const audience = await cloud.get('audience');
-  while ((await cloud.list('photo')).length === 0) await new Promise((go) => setTimeout(go, 50));
+  while ((await cloud.list('shared')).length === 0) await new Promise((go) => setTimeout(go, 50));
   return [audience, await cloud.get('photo')];
 }`,
   );
@@ -61,7 +61,11 @@ test('in a real run, a refused read is a step, and the next attempt has a need',
   const run = await api.startDag('look');
   await api.event(run, { kind: 'cache.read', key: 'audience' });
   await api.invokeDag('share');
+  // A list may show a part of a commit under way, so the run waits for a key that follows the commit.
+  await api.putKey('shared', true);
   await api.settled(run);
+  const ended = await (await page.request.get(`/api/v1/invocations/${run}`)).json();
+  expect(ended.result).toEqual(['family', 'baby']);
 
   const path = `/api/v1/invocations/${run}/trace`;
   const refusalsWith = async (headers: Record<string, string>) => {
