@@ -27,6 +27,7 @@ import {
   failureNotice,
   relatedRuns,
   storedArguments,
+  storedDefinitions,
   storedResponse,
   trialFields,
   concern,
@@ -295,6 +296,7 @@ const assignment = z.object({
   trace: z.boolean(),
   traceparent: z.string().optional(),
   ...trialFields,
+  program: storedDefinitions.extend({ isOnlyForNodes: z.boolean().optional() }).optional(),
   /** The controller sends it again after a fault of the platform. Earlier releases do not. */
   isAccepted: z.boolean().optional(),
   earlier: earlierAttempts.optional(),

@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   24: '17f2fd34',
   26: 'a6e880f8',
   27: 'bda55185',
-  28: '9cdb4097',
+  28: '6d60b498',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

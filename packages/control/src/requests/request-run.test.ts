@@ -106,3 +106,47 @@ test.each(MOMENTS)('another change while %s lets the retry run: %s', async (...w
   const { answer, called } = await retryDuring(...where, 'take', 'finish');
   expect([answer.ok, called]).toEqual([true, ['pay', 'close', 'close']]);
 });
+
+test.each(['function', 'dag'])(
+  '`cloud.invoke` of a retry gets the %s that was deployed during the run',
+  async (kind) => {
+    const called: string[] = [];
+    const host = hostOf(({ definition: { name, parameters } }, listener) => {
+      const done = () => listener.finished({ status: 'returned', value: '1' });
+      const count = called.push(name + parameters.length);
+      const failure = { type: 'function-failed', detail: 'Planned.' } as const;
+      if (name !== 'close') done();
+      else if (count === 2) listener.finished({ status: 'failed', failure });
+      else
+        void deploy().then((callee) =>
+          listener.request({ type: 'invoke', ...callee, values: new Map(callee.values) }, done),
+        );
+    });
+    const clock = new ManualClock();
+    const server = await startMemoryServer({ ...testOptions(), host, clock });
+    const { catalog } = server;
+    const putInner = (name: string) =>
+      catalog.putDag({ name: 'inner', nodes: [{ id: 'one', function: name }], edges: [] });
+    const deploy = async () => {
+      await (kind === 'dag' ? putInner('later') : putFunction(catalog, 'look', ['id']));
+      return kind === 'dag' ? { name: 'inner' } : { name: 'look', values: [['id', '1']] };
+    };
+    for (const one of ['look', 'close', 'later']) await putFunction(catalog, one);
+    await putInner('look');
+    const putOrder = ({ nodes, ...dag }) =>
+      catalog.putDag({ ...dag, nodes: nodes.with(0, { id: 'sub', dag: 'inner' }) });
+    await putOrder(paying('order', 'sub'));
+    const request = async (options = {}) => {
+      const target = { kind: 'dag', name: 'order' } as const;
+      const answer = await requestRun(server, target, { raw: {}, options }, { isAsync: true });
+      await clock.advance(1_000);
+      await untilIdle();
+      assert(answer.ok && answer.value.status === 'accepted');
+      return answer.value.invocation;
+    };
+    const invocation = await request();
+    await putOrder(withoutWait('order', 'sub'));
+    await request({ rerun: { invocation } });
+    expect(called.slice(-2)).toEqual(['close0', kind === 'dag' ? 'later0' : 'look1']);
+  },
+);

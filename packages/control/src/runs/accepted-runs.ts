@@ -436,9 +436,10 @@ export class AcceptedRuns {
       // A run that its machine may have already is not bound anew, so it returns before it starts again.
       const isUnbound = newest?.program.text !== run.program.text || newest.earlier !== undefined;
       const mustNotStart = !isNew && !isPinned(run) && isUnbound && hasKeysInUse(run, senders);
+      const checked = isUnbound ? undefined : newest.checked;
       const request = {
         ...segmentRequestOf(this.#deps, run, program),
-        ...(!isUnbound && newest.checked && { program: this.programs.renumbered(newest.checked) }),
+        ...(checked && { program: { ...this.programs.renumbered(checked), isOnlyForNodes: true } }),
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
         tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,

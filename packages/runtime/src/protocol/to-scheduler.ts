@@ -417,7 +417,12 @@ const invokeOptions = {
   /** Events have far more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
   /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */
-  program: broughtDefinitions.optional(),
+  program: broughtDefinitions
+    .extend({
+      /** The run has fixed no versions, so `cloud.invoke` gets the newest of these too. */
+      isOnlyForNodes: z.boolean().optional(),
+    })
+    .optional(),
   /** A DAG that waits needs it, if only as an empty map, unless the run is dry. */
   given: givenOutcomes.optional(),
   /** The nodes whose results are the run's, in place of the sinks. */

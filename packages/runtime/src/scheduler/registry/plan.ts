@@ -103,7 +103,8 @@ export class Plans {
   }
 
   /** The plan of a `cloud.invoke`: for the function of this name, or else the DAG. */
-  ofCallee({ space, definitions, program }: Source, name: string): Result<Plan> {
+  ofCallee({ space, definitions, program: brought }: Source, name: string): Result<Plan> {
+    const program = brought?.isOnlyForNodes === true ? undefined : brought;
     const registry = this.#lookupOf({ space, definitions });
     const isNamed = (one: { readonly name: string }): boolean => one.name === name;
     if (program?.functions.some(isNamed) === true)
