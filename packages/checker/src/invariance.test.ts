@@ -1,4 +1,5 @@
 // Metamorphic tests: changes to a history that must preserve its verdict.
+import { Session as Inspector } from 'node:inspector/promises';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from './check-causal.ts';
@@ -98,16 +99,32 @@ describe('long histories of a causal store', () => {
     expect(checkCausal({ ...history, sessions }).cc[0]?.class).toBe('overwritten-read');
   });
 
-  test('[CT3] eight times the operations take about eight times as long', () => {
-    const cpuUsFor = (operations: number): number => {
+  test('[CT3] eight times the operations take about eight times the calls', async () => {
+    const callsFor = (operations: number): Promise<number> => {
       const history = causalRecord({ operations, sessions: 8, keys: 20, seed: 2 });
-      const before = process.cpuUsage();
-      expect(checkCausal(history).ccv).toEqual([]);
-      const { user, system } = process.cpuUsage(before);
-      return user + system;
+      return callsOf(() => expect(checkCausal(history).ccv).toEqual([]));
     };
-    // Eight times the operations: the ratio is 8 for linear growth and 64 for quadratic.
-    const few = Math.min(...[1, 2, 3].map(() => cpuUsFor(10_000)));
-    expect(cpuUsFor(80_000) / few).toBeLessThan(32);
+    // The ratio is 8 for linear growth and 64 for quadratic.
+    const ratio = (await callsFor(16_000)) / (await callsFor(2_000));
+    expect(ratio).toBeGreaterThan(4);
+    expect(ratio).toBeLessThan(16);
   });
 });
+
+/** Counts the calls of the checker's functions. Unlike CPU time, that does not depend on the machine's load. */
+async function callsOf(check: () => void): Promise<number> {
+  const inspector = new Inspector();
+  inspector.connect();
+  try {
+    await inspector.post('Profiler.enable');
+    await inspector.post('Profiler.startPreciseCoverage', { callCount: true });
+    check();
+    const { result } = await inspector.post('Profiler.takePreciseCoverage');
+    return result
+      .filter(({ url }) => url.includes('/checker/src/'))
+      .flatMap(({ functions }) => functions)
+      .reduce((sum, { ranges }) => sum + (ranges[0]?.count ?? 0), 0);
+  } finally {
+    inspector.disconnect();
+  }
+}
