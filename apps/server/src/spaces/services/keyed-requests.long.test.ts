@@ -137,6 +137,17 @@ async function usePages({ define, put, useDag }: Awaited<ReturnType<typeof start
   await useDag({ nodes: [{ id: 'pages', dag: 'page', arguments: { at: 0 }, repeat }] });
 }
 
+/** Retries a run after a deploy has renamed the node that paid, in a DAG that `cloud.invoke` calls. */
+async function retryWithRenamedCallee({ define, put, fail, retry }) {
+  const putCallee = (id: string) =>
+    put('dags/pay', { nodes: [{ id, function: 'bill' }], edges: [] });
+  await putCallee('take');
+  await define('job', JOB.replace("'bill'", "'pay'"));
+  const failed = await fail('ab');
+  await putCallee('charge');
+  return retry(failed);
+}
+
 describe('in the edition', () => {
   const inEdition = () => start({ edition: 2027 });
 
@@ -163,6 +174,13 @@ describe('in the edition', () => {
     await usePages(world);
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(GREEN);
     expect(world.paid()).toBe('abcd');
+  });
+
+  test('[JUDGE2] so does one whose node was renamed in a DAG of `cloud.invoke`', async () => {
+    const world = await inEdition();
+    const retried = await retryWithRenamedCallee(world);
+    expect(retried).toMatchObject({ ...GREEN, result: ['receipt of a', 'receipt of b'] });
+    expect(world.received).toEqual(['a', 'b']);
   });
 
   test('[JUDGE2] a moved request without a response stops, until a person lets it leave', async () => {
@@ -268,6 +286,11 @@ describe('without the edition', () => {
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(
       markedFor('another idempotency key'),
     );
+  });
+
+  test('[JUDGE5] so does one whose node was renamed in a DAG of `cloud.invoke`', async () => {
+    const retried = await retryWithRenamedCallee(await start({}));
+    expect(retried).toMatchObject(markedFor('another idempotency key'));
   });
 });
 
