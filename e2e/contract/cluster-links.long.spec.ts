@@ -1,5 +1,5 @@
 /**
- * Events, messages between functions and large commits cross the links between machines.
+ * Events, messages between functions, large commits and probes cross the links between machines.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -189,4 +189,24 @@ test('C12: a run over all machines is one trace in causal order, also after the 
   expect(outlineOf(kept).slice(0, before.events.length)).toEqual(outlineOf(before.events));
   const { workers } = await cluster.status();
   await expect.poll(() => workersInImage(third)).toEqual(workers.map(({ id }) => id).toSorted());
+});
+
+test('while all links are up, a schedule skips the times during a slow function', async () => {
+  const http = shared().cluster.roaming();
+  await http.putFunction('slow', 'export default (scheduledAt, cloud) => cloud.sleep(3000)');
+  const trigger = { function: 'slow', schedule: { everyMs: 1_000 } };
+  await http.send('PUT', '/api/v1/triggers/slow', trigger);
+  const dueMsOf = async ({ invocation }: { invocation: string }) => {
+    const { body } = await http.get<sdk.InvocationStatus>(
+      `/api/v1/invocations/${invocation}?wait=60000`,
+    );
+    return Date.parse(String(body.arguments?.['scheduledAt']));
+  };
+  const newestGapMs = async () => {
+    const { body } = await http.get<sdk.InvocationPage>('/api/v1/invocations?trigger=slow&limit=2');
+    const [newest = 0, before = newest] = await Promise.all(body.invocations.map(dueMsOf));
+    return newest - before;
+  };
+  await expect.poll(newestGapMs).toBeGreaterThan(1_000);
+  await http.send('DELETE', '/api/v1/triggers/slow');
 });

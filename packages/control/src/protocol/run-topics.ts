@@ -341,13 +341,19 @@ export const ASSIGN = topic({
   }),
 });
 
-/** To a machine, while a schedule's run is timed. Answered with whether it can read from the engine. */
+/**
+ * To a machine, while a schedule's run is timed. Answered with whether it can read from the engine, and
+ * reaches the other machines.
+ */
 export const PROBE = topic({
   name: 'machine.probe',
   request: z.null(),
   answer: z.boolean(),
   timeoutMs: QUESTION_TIMEOUT_MS,
 });
+
+/** From a machine that is probed to each other one, to test the link between them. */
+export const PING = topic({ name: 'machine.ping', request: z.null(), answer: z.boolean() });
 
 /** To a machine. Answered with the ids of the accepted invocations that it runs. */
 export const LIST_ASSIGNED = topic({

@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   24: '17f2fd34',
   26: 'a6e880f8',
   27: 'bda55185',
-  28: '6d60b498',
+  28: 'b7a89666',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -64,7 +64,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'limits: left placed',
     'log: closed flush offer open',
     'machine-changes: all put',
-    'machine: add-worker end end-worker longest-attempt prepare-compaction probe refused status workers',
+    'machine: add-worker end end-worker longest-attempt ping prepare-compaction probe refused status workers',
     'outage-reports: all put',
     'responses: archive archive-request load save save-intent',
     'results: load',

@@ -4,9 +4,9 @@
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
-import { PROBE } from '../protocol/run-topics.ts';
+import { PING, PROBE } from '../protocol/run-topics.ts';
 import type { Scope } from '../service/repeat.ts';
-import { type Cancel, failureOfRefusal, type Store } from '@stormglass/runtime';
+import { type Cancel, failureOfRefusal, speaks, type Store } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */
 const PROBE_MS = 250;
@@ -14,20 +14,37 @@ const PROBE_MS = 250;
 const canRead = async (store: Pick<Store, 'load'>): Promise<boolean> =>
   (await store.load('probe').then(() => undefined, failureOfRefusal)) === undefined;
 
-/** A machine that has lost the engine still answers its peers, while its storage nodes hold up every run. */
-export function serveProbes({ calls, store }: Machines, signal: AbortSignal): void {
-  calls.serve(PROBE, () => store === undefined || canRead(store), signal);
+const areAllTrue = async (answers: readonly Promise<boolean | undefined>[]): Promise<boolean> =>
+  (await Promise.all(answers)).every((answer) => answer === true);
+
+/** Asks without a time-out, since the wait for an answer is the stall that is measured. */
+const askOthers = (
+  { view, self, calls }: Machines,
+  question: typeof PROBE,
+): readonly Promise<boolean | undefined>[] =>
+  view()
+    // A machine that drains still has runs and storage nodes.
+    .machines.filter(({ id, state }) => state !== 'joining' && id !== self)
+    .map(({ id }) => calls.call(id, question, null, Infinity));
+
+/**
+ * A machine that has lost the engine, or its link to a third machine, still answers the controller, while
+ * runs wait for the storage nodes behind that link.
+ */
+export function serveProbes(machines: Machines, signal: AbortSignal): void {
+  const { calls, store, view } = machines;
+  const isWell = (): Promise<boolean> =>
+    areAllTrue([
+      ...(store === undefined ? [] : [canRead(store)]),
+      ...(speaks('pings', view().protocol) ? askOthers(machines, PING) : []),
+    ]);
+  calls.serve(PING, () => true, signal);
+  calls.serve(PROBE, isWell, signal);
 }
 
-/** Whether every machine answers and can read its store. Hangs for as long as one of them does. */
-export async function probeCluster({ ownStore, machines }: ControlCluster): Promise<boolean> {
-  const serving = machines
-    .view()
-    // A machine that drains still has runs and storage nodes.
-    .machines.filter(({ id, state }) => state !== 'joining' && id !== machines.self);
-  const asked = serving.map(({ id }) => machines.calls.call(id, PROBE, null, Infinity));
-  return (await Promise.all([canRead(ownStore), ...asked])).every((isWell) => isWell === true);
-}
+/** Whether every machine reaches the others and can read its store. Hangs for as long as one of them does. */
+export const probeCluster = ({ ownStore, machines }: ControlCluster): Promise<boolean> =>
+  areAllTrue([canRead(ownStore), ...askOthers(machines, PROBE)]);
 
 interface StallMeterDependencies extends Scope {
   readonly probe: () => Promise<boolean>;

@@ -14,6 +14,10 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  pings: {
+    protocol: 28,
+    reason: 'An older machine does not answer `machine.ping`, which would count as a stall.',
+  },
   'run-names': {
     protocol: 28,
     reason:

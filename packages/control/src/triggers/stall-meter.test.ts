@@ -1,0 +1,63 @@
+import { memoryStore, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
+import { Calls } from '../ports/calls.ts';
+import { type PeerHandler, PeerUnreachable } from '../ports/peers.ts';
+import { untilIdle } from '../testkit/manual-clock.ts';
+import { makeTestPorts } from '../testkit/test-ports.ts';
+import { probeCluster, serveProbes } from './stall-meter.ts';
+
+/** Three machines, of which m1 is the controller. A cut link holds its calls, and a broken one fails them. */
+function startThree({ protocol = PROTOCOL_VERSION, stateOfThird = 'ready' } = {}) {
+  const { ports } = makeTestPorts();
+  const handlers = new Map<string, PeerHandler>();
+  const links = new Map<string, () => Promise<void>>();
+  const view = () => ({
+    protocol,
+    machines: ['ready', 'ready', stateOfThird].map((state, at) => ({ id: `m${at + 1}`, state })),
+  });
+  const [machines] = view().machines.map(({ id: self }) => {
+    const call = async (to: string, name: string, body: unknown) => {
+      await links.get([self, to].toSorted().join('-'))?.();
+      const handler = handlers.get(`${to} ${name}`);
+      if (handler === undefined) throw new PeerUnreachable();
+      return handler(body, self);
+    };
+    const serve = (name: string, handler: PeerHandler) => {
+      handlers.set(`${self} ${name}`, handler);
+      return () => void handlers.delete(`${self} ${name}`);
+    };
+    const calls = new Calls(() => self, { call, serve, notify: () => false }, ports);
+    const machine = { self, view, calls, store: memoryStore() };
+    serveProbes(machine, new AbortController().signal);
+    return machine;
+  });
+  return { handlers, links, probe: () => probeCluster({ machines, ownStore: memoryStore() }) };
+}
+
+const broken = () => Promise.reject(new PeerUnreachable());
+
+test.each(['m1-m2', 'm1-m3', 'm2-m3'])('a probe waits while the link %s is cut', async (link) => {
+  const { links, probe } = startThree();
+  const mended = Promise.withResolvers<void>();
+  links.set(link, () => mended.promise);
+  const probing = probe();
+  expect(await Promise.race([probing, untilIdle().then(() => 'waits')])).toBe('waits');
+  mended.resolve();
+  expect(await probing).toBe(true);
+});
+
+test.each([
+  ['ready', false],
+  ['draining', false],
+  ['joining', true],
+])('with a broken link to a machine that is %s, a probe gives %s', async (stateOfThird, isWell) => {
+  const { links, probe } = startThree({ stateOfThird });
+  links.set('m2-m3', broken);
+  expect(await probe()).toBe(isWell);
+});
+
+test('a machine of 1.2.0, which answers no ping, is not taken for a stall', async () => {
+  const { handlers, probe } = startThree({ protocol: 27 });
+  handlers.delete('m3 machine.ping');
+  expect(await probe()).toBe(true);
+});
