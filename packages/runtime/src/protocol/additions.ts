@@ -14,6 +14,11 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'node-definitions': {
+    protocol: 28,
+    reason:
+      'An older machine drops `isOnlyForNodes`, so `cloud.invoke` of a retry would miss a deploy.',
+  },
   pings: {
     protocol: 28,
     reason: 'An older machine does not answer `machine.ping`, which would count as a stall.',
