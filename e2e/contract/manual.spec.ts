@@ -73,15 +73,16 @@ test('the examples of cloud return what the page shows', async ({ api, unique })
       return answer.result;
     })
     .toHaveLength(2);
-  // All at once, because the examples of `send` and `recv` talk to each other.
-  await Promise.all(
-    examples.map(async ({ heading, code, name }) => {
-      const shown = SHOWN_RESULT.exec(code)?.groups?.['json'];
-      expect(shown, `the example of ${heading} ends with its result`).toBeDefined();
-      const options = heading.includes('siblings') ? afterBoth : {};
-      expect((await api.invokeFunction(name, {}, options)).result, heading).toEqual(
-        JSON.parse(shown!),
-      );
-    }),
-  );
+  const check = async ({ heading, code, name }: (typeof examples)[number]) => {
+    const shown = SHOWN_RESULT.exec(code)?.groups?.['json'];
+    expect(shown, `the example of ${heading} ends with its result`).toBeDefined();
+    const options = heading.includes('siblings') ? afterBoth : {};
+    expect((await api.invokeFunction(name, {}, options)).result, heading).toEqual(
+      JSON.parse(shown!),
+    );
+  };
+  // The examples with messages talk to each other. A recipient has 2 s to take one, so they do not share
+  // their workers with the cold starts of all the others.
+  const groups = Map.groupBy(examples, ({ code }) => code.includes('cloud.send('));
+  for (const group of groups.values()) await Promise.all(group.map(check));
 });
