@@ -84,8 +84,7 @@ export class PossibleRuns {
   }
 
   /** The node runs exactly if all of these are met. None is empty. */
-  needsOf(node: NodeId): readonly Need[] {
-    const incoming = this.edgesInto(node);
+  needsOf(node: NodeId, incoming = this.edgesInto(node)): readonly Need[] {
     const needs: readonly Need[] = [
       ...incoming.flatMap((edge) =>
         edge.required === true ? { kind: 'required' as const, edges: [edge] } : [],
@@ -102,6 +101,11 @@ export class PossibleRuns {
   /** The runs that take at least one of the edges. */
   readonly takesAny = (edges: readonly DagEdge[]): Formula =>
     this.formulas.any(edges.map(this.taken));
+
+  /** The runs in which the node would run if it had only these of its edges. */
+  runsBy(node: NodeId, incoming: readonly DagEdge[]): Formula {
+    return this.formulas.all(this.needsOf(node, incoming).map(({ edges }) => this.takesAny(edges)));
+  }
 
   #endOf(node: NodeId) {
     while (!this.#ends.has(node) && !this.formulas.isExhausted) {

@@ -19,7 +19,7 @@ import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document
 import { isFieldEdge } from '../../base/document/field-edges.ts';
 import { withRenamedChips } from '../../base/document/form-renames.ts';
 import { type Form, FORM_PORT, storedFormOf } from '../../base/document/forms.ts';
-import { unfilledCommand } from '../../base/document/port-chips.ts';
+import { lostChipsOf, unfilledCommand } from '../../base/document/port-chips.ts';
 import { chipsIn, templatesOf } from '../../base/document/templates.ts';
 import { idBeside, reservedIds, takenIds } from '../../base/document/unused-node-id.ts';
 import { askLateCommands, hasCode, outerCard, setLoose } from '../drawing/line-edits.ts';
@@ -68,7 +68,10 @@ export function copyOf(sketch: Sketch, ids: Iterable<string>): DagDocument {
   const nodes = new Set(cards.flatMap((card) => card.nodes));
   const { parts } = sketch.drawing.start;
   if (parts && reservedIds(partOf(sketch.document, nodes)).has(parts.id)) nodes.add(parts.id);
-  return partOf(sketch.document, nodes);
+  const part = partOf(sketch.document, nodes);
+  // Without the lines between a chip and its source, its edge would be a line that nobody has drawn.
+  const lost = lostChipsOf(sketch.drawing.portChips, part);
+  return { ...part, edges: part.edges.filter((edge) => !lost.includes(edge)) };
 }
 
 export const copiedText = (part: DagDocument): string =>

@@ -6,6 +6,7 @@ import {
   NEVER,
   type NodeId,
   PossibleRuns,
+  type SignatureOf,
 } from '@stormglass/core';
 import { type Card, type Drawing, drawingOf, START } from '../../base/blocks/drawing.ts';
 import type { Program } from '../../base/blocks/program.ts';
@@ -22,6 +23,7 @@ export class Sketch {
   readonly callees: Callees | undefined;
   readonly program: Program;
   readonly drawing: Drawing;
+  readonly #signatureOf: SignatureOf;
   #runs:
     | { readonly possible: PossibleRuns; readonly probes: ReadonlyMap<NodeId, DagEdge> }
     | undefined;
@@ -34,7 +36,9 @@ export class Sketch {
     this.document = document;
     this.callees = callees;
     this.program = { ...document, functions };
-    this.drawing = drawingOf(this.program);
+    const signatureOf = signatureIn(callees);
+    this.#signatureOf = (node) => signatureOf(calleeKey(node));
+    this.drawing = drawingOf(this.program, this.#signatureOf);
   }
 
   after(commands: readonly Command[]): Sketch {
@@ -93,10 +97,8 @@ export class Sketch {
     // An edge to no node tells in which runs a result is passed on.
     const probes = new Map(nodes.map(({ id }) => [id, { from: id, to: '' }]));
     const lines = findCycles(this.document).length > 0 ? [] : this.drawing.precedence.lines;
-    const signatureOf = signatureIn(this.callees);
-    const possible = new PossibleRuns({ nodes, edges: [...lines, ...probes.values()] }, (node) =>
-      signatureOf(calleeKey(node)),
-    );
+    const edges = [...lines, ...probes.values()];
+    const possible = new PossibleRuns({ nodes, edges }, this.#signatureOf);
     return (this.#runs = { possible, probes });
   }
 }

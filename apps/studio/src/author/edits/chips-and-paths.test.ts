@@ -8,8 +8,14 @@ import {
   topologicalOrder,
 } from '@stormglass/core';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { drawingOf } from '../../base/blocks/drawing.ts';
+import { FAILED } from '../../base/blocks/outcomes.ts';
+import { portFieldCommands } from '../drawing/form-edits.ts';
+import { connectCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
+import { BLANK_FORMS } from './first-forms.ts';
+import { Drawer } from './testkit/drawer.ts';
 import { choices, damage, drawLines, fillForms } from './testkit/random-drawing.ts';
 
 const OPTIONS = { url: 'https://service.example/?', prefix: '' };
@@ -45,6 +51,11 @@ function pathOf({ document: { nodes }, callees }: Sketch, edges: readonly DagEdg
   return { ran: own(ran), handled: own(handled), sinks: own(sinksOf({ nodes, edges })) };
 }
 
+const portEdgesOf = ({ sketch }, node, port) =>
+  JSON.stringify(
+    sketch.document.edges.filter(({ to, parameter }) => to === node && parameter === port),
+  );
+
 const SEEDS = Array.from({ length: 12 }, (_, seed) => seed);
 
 test('no chip, in a form or in a port, changes which nodes run', () =>
@@ -69,6 +80,10 @@ test('nor after deleting and pasting, which may take its source away', () =>
       const [{ drawer: bare }, drawn] = [drawLines(draws, true), drawLines(draws, true)];
       await fillForms(drawn, OPTIONS);
       const { drawer } = drawn;
+      // A line into a port is shown as a chip while other lines imply it, and a new chip replaces it.
+      for (const { to, parameter = '' } of bare.sketch.drawing.portChips)
+        if (portEdgesOf(bare, to, parameter) !== portEdgesOf(drawer, to, parameter))
+          bare.edit(portFieldCommands(bare.sketch, to, parameter, undefined));
       for (const draw of draws.slice(-3)) {
         const grey = drawer.sketch.drawing.cards.filter(({ isReached }) => !isReached);
         for (const one of [bare, drawer]) damage(one, draw);
@@ -89,4 +104,72 @@ test('nor after deleting and pasting, which may take its source away', () =>
       }
     }),
     { numRuns: 25, endOnFailure: true },
+  ));
+
+describe('a line from `a` into a port of `f`, beside another way between them,', () => {
+  function drawn(callee: string) {
+    const drawer = new Drawer();
+    drawer.add('a', BLANK_FORMS.put);
+    drawer.add('f', { function: callee }, { kind: 'after', from: 'a', port: 'x' });
+    return drawer;
+  }
+
+  test.each(['needs', 'wrap'])('is hidden if %s runs in the same cases without it', (callee) => {
+    const drawer = drawn(callee);
+    drawer.add('ok', BLANK_FORMS.if, 'a');
+    drawer.connect('ok Yes', 'f');
+    expect(drawer.lines).not.toContain('a > f.x');
+  });
+
+  test.each(['needs', 'wrap'])('stays if that way to %s begins with a failure', (callee) => {
+    const drawer = drawn(callee);
+    drawer.add('log', BLANK_FORMS.put, { kind: 'after', from: 'a', output: FAILED });
+    drawer.connect('log', 'f');
+    expect(drawer.lines).toContain('a > f.x');
+    drawer.connect('@start', 'f');
+    expect(drawer.lines).toContain('a > f.x');
+  });
+
+  test('stays if it keeps a third way from starting the card', () => {
+    const drawer = new Drawer();
+    drawer.add('ok', BLANK_FORMS.if);
+    drawer.add('a', BLANK_FORMS.put, 'ok Yes');
+    drawer.add('f', { function: 'needs' }, { kind: 'after', from: 'a', port: 'x' });
+    drawer.add('b', BLANK_FORMS.put, 'a');
+    drawer.connect('b', 'f');
+    expect(drawer.lines).not.toContain('a > f.x');
+    drawer.connect('ok No', 'f');
+    expect(drawer.lines).toContain('a > f.x');
+  });
+
+  test('stays if it starts the card by itself', () => {
+    const drawer = drawn('wrap');
+    drawer.add('ok', BLANK_FORMS.if, 'a');
+    drawer.add('b', BLANK_FORMS.put, 'ok Yes');
+    drawer.connect('b', 'f', 'y');
+    expect(drawer.lines).toContain('a > f.x');
+    // The picture of a run does not know which ports are optional.
+    expect([...drawingOf(drawer.sketch.document).portChips]).toEqual([]);
+  });
+});
+
+test('no line that is hidden changes which nodes run, or is missing from a copy of all cards', () =>
+  fc.assert(
+    fc.property(choices, (draws) => {
+      const { drawer, pick } = drawLines(draws, true);
+      const { cards } = drawer.sketch.drawing;
+      for (const { id, node } of cards.filter(({ kind }) => kind === 'function'))
+        for (const port of node.function === 'wrap' ? ['x', 'y'] : ['x'])
+          drawer.edit(connectCommands(drawer.sketch, { from: pick(cards).id }, id, port));
+      const { sketch } = drawer;
+      const { edges } = sketch.document;
+      const shown = edges.filter(
+        (edge) => !sketch.drawing.portChips.has(edge) || edge.required === false,
+      );
+      for (const seed of SEEDS)
+        expect(pathOf(sketch, shown, seed).ran).toEqual(pathOf(sketch, edges, seed).ran);
+      const between = edges.filter(({ from }) => from !== 'request');
+      expect(drawer.copy(...cards.map(({ id }) => id)).edges).toEqual(between);
+    }),
+    { numRuns: 60 },
   ));

@@ -68,6 +68,20 @@ describe('a chip in a port', () => {
     expect([faultsOf(drawer), new Set(bodyOf(drawer).edges)]).toEqual([[], new Set(edges)]);
   });
 
+  test('draws no line in a copy that lacks the cards between', () => {
+    const drawer = drawn(
+      ['a', put()],
+      ['ok', when('ok'), 'a'],
+      ['f', { function: 'needs' }, 'ok Yes'],
+    );
+    drawer.edit(portFieldCommands(drawer.sketch, 'f', 'x', field('a')));
+    const { lines } = drawer;
+    expect(drawer.copy('a', 'ok', 'f').edges.filter(({ to }) => to === 'f')).toHaveLength(2);
+    drawer.paste(drawer.copy('a', 'f'));
+    expect(drawer.lines).toEqual(lines);
+    expect(faultsOf(drawer)).toEqual(['a2 grey', 'f2 grey', 'f2 empty']);
+  });
+
   test('is amber without its source, until it is taken out', () => {
     const [drawer, other] = [guarded('log'), guarded()];
     drawer.remove('log');

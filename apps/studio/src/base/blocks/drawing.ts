@@ -2,13 +2,14 @@
  * A DAG as its author sees it: one start, cards, and lines that say "after". The edges that only bring the
  * fields of chips are no lines, and the three nodes of a *For each* are one card. Pure.
  */
-import type { DagEdge, DagNode, NodeId } from '@stormglass/core';
+import type { DagEdge, DagNode, NodeId, SignatureOf } from '@stormglass/core';
 import { blockOf, type CodeBlockId } from '../document/block-functions.ts';
 import { isFieldEdge, Precedence } from '../document/field-edges.ts';
 import { isChip, isFieldChip, originOf, type FormValue } from '../document/form-values.ts';
 import { type Form, type FormBlock, type RowForm, storedFormOf } from '../document/forms.ts';
 import { type Output, outputId, outputOfEdge } from '../document/outputs.ts';
 import { formOfReleased } from '../document/released-forms.ts';
+import { hiddenEdgesOf } from './hidden-edges.ts';
 import { type Outcome, outcomesOf } from './outcomes.ts';
 import { hasOwnCode, type Program } from './program.ts';
 
@@ -181,7 +182,7 @@ function reachedCards(lines: readonly Line[]): ReadonlySet<string> {
   return reached;
 }
 
-export function drawingOf(drawn: Drawn): Drawing {
+export function drawingOf(drawn: Drawn, signatureOf?: SignatureOf): Drawing {
   const start = startOf(drawn);
   const nodes = new Map(drawn.nodes.map((node) => [node.id, node]));
   const boxes = new Map(
@@ -204,9 +205,10 @@ export function drawingOf(drawn: Drawn): Drawing {
   const between = drawn.edges.filter(
     (edge) => !isFieldEdge(edge, nodes) && ownerOf.get(edge.from) !== ownerOf.get(edge.to),
   );
-  const portChips = new Set(
-    between.filter((edge) => (hasBlocks || edge.required === false) && precedence.isImplied(edge)),
+  const implied = between.filter(
+    (edge) => (hasBlocks || edge.required === false) && precedence.isImplied(edge),
   );
+  const portChips = hiddenEdgesOf(drawn, precedence, implied, signatureOf);
   const stored = linesOf(
     between.filter((edge) => !portChips.has(edge)),
     bare,

@@ -52,7 +52,7 @@ export class Precedence {
     return (this.#from.get(source) ?? []).filter(({ to }) => to === node || before.has(to));
   }
 
-  /** Whether an edge into a port says nothing about the order that other lines do not. */
+  /** Whether other lines put the source of an edge into a port before its node too. */
   isImplied(edge: DagEdge): boolean {
     const { from, to, parameter, when, required } = edge;
     const isOfError = required === false && isErrorEdge(edge);

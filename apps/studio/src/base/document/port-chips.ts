@@ -21,15 +21,20 @@ const canCome = (precedence: Precedence, chip: DagEdge): boolean =>
   precedence.edgeOfField(chip.from, isErrorEdge(chip), chip.to) !== undefined;
 
 /**
- * Takes the edges from those chips whose source no longer comes before them.
+ * The chips whose source no longer comes before them.
  * @param chips the chips' edges before the edit that has led to `after`
  */
-export function lostChipCommands(chips: ReadonlySet<DagEdge>, after: DagDocument): Command[] {
+export function lostChipsOf(chips: ReadonlySet<DagEdge>, after: DagDocument): DagEdge[] {
   const precedence = new Precedence({
     nodes: after.nodes,
     edges: after.edges.filter((edge) => !chips.has(edge)),
   });
-  const lost = [...chips].filter((chip) => after.places.has(chip.to) && !canCome(precedence, chip));
+  return [...chips].filter((chip) => after.places.has(chip.to) && !canCome(precedence, chip));
+}
+
+/** Takes their edges from the chips that are lost. */
+export function lostChipCommands(chips: ReadonlySet<DagEdge>, after: DagDocument): Command[] {
+  const lost = lostChipsOf(chips, after);
   const ports = lost.map((chip) => ({ node: chip.to, port: chip.parameter ?? '', chip }));
   return lost.length === 0
     ? []
