@@ -1,6 +1,6 @@
 import { createClient } from '@stormglass/client';
 import type { DagBody, DagDetail } from '@stormglass/contract';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { fakeBackend } from '../backend/testkit/fake-backend.ts';
 import {
   documentStore,
@@ -66,6 +66,10 @@ const open = () => documentStore.getState();
 
 const backend = fakeBackend(createClient({ url: '' }));
 let server: ReturnType<typeof dagServer>;
+
+// The next file in this process may need the real one.
+const realFetch = fetch;
+afterAll(() => void vi.stubGlobal('fetch', realFetch));
 
 beforeEach(() => {
   server = dagServer();
