@@ -46,6 +46,7 @@ async function machine(id: string, next: string) {
     packer: eventPacker,
     onSkipped: () => undefined,
   });
+  onTestFinished(() => log.close());
   const address = `127.0.0.1:${links.port}`;
   const view: MachineView = {
     id,
