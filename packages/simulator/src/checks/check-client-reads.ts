@@ -148,9 +148,9 @@ class ClientReads {
     const isLeftOut = found === undefined && entry.key === undefined;
     const reasons = this.#generationsOf(key)
       .slice(asked.starts)
-      .map((generation) => {
+      .map((generation, later) => {
         if (isLeftOut) return generation.whyListed(asked.index);
-        const value = generation.formOf(found);
+        const value = generation.formOf(found, later > 0);
         const reason = generation.whyStale(value, asked.index);
         if (reason === undefined && value !== undefined)
           generation.tell(index, `client ${client} had got`, value);

@@ -69,6 +69,16 @@ test('[SIM2] a get that a start overtakes covers what was told before it, in eit
   expect(alarmsIn([addedTwice, asks(1), restarts(twice), got(1, once)])).toEqual(['stale-get']);
 });
 
+test('[SIM2] later gets need the writes that such a get has found, but not their former contexts', () => {
+  const [kept, lean] = [dotted('"x"', 'a 2', { b: 1 }), dotted('"x"', 'a 2')];
+  const held = joined(kept, dotted(null, 'expiry 1'));
+  const before = [commits('i', kept), asks(1)];
+  expect(alarmsIn([before, restarts(held), got(1, kept), gets(2, lean)])).toEqual([]);
+  const newer = dotted('"y"', 'd 1', { a: 2 });
+  const overtaken = [before, restarts(held), begins('k'), writes('k', newer), got(1, newer)];
+  expect(alarmsIn([overtaken, gets(2, lean)])).toEqual(['stale-get']);
+});
+
 test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its last write', () => {
   const deleting = (timestamp) => [
     asks(9, stamped(null, timestamp)),

@@ -73,8 +73,13 @@ export class KeyGeneration {
     this.#told.push({ index, version, lasting, by });
   }
 
-  /** During a compaction a node serves a value in its former form, until that node has started anew. */
-  formOf(found: Capsule | undefined): Capsule | undefined {
+  /**
+   * During a compaction a node serves a value in its former form, until that node has started anew.
+   * @param isOvertaken the read began before this start, so it may lack an expiry that the start has dropped
+   */
+  formOf(found: Capsule | undefined, isOvertaken: boolean): Capsule | undefined {
+    if (isOvertaken && this.#idsOf(found).join() === this.#idsOf(this.#first).join())
+      return this.#first;
     const isHeld =
       found !== undefined &&
       this.#held !== undefined &&
