@@ -175,6 +175,7 @@ export class Invocations {
     this.#placer = options.placer;
     this.#parts = makeParts(options, {
       get: (id) => this.#inFlight.get(id),
+      knows: this.knows.bind(this),
       inFlight: () => this.#inFlight.values(),
       mayCommit: this.#mayCommit.bind(this),
       begin: this.#begin.bind(this),

@@ -74,6 +74,8 @@ export interface InvocationsOptions {
 
 /** The steps that the parts may ask of `Invocations`. */
 interface LifeCycle {
+  /** Whether the invocation is in progress, or has ended lately. */
+  readonly knows: (id: InvocationId) => boolean;
   readonly get: (id: InvocationId) => Invocation | undefined;
   readonly inFlight: () => Iterable<Invocation>;
   readonly mayCommit: (attempt: AttemptId) => boolean;
@@ -123,10 +125,14 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
   const pieces = new Pieces(ports.timers);
   const onEarlier: CommitsOptions['onEarlier'] = (invocation, { participants }, earlier) =>
     cycle.endAsEarlier(invocation, participants, earlier);
-  const rendezvous = new Rendezvous(ports.timers, (id) => {
-    const attempt = cycle.get(id)?.attempt;
-    return attempt !== undefined && !isDecided(attempt);
-  });
+  const rendezvous = new Rendezvous(
+    ports.timers,
+    (id) => {
+      const attempt = cycle.get(id)?.attempt;
+      return attempt !== undefined && !isDecided(attempt);
+    },
+    (id) => cycle.knows(id),
+  );
   const queue = new RunQueue({
     ports,
     queueMs: options.queueMs,

@@ -7,28 +7,48 @@ import type { Cancel, Timers } from '../../ports/timers.ts';
 
 /** The others may wait for something that only this commit brings. */
 const WAIT_MS_MAX = 5_000;
+/** A run that the scheduler has not heard of may be on its way, or else was refused or replayed. */
+const ARRIVAL_MS_MAX = 500;
 
 interface Waiting {
   readonly others: readonly InvocationId[];
   readonly commit: () => void;
   readonly cancel: Cancel;
+  awaitsUnknown: boolean;
 }
 
 export class Rendezvous {
   readonly #timers: Timers;
   readonly #isWorking: (id: InvocationId) => boolean;
+  readonly #isKnown: (id: InvocationId) => boolean;
   readonly #waiting = new Set<Waiting>();
 
-  /** @param isWorking whether the run is here, and has neither ended nor come to its commit */
-  constructor(timers: Timers, isWorking: (id: InvocationId) => boolean) {
+  /**
+   * @param isWorking whether the run is here, and has neither ended nor come to its commit
+   * @param isKnown whether it is here or has ended
+   */
+  constructor(
+    timers: Timers,
+    isWorking: (id: InvocationId) => boolean,
+    isKnown: (id: InvocationId) => boolean,
+  ) {
     this.#timers = timers;
     this.#isWorking = isWorking;
+    this.#isKnown = isKnown;
   }
 
   /** Calls `commit` once, when none of the others works. */
   arrive(others: readonly InvocationId[], commit: () => void): void {
-    const cancel = this.#timers.after(WAIT_MS_MAX, () => this.#release(waiting));
-    const waiting = { others, commit, cancel };
+    const cancelWait = this.#timers.after(WAIT_MS_MAX, () => this.#release(waiting));
+    const cancelArrival = this.#timers.after(ARRIVAL_MS_MAX, () => {
+      waiting.awaitsUnknown = false;
+      this.check();
+    });
+    const cancel = (): void => {
+      cancelWait();
+      cancelArrival();
+    };
+    const waiting: Waiting = { others, commit, cancel, awaitsUnknown: true };
     this.#waiting.add(waiting);
     this.check();
   }
@@ -36,7 +56,11 @@ export class Rendezvous {
   /** Call when a run has ended. */
   check(): void {
     if (this.#waiting.size === 0) return;
-    for (const one of this.#waiting) if (!one.others.some(this.#isWorking)) this.#release(one);
+    for (const one of this.#waiting) {
+      const isAwaited = (id: InvocationId): boolean =>
+        this.#isWorking(id) || (one.awaitsUnknown && !this.#isKnown(id));
+      if (!one.others.some(isAwaited)) this.#release(one);
+    }
   }
 
   close(): void {

@@ -1,0 +1,38 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Rendezvous } from './rendezvous.ts';
+
+/** `a` has come to its commit, and the scheduler has not heard of `b`. */
+function afterFirst() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const after = (delayMs, task) => {
+    const timer = setTimeout(task, delayMs);
+    return () => clearTimeout(timer);
+  };
+  const isWorking = new Map([['a', false]]);
+  const rendezvous = new Rendezvous(
+    { after },
+    (id) => isWorking.get(id) === true,
+    (id) => isWorking.has(id),
+  );
+  const commit = vi.fn<() => void>();
+  rendezvous.arrive(['a', 'b'], commit);
+  return { rendezvous, isWorking, commit };
+}
+
+test('a run waits for one of its batch that is still on its way to the scheduler', () => {
+  const { rendezvous, isWorking, commit } = afterFirst();
+  isWorking.set('b', true);
+  vi.advanceTimersByTime(1_000);
+  expect(commit).not.toHaveBeenCalled();
+  isWorking.set('b', false);
+  rendezvous.check();
+  expect(commit).toHaveBeenCalledOnce();
+});
+
+test('but only briefly, since that one may have been refused', () => {
+  const { commit } = afterFirst();
+  expect(commit).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(500);
+  expect([commit.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
+});
