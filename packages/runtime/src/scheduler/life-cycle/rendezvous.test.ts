@@ -6,7 +6,7 @@ function afterFirst() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const after = (delayMs, task) => {
-    const timer = setTimeout(task, delayMs);
+    const timer = setTimeout(() => void task(), delayMs);
     return () => clearTimeout(timer);
   };
   const isWorking = new Map([['a', false]]);
