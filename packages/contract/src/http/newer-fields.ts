@@ -34,7 +34,7 @@ const newerFields: readonly NewerField[] = [
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */
-const LAST_RELEASE = 22;
+const LAST_RELEASE = 23;
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -452,7 +452,7 @@ export const ARCHIVE_RESPONSE = topic({
   answer: z.void(),
 });
 
-/** A notice to the controller: a request for the history. A controller of 1.2.0 drops it. */
+/** A notice to the controller: a request for the history. */
 export const ARCHIVE_REQUEST = topic({
   name: 'responses.archive-request',
   request: z.object({ id: z.string(), name: z.string(), text: z.string() }),

@@ -1,6 +1,5 @@
 // A deploy that comes between the fitting of a retry and its start.
-import { PROTOCOL_VERSION } from '@stormglass/runtime';
-import { assert, expect, test, vi } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { startMemoryServer } from '../memory/memory-server.ts';
 import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
 import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
@@ -78,14 +77,6 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
   return { answer, called };
 }
 
-/** The schemas of 1.2.0 drop `isOnlyForNodes`. */
-function actAsOlderMachine({ cluster: { machines, gateway } }) {
-  vi.spyOn(machines, 'view').mockReturnValue({ ...machines.view(), protocol: 27 });
-  const invoke = gateway.invokeUnlocked.bind(gateway);
-  gateway.invokeUnlocked = ({ program, ...request }, ...rest) =>
-    invoke({ ...request, program: program && { ...program, isOnlyForNodes: undefined } }, ...rest);
-}
-
 const MOMENTS = [
   ['reading', 'order'],
   ['reading', 'inner'],
@@ -116,14 +107,9 @@ test.each(MOMENTS)('another change while %s lets the retry run: %s', async (...w
   expect([answer.ok, called]).toEqual([true, ['pay', 'close', 'close']]);
 });
 
-test.each([
-  ['function', PROTOCOL_VERSION],
-  ['dag', PROTOCOL_VERSION],
-  ['function', 27],
-  ['dag', 27],
-])(
-  '`cloud.invoke` of a retry gets the %s that was deployed during the run, on a machine of protocol %i',
-  async (kind, protocol) => {
+test.each(['function', 'dag'])(
+  '`cloud.invoke` of a retry gets the %s that was deployed during the run',
+  async (kind) => {
     const called: string[] = [];
     const host = hostOf(({ definition: { name, parameters } }, listener) => {
       const done = () => listener.finished({ status: 'returned', value: '1' });
@@ -139,7 +125,6 @@ test.each([
     const clock = new ManualClock();
     const server = await startMemoryServer({ ...testOptions(), host, clock });
     const { catalog } = server;
-    if (protocol === 27) actAsOlderMachine(server);
     const putInner = (name: string) =>
       catalog.putDag({ name: 'inner', nodes: [{ id: 'one', function: name }], edges: [] });
     const deploy = async () => {

@@ -26,7 +26,6 @@ import {
   type MachinePeer,
   NO_KEYED_REQUESTS,
   PARTS_UNAVAILABLE,
-  speaks,
   type StoreEntry,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -405,7 +404,7 @@ export class AcceptedRuns {
 
   /** It sends within the run's turn, so that a later cancellation finds the segment at its scheduler. */
   async #send(before: Run | undefined, take: Take) {
-    const { catalog, cluster, schedulers, masking } = this.#deps;
+    const { catalog, schedulers, masking } = this.#deps;
     const status = before?.state.status;
     const last = segmentOf(before);
     if (before === undefined || last === undefined) return 'gone';
@@ -437,8 +436,7 @@ export class AcceptedRuns {
       // A run that its machine may have already is not bound anew, so it returns before it starts again.
       const isUnbound = newest?.program.text !== run.program.text || newest.earlier !== undefined;
       const mustNotStart = !isNew && !isPinned(run) && isUnbound && hasKeysInUse(run, senders);
-      const isSpoken = speaks('node-definitions', cluster.machines.view().protocol);
-      const checked = isUnbound || !isSpoken ? undefined : newest.checked;
+      const checked = isUnbound ? undefined : newest.checked;
       const request = {
         ...segmentRequestOf(this.#deps, run, program),
         ...(checked && { program: { ...this.programs.renumbered(checked), isOnlyForNodes: true } }),

@@ -29,7 +29,6 @@ import {
 import { isWaitingRun, type WaitEnd, type WaitingRun } from '../protocol/accepted-records.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { isoTimeOf } from '../service/calendar.ts';
-import { refusalUnlessSpoken } from '../service/upgrade.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
 import { suspendedRecordOf } from './bound-request.ts';
 import { currentPathOf } from './former-paths.ts';
@@ -155,7 +154,7 @@ export class Waits {
       sentAtMs = Infinity,
     }: Delivery & { identity: RequestIdentity | undefined },
   ): Promise<Resumed | undefined> {
-    const { cluster, masking } = this.#deps;
+    const { masking } = this.#deps;
     const { table, store } = this.#runs;
     return table.withRun(id, async (run, take) => {
       // Asked first, because a retry may have opened the same wait again.
@@ -172,8 +171,6 @@ export class Waits {
       if (definitions === undefined || !hasWaitAt(definitions, node))
         return fail(unknownWait(node));
       const early = earlyRuleOf(definitions.dags, node);
-      const tooSoon = early && refusalUnlessSpoken(cluster, 'run-names', 'A path without a round');
-      if (tooSoon !== undefined) return fail(tooSoon);
       if (early !== undefined && !isInOrder) return succeed('unordered');
       // It was meant for a question that has ended since.
       if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)

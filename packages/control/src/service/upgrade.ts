@@ -22,7 +22,7 @@ interface WithMachines {
  * The reason to refuse a feature while the cluster does not speak the addition that it needs.
  * @param what begins a sentence
  */
-export function refusalUnlessSpoken(
+function refusalUnlessSpoken(
   { machines }: WithMachines,
   name: Addition,
   what: string,

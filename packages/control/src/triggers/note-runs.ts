@@ -22,7 +22,6 @@ import {
   failureOfRefusal,
   type Note,
   type StartNote,
-  speaks,
 } from '@stormglass/runtime';
 import { type InvocationTarget, makeProgram } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
@@ -247,8 +246,6 @@ export class NoteRuns {
   /** Resolves when every note that has committed has been taken, and each start of this DAG has its run. */
   async #whenTaken(dag: string | undefined): Promise<void> {
     const { cluster, catalog } = this.#deps;
-    // No run has a name until then.
-    if (!speaks('run-names', cluster.machines.view().protocol)) return;
     await cluster.client.notes.whenTaken();
     const wanted = dag === undefined ? undefined : catalog.dags.find(dag);
     const slowed = [...this.#starting].filter(

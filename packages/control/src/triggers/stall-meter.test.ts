@@ -1,4 +1,4 @@
-import { memoryStore, PROTOCOL_VERSION } from '@stormglass/runtime';
+import { memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { Calls } from '../ports/calls.ts';
 import { type PeerHandler, PeerUnreachable } from '../ports/peers.ts';
@@ -7,12 +7,11 @@ import { makeTestPorts } from '../testkit/test-ports.ts';
 import { probeCluster, serveProbes } from './stall-meter.ts';
 
 /** Three machines, of which m1 is the controller. A cut link holds its calls, and a broken one fails them. */
-function startThree({ protocol = PROTOCOL_VERSION, stateOfThird = 'ready' } = {}) {
+function startThree({ stateOfThird = 'ready' } = {}) {
   const { ports } = makeTestPorts();
   const handlers = new Map<string, PeerHandler>();
   const links = new Map<string, () => Promise<void>>();
   const view = () => ({
-    protocol,
     machines: ['ready', 'ready', stateOfThird].map((state, at) => ({ id: `m${at + 1}`, state })),
   });
   const [machines] = view().machines.map(({ id: self }) => {
@@ -31,7 +30,7 @@ function startThree({ protocol = PROTOCOL_VERSION, stateOfThird = 'ready' } = {}
     serveProbes(machine, new AbortController().signal);
     return machine;
   });
-  return { handlers, links, probe: () => probeCluster({ machines, ownStore: memoryStore() }) };
+  return { links, probe: () => probeCluster({ machines, ownStore: memoryStore() }) };
 }
 
 const broken = () => Promise.reject(new PeerUnreachable());
@@ -54,10 +53,4 @@ test.each([
   const { links, probe } = startThree({ stateOfThird });
   links.set('m2-m3', broken);
   expect(await probe()).toBe(isWell);
-});
-
-test('a machine of 1.2.0, which answers no ping, is not taken for a stall', async () => {
-  const { handlers, probe } = startThree({ protocol: 27 });
-  handlers.delete('m3 machine.ping');
-  expect(await probe()).toBe(true);
 });

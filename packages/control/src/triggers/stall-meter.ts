@@ -6,7 +6,7 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
 import { PING, PROBE } from '../protocol/run-topics.ts';
 import type { Scope } from '../service/repeat.ts';
-import { type Cancel, failureOfRefusal, speaks, type Store } from '@stormglass/runtime';
+import { type Cancel, failureOfRefusal, type Store } from '@stormglass/runtime';
 
 /** The pause between probes. A run that is shorter causes none. */
 const PROBE_MS = 250;
@@ -32,12 +32,9 @@ const askOthers = (
  * runs wait for the storage nodes behind that link.
  */
 export function serveProbes(machines: Machines, signal: AbortSignal): void {
-  const { calls, store, view } = machines;
+  const { calls, store } = machines;
   const isWell = (): Promise<boolean> =>
-    areAllTrue([
-      ...(store === undefined ? [] : [canRead(store)]),
-      ...(speaks('pings', view().protocol) ? askOthers(machines, PING) : []),
-    ]);
+    areAllTrue([...(store === undefined ? [] : [canRead(store)]), ...askOthers(machines, PING)]);
   calls.serve(PING, () => true, signal);
   calls.serve(PROBE, isWell, signal);
 }

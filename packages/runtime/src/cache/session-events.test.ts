@@ -69,17 +69,12 @@ test('a read that restarts its run is an event, with the copies that would not d
   );
 });
 
-test('neither is told without a trace, or while an older machine is in the cluster', () => {
-  const [untraced, mixed] = [false, true].map(
-    (trace) => new CacheStage({ registration: 1, trace }),
-  );
-  Object.assign(mixed!.ports, { clusterProtocol: () => 27 });
-  for (const stage of [untraced!, mixed!]) {
-    readTooNew(stage);
-    stage.take('cache.get-result');
-    stage.get(stage.session('causal', 'i2'), 'answer');
-    expect(stage.values()).toEqual(['"answer"']);
-    expect(eventsOf(stage, 'cache.refused')).toEqual([]);
-    expect(eventsOf(stage, 'cache.read').filter(({ raised }) => raised)).toEqual([]);
-  }
+test('neither is told without a trace', () => {
+  const stage = new CacheStage({ registration: 1, trace: false });
+  readTooNew(stage);
+  stage.take('cache.get-result');
+  stage.get(stage.session('causal', 'i2'), 'answer');
+  expect(stage.values()).toEqual(['"answer"']);
+  expect(eventsOf(stage, 'cache.refused')).toEqual([]);
+  expect(eventsOf(stage, 'cache.read').filter(({ raised }) => raised)).toEqual([]);
 });

@@ -10,7 +10,6 @@ import {
   NUMBERS_PER_MACHINE,
   type StorageId,
 } from '@stormglass/core';
-import { speaks } from '../protocol/additions.ts';
 import { HAND_OVER_FLUSH_MS_MAX, SLOW_TAKE_OVER_MS } from '../limits.ts';
 import {
   type ClusterState,
@@ -96,10 +95,7 @@ export class MachineRoles {
     this.#timeSharing = new TimeSharing({
       wallMs: machine.timekeeper.wallMs,
       network: machine.network,
-      others: () =>
-        speaks('shared-time', clusterProtocol())
-          ? this.#state.members.map(({ id }) => id).filter((id) => id !== self.id)
-          : [],
+      others: () => this.#state.members.map(({ id }) => id).filter((id) => id !== self.id),
     });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({

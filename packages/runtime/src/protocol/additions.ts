@@ -4,38 +4,10 @@
  * rows: the compiler then lists their branches.
  */
 const ADDITIONS = {
-  receipts: {
-    protocol: 28,
-    reason:
-      'An older worker collects no receipts, so its answered requests would seem unaccounted for.',
-  },
   'definition-fields': {
-    protocol: 28,
+    protocol: 29,
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
-  },
-  'node-definitions': {
-    protocol: 28,
-    reason:
-      'An older machine drops `isOnlyForNodes`, so `cloud.invoke` of a retry would miss a deploy.',
-  },
-  pings: {
-    protocol: 28,
-    reason: 'An older machine does not answer `machine.ping`, which would count as a stall.',
-  },
-  'run-names': {
-    protocol: 28,
-    reason:
-      'An older machine does not know `storage.find-notes-end`, and gives an early value to no round.',
-  },
-  'shared-time': {
-    protocol: 28,
-    reason: 'An older machine does not know the message `machine.time`.',
-  },
-  'session-events': {
-    protocol: 28,
-    reason:
-      'An older machine knows no `cache.refused`, and misreads a run line whose read has `raised`.',
   },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 

@@ -5,10 +5,10 @@
  * A release speaks every version from that of the last release on. What an older machine would misread has a
  * row in `additions.ts`. After a release, raise both numbers.
  */
-export const PROTOCOL_VERSION = 28;
+export const PROTOCOL_VERSION = 29;
 
 /** The version of the last release: the oldest that is accepted from a peer. */
-export const PROTOCOL_VERSION_MIN = 27;
+export const PROTOCOL_VERSION_MIN = 28;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

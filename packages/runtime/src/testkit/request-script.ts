@@ -15,7 +15,7 @@
  *     checkpoint in=pay passed=a     It lies inside the call `pay`, and the call `a` has ended
  *     end -> no mark                 The run succeeds, or with `cancel` is cancelled. Else the kinds of its
  *                                    findings follow, as they may after a checkpoint
- *     end without-receipts           A worker of 1.2.0 may have run a call of the segment
+ *     end without-receipts           The answer is one that 1.2.0 has stored
  */
 import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';

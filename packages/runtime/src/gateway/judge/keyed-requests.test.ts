@@ -176,7 +176,7 @@ test.each([
   ['has asked and failed', true, true, ['unanswered']],
   ['has not asked', false, false, ['open']],
 ])(
-  'without receipts, as on a worker of 1.2.0, a retry that %s',
+  'without receipts, as in an answer of 1.2.0, a retry that %s',
   (_, hasAsked, hasFailed, kinds) => {
     const requests = sent(LOST);
     if (hasAsked) requests.noteClaim({ attempt: '2', of: ID, call: '', how: 'asked' });

@@ -145,7 +145,7 @@ export class RequestAccount {
 
   #hasCommittedAnswer(one: EarlierRequest): boolean {
     if (one.isAccountedFor === true || this.#accountedBefore.has(one.id)) return true;
-    // The workers of 1.2.0 collect no receipts, so there every call of a committed attempt counts.
+    // A stored answer of 1.2.0 has no receipts, so there every call of a committed attempt counts.
     if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(one);
     // A full disk may have kept a response from the records.
     const outcomes = [one.outcome, 'acted'] as const;

@@ -148,7 +148,7 @@ export const segmentEnd = z.object({
   attempt: z.string(),
   checkpoint: givenOutcomes.optional(),
   hasFailed: z.boolean(),
-  /** Those that the attempt has committed. Absent while a worker of 1.2.0 may have run it. */
+  /** Those that the attempt has committed. Absent in a stored answer of 1.2.0. */
   receipts: z.array(z.string()).optional(),
 });
 export type SegmentEnd = z.infer<typeof segmentEnd>;

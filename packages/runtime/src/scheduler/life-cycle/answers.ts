@@ -17,7 +17,6 @@ import {
 import { isOpenTimeOut } from '../../idempotency/request-identity.ts';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
-import { speaks } from '../../protocol/additions.ts';
 import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
@@ -181,10 +180,8 @@ export class Answers {
   }
 
   #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
-    const isKnown =
-      judgeTermsOf(invocation) !== undefined &&
-      speaks('receipts', this.#options.ports.clusterProtocol?.());
-    return isKnown ? [...(committed?.receipts?.keys() ?? [])] : undefined;
+    if (judgeTermsOf(invocation) === undefined) return undefined;
+    return [...(committed?.receipts?.keys() ?? [])];
   }
 
   #answerOf(
