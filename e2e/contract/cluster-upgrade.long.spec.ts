@@ -216,12 +216,12 @@ test('machines of the last release are replaced one by one, and refused once the
   expect((await ofNewer.send('PUT', '/api/v1/functions/released', inEdition)).status).toBe(201);
   const nodes = [{ id: 'a', function: 'limited' }];
   for (const [path, body] of [
-    ['functions/new', { source: COUNT, idempotencyKeys: 'own' }],
-    ['dags/new', { nodes: [{ id: 'w', wait: {} }], runName: 'w.question' }],
-    ['dags/new', { nodes, respondWith: ['a'] }],
+    ['functions/own-keys', { source: COUNT, idempotencyKeys: 'own' }],
+    ['dags/named', { nodes: [{ id: 'w', wait: {} }], runName: 'w.question' }],
+    ['dags/responding', { nodes, respondWith: ['a'] }],
   ] as const) {
     const { status } = await ofNewer.send('PUT', `/api/v1/${path}`, body);
-    expect(status, JSON.stringify(body)).toBe(503);
+    expect(status, JSON.stringify(body)).toBe(201);
   }
   await cluster.api().putFunction('commits', 'export default (cloud) => cloud.commit()');
   const commitAt = async (machine: typeof first) => {
@@ -248,6 +248,9 @@ test('machines of the last release are replaced one by one, and refused once the
     expect(await storedKeys(cluster.roaming())).toEqual(stored);
     await first.stop();
     await expect(first.start(release)).rejects.toThrow('exit code 1');
-    await expect.poll(() => first.output).toContain('A newer release has written');
+    // The data format is checked first, and the protocol if both releases have the same format.
+    await expect
+      .poll(() => first.output)
+      .toMatch(/A newer release has written|Run the cluster's release here/u);
   });
 });

@@ -74,15 +74,6 @@ const ITS_PYTHON_KIT: Replacement = {
   now: "template('kit/released.mjs')",
 };
 
-/** In another space than `main` its run ends after two seconds, in which three commands have to start. */
-const NO_RACE_WITH_THE_LIMIT: Replacement = {
-  file: 'e2e/contract/command-line.long.spec.ts',
-  was: "const id = (await run('invoke', 'buy', '--async'))",
-  now: `env.STORMGLASS_SPACE = 'main';
-    await run('deploy', folder);
-    const id = (await run('invoke', 'buy', '--async'))`,
-};
-
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
   const parts = (await readFile(join(folder, file), 'utf8')).split(was);
   if (parts.length !== 2) throw new Error(`${file} has this ${parts.length - 1} times: ${was}`);
@@ -96,7 +87,6 @@ export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
       THIS_BACKUP,
       THIS_BACKUP_OF_FILES,
       ITS_PYTHON_KIT,
-      NO_RACE_WITH_THE_LIMIT,
       ...replacements,
     ])
       await replaceIn(folder, one);
