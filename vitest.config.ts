@@ -93,7 +93,9 @@ export default defineConfig({
       project('tools', 'tools', [longTests]),
       project('install', 'tools', [installTests]),
       project('shared', '.', [
-        ...UNIT_FOLDERS.filter((one) => one !== STUDIO).map((one) => `${one}/src/**/*.test.ts`),
+        ...UNIT_FOLDERS.filter((folder) => folder !== STUDIO).map(
+          (folder) => `${folder}/src/**/*.test.ts`,
+        ),
         ...isolatedTests.map((files) => `!${files}`),
       ]),
       project('isolated', '.', isolatedTests),

@@ -116,8 +116,8 @@ test("a cluster loses no write to its engine's clock, also when machines are rep
   const engine = stack.adopt(await TestEngine.start(), (one) => one.dispose());
   const url = await engine.newDatabase();
   await moveEngineClock(engine, url, 0);
-  const cluster = stack.adopt(await TestCluster.create(url, { env: DOUBLE_LEASE }), (one) =>
-    one.dispose(),
+  const cluster = stack.adopt(await TestCluster.create(url, { env: DOUBLE_LEASE }), (created) =>
+    created.dispose(),
   );
   await cluster.startAll();
   const apis = [0, 1, 2].map((index) => cluster.api(index));

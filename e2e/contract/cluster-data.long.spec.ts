@@ -25,9 +25,9 @@ const OPTIONS = { machines: 2, env: DOUBLE_LEASE };
 
 let engine: TestEngine;
 const disposables: { dispose: () => Promise<void> }[] = [];
-const disposed = <T extends (typeof disposables)[number]>(one: T): T => {
-  disposables.push(one);
-  return one;
+const disposed = <T extends (typeof disposables)[number]>(disposable: T): T => {
+  disposables.push(disposable);
+  return disposable;
 };
 
 test.skip(...withoutPostgres);
@@ -37,7 +37,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => engine.dispose());
 test.afterEach(async () => {
-  for (const one of disposables.splice(0).toReversed()) await one.dispose();
+  for (const disposable of disposables.splice(0).toReversed()) await disposable.dispose();
 });
 
 const update = (api: ApiDriver, value: number, session?: string) =>

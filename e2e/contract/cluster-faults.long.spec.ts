@@ -101,9 +101,9 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   signalAll(pids.toReversed(), 'SIGCONT');
 
   const answers = [...(await early), ...(await late)];
-  expect(answers.filter((one) => one.status === 'fulfilled' && one.value.status !== 503)).toEqual(
-    [],
-  );
+  expect(
+    answers.filter((answer) => answer.status === 'fulfilled' && answer.value.status !== 503),
+  ).toEqual([]);
   await expect.poll(() => paused.exitCode).toBe(75);
   await load.finish();
   for (const key of keys) expect((await elsewhere.key(key)).value).toBe('new');

@@ -74,7 +74,8 @@ def main():
     .toEqual([ids[1]]);
   expect((await cluster.api(2).invokeFunction('greeting')).result).toEqual(['1.0', blob.sha256]);
   const { machines = [], workers } = await cluster.status();
-  const hasPython = (id: string) => machines.find((one) => one.id === id)?.python !== undefined;
+  const hasPython = (id: string) =>
+    machines.find((machine) => machine.id === id)?.python !== undefined;
   expect(ids.map((id) => hasPython(id))).toEqual([true, true, false]);
   expect(workers.find(({ lentTo }) => lentTo === ids[2])).toMatchObject({ machine: ids[1] });
 }

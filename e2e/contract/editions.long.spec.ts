@@ -95,10 +95,10 @@ test('a script that runs init anew deploys again, and a dry run says what the ed
     'triggers/order.json': { dag: 'order', http: { method: 'GET', path: '/order', auth: 'none' } },
   });
   const [first, folder] = [site.folder('one', 'app'), site.folder('two', 'app')];
-  for (const [at, one] of [first, folder].entries()) {
-    await run('init', one);
-    writeFiles(one, files(899 + at));
-    expect(await run('deploy', one, ...(at === 0 ? ['--take-over'] : []))).toMatchObject({
+  for (const [at, directory] of [first, folder].entries()) {
+    await run('init', directory);
+    writeFiles(directory, files(899 + at));
+    expect(await run('deploy', directory, ...(at === 0 ? ['--take-over'] : []))).toMatchObject({
       code: 0,
     });
   }

@@ -178,7 +178,11 @@ test.describe('on a cluster', () => {
       const id = await api.startFunction('asks', { ref });
       const { worker } = await api.event(id, { kind: 'function.started' });
       const { workers } = await cluster.status();
-      asking.push({ ref, id, machine: workers.find((one) => one.id === worker)!.machine! });
+      asking.push({
+        ref,
+        id,
+        machine: workers.find((candidate) => candidate.id === worker)!.machine!,
+      });
     }
     const victimId = await cluster.idOf(victim!);
     const lost = callCommits(doomed, 'dies').catch(() => 'no answer');

@@ -78,7 +78,7 @@ async function withCluster(format: Format, use: Use, more?: Env): Promise<void> 
     await moveEngineClock(engine, copy, shiftMs);
     await transfer('export', single.dataDir, { ENGINE: copy, ...clock });
     for (const server of [machine, single]) {
-      for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
+      for (const name of NOTES.filter((note) => existsSync(join(source.dataDir, note))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
       await server.start({ env: { ...SETTINGS, ...more, ...clock } });
       await test.step(server === machine ? 'imported' : 'exported', () =>

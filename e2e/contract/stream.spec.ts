@@ -64,18 +64,23 @@ test('a subscription to one invocation, or to some kinds, gets nothing else', as
   const [count, key] = [unique('count'), unique('filtered')];
   await api.putFunction(count, COUNT);
   const first = (await api.invokeFunction(count, { key })).invocation;
-  using one = await RawStream.open(server.url);
-  one.subscribe({ invocation: first, since: 0 });
+  using ofInvocation = await RawStream.open(server.url);
+  ofInvocation.subscribe({ invocation: first, since: 0 });
   using writes = await RawStream.open(server.url);
   writes.subscribe({ kinds: ['cache.write', 'invocation.finished'] });
   const second = (await api.invokeFunction(count, { key })).invocation;
 
-  await one.untilEvent('the end of the first', ({ kind }) => kind === 'invocation.finished');
+  await ofInvocation.untilEvent(
+    'the end of the first',
+    ({ kind }) => kind === 'invocation.finished',
+  );
   await writes.untilEvent(
     'the end of the second',
     (event) => event.kind === 'invocation.finished' && event.invocation === second,
   );
-  expect(new Set(one.events.map(({ invocation }) => invocation))).toEqual(new Set([first]));
+  expect(new Set(ofInvocation.events.map(({ invocation }) => invocation))).toEqual(
+    new Set([first]),
+  );
   const kinds = writes.events
     .filter(({ invocation }) => invocation === second)
     .map(({ kind }) => kind);

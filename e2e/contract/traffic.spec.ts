@@ -19,10 +19,10 @@ test('the figures are those of the callers, and stay in their space', async ({
   const { url } = server;
   const space = unique('shop');
   const [api, other] = [await newSpace(url, space), await newSpace(url, unique('other'))];
-  for (const one of [api, other]) {
-    await one.putFunction('parse', 'export default (n) => n');
-    await one.putFunction('take', TAKE);
-    await one.putDag('shop', {
+  for (const client of [api, other]) {
+    await client.putFunction('parse', 'export default (n) => n');
+    await client.putFunction('take', TAKE);
+    await client.putDag('shop', {
       nodes: ['parse', 'take'].map((id) => ({ id, function: id })),
       edges: [{ from: 'parse', to: 'take', parameter: 'n' }],
     });
@@ -132,7 +132,7 @@ test('requests that start no run are counted with their reason, and a failed run
     await (await fetch(url, { method: 'POST', headers, body })).text();
   await (await fetch(url)).text();
   const { triggers } = await sdk.unwrap(sdk.getTraffic(api.client, { seconds: 600 }));
-  const { refused = [] } = triggers.find((one) => one.name === name) ?? {};
+  const { refused = [] } = triggers.find((trigger) => trigger.name === name) ?? {};
   expect(refused.toSorted((a, b) => a.type.localeCompare(b.type))).toEqual([
     { type: 'malformed-json', status: 400, requests: 1 },
     { type: 'method-not-allowed', status: 405, requests: 1 },

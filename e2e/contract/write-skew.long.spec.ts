@@ -48,7 +48,7 @@ test('two bookings of one room are marked only if neither saw the other', async 
     const marksOfRuns = async () => {
       const { invocations } = await read(api, `invocations?function=${name}&with=marks`);
       return Object.fromEntries(
-        invocations.map((one) => [one.invocation, one.marks['write-skew']]),
+        invocations.map((invocation) => [invocation.invocation, invocation.marks['write-skew']]),
       );
     };
     expect((await marksOfRuns())[ann], 'until the other run commits').toBeUndefined();
@@ -64,7 +64,7 @@ test('two bookings of one room are marked only if neither saw the other', async 
     });
     expect(await findRuns(api, { function: name, 'write-skew': 'true' })).toEqual([ben, ann]);
     expect(await findRuns(api, { wrote: `${room}:ann`, 'write-skew': 'true' })).toEqual([ann]);
-    const row = async () => (await read(api, 'traffic')).functions.find((one) => one.name === name);
+    const row = async () => (await read(api, 'traffic')).functions.find((fn) => fn.name === name);
     expect(await row()).toMatchObject({ runs: 4, writeSkews: 2 });
   }
 });

@@ -12,7 +12,7 @@ export const measureEditor = (page: Page) =>
       return width > 1 && isInView && control.closest('.react-flow__node') === null;
     });
     // The user's functions are data, so four of them count, however many are listed.
-    const listed = controls.filter((one) => one.closest('[data-testid^="library-item-"]'));
+    const listed = controls.filter((control) => control.closest('[data-testid^="library-item-"]'));
     const canvas = document.querySelector('[data-canvas]')?.getBoundingClientRect();
     return {
       controls: controls.length - listed.length + 4,

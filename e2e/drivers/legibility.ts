@@ -30,12 +30,17 @@ function findFaults(): string[] {
   const nameOf = (element: Element) =>
     ancestorsOf(element)
       .slice(0, 3)
-      .map((one) => one.getAttribute('data-testid') ?? one.classList[0] ?? one.localName)
+      .map(
+        (ancestor) =>
+          ancestor.getAttribute('data-testid') ?? ancestor.classList[0] ?? ancestor.localName,
+      )
       .join(' < ');
   const titlesOf = (element: Element) =>
     ancestorsOf(element).flatMap(
-      (one) =>
-        plain(one.getAttribute('title') ?? one.querySelector(':scope > title')?.textContent) || [],
+      (ancestor) =>
+        plain(
+          ancestor.getAttribute('title') ?? ancestor.querySelector(':scope > title')?.textContent,
+        ) || [],
     );
 
   function overflowOf(element: Element, axis: number): Overflow {
@@ -61,12 +66,12 @@ function findFaults(): string[] {
   /** A positioned element escapes the ancestors that do not contain it. */
   function containersOf(element: Element): Element[] {
     let position = 'static';
-    return ancestorsOf(element).filter((one) => {
-      const style = getComputedStyle(one);
+    return ancestorsOf(element).filter((ancestor) => {
+      const style = getComputedStyle(ancestor);
       const holdsAll = style.transform !== 'none' || /paint|strict|content/u.test(style.contain);
       const isEscaped =
         position === 'fixed' || (position === 'absolute' && style.position === 'static');
-      if ((isEscaped && !holdsAll) || one.matches('html, body')) return false;
+      if ((isEscaped && !holdsAll) || ancestor.matches('html, body')) return false;
       position = style.position;
       return true;
     });
@@ -97,7 +102,8 @@ function findFaults(): string[] {
         area[axis] = part;
       }
     };
-    for (const one of containers) clip(one, boxOf(one), [overflowOf(one, 0), overflowOf(one, 1)]);
+    for (const container of containers)
+      clip(container, boxOf(container), [overflowOf(container, 0), overflowOf(container, 1)]);
     const page = document.documentElement;
     const screen = areaOf(new DOMRect(0, 0, page.clientWidth, page.clientHeight));
     clip(page, screen, ['cuts', page.scrollHeight > page.clientHeight ? 'scrolls' : 'cuts']);
@@ -137,10 +143,12 @@ function findFaults(): string[] {
   while (walker.nextNode() !== null) {
     const text = plain(walker.currentNode.nodeValue);
     const element = walker.currentNode.parentElement!;
-    const isDrawn = (one: Element) =>
-      one.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+    const isDrawn = (candidate: Element) =>
+      candidate.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     if (text === '' || !isDrawn(element)) continue;
-    const styles = ancestorsOf(element).map((one) => [one, getComputedStyle(one)] as const);
+    const styles = ancestorsOf(element).map(
+      (ancestor) => [ancestor, getComputedStyle(ancestor)] as const,
+    );
     // Text for screen readers only.
     if (styles.some(([, { clipPath }]) => clipPath === 'inset(50%)')) continue;
     range.selectNodeContents(walker.currentNode);
@@ -158,14 +166,14 @@ function findFaults(): string[] {
     for (const { area } of parts)
       if (area.every((span) => lengthOf(span) > 0)) printed.push({ text, element, area, layer });
   }
-  for (const [at, one] of printed.entries()) {
+  for (const [at, text] of printed.entries()) {
     for (const other of printed.slice(0, at)) {
-      const overlaps = one.area.every(
+      const overlaps = text.area.every(
         (span, axis) => lengthOf(shared(span, other.area[axis]!)) > TOLERANCE_PX,
       );
-      if (overlaps && one.layer === other.layer && one.element !== other.element)
+      if (overlaps && text.layer === other.layer && text.element !== other.element)
         faults.add(
-          `overprinted: "${one.text.slice(0, 40)}" in ${nameOf(one.element)} and "${other.text.slice(0, 40)}" in ${nameOf(other.element)}`,
+          `overprinted: "${text.text.slice(0, 40)}" in ${nameOf(text.element)} and "${other.text.slice(0, 40)}" in ${nameOf(other.element)}`,
         );
     }
   }

@@ -46,7 +46,7 @@ export class ReaderShell {
       once(child, 'close'),
     ]);
     const variables = readFileSync(saved, 'utf8').split('\0').filter(Boolean);
-    this.#env = Object.fromEntries(variables.map((one) => one.split(/=(.*)/su)));
+    this.#env = Object.fromEntries(variables.map((variable) => variable.split(/=(.*)/su)));
     return { exitCode: child.exitCode, stdout, stderr };
   }
 

@@ -17,7 +17,9 @@ const ANSWERED_MIN = 6;
 test.use({ serverEnv: USUAL_PROBES });
 
 const answeredAt = (level: ConsistencyLevel, invocations: readonly RecordedInvocation[]): number =>
-  invocations.filter((one) => one.level === level && one.outcome.status === 'ok').length;
+  invocations.filter(
+    (invocation) => invocation.level === level && invocation.outcome.status === 'ok',
+  ).length;
 
 test('every level keeps its promises while workers are killed and the server starts again', async ({
   ownServer,

@@ -77,7 +77,7 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
   const messages: string[] = [];
   const expectAdded = async (...added: string[]) => {
     messages.push(...added);
-    for (const one of [page, phone]) await expect(saved(one)).toHaveText(messages);
+    for (const tab of [page, phone]) await expect(saved(tab)).toHaveText(messages);
   };
   const echoOf = (text: string) => [
     `You${text}`,
@@ -87,8 +87,8 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
   const expectIdle = async () => {
     const running = () => unwrap(listInvocations(api.client, { status: 'running' }));
     await expect.poll(running).toMatchObject({ invocations: [] });
-    for (const one of [page, phone])
-      await expect(one.locator('form')).toHaveAttribute('aria-busy', 'false');
+    for (const tab of [page, phone])
+      await expect(tab.locator('form')).toHaveAttribute('aria-busy', 'false');
   };
 
   const streamed =

@@ -190,8 +190,8 @@ test('no point of a node gives a value that the hint has not named', async ({
           all.map((one) => one.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
         );
       // The first column is that of the dots, and the rows are those of the sentence and the first two ports.
-      for (const [x, y] of [0.01, 0.2, 0.5].flatMap((one) =>
-        [box.y + 12, ...ports.slice(0, 2)].map((other) => [one, other] as const),
+      for (const [x, y] of [0.01, 0.2, 0.5].flatMap((fraction) =>
+        [box.y + 12, ...ports.slice(0, 2)].map((other) => [fraction, other] as const),
       )) {
         await source.hover();
         await page.mouse.down();

@@ -220,7 +220,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expect(arrowLine(page).last()).toContainText(/cloud\.put.*puts 4$/u);
     // On a busy machine a run may move to another worker, and each of its attempts reads.
     const events = [...(await api.trace(slow)), ...(await api.trace(other))];
-    const reads = events.filter((one) => one.kind === 'cache.read' && one.key === 'stock');
+    const reads = events.filter((event) => event.kind === 'cache.read' && event.key === 'stock');
     expect(reads.length).toBeGreaterThanOrEqual(2);
     await expect(page.getByTestId('step-tracks').getByRole('button')).toHaveText([
       ...reads.map(() => 'gets nothing'),

@@ -85,10 +85,10 @@ test('the files of both runners are ranked together, with their nested suites', 
 });
 
 test('the summary has the time of each stage, and names slow, skipped and unchanged parts', () => {
-  const one = { file: 'a.test.ts', message: '' };
+  const base = { file: 'a.test.ts', message: '' };
   const results = [
-    { ...one, title: 'crawls', status: 'passed', durationMs: 21_000 },
-    { ...one, title: 'needs a jail', status: 'skipped', durationMs: 0 },
+    { ...base, title: 'crawls', status: 'passed', durationMs: 21_000 },
+    { ...base, title: 'needs a jail', status: 'skipped', durationMs: 0 },
   ] as const;
   const stages = [
     { name: 'lint', durationMs: 0, results: [], unchanged: 1, ran: 0 },

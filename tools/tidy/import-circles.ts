@@ -9,7 +9,7 @@ export type Imports = ReadonlyMap<string, readonly string[]>;
 function siblingGraph(imports: Imports): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const graph = new Map<string, Map<string, string>>();
   for (const [path, specifiers] of imports) {
-    for (const specifier of specifiers.filter((one) => one.startsWith('.'))) {
+    for (const specifier of specifiers.filter((candidate) => candidate.startsWith('.'))) {
       const target = posix.join(posix.dirname(path), specifier).replace(/\?.*$/u, '');
       const [from, to] = [path.split('/'), target.split('/')];
       const depth = from.findIndex((name, index) => name !== to[index]) + 1;

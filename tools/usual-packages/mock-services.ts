@@ -45,9 +45,9 @@ function openAi(body: string): Answer {
   const { messages, stream }: { messages: { content: string }[]; stream?: true } = JSON.parse(body);
   const content = messages[0]?.content.toUpperCase() ?? '';
   if (stream === undefined) return json({ choices: [{ message: { content } }] });
-  const events = content.split('').map((one, at) => {
+  const events = content.split('').map((character, at) => {
     const choice = {
-      delta: { content: one },
+      delta: { content: character },
       finish_reason: at === content.length - 1 ? 'stop' : null,
     };
     return JSON.stringify({ choices: [choice] });
@@ -63,7 +63,7 @@ function anthropic(): Answer {
   const deltas = ['H', 'I'].map((one) => ({ index: 0, delta: { type: 'text_delta', text: one } }));
   const type = 'content_block_delta';
   const events = deltas.map(
-    (one) => `event: ${type}\ndata: ${JSON.stringify({ type, ...one })}\n\n`,
+    (delta) => `event: ${type}\ndata: ${JSON.stringify({ type, ...delta })}\n\n`,
   );
   return [200, 'text/event-stream', events.join('')];
 }

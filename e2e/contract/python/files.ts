@@ -36,8 +36,8 @@ const commandAt =
     startCommand(args, { PATH: dirname(COMMAND[0]), STORMGLASS_URL: url }).ended;
 
 const filesIn = (folder: string): readonly string[] =>
-  readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((one) =>
-    one.isFile() ? one.name : [],
+  readdirSync(folder, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? entry.name : [],
   );
 
 /** A proxy that refuses a body of more than 9 MB as nginx does, or else cuts its connections then. */

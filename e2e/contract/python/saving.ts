@@ -101,7 +101,7 @@ function bundleTests(): void {
     const isListed = async (path: string, headers: Record<string, string>) => {
       type Listed = { functions: FunctionDetail[] };
       const { body } = await api.http.send<Listed>('GET', `/api/v1/${path}`, undefined, headers);
-      return body.functions.some((one) => one.name === name);
+      return body.functions.some((fn) => fn.name === name);
     };
     const earlier = { 'stormglass-contract': '19' };
     for (const path of ['functions', 'bundle']) {

@@ -134,7 +134,9 @@ class FuzzRun {
         validRequest(operation, await this.#valid.of(operation, false), 'json'),
       );
     }
-    const weighted = operations.flatMap((one) => Array.from({ length: weightOf(one) }, () => one));
+    const weighted = operations.flatMap((operation) =>
+      Array.from({ length: weightOf(operation) }, () => operation),
+    );
     for (let next = seed; next < seed + requests && isAlive(this.#server.pid); next += 1) {
       const dice = new Dice(String(next));
       const operation = dice.oneOf(weighted);

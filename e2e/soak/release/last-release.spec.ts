@@ -71,7 +71,7 @@ test('the quick contract tests of the last release pass', ({ release }) =>
     SPECS.filter((file) => !isLong(file)),
   ));
 
-for (const file of FILES.filter((one) => one.endsWith('.test.mjs')))
+for (const file of FILES.filter((candidate) => candidate.endsWith('.test.mjs')))
   test(`${file} of the last release passes with this kit`, async ({ release }) => {
     await using server = file.includes('programs') ? await ServerProcess.start() : undefined;
     const report = await runNodeTests(release, file, { KIT_SERVER_URL: server?.url });

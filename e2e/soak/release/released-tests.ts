@@ -82,14 +82,14 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const one of [
+    for (const replacement of [
       THIS_LAUNCHER,
       THIS_BACKUP,
       THIS_BACKUP_OF_FILES,
       ITS_PYTHON_KIT,
       ...replacements,
     ])
-      await replaceIn(folder, one);
+      await replaceIn(folder, replacement);
     // Or its `init` would build the release's kit over this one.
     await rm(join(folder, 'tools/kit'), { recursive: true });
     await ensureKitBuilt();

@@ -34,20 +34,20 @@ class Before {
     this.#bits = new Uint32Array(size * this.#words);
   }
 
-  has(one: number, before: number): boolean {
-    const word = this.#bits[one * this.#words + (before >>> 5)] ?? 0;
+  has(operation: number, before: number): boolean {
+    const word = this.#bits[operation * this.#words + (before >>> 5)] ?? 0;
     return (word & (1 << (before & 31))) !== 0;
   }
 
-  set(one: number, before: number): void {
-    const at = one * this.#words + (before >>> 5);
+  set(operation: number, before: number): void {
+    const at = operation * this.#words + (before >>> 5);
     this.#bits[at] = (this.#bits[at] ?? 0) | (1 << (before & 31));
   }
 
-  /** Adds the edge `before` → `one` and keeps the relation transitively closed. */
-  add(before: number, one: number): void {
+  /** Adds the edge `before` → `operation` and keeps the relation transitively closed. */
+  add(before: number, operation: number): void {
     for (let row = 0; row < this.#size; row += 1) {
-      if (row !== one && !this.has(row, one)) continue;
+      if (row !== operation && !this.has(row, operation)) continue;
       for (let word = 0; word < this.#words; word += 1) {
         const at = row * this.#words + word;
         const more = this.#bits[before * this.#words + word] ?? 0;

@@ -72,9 +72,9 @@ function writesByChain(
       if (isExcluded || session < 0) continue;
       const chain = chainOf[id] ?? -1;
       const placed = byChain.get(chain);
-      const one = { place: placeOf[id] ?? 0, id };
-      if (placed === undefined) byChain.set(chain, [one]);
-      else placed.push(one);
+      const placement = { place: placeOf[id] ?? 0, id };
+      if (placed === undefined) byChain.set(chain, [placement]);
+      else placed.push(placement);
     }
     found.set(
       key,
@@ -171,10 +171,10 @@ function isHiddenByDelete(
   const writes = (indexed.writesOfKey.get(read.key) ?? []).filter(({ isExcluded }) => !isExcluded);
   const known = writes.filter(({ id }) => past.includes(read.id, id));
   return writes.some(
-    (one) =>
-      isDelete(one) &&
-      !past.includes(one.id, read.id) &&
-      !known.some((write) => past.includes(write.id, one.id)),
+    (candidate) =>
+      isDelete(candidate) &&
+      !past.includes(candidate.id, read.id) &&
+      !known.some((write) => past.includes(write.id, candidate.id)),
   );
 }
 

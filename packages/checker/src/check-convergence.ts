@@ -17,10 +17,10 @@ interface PlacedState {
 export function checkConvergence(evidence: Evidence, show: ShowVersion): readonly Violation[] {
   const byKey = new Map<string, PlacedState[]>();
   for (const { place, held } of evidence.indexed.history.atRest) {
-    for (const one of held) {
-      const known = byKey.get(one.key);
-      if (known === undefined) byKey.set(one.key, [{ place, held: one }]);
-      else known.push({ place, held: one });
+    for (const copy of held) {
+      const known = byKey.get(copy.key);
+      if (known === undefined) byKey.set(copy.key, [{ place, held: copy }]);
+      else known.push({ place, held: copy });
     }
   }
   return [...byKey].flatMap(([key, places]) => [
@@ -69,8 +69,8 @@ const valuesFacet = ({ values, isPick }: KeyState): string | undefined =>
 const pickFacet = ({ values, isPick }: KeyState): string | undefined =>
   isPick ? values?.join(' | ') : undefined;
 
-function byName([one]: readonly [string, number], [other]: readonly [string, number]): number {
-  return one < other ? -1 : 1;
+function byName([a]: readonly [string, number], [b]: readonly [string, number]): number {
+  return a < b ? -1 : 1;
 }
 
 /** Merged values do not identify their writes, so the version must cover every acknowledged merge. */
@@ -123,7 +123,7 @@ function wrongValues(
   );
   for (const write of acknowledged) {
     const isReplaced = acknowledged.some((other) => replacement.replaces(other, write));
-    const stale = sources.find((one) => replacement.replaces(write, one));
+    const stale = sources.find((source) => replacement.replaces(write, source));
     if (stale !== undefined) {
       const sentence = `In the end ${place} has ${describeOp(stale)}, and ${describeOp(write)} replaced it`;
       found.push(violation('stale-at-rest', sentence, [stale, write]));

@@ -87,8 +87,8 @@ export function isSum(wanted: number, parts: readonly number[]): boolean {
   for (const part of parts) {
     sums = new Set([...sums].flatMap((sum) => [sum, sum + part]));
     if (sums.size > SUMS_MAX) {
-      const low = parts.filter((one) => one < 0).reduce((sum, one) => sum + one, 0);
-      const high = parts.filter((one) => one > 0).reduce((sum, one) => sum + one, 0);
+      const low = parts.filter((amount) => amount < 0).reduce((sum, amount) => sum + amount, 0);
+      const high = parts.filter((amount) => amount > 0).reduce((sum, amount) => sum + amount, 0);
       return low <= wanted && wanted <= high;
     }
   }

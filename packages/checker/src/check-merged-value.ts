@@ -17,10 +17,10 @@ export function checkMergedValue(
   const parts = kind === undefined ? undefined : partsOf(indexed, read);
   if (kind === undefined || parts === undefined) return undefined;
   // A merged value has no siblings, so a list has at most one element.
-  const [one = null] = typeof given === 'string' || given === null ? [given] : (given ?? []);
-  if (isJoin[kind](one === null ? undefined : parsed(one), parts)) return undefined;
+  const [text = null] = typeof given === 'string' || given === null ? [given] : (given ?? []);
+  if (isJoin[kind](text === null ? undefined : parsed(text), parts)) return undefined;
   const list = [...parts.certain, ...parts.possible].map(({ value }) => value).join(', ');
-  const sentence = `${describeOp(read)} and was given ${one ?? 'nothing'}, which is not the join of ${list || 'nothing'}`;
+  const sentence = `${describeOp(read)} and was given ${text ?? 'nothing'}, which is not the join of ${list || 'nothing'}`;
   return violation('wrong-value', sentence, [read]);
 }
 
@@ -86,14 +86,15 @@ const isJoin: Readonly<Record<MergedKind, (value: unknown, parts: Parts) => bool
     const asked = certain.flatMap(elementsOf);
     const allowed = new Set([...asked, ...possible.flatMap(elementsOf)]);
     return (
-      asked.every((one) => elements.has(one)) && [...elements].every((one) => allowed.has(one))
+      asked.every((one) => elements.has(one)) &&
+      [...elements].every((element) => allowed.has(element))
     );
   },
   max: (value, { certain, possible }) => {
     const numbers = certain.map(numberOf);
     if (value === undefined) return numbers.length === 0;
     const isThere = [...numbers, ...possible.map(numberOf)].some((one) => one === value);
-    return isThere && numbers.every((one) => one <= Number(value));
+    return isThere && numbers.every((number) => number <= Number(value));
   },
   map: (value, { certain, possible }) => {
     if (value === undefined) return certain.length === 0;
@@ -120,12 +121,13 @@ function isJoinOfField(value: unknown, name: string, { certain, possible }: Part
   return [...newest, ...maybe].some((one) => sameJson(fieldsOf(one).get(name) ?? '') === text);
 }
 
-const isNewer = (one: Stamp | undefined, other: Stamp | undefined): boolean =>
-  one !== undefined && other !== undefined && isLaterStamp(one, other);
+const isNewer = (a: Stamp | undefined, b: Stamp | undefined): boolean =>
+  a !== undefined && b !== undefined && isLaterStamp(a, b);
 
 const sameJson = (text: string): string => JSON.stringify(parsed(text));
 
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0);
+const sumOf = (numbers: readonly number[]): number =>
+  numbers.reduce((sum, number) => sum + number, 0);
 
 const additionOf = ({ effect }: WriteOperation): number =>
   effect.kind === 'counter' ? effect.add : 0;

@@ -67,9 +67,9 @@ function isKept(of: {
 
 function isReplaced(
   { replacement, write }: { readonly replacement: Replacement; readonly write: Op },
-  one: Op | undefined,
+  op: Op | undefined,
 ): boolean {
-  return one !== undefined && replacement.replaces(write, one);
+  return op !== undefined && replacement.replaces(write, op);
 }
 
 /**
@@ -90,7 +90,7 @@ function isHiddenByDelete(indexed: IndexedHistory, read: Op, write: Op): boolean
 }
 
 /** LWW writes have no siblings: the later one wins. At repeatable-read both must be of one attempt. */
-function mayStandAlone({ sessions }: IndexedHistory, one: Op, write: Op): boolean {
+function mayStandAlone({ sessions }: IndexedHistory, op: Op, write: Op): boolean {
   const level = sessions[write.session]?.level;
-  return level === 'lww' || (level === 'repeatable-read' && one.attempt === write.attempt);
+  return level === 'lww' || (level === 'repeatable-read' && op.attempt === write.attempt);
 }

@@ -62,17 +62,14 @@ function momentsOf(
   return [...again.map(before), ...ends];
 }
 
-function differs(one: Op, other: Op): boolean {
-  if (one.operation.kind === 'write' || other.operation.kind === 'write') return true;
-  const { version } = one.operation;
-  if (version !== undefined && other.operation.version !== undefined) {
-    return (
-      !isCovered(version, other.operation.version) || !isCovered(other.operation.version, version)
-    );
+function differs(a: Op, b: Op): boolean {
+  if (a.operation.kind === 'write' || b.operation.kind === 'write') return true;
+  const { version } = a.operation;
+  if (version !== undefined && b.operation.version !== undefined) {
+    return !isCovered(version, b.operation.version) || !isCovered(b.operation.version, version);
   }
   return (
-    one.sources.length !== other.sources.length ||
-    one.sources.some((source) => !other.sources.includes(source))
+    a.sources.length !== b.sources.length || a.sources.some((source) => !b.sources.includes(source))
   );
 }
 

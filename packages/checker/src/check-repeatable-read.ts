@@ -34,25 +34,25 @@ export function checkRepeatableRead(
   return found;
 }
 
-function isBound(indexed: IndexedHistory, { status }: IndexedAttempt, one: Op, other: Op): boolean {
-  return status === 'committed' || isBefore(indexed, one, other) || isBefore(indexed, other, one);
+function isBound(indexed: IndexedHistory, { status }: IndexedAttempt, a: Op, b: Op): boolean {
+  return status === 'committed' || isBefore(indexed, a, b) || isBefore(indexed, b, a);
 }
 
-function changed(indexed: IndexedHistory, one: Op, other: Op): Violation {
-  const isJoin = !isBefore(indexed, one, other) && !isBefore(indexed, other, one);
+function changed(indexed: IndexedHistory, a: Op, b: Op): Violation {
+  const isJoin = !isBefore(indexed, a, b) && !isBefore(indexed, b, a);
   return violation(
     isJoin ? 'join-conflict' : 'non-repeatable-read',
-    `${describeOp(one)} and ${describeOp(other)} in one attempt`,
-    [one, other],
+    `${describeOp(a)} and ${describeOp(b)} in one attempt`,
+    [a, b],
   );
 }
 
 /** Compares the versions where both are recorded; else the values, which name their writes. */
-function isSameVersion({ operation: one }: Op, { operation: other }: Op): boolean {
-  if (one.kind === 'write' || other.kind === 'write') return true;
-  return one.version === undefined || other.version === undefined
-    ? valuesText(one) === valuesText(other)
-    : versionText(one.version) === versionText(other.version);
+function isSameVersion({ operation: a }: Op, { operation: b }: Op): boolean {
+  if (a.kind === 'write' || b.kind === 'write') return true;
+  return a.version === undefined || b.version === undefined
+    ? valuesText(a) === valuesText(b)
+    : versionText(a.version) === versionText(b.version);
 }
 
 const versionText = (version: Version): string =>

@@ -174,7 +174,7 @@ describe('[GV3] merged values', () => {
     dot: { writer, count: 1 },
     rank: { time, writer },
   });
-  const version = (...writers: readonly string[]) => new Map(writers.map((one) => [one, 1]));
+  const version = (...writers: readonly string[]) => new Map(writers.map((writer) => [writer, 1]));
   const given = (
     effects: readonly Effect[],
     value: string | null,

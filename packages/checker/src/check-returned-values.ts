@@ -61,10 +61,10 @@ function allowedOf(
   const [first] = there;
   if (first === undefined || there.length === 1) return there;
   let best = first;
-  for (const one of there) {
-    const [rank, bestRank] = [rankOf(one), rankOf(best)];
+  for (const candidate of there) {
+    const [rank, bestRank] = [rankOf(candidate), rankOf(best)];
     if (rank === undefined || bestRank === undefined) return there;
-    if (isLaterStamp(rank, bestRank)) best = one;
+    if (isLaterStamp(rank, bestRank)) best = candidate;
   }
   return [best];
 }
@@ -114,7 +114,7 @@ function checkOrigin(
     }
     const [first] = writers;
     if (first === undefined || hasNoEffect(indexed, read)) continue;
-    if (writers.some((one) => mayBeSeen(one, read))) continue;
+    if (writers.some((writer) => mayBeSeen(writer, read))) continue;
     const sentence = `${describeOp(read)} and was given ${text}, which never took effect: ${describeOp(first)}`;
     return violation('dirty-read', sentence, [first, read]);
   }

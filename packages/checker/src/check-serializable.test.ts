@@ -11,7 +11,10 @@ const REFUSED = ['no-serial-order'];
 /** Changes the invocations, in their order. */
 const changed = (history: RecordedHistory, ...changes: Partial<Invocation>[]): RecordedHistory => ({
   ...history,
-  invocations: history.invocations.map((one, index) => ({ ...one, ...changes[index] })),
+  invocations: history.invocations.map((invocation, index) => ({
+    ...invocation,
+    ...changes[index],
+  })),
 });
 
 test.each([
@@ -95,7 +98,7 @@ test.each<Level>(['lww', 'causal'])('[SER2] at %s validated updates are never lo
         runs.map((text, n) => ({
           id: `i${n}`,
           level,
-          nodes: { f: operations(text).map((one) => ({ ...one, isValidated })) },
+          nodes: { f: operations(text).map((operation) => ({ ...operation, isValidated })) },
         })),
       ),
     );

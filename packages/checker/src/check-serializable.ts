@@ -36,18 +36,21 @@ export function checkSerializable(evidence: Evidence): readonly Violation[] {
     ({ write }) => write.key,
   );
   const found: Violation[] = [];
-  for (const one of transactions) {
-    for (const op of [...one.reads, ...one.writes]) {
+  for (const transaction of transactions) {
+    for (const op of [...transaction.reads, ...transaction.writes]) {
       for (const { writer, write } of writers.get(op.key) ?? []) {
-        if (writer !== one) link(evidence, [one, op], [writer, write]);
+        if (writer !== transaction) link(evidence, [transaction, op], [writer, write]);
       }
     }
     for (const other of transactions) {
-      if (!endsBefore(one.attempt, other.attempt)) continue;
-      const reason = (): string => `${nameOf(one)} was answered before ${nameOf(other)} began`;
-      one.later.set(other, { operations: [], reason });
+      if (!endsBefore(transaction.attempt, other.attempt)) continue;
+      const reason = (): string =>
+        `${nameOf(transaction)} was answered before ${nameOf(other)} began`;
+      transaction.later.set(other, { operations: [], reason });
     }
-    found.push(...one.reads.flatMap((read) => missedWrite(evidence, one.attempt, read)));
+    found.push(
+      ...transaction.reads.flatMap((read) => missedWrite(evidence, transaction.attempt, read)),
+    );
   }
   const cycle = shortestCycle(transactions);
   return cycle === undefined ? found : [...found, cycleViolation(cycle)];
@@ -81,7 +84,7 @@ function transactionsOf(indexed: IndexedHistory): readonly Transaction[] {
 function behindError(indexed: IndexedHistory, attempt: IndexedAttempt): readonly Op[] {
   const { invocation, number, ancestors, sessionsOfNode } = attempt;
   const last = invocation.attempts.at(-1)?.number;
-  const node = invocation.answers.find((one) => (one.attempt ?? last) === number)?.thrownBy;
+  const node = invocation.answers.find((answer) => (answer.attempt ?? last) === number)?.thrownBy;
   if (node === undefined) return [];
   return [node, ...(ancestors.get(node) ?? [])]
     .flatMap((one) => sessionsOfNode.get(one) ?? [])
@@ -100,13 +103,13 @@ const readsOwnValue = (indexed: IndexedHistory, attempt: IndexedAttempt, read: O
 /** Orders two transactions by whether an operation of the first has seen a write of the second. */
 function link(
   evidence: Evidence,
-  [one, op]: readonly [Transaction, Op],
+  [transaction, op]: readonly [Transaction, Op],
   [writer, write]: readonly [Transaction, Op],
 ): void {
   const isSeen = op.isWrite ? hasReplaced(evidence, op, write) : hasRead(evidence, op, write);
   if (isSeen === undefined) return;
   const verb = op.isWrite ? 'replace' : 'see';
-  const [from, to] = isSeen ? [writer, one] : [one, writer];
+  const [from, to] = isSeen ? [writer, transaction] : [transaction, writer];
   if (from.later.has(to)) return;
   from.later.set(to, {
     operations: isSeen ? [write, op] : [op, write],
@@ -121,8 +124,9 @@ function hasRead({ indexed, replacement }: Evidence, read: Op, write: Op): boole
   const isCovered = coversWrite(version, write);
   if (isCovered !== undefined || values === undefined) return isCovered;
   const sources = operationsAt(indexed.operations, read.sources);
-  if (sources.some((one) => one === write || replacement.replaces(one, write))) return true;
-  if (sources.some((one) => replacement.replaces(write, one))) return false;
+  if (sources.some((source) => source === write || replacement.replaces(source, write)))
+    return true;
+  if (sources.some((source) => replacement.replaces(write, source))) return false;
   const isUnwritten = values.length === 0 && !indexed.writesOfKey.get(read.key)?.some(isDelete);
   return isUnwritten ? false : undefined;
 }
@@ -140,8 +144,8 @@ const coversWrite = (version: Version | undefined, { operation }: Op): boolean |
     ? undefined
     : covers(version, operation.dot);
 
-const endsBefore = ({ invocation: one }: IndexedAttempt, other: IndexedAttempt): boolean =>
-  (one.answeredAtUs ?? Infinity) < (other.invocation.begunAtUs ?? -Infinity);
+const endsBefore = ({ invocation }: IndexedAttempt, other: IndexedAttempt): boolean =>
+  (invocation.answeredAtUs ?? Infinity) < (other.invocation.begunAtUs ?? -Infinity);
 
 /** A validated read sees the writes of every run that was answered before its own began, at any level. */
 function missedWrite(evidence: Evidence, reader: IndexedAttempt, read: Op): readonly Violation[] {
@@ -158,18 +162,18 @@ function missedWrite(evidence: Evidence, reader: IndexedAttempt, read: Op): read
 
 /** The transactions that lie on a cycle or behind one. */
 function unordered(transactions: readonly Transaction[]): readonly Transaction[] {
-  const waits = new Map(transactions.map((one) => [one, 0]));
-  const add = (one: Transaction, count: number): number => {
-    const sum = (waits.get(one) ?? 0) + count;
-    waits.set(one, sum);
+  const waits = new Map(transactions.map((transaction) => [transaction, 0]));
+  const add = (transaction: Transaction, count: number): number => {
+    const sum = (waits.get(transaction) ?? 0) + count;
+    waits.set(transaction, sum);
     return sum;
   };
   for (const { later } of transactions) for (const next of later.keys()) add(next, 1);
-  const free = transactions.filter((one) => waits.get(one) === 0);
+  const free = transactions.filter((transaction) => waits.get(transaction) === 0);
   for (const { later } of free) {
     for (const next of later.keys()) if (add(next, -1) === 0) free.push(next);
   }
-  return transactions.filter((one) => waits.get(one) !== 0);
+  return transactions.filter((transaction) => waits.get(transaction) !== 0);
 }
 
 function shortestCycle(transactions: readonly Transaction[]): readonly Edge[] | undefined {
@@ -185,8 +189,8 @@ function shortestCycle(transactions: readonly Transaction[]): readonly Edge[] | 
 /** Breadth first: a map is iterated in the order of its insertions. */
 function cycleThrough(start: Transaction): readonly Edge[] | undefined {
   const paths = new Map<Transaction, readonly Edge[]>([[start, []]]);
-  for (const [one, path] of paths) {
-    for (const [next, edge] of one.later) {
+  for (const [transaction, path] of paths) {
+    for (const [next, edge] of transaction.later) {
       if (next === start) return [...path, edge];
       if (!paths.has(next)) paths.set(next, [...path, edge]);
     }

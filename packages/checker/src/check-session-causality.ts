@@ -63,9 +63,9 @@ function guaranteeOf({ indexed, past }: Evidence, read: Op, write: Op): string {
 
 type Indexed = Evidence['indexed'];
 
-function isOneSession(indexed: Indexed, one: Op, other: Op): boolean {
-  if (one.session === other.session || rootOf(indexed, one) === rootOf(indexed, other)) return true;
-  return one.attempt !== NO_ATTEMPT && one.attempt === other.attempt;
+function isOneSession(indexed: Indexed, a: Op, b: Op): boolean {
+  if (a.session === b.session || rootOf(indexed, a) === rootOf(indexed, b)) return true;
+  return a.attempt !== NO_ATTEMPT && a.attempt === b.attempt;
 }
 
 /** Identifies a session across invocations: those chained by a token share one root. */

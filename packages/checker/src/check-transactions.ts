@@ -38,7 +38,7 @@ export function checkTransactions(history: RecordedHistory): TransactionVerdict 
     ...transactions.flatMap((transaction) => insideProblems(indexed, transaction, transactionOf)),
   ];
   if (broken.length > 0) return { readAtomic: broken, transactionalCausal: broken };
-  const sessionBefore = closureOf(transactions.map((one) => one.sessionBefore));
+  const sessionBefore = closureOf(transactions.map((transaction) => transaction.sessionBefore));
   const direct = transactions.map(({ index, external }) => {
     const before = new Set(sessionBefore[index]);
     for (const { sources } of external) {

@@ -13,7 +13,7 @@ export function checkWellFormed(indexed: IndexedHistory): readonly Violation[] {
       violation('repeated-value', `${describeOp(write)}, as another write did before`, [write]),
     );
   }
-  for (const one of thinAirOf(indexed)) found.push(one);
+  for (const thinAir of thinAirOf(indexed)) found.push(thinAir);
   for (const read of indexed.operations) {
     for (const source of read.sources) {
       const write = indexed.operations[source];

@@ -4,7 +4,7 @@ import type { Operation, RecordedHistory } from './history.ts';
 import { all, historyOf, operation, operations, runsHistory } from './testkit/compose-history.ts';
 
 const patterns = (history: RecordedHistory): readonly string[] => [
-  ...new Set(detectPatterns(history).map((one) => one.class)),
+  ...new Set(detectPatterns(history).map((pattern) => pattern.class)),
 ];
 
 describe('[PD1] patterns', () => {

@@ -32,12 +32,12 @@ export function detectPatterns(
     .filter(({ status }) => status !== 'abandoned')
     .map((attempt) => readWriteSetsOf(evidence.indexed, attempt));
   const found: Violation[] = [];
-  for (const [index, one] of runs.entries()) {
+  for (const [index, run] of runs.entries()) {
     for (const other of runs.slice(index + 1)) {
       found.push(
-        ...lostUpdates(evidence, one, other),
-        ...writeSkew(evidence, one, other),
-        ...longFork(evidence, one, other),
+        ...lostUpdates(evidence, run, other),
+        ...writeSkew(evidence, run, other),
+        ...longFork(evidence, run, other),
       );
     }
   }
@@ -59,16 +59,12 @@ function readWriteSetsOf(indexed: IndexedHistory, { operations }: IndexedAttempt
 }
 
 /** Two attempts read the same version of a key and wrote it, and only one write survived. */
-function lostUpdates(
-  evidence: Evidence,
-  one: ReadWriteSets,
-  other: ReadWriteSets,
-): readonly Violation[] {
+function lostUpdates(evidence: Evidence, a: ReadWriteSets, b: ReadWriteSets): readonly Violation[] {
   const found: Violation[] = [];
-  for (const [key, first] of one.writes) {
-    const second = other.writes.get(key);
-    const read = one.reads.find((op) => op.key === key);
-    const same = other.reads.find((op) => op.key === key);
+  for (const [key, first] of a.writes) {
+    const second = b.writes.get(key);
+    const read = a.reads.find((op) => op.key === key);
+    const same = b.reads.find((op) => op.key === key);
     if (second === undefined || read === undefined || same === undefined) continue;
     if (!isSameSet(read.sources, same.sources)) continue;
     for (const [lost, kept] of [
@@ -83,8 +79,8 @@ function lostUpdates(
   return found;
 }
 
-function isSameSet(one: readonly number[], other: readonly number[]): boolean {
-  return one.length === other.length && one.every((id) => other.includes(id));
+function isSameSet(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((id) => b.includes(id));
 }
 
 /** Whether `kept` or a successor is visible somewhere while neither `lost` nor a successor is. */
@@ -111,14 +107,10 @@ function isGoneFor({ indexed, past }: Evidence, lost: Op, kept: Op): boolean {
 }
 
 /** Each attempt read a key that the other wrote, and neither saw the other's write. */
-function writeSkew(
-  evidence: Evidence,
-  one: ReadWriteSets,
-  other: ReadWriteSets,
-): readonly Violation[] {
-  for (const key of one.writes.keys()) if (other.writes.has(key)) return [];
-  const first = missedBy(evidence, one, other);
-  const second = missedBy(evidence, other, one);
+function writeSkew(evidence: Evidence, a: ReadWriteSets, b: ReadWriteSets): readonly Violation[] {
+  for (const key of a.writes.keys()) if (b.writes.has(key)) return [];
+  const first = missedBy(evidence, a, b);
+  const second = missedBy(evidence, b, a);
   if (first === undefined || second === undefined) return [];
   const sentence = `${describeOp(first.read)} without ${describeOp(first.write)}, and ${describeOp(second.read)} without ${describeOp(second.write)}`;
   return [violation('write-skew', sentence, [first.read, first.write, second.read, second.write])];
@@ -137,8 +129,8 @@ function missedBy({ past }: Evidence, reader: ReadWriteSets, writer: ReadWriteSe
 /** Two attempts each saw a different one of two independent writes. */
 function longFork(
   { indexed, past }: Evidence,
-  one: ReadWriteSets,
-  other: ReadWriteSets,
+  a: ReadWriteSets,
+  b: ReadWriteSets,
 ): readonly Violation[] {
   const lacks = (run: ReadWriteSets, write: Op): boolean =>
     run.reads.some(
@@ -151,10 +143,10 @@ function longFork(
     );
   const seen = (run: ReadWriteSets): readonly Op[] =>
     run.reads.flatMap(({ sources }) => sources).flatMap((id) => indexed.operations[id] ?? []);
-  for (const first of seen(one)) {
-    if (!lacks(other, first)) continue;
-    for (const second of seen(other)) {
-      if (second.key === first.key || !lacks(one, second)) continue;
+  for (const first of seen(a)) {
+    if (!lacks(b, first)) continue;
+    for (const second of seen(b)) {
+      if (second.key === first.key || !lacks(a, second)) continue;
       if (past.includes(first.id, second.id) || past.includes(second.id, first.id)) continue;
       const sentence = `One run saw ${describeOp(first)} without ${describeOp(second)}, another the reverse`;
       return [violation('long-fork', sentence, [first, second])];

@@ -91,7 +91,7 @@ export function leavesOut(
   const tombstones = (indexed.writesOfKey.get(write.key) ?? []).filter(
     (one) => isDelete(one) && (one.status !== 'failed' || one.attempt === attempt),
   );
-  return !tombstones.some((one) => replacement.mayReplace(one, write));
+  return !tombstones.some((tombstone) => replacement.mayReplace(tombstone, write));
 }
 
 /** The writes that `shown` replaced, or that their sessions had seen before, transitively. */

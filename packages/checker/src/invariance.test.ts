@@ -22,18 +22,18 @@ function mapOperations(
 ): RecordedHistory {
   const sessions = history.sessions.map((session) => ({
     ...session,
-    operations: session.operations.map((one) => map(one)),
+    operations: session.operations.map((operation) => map(operation)),
   }));
   return { ...history, sessions };
 }
 
 describe('small histories', () => {
   test('[CT1] other names for keys, sessions and values', () => {
-    const renamed = (one: Operation): Operation => {
-      const key = one.key === 'x' ? '__proto__' : 'constructor';
-      return one.kind === 'write'
-        ? { ...one, key, value: `of ${one.value}` }
-        : { ...one, key, values: one.values?.map((value) => `of ${value}`) };
+    const renamed = (operation: Operation): Operation => {
+      const key = operation.key === 'x' ? '__proto__' : 'constructor';
+      return operation.kind === 'write'
+        ? { ...operation, key, value: `of ${operation.value}` }
+        : { ...operation, key, values: operation.values?.map((value) => `of ${value}`) };
     };
     fc.assert(
       fc.property(smallCases(7), ({ recorded }) => {
@@ -74,10 +74,13 @@ describe('small histories', () => {
 });
 
 function isReadBy({ operations }: Session, others: readonly Session[]): boolean {
-  const written = new Set(operations.flatMap((one) => (one.kind === 'write' ? [one.value] : [])));
+  const written = new Set(
+    operations.flatMap((operation) => (operation.kind === 'write' ? [operation.value] : [])),
+  );
   return others.some((session) =>
     session.operations.some(
-      (one) => one.kind === 'read' && one.values?.some((value) => written.has(value)) === true,
+      (operation) =>
+        operation.kind === 'read' && operation.values?.some((value) => written.has(value)) === true,
     ),
   );
 }

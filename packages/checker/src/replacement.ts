@@ -148,6 +148,6 @@ export function covers(version: Version, { writer, count }: Dot): boolean {
   return (version.get(writer) ?? 0) >= count;
 }
 
-export function isLaterStamp(one: Stamp, other: Stamp): boolean {
-  return one.time > other.time || (one.time === other.time && one.writer > other.writer);
+export function isLaterStamp(a: Stamp, b: Stamp): boolean {
+  return a.time > b.time || (a.time === b.time && a.writer > b.writer);
 }

@@ -40,7 +40,8 @@ function shown(violations: readonly Violation[]): readonly string[] {
   const lines = violations
     .slice(0, SHOWN_MAX)
     .map(
-      (one) => `  ${one.class}${one.key === undefined ? '' : ` of ${one.key}`}: ${one.sentence}`,
+      (violation) =>
+        `  ${violation.class}${violation.key === undefined ? '' : ` of ${violation.key}`}: ${violation.sentence}`,
     );
   const rest = violations.length - lines.length;
   return rest > 0 ? [...lines, `  and ${rest} more`] : lines;

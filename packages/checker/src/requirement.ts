@@ -17,11 +17,11 @@ export function isCovered(version: Version, bound: Version): boolean {
 }
 
 /** Returns an argument itself if it covers the other. */
-export function joinVersions(one: Version, other: Version): Version {
-  if (isCovered(one, other)) return one;
-  if (isCovered(other, one)) return other;
-  const joined = new Map(one);
-  for (const [writer, count] of other) {
+export function joinVersions(a: Version, b: Version): Version {
+  if (isCovered(a, b)) return a;
+  if (isCovered(b, a)) return b;
+  const joined = new Map(a);
+  for (const [writer, count] of b) {
     if ((joined.get(writer) ?? 0) < count) joined.set(writer, count);
   }
   return joined;

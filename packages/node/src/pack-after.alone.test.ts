@@ -22,8 +22,8 @@ test('large values get buffers of their own size, and small ones share one again
   const large = packed.filter(({ length }) => length > 10_000);
   expect(large.map(({ length, buffer }) => buffer.byteLength - length)).toEqual([0, 0, 0, 0]);
   vi.runAllTimers();
-  const [one, other] = ['a', 'b'].map((text) => packAfter(1, text, packr));
-  expect([one.buffer === other.buffer, one.buffer.byteLength]).toEqual([true, 8_192]);
+  const [first, second] = ['a', 'b'].map((text) => packAfter(1, text, packr));
+  expect([first.buffer === second.buffer, first.buffer.byteLength]).toEqual([true, 8_192]);
   expect(packed.map((bytes) => packr.unpack(bytes.subarray(1)))).toEqual(texts);
 });
 

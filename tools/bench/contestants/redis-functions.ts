@@ -46,7 +46,7 @@ for (const [name, parameters] of [
   addJsonRoute<Record<string, unknown>>({
     path: `/api/v1/functions/${name}/invocations`,
     handle: (args) =>
-      invoke((cloud) => example.default(...parameters.map((one) => args[one]), cloud)),
+      invoke((cloud) => example.default(...parameters.map((parameter) => args[parameter]), cloud)),
   });
 }
 

@@ -77,7 +77,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
   }
 
   const isPython = ({ name }: Contestant): boolean => name === OWN_PYTHON || name === DASK;
-  const small = entrants.filter((one) => one.group === IN_MEMORY && !isPython(one));
+  const small = entrants.filter((entrant) => entrant.group === IN_MEMORY && !isPython(entrant));
   const durable = entrants.filter(({ group }) => group === ON_DISK);
   await context.warmUp(small, { of: 'calls in memory', calls: WARM_UP_CALLS.small, clients: 1 });
   await context.warmUp(durable, { of: 'durable calls', calls: WARM_UP_CALLS.heavy, clients: 1 });
@@ -97,7 +97,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     unit: 'ms',
     scale: 'log',
     bars: entrants.flatMap(({ name, group }) => {
-      const bar = bars.find((one) => one.name === name);
+      const bar = bars.find((candidate) => candidate.name === name);
       return bar === undefined ? [] : [{ ...bar, group }];
     }),
   };

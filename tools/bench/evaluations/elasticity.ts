@@ -128,9 +128,9 @@ async function measureMachines(context: Context): Promise<Result> {
 }
 
 function simulatePolicies(): Result {
-  const runs = comparePolicies().map((one) => ({
-    ...one,
-    name: one.policy === 'published' ? "the papers' rules" : one.policy,
+  const runs = comparePolicies().map((policy) => ({
+    ...policy,
+    name: policy.policy === 'published' ? "the papers' rules" : policy.policy,
   }));
   const rows = runs
     .slice(0, 2)

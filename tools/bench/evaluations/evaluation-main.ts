@@ -5,7 +5,7 @@ import { evaluations } from './all.ts';
 import { runEvaluation } from './run-evaluation.ts';
 
 async function measure([name, flag]: readonly string[], signal: AbortSignal): Promise<void> {
-  const evaluation = evaluations.find((one) => one.name === name);
+  const evaluation = evaluations.find((candidate) => candidate.name === name);
   if (evaluation === undefined)
     throw new Error('`npm run evaluate` starts this with the name of an evaluation.');
   const section = await runEvaluation(evaluation, {

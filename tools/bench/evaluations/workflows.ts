@@ -107,10 +107,10 @@ type Rates = CountsPlot['counts'];
 function casesOf(figures: Rates): Compared[] {
   const othersIn = (group: string, suffix = '') =>
     figures
-      .filter((one) => one.group === group && !isStormglass(one.name))
-      .map((one) => ({ name: one.name + suffix, value: one.count }));
+      .filter((candidate) => candidate.group === group && !isStormglass(candidate.name))
+      .map((rival) => ({ name: rival.name + suffix, value: rival.count }));
   return WAYS.map(({ label, group, name }) => {
-    const own = figures.find((one) => one.group === group && one.name === name);
+    const own = figures.find((candidate) => candidate.group === group && candidate.name === name);
     if (own === undefined) throw new Error(`${name} was not measured`);
     const keepingMore = group === WHOLE_LIST ? othersIn(EACH_ITEM, ', which keeps each item') : [];
     return { name: label, value: own.count, beside: [...othersIn(group), ...keepingMore] };

@@ -90,7 +90,7 @@ interface Addition {
 
 /** Storage nodes move to new machines under load. A call that failed may have counted or not. */
 async function checkCounters(api: ApiClient, additions: readonly Addition[]): Promise<void> {
-  for (const [counter, all] of Map.groupBy(additions, (one) => one.counter)) {
+  for (const [counter, all] of Map.groupBy(additions, (addition) => addition.counter)) {
     const least = all.filter(({ isAcknowledged }) => isAcknowledged).length;
     const count = await countOf(api, counter);
     if (!(count >= least && count <= all.length))

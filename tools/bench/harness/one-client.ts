@@ -40,16 +40,16 @@ type Latency = Figures & { readonly firstUs?: number };
 
 export async function measureLatency(targets: readonly Target[]): Promise<readonly Latency[]> {
   const clients = new Map(targets.map(({ server }) => [server, new Pool(server.url)]));
-  const contestants = targets.flatMap((one) => {
-    const client = clients.get(one.server);
-    return client === undefined ? [] : [checkedPost(client, one)];
+  const contestants = targets.flatMap((target) => {
+    const client = clients.get(target.server);
+    return client === undefined ? [] : [checkedPost(client, target)];
   });
   try {
     const plan = { calls: WARM_UP_CALLS.small, clients: 1 };
     const first = await warmUp(contestants, plan, ({ call }, batch) => callBatch(batch, call));
     const firstUs = [...first.values()].map(({ calls, seconds }) => (1e6 * seconds) / calls);
     const figures = await measure(contestants, CALLS);
-    return figures.map((one, at) => ({ ...one, firstUs: Number(firstUs[at]) }));
+    return figures.map((figure, at) => ({ ...figure, firstUs: Number(firstUs[at]) }));
   } finally {
     await Promise.all([...clients.values()].map((client) => client.destroy()));
   }

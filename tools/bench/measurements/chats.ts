@@ -104,7 +104,7 @@ async function burst(side: Side): Promise<Burst> {
 function medianOf(bursts: readonly Burst[]): Burst {
   const of = (field: keyof Burst): number =>
     quantile(
-      bursts.map((one) => one[field]).toSorted((a, b) => a - b),
+      bursts.map((measured) => measured[field]).toSorted((a, b) => a - b),
       0.5,
     );
   return { cpuMs: of('cpuMs'), ms: of('ms') };

@@ -50,7 +50,7 @@ interface Round {
   readonly engineRequests: number;
 }
 
-const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 const familyOf = (pid: number): number[] => [pid, ...descendantsOf(pid)];
 
 /** Returns a function that gives the CPU time since this call. */

@@ -88,7 +88,7 @@ async function play(side: Side, load: WarmUp, consistency: ConsistencyLevel): Pr
 function medianOf(rounds: readonly Round[] = []): Round {
   const of = (field: keyof Round): number =>
     quantile(
-      rounds.map((one) => one[field]).toSorted((a, b) => a - b),
+      rounds.map((round) => round[field]).toSorted((a, b) => a - b),
       0.5,
     );
   return { callsPerSecond: of('callsPerSecond'), attempts: of('attempts') };
@@ -107,7 +107,7 @@ function settingsOf(args: readonly string[]) {
   const [warmUpCalls, rounds] = [Number(values['warm-up']), Number(values.rounds)];
   if (![warmUpCalls, rounds].every((count) => Number.isInteger(count) && count > 0))
     throw new Error('--warm-up and --rounds take whole numbers above 0.');
-  const level = allLevels.find((one) => one === values.level);
+  const level = allLevels.find((candidate) => candidate === values.level);
   if (level === undefined) throw new Error(`The levels are ${allLevels.join(', ')}.`);
   return { warmUpCalls, rounds, level, against: values.against };
 }

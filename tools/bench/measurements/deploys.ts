@@ -67,7 +67,7 @@ export async function measureDeploys(): Promise<void> {
   const watcher = spawn(process.execPath, args, { stdio: 'ignore' });
   try {
     await msUntilLive(api, 'plain', 0);
-    const taken = new Map(cases.map((one): [typeof one, number[]] => [one, []]));
+    const taken = new Map(cases.map((benchCase): [typeof benchCase, number[]] => [benchCase, []]));
     // The cases take turns, or the first would have all the saves that meet a new watcher and server.
     for (let value = 1; value <= SAVES; value += 1) {
       for (const [{ file, textOf, called }, times] of taken) {

@@ -297,7 +297,7 @@ export async function measureNeighbours(args: readonly string[]): Promise<void> 
     allowPositionals: true,
     options: { level: { type: 'string', default: 'causal' }, against: { type: 'string' } },
   });
-  const level = allLevels.find((one) => one === values.level);
+  const level = allLevels.find((candidate) => candidate === values.level);
   if (level === undefined) throw new Error(`--level takes one of ${allLevels.join(', ')}.`);
   const words = positionals.join(' ').toLowerCase();
   const attempt = (load: Load, checkout?: string): Promise<unknown> =>

@@ -429,7 +429,9 @@ async function compareAll(
 /** The comparisons of docs/results/performance.md, each for the same short time. */
 export const measureQuotedRatios = (quick: boolean): Promise<Ratios> =>
   compareAll(
-    comparisons.filter(({ isExtra }) => !isExtra).map((one) => ({ ...one, callsMin: 0 })),
+    comparisons
+      .filter(({ isExtra }) => !isExtra)
+      .map((comparison) => ({ ...comparison, callsMin: 0 })),
     { rounds: quick ? 1 : 6, seconds: 0.5, quick },
   );
 
@@ -453,7 +455,10 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
     named.length > 0
       ? named
       : comparisons
-          .map((one) => ({ ...one, beside: one.beside.filter(({ label }) => hasWords(label)) }))
+          .map((comparison) => ({
+            ...comparison,
+            beside: comparison.beside.filter(({ label }) => hasWords(label)),
+          }))
           .filter(({ beside }) => beside.length > 0);
   if (chosen.length === 0) {
     const names = comparisons.map(({ name }) => `  ${name}`).join('\n');
@@ -462,9 +467,9 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
   const { against } = values;
   if (against === undefined) await compareAll(chosen, { rounds, seconds });
   else {
-    const besideCheckout = (one: Comparison): Comparison => ({
-      ...one,
-      beside: [{ server: 'another checkout', label: against, request: one.request }],
+    const besideCheckout = (comparison: Comparison): Comparison => ({
+      ...comparison,
+      beside: [{ server: 'another checkout', label: against, request: comparison.request }],
     });
     await compareAll(chosen.map(besideCheckout), { rounds, seconds }, resolve(against));
   }

@@ -191,7 +191,7 @@ export class Network {
     const { quarter } = this;
     const pid = this.#process.pid;
     const pids = [pid, ...descendantsOf(pid)];
-    const cpuOfAll = (): number => pids.reduce((sum, one) => sum + cpuNs(one), 0);
+    const cpuOfAll = (): number => pids.reduce((sum, id) => sum + cpuNs(id), 0);
     const cpuBefore = cpuOfAll();
     const start = performance.now();
     const end = start + seconds * 1_000;

@@ -136,7 +136,8 @@ async function measure(
   const spaces = Array.from({ length: count }, (_, index) => `s${index}`);
   const server = await startStormglass();
   const api = new ApiClient(server.url);
-  const memoryMb = (): number => server.processes().reduce((sum, one) => sum + anonymousMb(one), 0);
+  const memoryMb = (): number =>
+    server.processes().reduce((sum, process) => sum + anonymousMb(process), 0);
   const memoryText = (): string =>
     `${Math.round(memoryMb())} MB in ${server.processes().length} processes`;
   try {
@@ -152,21 +153,21 @@ async function measure(
     );
     console.log(`${'Beside'.padEnd(36)}${'main'.padStart(16)}${'other spaces'.padStart(16)}`);
     const cases: SpacesFigures['cases'][number][] = [];
-    for (const one of chosen) {
+    for (const benchCase of chosen) {
       const stop = AbortSignal.timeout(seconds * 1_000);
-      const looping = Array.from({ length: one.spaces }, (_, index) => `loop${index}`);
+      const looping = Array.from({ length: benchCase.spaces }, (_, index) => `loop${index}`);
       const report = async (): Promise<void> => {
         const [main, other] = await Promise.all([
           watch(api, ['main'], stop),
           watch(api, spaces, stop),
         ]);
-        cases.push({ name: one.name, main, other });
+        cases.push({ name: benchCase.name, main, other });
         console.log(
-          `${one.name.padEnd(36)}${waitsText(main)}${waitsText(other)}   ${memoryText()}`,
+          `${benchCase.name.padEnd(36)}${waitsText(main)}${waitsText(other)}   ${memoryText()}`,
         );
         await Promise.all(looping.map((space) => unwrap(deleteSpace(api.client, space))));
       };
-      await Promise.all([report(), ...looping.map((space) => loop(api, space, one, stop))]);
+      await Promise.all([report(), ...looping.map((space) => loop(api, space, benchCase, stop))]);
     }
     return { spaces: count, emptyMb, filledMb, cases };
   } finally {

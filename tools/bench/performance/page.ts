@@ -14,7 +14,7 @@ export function performancePage(
 ): string {
   let text = withBlock(page, 'run', [circumstancesList(report)]);
   for (const { name, paragraphsOf } of parts) {
-    const section = report.sections.find((one) => one.name === name);
+    const section = report.sections.find((candidate) => candidate.name === name);
     if (section === undefined) throw new Error(`The page is unchanged: the run lacks ${name}.`);
     text = withBlock(
       text,

@@ -8,7 +8,7 @@ import { refusalsText } from '../report/wording.ts';
 import { pageParts } from './parts.ts';
 
 async function measure([name, flag]: readonly string[]): Promise<void> {
-  const part = pageParts.find((one) => one.name === name);
+  const part = pageParts.find((candidate) => candidate.name === name);
   if (part === undefined)
     throw new Error('`npm run bench -- all` starts this with the name of a part.');
   const outcome = await part.measure(flag === '--quick').then(

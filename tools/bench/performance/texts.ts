@@ -60,7 +60,7 @@ function featuresText(features: readonly Ratio[]): string[] {
   return [
     table(
       ['The cost of a feature', 'Clients', 'Beside', 'Calls/s ratio', 'CPU ratio'],
-      features.map((one) => [one.name, whole(one.clients), ...ratioCells(one)]),
+      features.map((feature) => [feature.name, whole(feature.clients), ...ratioCells(feature)]),
     ),
   ];
 }
@@ -86,9 +86,9 @@ export function ratiosText({ ratios, leftOut }: Ratios): string[] {
         'Calls/s ratio',
         'CPU ratio',
       ],
-      besideOthers.map((one, at) => [
-        ...ownCells(one).map((cell) => (besideOthers[at - 1]?.name === one.name ? '' : cell)),
-        ...ratioCells(one),
+      besideOthers.map((other, at) => [
+        ...ownCells(other).map((cell) => (besideOthers[at - 1]?.name === other.name ? '' : cell)),
+        ...ratioCells(other),
       ]),
     ),
     ratios.some(({ server }) => server === 'redis') ? REDIS_CAVEAT : '',
@@ -146,7 +146,7 @@ export const metadataText = ({ executions, sizes }: MetadataFigures): string[] =
 export function clusterText(figures: ClusterFigures): string[] {
   const { setups, controller, killSeconds, killRefusals = 0 } = figures;
   const machines = [...Map.groupBy(setups, ({ call }) => call).values()].flatMap(
-    ([single, ...others]) => (single ? others.map((one) => ({ ...one, single })) : []),
+    ([single, ...others]) => (single ? others.map((other) => ({ ...other, single })) : []),
   );
   return [
     table(

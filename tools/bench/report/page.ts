@@ -68,7 +68,7 @@ async function bodyOf(section: Section): Promise<string> {
   if (section.status === 'failed')
     return problem('This evaluation failed', section.reason) + leftOut;
   const { workload, tables = [], caveat, plots, differences } = section.result;
-  const figures = await Promise.all(plots.map((one) => figureOf(one, ['wide', 'narrow'])));
+  const figures = await Promise.all(plots.map((plot) => figureOf(plot, ['wide', 'narrow'])));
   const items = [...differences, ...warmUpsText(section.warmUps), ...refusalsText(section.refusals)]
     .map((difference) => `<li>${escaped(difference)}</li>`)
     .join('');

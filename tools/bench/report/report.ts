@@ -80,7 +80,8 @@ export const missingIn = (
   names: readonly string[],
 ): string[] =>
   names.filter(
-    (name) => !report?.sections.some((one) => one.name === name && one.status === 'measured'),
+    (name) =>
+      !report?.sections.some((section) => section.name === name && section.status === 'measured'),
   );
 
 /** Puts the sections of a later run into an earlier one, in the order of `names`. */

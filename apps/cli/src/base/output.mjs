@@ -62,7 +62,8 @@ export async function report({ message, problem }, isJson) {
   if (isJson) await print(JSON.stringify(problem));
   const frames = framesOf(problem.error);
   // The message has the first of them.
-  const others = problem.errors?.slice(1).map((one) => `  ${one.field}: ${one.message}`) ?? [];
+  const others =
+    problem.errors?.slice(1).map((error) => `  ${error.field}: ${error.message}`) ?? [];
   await remark([message, ...others, ...frames].join('\n'));
 }
 

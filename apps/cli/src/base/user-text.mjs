@@ -170,7 +170,7 @@ export function placeOfField(text, path) {
     const step = steps.at(-1);
     if (/^[{[,]$/u.test(previous) && token !== '}' && token !== ']') {
       steps[steps.length - 1] = typeof step === 'number' ? step + 1 : JSON.parse(token);
-      if (steps.length > found.depth && steps.every((one, at) => String(one) === path[at]))
+      if (steps.length > found.depth && steps.every((segment, at) => String(segment) === path[at]))
         found = { depth: steps.length, offset: index };
     }
     if (token === '{' || token === '[') steps.push(token === '[' ? -1 : '');

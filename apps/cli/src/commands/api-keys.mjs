@@ -12,9 +12,10 @@ const PATH = '/api-keys';
 
 /** @param {ApiKey} key */
 const openedBy = ({ triggers, functions }) =>
-  [...triggers.map((one) => `triggers/${one}`), ...functions.map((one) => `functions/${one}`)].join(
-    ', ',
-  ) || 'nothing';
+  [
+    ...triggers.map((name) => `triggers/${name}`),
+    ...functions.map((name) => `functions/${name}`),
+  ].join(', ') || 'nothing';
 
 /** @param {CommandCall} call */
 export async function createApiKey({ server, operands: [name], options }) {

@@ -73,7 +73,7 @@ function blobsBeside(bundlePath, functions) {
     const path = join(folder, sha256);
     return { sha256, bytes, path, file: path };
   });
-  return { folder, blobs: [...new Map(blobs.map((one) => [one.sha256, one])).values()] };
+  return { folder, blobs: [...new Map(blobs.map((blob) => [blob.sha256, blob])).values()] };
 }
 
 /** @param {CommandCall} call */
@@ -89,7 +89,7 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
     const reader = new FolderReader(folder);
     await downloadBlobs(
       server,
-      blobs.filter((one) => !holds(reader, one.sha256, one)),
+      blobs.filter((blob) => !holds(reader, blob.sha256, blob)),
     );
     if (blobs.length > 0)
       await remark(`The functions' blobs are in ${folder}. Keep it beside ${path}.`);
@@ -129,7 +129,7 @@ export async function importBundle(call) {
   const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
   const { blobs } = blobsBeside(path, parseJsonObject(text, file)['functions']);
   // The server may have the others, and otherwise names them.
-  const present = blobs.filter((one) => existsSync(one.path));
+  const present = blobs.filter((blob) => existsSync(blob.path));
   if (!call.options['dry-run']) await uploadBlobs(call.server, present);
   try {
     await sendBundle(call, text, { onConflict, enableTriggers });

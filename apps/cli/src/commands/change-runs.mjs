@@ -185,9 +185,9 @@ async function cancelOne(call, run) {
  * @type {Action['prepare']}
  */
 async function cancelTogether({ server, options }, chosen) {
-  const ids = chosen.flatMap((one) => {
-    if (typeof one === 'string') return one;
-    return one.handles === undefined ? one.invocation : [];
+  const ids = chosen.flatMap((run) => {
+    if (typeof run === 'string') return run;
+    return run.handles === undefined ? run.invocation : [];
   });
   if (options['dry-run'] || ids.length < 2) return cancelOne;
   const body = JSON.stringify({ ids });
@@ -262,8 +262,8 @@ async function changeRuns(call, action) {
   /** @type {unknown[]} */
   const stops = [];
   const work = async () => {
-    for (const one of pending) {
-      const told = await outcomeOf(call, take, one);
+    for (const invocation of pending) {
+      const told = await outcomeOf(call, take, invocation);
       outcomes.push(told);
       const text = `${told.invocation}  ${wordOf(told.outcome).padEnd(9)}  ${told.detail ?? ''}`;
       await print(

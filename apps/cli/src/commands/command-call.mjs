@@ -420,8 +420,8 @@ const table = (rows) =>
 /** @param {(name: string) => boolean} isListed */
 const listOfCommands = (isListed) =>
   table(
-    Object.entries(COMMANDS).flatMap(([name, one]) =>
-      isListed(name) ? [[`${name} ${one.operands}`, one.summary]] : [],
+    Object.entries(COMMANDS).flatMap(([name, command]) =>
+      isListed(name) ? [[`${name} ${command.operands}`, command.summary]] : [],
     ),
   );
 

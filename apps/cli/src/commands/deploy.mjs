@@ -134,7 +134,7 @@ async function checkPrune(call, reader, { missedDefinitions, text }) {
   if (missedDefinitions.length === 0) return;
   const { deleted = [] } = await postDeploy(call, text, reader, true);
   const [first, ...more] = missedDefinitions
-    .map((one) => ({ ...one, names: namesMeantBy(reader, one.file, deleted) }))
+    .map((definition) => ({ ...definition, names: namesMeantBy(reader, definition.file, deleted) }))
     .filter(({ names }) => names.length > 0);
   if (first === undefined) return;
   const others =
@@ -274,7 +274,7 @@ async function readBundle({ server, options }, reader) {
  */
 const withoutSuspended = (answer) => ({
   ...answer,
-  waitingRuns: (answer.waitingRuns ?? []).map((one) => ({ ...one, suspended: 0 })),
+  waitingRuns: (answer.waitingRuns ?? []).map((run) => ({ ...run, suspended: 0 })),
 });
 
 /**
@@ -325,8 +325,8 @@ async function deployOnce(call, reader, told) {
     ...ofEnvironment,
     ...remarksOnFolder(bundle),
     ...unverified.map(remarkOnUnverified),
-    ...remarksOn(call, isMoving ? withoutSuspended(answer) : answer, (one) =>
-      bundle.pathOf(one.function, one.file),
+    ...remarksOn(call, isMoving ? withoutSuspended(answer) : answer, (place) =>
+      bundle.pathOf(place.function, place.file),
     ),
     ...ofMoves,
     ...(options.move && !isMoving && answer.waitingRuns?.some(({ suspended }) => suspended > 0)

@@ -22,7 +22,7 @@ const counted = (count, noun) => `${count.toLocaleString('en')} ${noun}${count =
  */
 const byReason = (groups) =>
   [...new Set(groups.map(({ reason }) => reason))].map((reason) =>
-    groups.filter((one) => one.reason === reason),
+    groups.filter((group) => group.reason === reason),
   );
 
 /** @param {Group[]} groups of one reason */

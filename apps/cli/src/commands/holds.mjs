@@ -14,10 +14,10 @@ import { withTargets } from './target.mjs';
  * @property {string} [warning]
  */
 
-/** @param {Hold} one */
-function nameOf(one) {
-  if (one.dag !== undefined) return `dags/${one.dag}`;
-  return one.function === undefined ? 'everything' : `functions/${one.function}`;
+/** @param {Hold} target */
+function nameOf(target) {
+  if (target.dag !== undefined) return `dags/${target.dag}`;
+  return target.function === undefined ? 'everything' : `functions/${target.function}`;
 }
 
 /** @param {Hold} one */

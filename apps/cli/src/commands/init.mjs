@@ -123,7 +123,8 @@ async function providePythonKit(folder) {
     const source = readFileSync(new URL(`stormglass/${name}.py`, PYTHON_SOURCES), 'utf8');
     write(folder, `${home}/${name}.py`, source);
     for (const [, from, names = ''] of source.matchAll(/^ *from \.(\w*) import (.*)/gmu))
-      for (const one of from ? [from] : names.split(', ')) modules.add(one.replace(/\W.*/u, ''));
+      for (const specifier of from ? [from] : names.split(', '))
+        modules.add(specifier.replace(/\W.*/u, ''));
   }
   for (const name of CLOUDBURST_PACKAGES) {
     rmSync(join(folder, PYTHON_KIT, name), { recursive: true, force: true });

@@ -240,7 +240,7 @@ class LogReader {
     const started = events.filter(({ kind }) => kind === 'function.started');
     const calls = [...nodes, ...started.map((event) => ({ ...event, id: event.node }))];
     const others = new Set(
-      calls.filter((one) => only && one.function !== only).map(({ id }) => id),
+      calls.filter((call) => only && call.function !== only).map(({ id }) => id),
     );
     for (const { kind, seq, at, node = '', level, text } of events) {
       // An accepted run goes on after a restart, where `seq` begins anew.

@@ -34,12 +34,12 @@ export async function mismatchOf(server, { invocation, error }) {
  * @param {readonly string[]} texts
  */
 function cellsOf(texts) {
-  const [one = '', other = ''] = texts.map((text) => text.replaceAll(/[\s\p{Cc}]+/gu, ' '));
-  const differs = Array.from({ length: one.length + 1 }).findIndex(
-    (_, at) => one[at] !== other[at],
+  const [left = '', right = ''] = texts.map((text) => text.replaceAll(/[\s\p{Cc}]+/gu, ' '));
+  const differs = Array.from({ length: left.length + 1 }).findIndex(
+    (_, at) => left[at] !== right[at],
   );
   const from = differs < CELL_LENGTH_MAX - CONTEXT_LENGTH ? 0 : differs - CONTEXT_LENGTH;
-  return [one, other].map((text) => {
+  return [left, right].map((text) => {
     const rest = from === 0 ? text : `…${text.slice(from)}`;
     return rest.length > CELL_LENGTH_MAX ? `${rest.slice(0, CELL_LENGTH_MAX - 1)}…` : rest;
   });

@@ -86,7 +86,7 @@ async function moveAfterDeploy(call, { updated, unchanged, waitingRuns = [] }) {
   // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
   const paths = [...updated, ...unchanged, ...waitingRuns.map(({ name }) => name)];
   const moves = [];
-  for (const path of new Set(paths.filter((one) => one.startsWith('dags/')))) {
+  for (const path of new Set(paths.filter((changedPath) => changedPath.startsWith('dags/')))) {
     const dag = path.slice('dags/'.length);
     moves.push({ dag, ...(await send(call, { dag })) });
   }
@@ -105,8 +105,8 @@ export async function movesOfDeploy(call, answer) {
   return {
     moved: moves.flatMap(({ moved }) => moved),
     unfit: moves.flatMap(({ unfit }) => unfit),
-    remarks: moves.flatMap((one) =>
-      summaryOf(one, false).map((line) => `dags/${one.dag}: ${line}`),
+    remarks: moves.flatMap((dagMove) =>
+      summaryOf(dagMove, false).map((line) => `dags/${dagMove.dag}: ${line}`),
     ),
   };
 }

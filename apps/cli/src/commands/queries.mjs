@@ -65,7 +65,12 @@ export async function listIndexes({ server, options }) {
   /** @type {{ name: string, prefix: string, fields: string[], status: string }[]} */
   const indexes = JSON.parse(text).indexes;
   return printRows(
-    indexes.map((one) => [one.name, JSON.stringify(one.prefix), one.fields.join(', '), one.status]),
+    indexes.map((index) => [
+      index.name,
+      JSON.stringify(index.prefix),
+      index.fields.join(', '),
+      index.status,
+    ]),
     'There are no indexes. `stormglass deploy` makes one of each file indexes/NAME.json.',
   );
 }

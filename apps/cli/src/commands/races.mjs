@@ -102,7 +102,7 @@ function dataOf(options) {
   const data = new Map();
   for (const option of options) {
     const signs = Array.from(option.matchAll(/=/gu), ({ index }) => index);
-    const at = signs.find((one) => isJson(option.slice(one + 1))) ?? signs[0] ?? 0;
+    const at = signs.find((position) => isJson(option.slice(position + 1))) ?? signs[0] ?? 0;
     if (at === 0) throw wrongUsage(`--key takes KEY=JSON, not '${option}'.`);
     const key = option.slice(0, at);
     if (data.has(key)) throw wrongUsage(`--key names ${key} twice.`);
@@ -183,7 +183,7 @@ async function tell({ operands, options }, answers) {
     return { file, ...answer, test: undefined };
   });
   const [verdict, exitCode] =
-    VERDICTS.find(([name]) => searches.some((one) => one.verdict === name)) ?? VERDICTS[1];
+    VERDICTS.find(([name]) => searches.some((search) => search.verdict === name)) ?? VERDICTS[1];
   // A reader that has had enough must not turn a race into a success.
   process.exitCode = exitCode;
   const texts = searches.map(({ file, lines }) =>
@@ -219,7 +219,9 @@ export async function races(call, searchRaces) {
   /** @type {{ problem: Problem } | { answers: (Verdict | { problem: Problem })[] }} */
   const answered = JSON.parse(output);
   if ('problem' in answered) throw failureOf(answered.problem);
-  const answers = answered.answers.map((one) => ('problem' in one ? failureOf(one.problem) : one));
+  const answers = answered.answers.map((answer) =>
+    'problem' in answer ? failureOf(answer.problem) : answer,
+  );
   const [only] = answers.length === 1 ? answers : [];
   if (only instanceof CommandFailure) throw only;
   if (only !== undefined && options.save !== undefined) save(options.save, only, options.env);

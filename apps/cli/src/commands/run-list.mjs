@@ -60,7 +60,7 @@ export function ignoreUnknownRun(error) {
  */
 export function statusesOf(given, allowed) {
   const statuses = listOf(given);
-  const wrong = statuses?.find((one) => !allowed.includes(one));
+  const wrong = statuses?.find((status) => !allowed.includes(status));
   if (wrong !== undefined)
     throw wrongUsage(`'--status' takes ${allowed.join(', ')} here, not '${wrong}'.`);
   return statuses?.join(',');

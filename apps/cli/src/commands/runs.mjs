@@ -120,9 +120,9 @@ async function showRun({ server, options }, run) {
       [`${node} until ${until}`, prompt && `  ${oneLine(prompt)}`, JSON.stringify(question)],
     ]),
     ['handles', run.handles],
-    ...((run.retryOf ?? run.retriedBy) ? family : []).map((one, at) => [
+    ...((run.retryOf ?? run.retriedBy) ? family : []).map((relative, at) => [
       at === 0 ? 'family' : '',
-      [one.invocation, one.startedAt, one.status, one === run && '(this run)'],
+      [relative.invocation, relative.startedAt, relative.status, relative === run && '(this run)'],
     ]),
     ['handled by', family.at(-1)?.handledBy],
   ];

@@ -82,7 +82,7 @@ const withId = ({ id, detail }) => (id === undefined ? detail : `${detail} [${id
  */
 const remarksOnEdition = (changes) =>
   Array.from(new Set(changes.map(({ detail }) => detail)), (detail) => {
-    const names = changes.flatMap((one) => (one.detail === detail ? one.name : []));
+    const names = changes.flatMap((change) => (change.detail === detail ? change.name : []));
     return `${names.join(', ')}: changed by the edition: ${detail}`;
   });
 
@@ -140,16 +140,20 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
     // Functions that share a file have the same warning.
     ...new Set(
       (answer.warnings ?? []).map(
-        (one) =>
-          `${[pathOf(one), one.line ?? [], one.column ?? []].flat().join(':')}: warning: ${withId(one)}`,
+        (warning) =>
+          `${[pathOf(warning), warning.line ?? [], warning.column ?? []].flat().join(':')}: warning: ${withId(warning)}`,
       ),
     ),
-    ...(answer.dagWarnings ?? []).map((one) => `dags/${one.dag}: warning: ${withId(one)}`),
+    ...(answer.dagWarnings ?? []).map(
+      (warning) => `dags/${warning.dag}: warning: ${withId(warning)}`,
+    ),
     // After a real deploy, those of all triggers are read from the server.
     ...(options['dry-run'] ? (answer.triggerWarnings ?? []) : []).map(
       (one) => `triggers/${one.trigger}: ${withId(one)}`,
     ),
-    ...(answer.indexWarnings ?? []).map((one) => `indexes/${one.index}: warning: ${withId(one)}`),
+    ...(answer.indexWarnings ?? []).map(
+      (warning) => `indexes/${warning.index}: warning: ${withId(warning)}`,
+    ),
     ...remarksOnEdition(answer.editionChanges ?? []),
     ...(answer.project === undefined
       ? []

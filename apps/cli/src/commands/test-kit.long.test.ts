@@ -15,7 +15,9 @@ test.for([BUILT_KIT, 'apps/cli/template/kit/testing.mjs'])(
   '%s has the licence notices of the libraries in it',
   (file) => {
     const notices = readFileSync(join(ROOT, file), 'utf8').split('\n// ===== ').slice(1);
-    const named = notices.filter((one) => /copyright/iu.test(one)).map((one) => one.split(' ')[0]);
+    const named = notices
+      .filter((notice) => /copyright/iu.test(notice))
+      .map((notice) => notice.split(' ')[0]);
     expect(named).toEqual(expect.arrayContaining(['acorn', 'core-js', 'sucrase', 'zod']));
   },
 );

@@ -99,11 +99,11 @@ test.each([
 
 /** The first function of a folder, which imports these names. Objects are written as JSON. */
 function importing(names: readonly string[], files: Record<string, unknown>, below = '') {
-  const texts = Object.entries(files).map(([path, one]) => [
+  const texts = Object.entries(files).map(([path, content]) => [
     path,
-    typeof one === 'string' ? one : JSON.stringify(one),
+    typeof content === 'string' ? content : JSON.stringify(content),
   ]);
-  const source = `${names.map((one) => `import '${one}';`).join('')}${F}`;
+  const source = `${names.map((specifier) => `import '${specifier}';`).join('')}${F}`;
   const folder = folderWith({ ...Object.fromEntries(texts), [`${below}functions/a.js`]: source });
   return read(join(folder, below)).functions[0];
 }
@@ -380,8 +380,8 @@ test("a function has the variables of all, then the environment's, then its own"
     ['http://all/*', 'live', 'live'],
     ['http://all/*', 'live', 'b'],
   ]);
-  const functions = live.functions.map((one: object) => ({
-    ...one,
+  const functions = live.functions.map((fn: object) => ({
+    ...fn,
     timeoutMs: 10_000,
     memoryMb: 64,
   }));
@@ -402,7 +402,7 @@ test('--env chooses the server, also from a folder further down', () => {
 
 function bundled(name: string, files?: Record<string, string>, zod?: string) {
   const imports = [...Object.keys(files ?? {}).map((file) => `./${file}`), ...(zod ? ['zod'] : [])];
-  const source = `${imports.map((one) => `import '${one}';`).join('')}${F}`;
+  const source = `${imports.map((specifier) => `import '${specifier}';`).join('')}${F}`;
   return {
     name,
     source,
@@ -414,7 +414,7 @@ function bundled(name: string, files?: Record<string, string>, zod?: string) {
 }
 
 function exportTo(folder: string, functions: readonly ReturnType<typeof bundled>[]) {
-  const whole = functions.map((one) => ({ timeoutMs: 10_000, memoryMb: 64, ...one }));
+  const whole = functions.map((fn) => ({ timeoutMs: 10_000, memoryMb: 64, ...fn }));
   const plan = planFolder(new FolderReader(folder), { functions: whole, dags: [], triggers: [] });
   return writeFolder(folder, plan);
 }

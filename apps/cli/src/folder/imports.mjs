@@ -175,9 +175,13 @@ export class FunctionImports {
       way = way.replace(OUT_AND_BACK, '')
     ) {
       const meanings = meaningsOf(way);
-      for (const one of meanings) this.#add(one);
+      for (const meaning of meanings) this.#add(meaning);
       if (specifier.endsWith('?raw')) this.#texts.add(meanings[0] ?? '');
-      if (!mayLeadBack || !OUT_AND_BACK.test(way) || meanings.some((one) => this.files.has(one)))
+      if (
+        !mayLeadBack ||
+        !OUT_AND_BACK.test(way) ||
+        meanings.some((meaning) => this.files.has(meaning))
+      )
         return;
     }
   }
@@ -234,7 +238,7 @@ export class FunctionImports {
     const overrides = manifests.overridesFor(path);
     if (found === undefined) {
       const { lockFile, patches } = installed.originOf(folders);
-      const patch = patches.find((one) => one.name === name);
+      const patch = patches.find((candidate) => candidate.name === name);
       if (patch !== undefined) return { refusal: patchedRefusal(name, name, patch.file) };
       if (declared !== undefined && lockFile !== undefined && usesPlugAndPlay(reader, lockFile))
         return { refusal: PLUG_AND_PLAY };

@@ -205,7 +205,8 @@ export class InstalledPackages {
  */
 const patchOf = ({ patches }, name, version, folder) =>
   patches.find(
-    (one) => one.folder === folder || (one.name === name && (one.version ?? version) === version),
+    (patch) =>
+      patch.folder === folder || (patch.name === name && (patch.version ?? version) === version),
   )?.file;
 
 /** @param {string} range */
@@ -259,33 +260,33 @@ export class LockBuilder {
     const reached = new Map([[root.folder, root]]);
     /** @type {Map<Installed, [string, Installed][]>} */
     const edges = new Map();
-    for (const one of reached.values()) {
-      if (!isOfRegistry(one)) return { refusal: notOfRegistry(root.name, one.name) };
-      if (one.patch !== undefined)
-        return { refusal: patchedRefusal(root.name, one.name, one.patch) };
-      edges.set(one, []);
-      for (const [name, range] of needsOf(one)) {
-        const found = one.find(name);
-        const isPeer = !Object.hasOwn(tableOf(one.entry['dependencies']), name);
+    for (const installed of reached.values()) {
+      if (!isOfRegistry(installed)) return { refusal: notOfRegistry(root.name, installed.name) };
+      if (installed.patch !== undefined)
+        return { refusal: patchedRefusal(root.name, installed.name, installed.patch) };
+      edges.set(installed, []);
+      for (const [name, range] of needsOf(installed)) {
+        const found = installed.find(name);
+        const isPeer = !Object.hasOwn(tableOf(installed.entry['dependencies']), name);
         if (found === undefined && !isPeer)
           return {
-            refusal: `${one.name} needs ${name}, which the folder lacks. Install its packages again.`,
+            refusal: `${installed.name} needs ${name}, which the folder lacks. Install its packages again.`,
           };
         if (found === undefined || found.entry['inBundle'] === true) continue;
         if (isFromElsewhere(String(range)) && found.entry['integrity'] === undefined)
           return { refusal: notOfRegistry(root.name, name) };
-        edges.get(one)?.push([name, found]);
+        edges.get(installed)?.push([name, found]);
         if (!reached.has(found.folder)) reached.set(found.folder, found);
       }
     }
-    for (const [one, needed] of edges) {
-      const { integrity, version } = one.entry;
+    for (const [installed, needed] of edges) {
+      const { integrity, version } = installed.entry;
       if (typeof integrity !== 'string')
-        this.unverified.set(`${one.name}@${String(version)}`, one.origin.lockFile);
+        this.unverified.set(`${installed.name}@${String(version)}`, installed.origin.lockFile);
       const dependencies = Object.fromEntries(
         needed.map(([name, next]) => [name, this.#idOf(next)]),
       );
-      this.lock[this.#idOf(one)] = {
+      this.lock[this.#idOf(installed)] = {
         ...(typeof integrity === 'string' && { integrity }),
         ...(needed.length > 0 && { dependencies }),
       };

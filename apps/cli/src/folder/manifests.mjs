@@ -95,7 +95,10 @@ export class Manifests {
     const folders = foldersFrom(this.#reader, posix.dirname(path));
     const end = folders.indexOf(this.#upToRoot.at(-1) ?? '.');
     // A file outside the project has its own.
-    return folders.slice(0, 1 + (end === -1 ? folders.findIndex((one) => this.#has(one)) : end));
+    return folders.slice(
+      0,
+      1 + (end === -1 ? folders.findIndex((folder) => this.#has(folder)) : end),
+    );
   }
 
   /** @param {string} path */

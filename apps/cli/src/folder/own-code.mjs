@@ -48,7 +48,10 @@ function lookUp(table, specifier) {
     key.indexOf('*'),
     specifier.length - (key.split('*')[1] ?? '').length,
   );
-  return { key, targets: targetsIn(table[key]).map((one) => one.replaceAll('*', () => star)) };
+  return {
+    key,
+    targets: targetsIn(table[key]).map((target) => target.replaceAll('*', () => star)),
+  };
 }
 
 /**
@@ -191,8 +194,9 @@ export class OwnCode {
     const path = targets
       .flatMap((target) => meaningsOf(posix.join(folder, target)))
       .find(
-        (one) =>
-          !/(?:^|\/)node_modules\/|\.d\.[cm]?ts$/u.test(one) && this.#reader.kindOf(one) === 'file',
+        (candidate) =>
+          !/(?:^|\/)node_modules\/|\.d\.[cm]?ts$/u.test(candidate) &&
+          this.#reader.kindOf(candidate) === 'file',
       );
     return path === undefined ? undefined : { path };
   }
@@ -218,7 +222,7 @@ export class OwnCode {
           ? [posix.join(folder, name)]
           : foldersFrom(reader, folder).map((above) => posix.join(above, 'node_modules', name));
         const files = stems.flatMap((stem) => [stem, `${stem}.json`, `${stem}/tsconfig.json`]);
-        return files.find((one) => reader.kindOf(one) === 'file') ?? [];
+        return files.find((candidate) => reader.kindOf(candidate) === 'file') ?? [];
       },
     );
     const { baseUrl, paths, ...others } = reader.objectAt(file, ['compilerOptions']);

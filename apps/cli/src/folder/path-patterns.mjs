@@ -32,7 +32,7 @@ export const sourceOf = (pattern) =>
  */
 export function matcherOf(folder, patterns) {
   const all = patterns
-    .map((one) => posix.normalize(one).replace(/\/$/u, ''))
+    .map((pattern) => posix.normalize(pattern).replace(/\/$/u, ''))
     .map((one) => new RegExp(`^${sourceOf(one)}(?:/|$)`, 'u'));
   return (path) => all.some((one) => one.test(posix.relative(folder, path)));
 }

@@ -80,8 +80,8 @@ function filesOf({ language, files = {}, blobs = {} }) {
  * @param {Content} added
  */
 function agree(present, added) {
-  const [a, b] = [present ?? added, added].map((one) =>
-    typeof one === 'string' ? Buffer.from(one) : one,
+  const [a, b] = [present ?? added, added].map((content) =>
+    typeof content === 'string' ? Buffer.from(content) : content,
   );
   return isDeepStrictEqual(a, b);
 }
@@ -197,15 +197,15 @@ function layOutCode(reader, functions, settings) {
   // A function that imports another one has room only after that one.
   for (let count = Infinity; left.length < count;) {
     count = left.length;
-    left = left.filter((one) => {
-      const entries = usualEntries(reader, one, settings.get(one.name)?.['main']);
-      return !entries.some((entry) => layout.tryAt(one, entry));
+    left = left.filter((fn) => {
+      const entries = usualEntries(reader, fn, settings.get(fn.name)?.['main']);
+      return !entries.some((entry) => layout.tryAt(fn, entry));
     });
   }
-  for (const one of left) {
-    if ([...ownEntries(one)].some((entry) => layout.tryAt(one, entry))) continue;
-    const detail = `The files of ${one.name} have paths that no folder can hold. Export to a .json file.`;
-    throw refused({ type: 'not-exportable', detail, function: one.name });
+  for (const fn of left) {
+    if ([...ownEntries(fn)].some((entry) => layout.tryAt(fn, entry))) continue;
+    const detail = `The files of ${fn.name} have paths that no folder can hold. Export to a .json file.`;
+    throw refused({ type: 'not-exportable', detail, function: fn.name });
   }
   return layout;
 }
@@ -229,7 +229,8 @@ function patternsFor(reader, definition, entry) {
   /** @param {string} path */
   const isWithheld = (path) =>
     !path.endsWith('.py') &&
-    (isIgnoredByGit(path, false) || foldersOf(path).some((one) => isIgnoredByGit(one, true)));
+    (isIgnoredByGit(path, false) ||
+      foldersOf(path).some((ancestor) => isIgnoredByGit(ancestor, true)));
   const hasOwnFolder = !['.', ...LISTS].includes(folder);
   const more = filesOf(definition).flatMap(([given]) => {
     const file = posix.normalize(given);

@@ -30,11 +30,11 @@ function lineOf({ packages = {}, hashes = {} }, name) {
 export function planRequirements(reader, functions, entries) {
   /** @param {BundledFunction} definition */
   const fileOf = ({ name }) => nearestRequirements(reader, entries.get(name) ?? '');
-  const [first, ...others] = functions.filter((one) => fileOf(one) === undefined);
+  const [first, ...others] = functions.filter((fn) => fileOf(fn) === undefined);
   const shared = new Map(
     Object.keys(first?.packages ?? {}).flatMap((name) => {
       const line = first === undefined ? '' : lineOf(first, name);
-      return others.every((one) => lineOf(one, name) === line) ? [[name, line]] : [];
+      return others.every((other) => lineOf(other, name) === line) ? [[name, line]] : [];
     }),
   );
   const own = functions.map((definition) => {

@@ -172,11 +172,13 @@ test.each([
     }),
   });
   expect(Object.keys(sentFrom(folder)['f'].files).toSorted()).toEqual(sent);
-  expect(bundleIn(folder).remarks.map((one) => one.replace(/\. Name it in .*/u, ''))).toEqual([
-    'functions/f/key1.pem is not deployed: .gitignore names it',
-    'functions/f/dump1.sql is deployed although .gitignore or .git/info/exclude names it',
-    'functions/f/models is deployed although .gitignore or .git/info/exclude names it',
-  ]);
+  expect(bundleIn(folder).remarks.map((remark) => remark.replace(/\. Name it in .*/u, ''))).toEqual(
+    [
+      'functions/f/key1.pem is not deployed: .gitignore names it',
+      'functions/f/dump1.sql is deployed although .gitignore or .git/info/exclude names it',
+      'functions/f/models is deployed although .gitignore or .git/info/exclude names it',
+    ],
+  );
 });
 
 test.each([
@@ -207,7 +209,7 @@ test('a name in a source sends only a small text, and other data needs a folder 
     Object.values(sentFrom(folder)).map(({ blobs = {} }) => Object.keys(blobs).toSorted());
   const bare = folderWith(files);
   expect(blobsOf(bare)).toEqual([[], []]);
-  for (const one of Object.values(sentFrom(bare))) expect(one.files['words.txt']).toBe('');
+  for (const fn of Object.values(sentFrom(bare))) expect(fn.files['words.txt']).toBe('');
   expect(bundleIn(bare).remarks.map((sentence) => sentence.split('. Name it in')[0])).toEqual([
     'functions/f/model.bin is not deployed: .gitignore names it',
     'lib/shared.bin is not deployed: .gitignore names it',
@@ -216,8 +218,8 @@ test('a name in a source sends only a small text, and other data needs a folder 
   const declared = { f: { include: ['*.bin', '../../lib/*.bin'] }, g: { include: ['model.bin'] } };
   const home = folderWith({ ...files, 'stormglass.json': JSON.stringify({ functions: declared }) });
   expect(blobsOf(home)).toEqual([['../../lib/shared.bin', 'model.bin'], ['model.bin']]);
-  const functions = Object.values(sentFrom(home)).map((one) => ({
-    ...one,
+  const functions = Object.values(sentFrom(home)).map((fn) => ({
+    ...fn,
     timeoutMs: 10_000,
     memoryMb: 256,
   }));

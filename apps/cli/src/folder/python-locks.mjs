@@ -45,15 +45,15 @@ const ofUv = (table) => ({
   ...pinOf(table),
   markers: textsAt(table, 'resolution-markers'),
   isLocated: !('registry' in tableAt(table, 'source')),
-  hashes: tablesAt(table, 'wheels').flatMap((one) => textsAt(one, 'hash')),
+  hashes: tablesAt(table, 'wheels').flatMap((wheel) => textsAt(wheel, 'hash')),
   dependencies: Object.entries({
     '': table['dependencies'],
     ...tableAt(table, 'optional-dependencies'),
   }).flatMap(([extra, list]) =>
-    tablesAt(list).map((one) => ({
-      name: pinOf(one).name,
-      extras: textsAt(one, 'extra'),
-      marker: textsAt(one, 'marker')[0],
+    tablesAt(list).map((dependency) => ({
+      name: pinOf(dependency).name,
+      extras: textsAt(dependency, 'extra'),
+      marker: textsAt(dependency, 'marker')[0],
       ofExtra: extra || undefined,
     })),
   ),
@@ -72,18 +72,18 @@ function ofPoetry(table) {
     ...pinOf(table),
     markers: [...textsAt(table, 'markers'), ...textsAt(table, 'markers', 'main')],
     isLocated: textsAt(table, 'source', 'type').some((type) => type !== 'legacy'),
-    hashes: tablesAt(table, 'files').flatMap((one) =>
-      textsAt(one, 'file').join('').endsWith('.whl') ? textsAt(one, 'hash') : [],
+    hashes: tablesAt(table, 'files').flatMap((file) =>
+      textsAt(file, 'file').join('').endsWith('.whl') ? textsAt(file, 'hash') : [],
     ),
     dependencies: Object.entries(tableAt(table, 'dependencies')).flatMap(([written, entries]) =>
-      poetryEntriesOf(entries).flatMap((one) => {
+      poetryEntriesOf(entries).flatMap((entry) => {
         const name = normalName(written);
         const dependency = {
           name,
-          extras: textsAt(one, 'extras'),
-          marker: textsAt(one, 'markers')[0],
+          extras: textsAt(entry, 'extras'),
+          marker: textsAt(entry, 'markers')[0],
         };
-        if (Reflect.get(one, 'optional') !== true) return dependency;
+        if (Reflect.get(entry, 'optional') !== true) return dependency;
         return extrasWith(name).map((ofExtra) => ({ ...dependency, ofExtra }));
       }),
     ),
@@ -95,8 +95,8 @@ const ofStandard = (table) => ({
   ...pinOf(table),
   markers: textsAt(table, 'marker'),
   isLocated: ['vcs', 'directory', 'archive'].some((field) => field in table),
-  hashes: tablesAt(table, 'wheels').flatMap((one) =>
-    textsAt(one, 'hashes', 'sha256').map((hex) => `sha256:${hex}`),
+  hashes: tablesAt(table, 'wheels').flatMap((wheel) =>
+    textsAt(wheel, 'hashes', 'sha256').map((hex) => `sha256:${hex}`),
   ),
   dependencies: [],
 });
@@ -130,9 +130,9 @@ export class PythonLock {
       (typeof format === 'string' || typeof format === 'number') && !known.test(String(format))
         ? String(format)
         : undefined;
-    this.#asked = tablesAt(lock, 'package').map((one) => ({
-      ...pinOf(one),
-      requires: tablesAt(one, 'metadata', 'requires-dist'),
+    this.#asked = tablesAt(lock, 'package').map((table) => ({
+      ...pinOf(table),
+      requires: tablesAt(table, 'metadata', 'requires-dist'),
     }));
     this.#packages =
       kind === STANDARD_LOCK
@@ -141,14 +141,14 @@ export class PythonLock {
     /** @type {string[]} Sentences about the standard's steps that the server does not take. */
     this.unfollowed = [];
     if (kind !== STANDARD_LOCK) return;
-    const counted = tablesAt(lock, 'packages').filter((one) => this.#counts(ofStandard(one)));
-    this.#listed = this.#packages.filter((one) => !one.isLocated && this.#counts(one));
+    const counted = tablesAt(lock, 'packages').filter((table) => this.#counts(ofStandard(table)));
+    this.#listed = this.#packages.filter((locked) => !locked.isLocated && this.#counts(locked));
     this.unfollowed = counted.flatMap((one) => this.#unfollowedOf(one, counted) ?? []);
   }
 
   /** @param {string} name */
   has(name) {
-    return this.#packages.some((one) => one.name === normalName(name));
+    return this.#packages.some((locked) => locked.name === normalName(name));
   }
 
   /**
@@ -160,7 +160,7 @@ export class PythonLock {
   extraAddedTo(project, direct) {
     const { requires = [] } = this.#asked.find(({ name }) => name === normalName(project)) ?? {};
     return direct.flatMap(({ name, extras }) => {
-      const then = requires.filter((one) => pinOf(one).name === name);
+      const then = requires.filter((requirement) => pinOf(requirement).name === name);
       const had = new Set(then.flatMap((one) => textsAt(one, 'extras')).map(normalName));
       return extras.flatMap((extra) =>
         then.length === 0 || had.has(normalName(extra)) ? [] : `${name}[${extra}]`,
@@ -196,7 +196,7 @@ export class PythonLock {
 
   /** @param {Dependency} dependency */
   #versionOf({ name, ranges = ['*'] }) {
-    const all = this.#packages.filter((one) => one.name === name);
+    const all = this.#packages.filter((locked) => locked.name === name);
     const found = all.length === 1 ? all[0] : all.findLast((one) => this.#counts(one));
     const place = { file: this.file };
     if (found === undefined && all.length > 0)

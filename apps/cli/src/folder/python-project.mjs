@@ -31,8 +31,8 @@ const OR = /\s*\|\|?\s*/u;
 const markerOfPythons = (range) =>
   range
     .split(OR)
-    .map((one) =>
-      clausesOf(one.replace(/^\d+\.\d+$/u, '$&.*'))
+    .map((alternative) =>
+      clausesOf(alternative.replace(/^\d+\.\d+$/u, '$&.*'))
         .map((clause) => clause.replace(/^([<>=!~]+)\s*(.*)$/u, 'python_full_version $1 "$2"'))
         .join(' and '),
     )
@@ -55,10 +55,10 @@ const linesOfPoetry = (dependencies) =>
       const markers = [
         ...textsAt(entry, 'markers'),
         ...textsAt(entry, 'python').map(markerOfPythons),
-        ...textsAt(entry, 'platform').map((one) => `sys_platform == "${one}"`),
+        ...textsAt(entry, 'platform').map((text) => `sys_platform == "${text}"`),
       ].flatMap((one) => (one === '' ? [] : `(${one})`));
       const ranges = textsAt(entry, 'version')
-        .flatMap((one) => one.split(OR))
+        .flatMap((text) => text.split(OR))
         .map((one) => clausesOf(one).join(','));
       // pip knows no alternatives, and Poetry's authors write the newest last.
       const range = isLocated(entry) ? ' @ .' : (ranges.at(-1) ?? '');
@@ -79,8 +79,8 @@ const nameIn = (line) => /^[\w.-]*/u.exec(line.trim())?.[0] ?? '';
 export function dependenciesOf(project) {
   const ofPoetry = tableAt(project, 'tool', 'poetry', 'dependencies');
   const sources = Object.entries({ ...ofPoetry, ...tableAt(project, 'tool', 'uv', 'sources') });
-  const located = sources.flatMap(([name, one]) =>
-    tablesAt(one).some(isLocated) ? normalName(name) : [],
+  const located = sources.flatMap(([name, source]) =>
+    tablesAt(source).some(isLocated) ? normalName(name) : [],
   );
   const own = textsAt(project, 'project', 'dependencies');
   const lines =
@@ -130,6 +130,6 @@ export function pythonsOf(table) {
     ...textsAt(table, 'metadata', 'python-versions'),
   ].map((range) => ({ written: `Python ${range}`, marker: markerOfPythons(range) }));
   const systems = [...textsAt(table, 'environments'), ...textsAt(table, 'supported-markers')];
-  const marker = systems.map((one) => `(${one})`).join(' or ');
+  const marker = systems.map((system) => `(${system})`).join(' or ');
   return [...ranges, { written: marker, marker }].filter((one) => one.marker !== '');
 }

@@ -121,7 +121,7 @@ tiny = {version = "^0.2.3", optional = true}`;
       ...{ numpy: '>=2.1,<3', 'requests[socks]': '*', tiny: '>=0.2.3,<0.3' },
     },
   );
-  const one = (name: string, version: string, more = '') =>
+  const lockEntry = (name: string, version: string, more = '') =>
     `[[package]]\nname = "${name}"\nversion = "${version}"\n` +
     `files = [{file = "a.whl", hash = "${sha(1)}"}, {file = "a.tar.gz", hash = "${sha(0)}"}]\n${more}\n`;
   const needs = `[package.dependencies]
@@ -130,10 +130,10 @@ PySocks = {version = "*", optional = true, markers = "extra == \\"socks\\""}
 [package.extras]
 socks = ["PySocks (>=1)"]`;
   const lock = [
-    one('numpy', '2.3.0', 'markers = {main = "python_version >= \\"3.11\\""}'),
-    one('numpy', '1.26.4', 'markers = "python_version < \\"3.11\\""'),
-    one('requests', '3.0', needs),
-    ...['idna', 'pysocks', 'pytest'].map((name) => one(name, '4.0')),
+    lockEntry('numpy', '2.3.0', 'markers = {main = "python_version >= \\"3.11\\""}'),
+    lockEntry('numpy', '1.26.4', 'markers = "python_version < \\"3.11\\""'),
+    lockEntry('requests', '3.0', needs),
+    ...['idna', 'pysocks', 'pytest'].map((name) => lockEntry(name, '4.0')),
   ].join('');
   const { packages, hashes } = sentWith({ 'pyproject.toml': project, 'poetry.lock': lock });
   expect([packages, hashes['idna==4.0']]).toEqual([LOCKED, [sha(1)]]);

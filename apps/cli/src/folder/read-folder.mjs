@@ -160,7 +160,7 @@ export class FolderBundle {
     const spellings = [`'${name}'`, `"${name}"`, `\\"${name}\\"`, `\`${name}\``];
     return (
       !this.#settings.has(name) &&
-      !texts.some((text) => spellings.some((one) => text.includes(one)))
+      !texts.some((text) => spellings.some((spelling) => text.includes(spelling)))
     );
   }
 
@@ -261,10 +261,10 @@ export class FolderBundle {
     const isResolved = python?.isLocked === true && !this.#unresolved.has(name);
     const cause = this.#causes.get(project) ?? refused(this.locate(problem));
     this.#causes.set(project, cause);
-    for (const [one, { requirements }] of alike) {
+    for (const [code, { requirements }] of alike) {
       if (!isResolved) requirements.setAside(cause);
-      this.#unresolved.add(one);
-      this.keepPackages(one, {});
+      this.#unresolved.add(code);
+      this.keepPackages(code, {});
     }
     return true;
   }
@@ -284,9 +284,9 @@ export class FolderBundle {
 
   /** The blobs of the Python functions, with their paths. */
   get blobs() {
-    return [...this.#python.values()].flatMap((one) =>
-      Array.from(one.blobs, ([name, blob]) => {
-        const file = one.pathOf(name);
+    return [...this.#python.values()].flatMap((code) =>
+      Array.from(code.blobs, ([name, blob]) => {
+        const file = code.pathOf(name);
         return { ...blob, file, path: join(this.#reader.folder, file) };
       }),
     );
@@ -317,8 +317,8 @@ export class FolderBundle {
 
   /** The paths of all that is sent. */
   get #sent() {
-    const ofFunctions = [...this.#imports.values(), ...this.#python.values()].flatMap((one) =>
-      ['', ...one.files.keys()].map((file) => one.pathOf(file)),
+    const ofFunctions = [...this.#imports.values(), ...this.#python.values()].flatMap((code) =>
+      ['', ...code.files.keys()].map((file) => code.pathOf(file)),
     );
     return [...ofFunctions, ...this.blobs.map(({ file }) => file), ...this.#bodies.keys()];
   }
@@ -328,11 +328,11 @@ export class FolderBundle {
     const found = findPassedOver(this.#reader, new Set(this.#sent));
     return found
       .filter(({ file }) => !python.some((one) => one.hasOwnFolder && one.accountsFor(file)))
-      .map((one) => {
-        const { file } = one;
+      .map((unaccounted) => {
+        const { file } = unaccounted;
         const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? '') : undefined;
         const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has its name`;
-        return reason === undefined ? one : { file, reason };
+        return reason === undefined ? unaccounted : { file, reason };
       });
   }
 
@@ -355,9 +355,9 @@ export class FolderBundle {
         `${path} is not deployed: no function names it. A function in a folder of its own, such as ` +
         'functions/NAME/main.py, gets all the files there.',
     );
-    const withoutEdition = [...this.#python].flatMap(([name, one]) =>
+    const withoutEdition = [...this.#python].flatMap(([name, code]) =>
       this.#editionOf(name) === undefined
-        ? [...one.remarksOnMarks, ...one.remarksOnIgnoredData]
+        ? [...code.remarksOnMarks, ...code.remarksOnIgnoredData]
         : [],
     );
     return [
@@ -511,7 +511,7 @@ export class FolderBundle {
    * @returns {Problem}
    */
   #locateInIndex(problem, at, path) {
-    const file = [...this.#bodies.keys()].filter((one) => one.startsWith('indexes/'))[Number(at)];
+    const file = [...this.#bodies.keys()].filter((key) => key.startsWith('indexes/'))[Number(at)];
     if (file === undefined)
       return { ...problem, detail: 'This server is of an earlier release, and has no indexes.' };
     const detail = problem.detail.replace(`indexes/${at}/`, '');
@@ -528,7 +528,9 @@ export class FolderBundle {
     if ((trigger ?? dag) === undefined) return this.#placeInFunction(problem, name, path);
     if (this.#reader.kindOf(file) !== 'file') return {};
     const { nodes } = this.#reader.object(file);
-    const nodeAt = Array.isArray(nodes) ? nodes.findLastIndex((one) => one?.id === node) : -1;
+    const nodeAt = Array.isArray(nodes)
+      ? nodes.findLastIndex((candidate) => candidate?.id === node)
+      : -1;
     const guesses = [
       path,
       edge === undefined ? [] : ['edges', String(edge)],
@@ -551,8 +553,8 @@ export class FolderBundle {
     const isOfRange = dependency !== undefined && line === undefined;
     const path = isOfRange ? ['packages', dependency] : fieldPath;
     const [field = '', member = ''] = path;
-    const envPath = this.#envsOf(name).findLast((one) =>
-      Object.hasOwn(this.#reader.objectAt(SETTINGS_FILE, one), member),
+    const envPath = this.#envsOf(name).findLast((env) =>
+      Object.hasOwn(this.#reader.objectAt(SETTINGS_FILE, env), member),
     );
     if (field === 'env' && envPath !== undefined)
       return this.#reader.placeOf(SETTINGS_FILE, [...envPath, member]);

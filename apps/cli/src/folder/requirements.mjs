@@ -192,11 +192,11 @@ export class Requirements {
   get hashes() {
     return [...this.#wanted].flatMap(([name, own]) => {
       const limit = this.#constraints.get(name);
-      const pin = [...own.clauses, ...(limit?.clauses ?? [])].find((one) =>
-        /^==[^=*]+$/u.test(one),
+      const pin = [...own.clauses, ...(limit?.clauses ?? [])].find((clause) =>
+        /^==[^=*]+$/u.test(clause),
       );
-      const hashes = [...new Set([...own.hashes, ...(limit?.hashes ?? [])])].filter((one) =>
-        SHA256.test(one),
+      const hashes = [...new Set([...own.hashes, ...(limit?.hashes ?? [])])].filter((hash) =>
+        SHA256.test(hash),
       );
       return pin === undefined || hashes.length === 0 ? [] : [[name + pin, hashes.toSorted()]];
     });
@@ -300,12 +300,15 @@ export class Requirements {
       if (posix.dirname(path) !== folder && !(path.endsWith('uv.lock') && lock.has(name))) continue;
       // The root of a workspace has the overrides of all members.
       const root = posix.join(path, '..', PROJECT_FILE);
-      for (const one of reader.kindOf(root) === 'file' ? overridesOf(reader.toml(root)) : []) {
+      for (const override of reader.kindOf(root) === 'file' ? overridesOf(reader.toml(root)) : []) {
         const overrides = new Map();
-        this.#add(one.line, { file: root, line: 1, column: 1 }, overrides);
-        const range = overrides.get(one.name)?.clauses.join(',');
+        this.#add(override.line, { file: root, line: 1, column: 1 }, overrides);
+        const range = overrides.get(override.name)?.clauses.join(',');
         if (range !== undefined)
-          this.#otherRanges.set(one.name, [...(this.#otherRanges.get(one.name) ?? []), range]);
+          this.#otherRanges.set(override.name, [
+            ...(this.#otherRanges.get(override.name) ?? []),
+            range,
+          ]);
       }
       this.#follow(lock, name);
       return;
@@ -318,7 +321,7 @@ export class Requirements {
       this.remarks.add(
         `${file}: constraint-dependencies counts only through a lock file, so the server may take any version. Run \`uv lock\`.`,
       );
-    for (const path of UNREAD_LOCKS.map((one) => posix.join(folder, one)))
+    for (const path of UNREAD_LOCKS.map((lock) => posix.join(folder, lock)))
       if (reader.kindOf(path) === 'file')
         this.#noteUnmet(
           `${path} is not read. Export it as ${REQUIREMENTS_FILE} or ${STANDARD_LOCK}.`,
@@ -400,7 +403,7 @@ export class Requirements {
         `'${written}' is no requirement. Write one package a line, such as numpy or numpy==2.1.0.`,
         place,
       );
-    if (hashes.length > 0 && !(hashes.some((one) => SHA256.test(one)) && /==[^*]*$/u.test(range)))
+    if (hashes.length > 0 && !(hashes.some((hash) => SHA256.test(hash)) && /==[^*]*$/u.test(range)))
       this.#noteUnmet(
         `${place.file}:${place.line}: the server checks only a sha256 of an exact version.`,
       );

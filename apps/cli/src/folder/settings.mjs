@@ -98,7 +98,7 @@ export function projectOf(reader) {
  */
 export function editionOf(reader, file = SETTINGS_FILE) {
   const { edition = null } = reader.object(file);
-  const known = EDITIONS.find((one) => one === edition);
+  const known = EDITIONS.find((candidate) => candidate === edition);
   if (edition === null || known !== undefined) return known;
   const advice = typeof edition === 'string' ? ' Write it as a number, without quotes.' : '';
   const detail = `"edition" is ${JSON.stringify(edition)}, and this command knows the edition ${EDITIONS.join(' and ')}.${advice}`;
@@ -146,9 +146,9 @@ export function isExclusive(reader) {
  * @param {string} name
  */
 export function environmentNamed(environments, name) {
-  const found = environments.find((one) => one.name === name);
+  const found = environments.find((environment) => environment.name === name);
   if (found !== undefined) return found;
-  const names = environments.map((one) => one.name).join(', ');
+  const names = environments.map((environment) => environment.name).join(', ');
   throw wrongUsage(`${SETTINGS_FILE} has no environment ${name}${names && `, only ${names}`}.`);
 }
 
@@ -175,7 +175,8 @@ export function findEnvironment(name, folder) {
  */
 export function patternsOf(reader, name, field) {
   const { [field]: patterns = [] } = reader.objectAt(SETTINGS_FILE, ['functions', name]);
-  if (Array.isArray(patterns) && patterns.every((one) => typeof one === 'string')) return patterns;
+  if (Array.isArray(patterns) && patterns.every((pattern) => typeof pattern === 'string'))
+    return patterns;
   const detail = `"${field}" must be a list of paths from the source's folder, such as ["data", "*.csv"].`;
   throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['functions', name, field]));
 }

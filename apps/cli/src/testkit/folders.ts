@@ -26,5 +26,5 @@ export const bundleIn = (folder: string) => new FolderBundle(new FolderReader(fo
 /** The functions, by name. */
 export const sentFrom = (folder: string) =>
   Object.fromEntries(
-    JSON.parse(bundleIn(folder).text).functions.map((one: { name: string }) => [one.name, one]),
+    JSON.parse(bundleIn(folder).text).functions.map((fn: { name: string }) => [fn.name, fn]),
   );

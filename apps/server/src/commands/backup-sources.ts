@@ -28,7 +28,9 @@ function historyFilesOf(dataDir: string): ReadonlyMap<string, string> {
   const entries = existsSync(folder)
     ? readdirSync(folder, { recursive: true, withFileTypes: true })
     : [];
-  const files = entries.filter((one) => one.isFile()).map((one) => join(one.parentPath, one.name));
+  const files = entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
   return new Map(
     files
       .map((file) => [relative(dataDir, file), file] as const)

@@ -105,8 +105,8 @@ test.each(['cluster', 'storage/s2'])(
     await store.save([{ key: '!mark', bytes: Uint8Array.of(STORAGE_VERSION + 1, 0xc1) }]);
     await store.close();
     const files = () =>
-      ['cluster', 'storage/s1', 'storage/s2'].map((one) =>
-        readFileSync(join(dataDir, one, 'data.mdb'), 'latin1'),
+      ['cluster', 'storage/s1', 'storage/s2'].map((folder) =>
+        readFileSync(join(dataDir, folder, 'data.mdb'), 'latin1'),
       );
     const before = files();
     const refusal = `its data has format ${STORAGE_VERSION + 1}`;

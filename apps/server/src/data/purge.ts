@@ -143,7 +143,7 @@ export class Purge {
 
   #stepsOf(dataDir: string, stores: readonly OpenStore[]) {
     const histories = [...this.#requests.keys()]
-      .filter((one) => one.startsWith(OF_HISTORY))
+      .filter((key) => key.startsWith(OF_HISTORY))
       .map((request) => historyFileIn(dataDir, request.slice(OF_HISTORY.length)))
       .filter((file) => existsSync(file));
     return [
@@ -178,7 +178,7 @@ export class Purge {
     logger.info('purging deleted data from the files');
     try {
       const steps = this.#stepsOf(dataDir, closed);
-      for (const { file, purge } of steps.filter((one) => !this.#isDone(one.file))) {
+      for (const { file, purge } of steps.filter((step) => !this.#isDone(step.file))) {
         await purge();
         orUndefined(() => writeFileSync(doneFileOf(file), this.#mark));
       }

@@ -102,7 +102,7 @@ export const readableSettings = <Body extends object>(
 
 export const readableDraft = (headers: IncomingHttpHeaders, { dag, functions }: Draft): Draft => ({
   ...(dag && { dag: readableSettings(headers, dag) }),
-  ...(functions && { functions: functions.map((one) => readableSettings(headers, one)) }),
+  ...(functions && { functions: functions.map((fn) => readableSettings(headers, fn)) }),
 });
 
 const INDEXES_CONTRACT = 21;

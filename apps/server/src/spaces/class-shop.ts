@@ -64,7 +64,7 @@ function codeIn(
 ): Round['code'] {
   const { read, write } = stockAccessesIn(events, round.key);
   const call = events
-    .filter((one) => one.kind === 'function.started')
+    .filter((event) => event.kind === 'function.started')
     .findLast(({ node }) => node === write?.node);
   const source = call && catalog.lookup(round.definitions).function(call.function)?.source;
   if (write?.node === undefined || source === undefined) return undefined;
@@ -127,7 +127,7 @@ export function shopIn({ catalog }: SpaceServices): InstalledShop | undefined {
     if (dag === undefined) return undefined;
     if (!bindDagArguments(dag, argumentsOf(0), find.function, find.dag).ok) continue;
     const functions = dag.nodes.flatMap((node) => find.function(node.function ?? '') ?? []);
-    const prefix = functions.map((one) => keyPrefixOf(example, one)).find(Boolean) ?? '';
+    const prefix = functions.map((fn) => keyPrefixOf(example, fn)).find(Boolean) ?? '';
     return { dag, functions, key: prefix + STOCK_KEY };
   }
 }

@@ -49,7 +49,7 @@ function partsWithHandlers(
     const unseen = named.filter((one) => !seen.has(one));
     if (unseen.length === 0)
       return { dags: dags.filter(({ name }) => name !== dag.name), functions };
-    for (const one of unseen) seen.add(one);
+    for (const original of unseen) seen.add(original);
     nodes.push(...unseen.map(handlerNodeOf));
   }
 }

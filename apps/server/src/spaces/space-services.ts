@@ -101,13 +101,12 @@ function withApiServices(
   const loadFunctions: FunctionLoader = async (all) => {
     // A Python module may open a device that only other machines have.
     const definitions: FunctionDefinition[] = [];
-    for (const one of all) {
-      if (one.language === 'python' && !hasAllLabels(cluster.labels ?? [], one.needs ?? []))
-        continue;
-      const missing = await missingBlobOf(cluster.blobs, one);
+    for (const fn of all) {
+      if (fn.language === 'python' && !hasAllLabels(cluster.labels ?? [], fn.needs ?? [])) continue;
+      const missing = await missingBlobOf(cluster.blobs, fn);
       if (!missing.ok) return missing;
       // Only a dry run gets here without its blobs.
-      if (missing.value === undefined) definitions.push(one);
+      if (missing.value === undefined) definitions.push(fn);
     }
     const hasPython = definitions.some(({ language }) => language === 'python');
     const launcherPath = hasPython ? cluster.supervisor.pythonSocket : undefined;

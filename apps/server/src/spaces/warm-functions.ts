@@ -20,9 +20,9 @@ export function warmingOf({ cluster, catalog, masking }: SpaceServices): Service
     const inTurn = fewAtATime(LOADS_AT_ONCE);
     const failures = names
       .flatMap((name) => catalog.functions.named(name) ?? [])
-      .map(async (one) => {
-        const { failure } = await inTurn(() => warm(one));
-        return failure === undefined ? [] : { function: one.name, detail: failure.detail };
+      .map(async (fn) => {
+        const { failure } = await inTurn(() => warm(fn));
+        return failure === undefined ? [] : { function: fn.name, detail: failure.detail };
       });
     return (await Promise.all(failures)).flat();
   };
@@ -43,10 +43,10 @@ export function warmingOf({ cluster, catalog, masking }: SpaceServices): Service
     const kept = new WeakSet<FunctionDefinition>();
     await cluster.whenWorkersJoined().catch(() => undefined);
     for (; !signal.aborted; await sleep({ timers: ports.timers, signal }, LOOK_MS)) {
-      for (const one of catalog.functions.all()) {
-        if (one.keepWarm === undefined || one.language !== 'python' || kept.has(one)) continue;
-        kept.add(one);
-        keep(one, signal).catch(ports.onBug);
+      for (const fn of catalog.functions.all()) {
+        if (fn.keepWarm === undefined || fn.language !== 'python' || kept.has(fn)) continue;
+        kept.add(fn);
+        keep(fn, signal).catch(ports.onBug);
       }
     }
   };

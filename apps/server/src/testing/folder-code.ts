@@ -67,8 +67,8 @@ function chosenTriggers<Trigger extends { name: string; http?: unknown }>(
       `testFolder: the folder has no trigger ${String(names[unknown])}. It has: ${known}.`,
     );
   }
-  return all.map((one) =>
-    one.http !== undefined || names.includes(one.name) ? one : { ...one, enabled: false },
+  return all.map((fn) =>
+    fn.http !== undefined || names.includes(fn.name) ? fn : { ...fn, enabled: false },
   );
 }
 
@@ -94,10 +94,10 @@ export class FolderCode {
     const sent: unknown = JSON.parse(this.#bundle.text);
     const parsed = bundleBody.safeParse(sent);
     if (!parsed.success) throw this.#refusal(schemaProblem(parsed.error, sent, 'body'));
-    const functions = (parsed.data.functions ?? []).map((one) =>
-      env === undefined ? one : { ...one, env: { ...one.env, ...env } },
+    const functions = (parsed.data.functions ?? []).map((fn) =>
+      env === undefined ? fn : { ...fn, env: { ...fn.env, ...env } },
     );
-    const unknown = Object.keys(mocks).find((name) => functions.every((one) => one.name !== name));
+    const unknown = Object.keys(mocks).find((name) => functions.every((fn) => fn.name !== name));
     if (unknown !== undefined)
       throw new TypeError(`testFolder: the folder has no function ${unknown} to mock.`);
     const importer = new BundleImporter({
@@ -153,7 +153,7 @@ export class FolderCode {
       return loadFunction(definition, this.#plans.get(name), pathOf);
     }
     const call = async (cloud: unknown, ...values: readonly unknown[]): Promise<unknown> => {
-      const named = parameters.map((one, index) => [one.name, values[index]] as const);
+      const named = parameters.map((parameter, index) => [parameter.name, values[index]] as const);
       try {
         return await mock(
           Object.fromEntries(named.filter(([, value]) => value !== undefined)),

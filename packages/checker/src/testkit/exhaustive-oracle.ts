@@ -40,8 +40,8 @@ function partialOrders(size: number): readonly (readonly number[])[] {
           (before, one) => !has(above, one) || (below & ~before) === 0,
         );
         if (!isClosed || !isLinked) continue;
-        const order = smaller.map((before, one) =>
-          has(above, one) ? before | (1 << last) : before,
+        const order = smaller.map((before, index) =>
+          has(above, index) ? before | (1 << last) : before,
         );
         found.push([...order, below]);
       }
@@ -80,8 +80,8 @@ function hasOrder(history: SmallHistory, suits: (before: readonly number[]) => b
 /** Each read is explained by some ordering of what is before it. */
 export function isCausal(history: SmallHistory): boolean {
   return hasOrder(history, (before) =>
-    before.every((bits, one) =>
-      isExplained(history, before, { chosen: bits | (1 << one), kept: 1 << one }),
+    before.every((bits, index) =>
+      isExplained(history, before, { chosen: bits | (1 << index), kept: 1 << index }),
     ),
   );
 }
@@ -89,9 +89,9 @@ export function isCausal(history: SmallHistory): boolean {
 /** For each operation, one ordering explains all earlier reads of its session together. */
 export function isCausalMemory(history: SmallHistory): boolean {
   return hasOrder(history, (before) =>
-    before.every((bits, one) => {
-      const kept = ((history.so[one] ?? 0) & (history.session[one] ?? 0)) | (1 << one);
-      return isExplained(history, before, { chosen: bits | (1 << one), kept });
+    before.every((bits, index) => {
+      const kept = ((history.so[index] ?? 0) & (history.session[index] ?? 0)) | (1 << index);
+      return isExplained(history, before, { chosen: bits | (1 << index), kept });
     }),
   );
 }
@@ -101,11 +101,11 @@ export function isCausallyConvergent(history: SmallHistory): boolean {
   const { operations } = history;
   return hasOrder(history, (before) =>
     linearOrders(before, (1 << operations.length) - 1).some((order) =>
-      operations.every(({ isWrite, key, value }, one) => {
+      operations.every(({ isWrite, key, value }, index) => {
         if (isWrite) return true;
         const last = order.findLast(
           (other) =>
-            has(before[one] ?? 0, other) &&
+            has(before[index] ?? 0, other) &&
             operations[other]?.isWrite === true &&
             operations[other].key === key,
         );
@@ -117,9 +117,9 @@ export function isCausallyConvergent(history: SmallHistory): boolean {
 
 function linearOrders(before: readonly number[], left: number): readonly (readonly number[])[] {
   if (left === 0) return [[]];
-  return before.flatMap((bits, one) => {
-    if (!has(left, one) || (bits & left) !== 0) return [];
-    return linearOrders(before, left & ~(1 << one)).map((rest) => [one, ...rest]);
+  return before.flatMap((bits, index) => {
+    if (!has(left, index) || (bits & left) !== 0) return [];
+    return linearOrders(before, left & ~(1 << index)).map((rest) => [index, ...rest]);
   });
 }
 
@@ -177,8 +177,8 @@ function readsOwnWrites(operations: readonly SmallOperation[]): boolean {
 function closure(direct: readonly number[]): readonly number[] {
   const all = [...direct];
   for (let round = 0; round < all.length; round += 1) {
-    for (const [one, bits] of all.entries()) {
-      all[one] = all.reduce(
+    for (const [row, bits] of all.entries()) {
+      all[row] = all.reduce(
         (joined, other, index) => (has(bits, index) ? joined | other : joined),
         bits,
       );

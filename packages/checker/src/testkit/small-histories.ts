@@ -69,17 +69,17 @@ function caseOf(drawn: readonly Drawn[], shape: (typeof shapes)[number]): SmallC
   const values = valuesOf(drawn);
   const isUnknown = ({ isWrite, isUnknown: drawnSo }: Drawn): boolean =>
     !isRun && isWrite && drawnSo;
-  const toOperation = (one: Drawn, index: number): Operation => {
+  const toOperation = (draw: Drawn, index: number): Operation => {
     const value = values[index] ?? null;
-    if (!one.isWrite) {
-      return { kind: 'read', key: one.key, values: value === null ? [] : [value], isPick: true };
+    if (!draw.isWrite) {
+      return { kind: 'read', key: draw.key, values: value === null ? [] : [value], isPick: true };
     }
-    const status = isUnknown(one) ? ('unknown' as const) : undefined;
-    return { kind: 'write', key: one.key, value: value ?? '', effect: { kind: 'put' }, status };
+    const status = isUnknown(draw) ? ('unknown' as const) : undefined;
+    return { kind: 'write', key: draw.key, value: value ?? '', effect: { kind: 'put' }, status };
   };
   const sessions = [0, 1, 2].map((place): Session => {
-    const operations = drawn.flatMap((one, index) =>
-      one.place === place ? [toOperation(one, index)] : [],
+    const operations = drawn.flatMap((draw, index) =>
+      draw.place === place ? [toOperation(draw, index)] : [],
     );
     return isRun
       ? {
@@ -122,8 +122,8 @@ function smallOf(
   const isRead = (value: string | null | undefined): boolean =>
     drawn.some(({ isWrite }, index) => !isWrite && values[index] === value);
   /** A write with unknown outcome that was never read is dropped. */
-  const kept = drawn.flatMap((one, index) =>
-    isUnknown(one) && !isRead(values[index]) ? [] : [{ one, value: values[index] ?? null }],
+  const kept = drawn.flatMap((draw, index) =>
+    isUnknown(draw) && !isRead(values[index]) ? [] : [{ one: draw, value: values[index] ?? null }],
   );
   const ancestors = (place: number): readonly number[] =>
     shape.flatMap(([from, to]) => (to === place ? [from, ...ancestors(from)] : []));
@@ -131,11 +131,12 @@ function smallOf(
     kept.reduce((bits, other, at) => (suits(other, at) ? bits | (1 << at) : bits), 0);
   return {
     operations: kept.map(({ one, value }) => ({ isWrite: one.isWrite, key: one.key, value })),
-    so: kept.map(({ one }, index) =>
+    so: kept.map(({ one: draw }, index) =>
       bitsWhere(
         ({ one: other }, at) =>
           !isUnknown(other) &&
-          ((other.place === one.place && at < index) || ancestors(one.place).includes(other.place)),
+          ((other.place === draw.place && at < index) ||
+            ancestors(draw.place).includes(other.place)),
       ),
     ),
     session: kept.map(({ one }) => bitsWhere(({ one: other }) => other.place === one.place)),

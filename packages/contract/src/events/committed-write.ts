@@ -50,14 +50,14 @@ export function eventsOnPathTo(
 ): readonly EventRecord[] {
   const earlier = events
     .slice(0, events.indexOf(write))
-    .filter((one) => 'attempt' in one && one.attempt === write.attempt);
+    .filter((event) => 'attempt' in event && event.attempt === write.attempt);
   const triggers = earlier.filter((one) => one.kind === 'function.triggered');
   const own = new Set([write.node, ...outerPathsOf(write.node ?? '')]);
   const path = new Set(own);
   for (const node of path) for (const { from, to } of triggers) if (to === node) path.add(from);
   const upstream = path.difference(own);
-  return earlier.filter((one) => {
-    const node = 'node' in one ? one.node : undefined;
+  return earlier.filter((event) => {
+    const node = 'node' in event ? event.node : undefined;
     return path.has(node) || outerPathsOf(node ?? '').some((outer) => upstream.has(outer));
   });
 }
@@ -69,12 +69,16 @@ function readBefore(
   const reads = eventsOnPathTo(write, events)
     .filter((one) => one.kind === 'cache.read')
     .filter(({ key, rule }) => key === write.key && rule !== 'session/own-write');
-  const version = reads.reduce<VersionVector>((all, one) => joinVersions(all, one.version), {});
-  const read = reads.findLast((one) => coversVersion(one.version, version)) ?? reads.at(-1);
+  const version = reads.reduce<VersionVector>(
+    (all, earlierRead) => joinVersions(all, earlierRead.version),
+    {},
+  );
+  const read =
+    reads.findLast((earlierRead) => coversVersion(earlierRead.version, version)) ?? reads.at(-1);
   if (read === undefined) return undefined;
   const { seq, node, etag, preview, siblings, values } = read;
   const returned = values?.[0]?.version ?? read.version;
-  const allSiblings = reads.some((one) => one.allSiblings === true);
+  const allSiblings = reads.some((earlierRead) => earlierRead.allSiblings === true);
   return { seq, node, version, etag, preview, siblings, returned, allSiblings };
 }
 
@@ -92,8 +96,10 @@ export function committedWriteOf(
   const { key, invocation, incoming, storage, before, replaces, after, etag, siblings } = merged;
   const dropped = droppedWritesOf([...events, merged]);
   const writes = events
-    .filter((one) => one.kind === 'cache.write')
-    .filter((one) => one.key === key && coversVersion(incoming, one.version) && !dropped.has(one));
+    .filter((event) => event.kind === 'cache.write')
+    .filter(
+      (event) => event.key === key && coversVersion(incoming, event.version) && !dropped.has(event),
+    );
   // Parallel branches commit the join of their writes, which equals none of them.
   const write = writes.findLast(({ version }) => coversVersion(version, incoming)) ?? writes.at(-1);
   const own = merged.values?.find(
@@ -129,9 +135,11 @@ export const isRepeatedMerge = (merged: Of<'storage.merged'>): boolean =>
 export function committedWritesOf(
   events: readonly EventRecord[],
 ): ReadonlyMap<string, readonly CommittedWrite[]> {
-  const byRun = Map.groupBy(events, (one) => ('invocation' in one ? one.invocation : undefined));
+  const byRun = Map.groupBy(events, (event) =>
+    'invocation' in event ? event.invocation : undefined,
+  );
   const merges = events
-    .filter((one) => one.kind === 'storage.merged')
+    .filter((event) => event.kind === 'storage.merged')
     .filter((merged) => !isRepeatedMerge(merged));
   return new Map(
     Array.from(

@@ -32,7 +32,7 @@ export function dropsWrite(finished: Of<'function.finished'>, write: Write): boo
 /** The `cache.write` events whose writes were dropped. The events are in the order of the log. */
 export function droppedWritesOf<Event extends RuntimeEvent>(events: readonly Event[]): Set<Event> {
   const dropped = new Set<Event>();
-  if (!events.some((one) => 'dropped' in one)) return dropped;
+  if (!events.some((event) => 'dropped' in event)) return dropped;
   /** The writes not yet judged, by attempt and by their path and each path above it. */
   const below = new Map<string, { readonly event: Event; readonly write: Write }[]>();
   const rolledBack = new Set<string>();
@@ -48,8 +48,8 @@ export function droppedWritesOf<Event extends RuntimeEvent>(events: readonly Eve
       }
     } else if (known.kind === 'function.finished' && known.dropped === true) {
       const place = `${known.invocation}.${known.attempt}.${known.node}`;
-      for (const one of below.get(place) ?? [])
-        if (dropsWrite(known, one.write)) dropped.add(one.event);
+      for (const earlier of below.get(place) ?? [])
+        if (dropsWrite(known, earlier.write)) dropped.add(earlier.event);
       below.delete(place);
     } else if (known.kind === 'invocation.finished' && known.dropped === true)
       rolledBack.add(known.invocation);
@@ -72,5 +72,5 @@ function unmergedWritesOf<Event extends RuntimeEvent>(
     runs.has(invocation) &&
     merges.get(`${invocation} ${key}`)?.some(({ incoming }) => isCovered(version, incoming)) !==
       true;
-  return events.filter((one: RuntimeEvent) => one.kind === 'cache.write' && isUnmerged(one));
+  return events.filter((event: RuntimeEvent) => event.kind === 'cache.write' && isUnmerged(event));
 }

@@ -126,10 +126,10 @@ function parentsOf(
   const { read, invocation } = write;
   if (read === undefined || !isUpdate(write)) return [returnedOf(heads)];
   if (read.allSiblings) return heads;
-  const isSource = (one: CommittedWrite): boolean =>
-    one.invocation === invocation ||
-    (read.siblings === 0 && one.operation === 'delete' && heads.includes(one)) ||
-    (hasSeenWrite(read, one) && isRelated(one.version, read.returned));
+  const isSource = (candidate: CommittedWrite): boolean =>
+    candidate.invocation === invocation ||
+    (read.siblings === 0 && candidate.operation === 'delete' && heads.includes(candidate)) ||
+    (hasSeenWrite(read, candidate) && isRelated(candidate.version, read.returned));
   return [earlier.findLast(isSource)];
 }
 

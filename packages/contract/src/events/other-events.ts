@@ -108,7 +108,7 @@ const machineChanges = [
 ] as const;
 
 export const isMachineChange = (change: string): boolean =>
-  machineChanges.some((one) => one === change);
+  machineChanges.some((candidate) => candidate === change);
 
 export const clusterChanged = z.object({
   kind: z.literal('cluster.changed'),

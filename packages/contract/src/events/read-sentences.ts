@@ -38,7 +38,7 @@ const versionsOf = ({ version, required, held }: ReadFacts): readonly VersionVec
 
 /** Every read builds a sentence, and most have nothing to compare. */
 const comparedOf = (read: ReadFacts): readonly VersionVector[] =>
-  versionsOf(read).every((one) => one === read.version) ? [] : versionsOf(read);
+  versionsOf(read).every((version) => version === read.version) ? [] : versionsOf(read);
 
 const inSentence = (read: ReadFacts, version: VersionVector = {}): string =>
   isEmpty(version) ? '(absent)' : versionText(version, comparedOf(read));

@@ -171,7 +171,7 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
     const afterUs = next();
     const event = nextEvent(meaning);
     const id = isFields(event) ? event['invocation'] : undefined;
-    const one = {
+    const lineEvent = {
       at: typeof afterUs === 'number' && Number.isFinite(at + afterUs) ? at + afterUs : at,
       kind: meaning.kind,
       outcome: meaning.outcome,
@@ -179,17 +179,17 @@ export function expandRunLine(at: number, run: string, line: RunLine): readonly 
       text: room > 0 && isFields(event) ? JSON.stringify(event) : '',
     };
     if (line.letters[events.length] !== PLAIN_HIT) {
-      room -= one.text.length;
-      events.push(one);
+      room -= lineEvent.text.length;
+      events.push(lineEvent);
       continue;
     }
     const [count, required] = [nextNumber(), next()];
     let index = 0;
     do {
       const vector = isFields(required) ? required[index] : undefined;
-      const text = textOfHit(room > 0 ? one.text : '', hits.next().value, vector);
-      room -= one.text.length;
-      events.push({ ...one, text });
+      const text = textOfHit(room > 0 ? lineEvent.text : '', hits.next().value, vector);
+      room -= lineEvent.text.length;
+      events.push({ ...lineEvent, text });
       index += 1;
     } while (index < count && line.letters[events.length] === PLAIN_HIT);
   }

@@ -53,10 +53,10 @@ function changesRows(query: Of<'keys.queried'>, merged: RestingWrite['merged']):
 
 /** @param events the accesses, triggers, drops and merges of a run that succeeded, in the log's order */
 export function restingWritesOf(events: readonly EventRecord[]): readonly RestingWrite[] {
-  const merges = events.filter((one) => one.kind === 'storage.merged');
+  const merges = events.filter((event) => event.kind === 'storage.merged');
   return merges.flatMap((merged) => {
     const { seq } = (isRepeatedMerge(merged) ? {} : committedWriteOf(merged, events).event) ?? {};
-    const write = events.find((one) => one.seq === seq);
+    const write = events.find((event) => event.seq === seq);
     if (write?.kind !== 'cache.write') return [];
     const onPath = eventsOnPathTo(write, events);
     const gets = onPath
@@ -71,7 +71,7 @@ export function restingWritesOf(events: readonly EventRecord[]): readonly Restin
       );
     // A run may also write first, then list, and fail if it is not alone.
     const lists = events
-      .filter((one) => one.kind === 'keys.listed' || one.kind === 'keys.queried')
+      .filter((event) => event.kind === 'keys.listed' || event.kind === 'keys.queried')
       .filter(({ attempt, at }) => attempt === write.attempt && at <= merged.at);
     return { merged, reads: [...gets, ...lists].toSorted((a, b) => a.seq - b.seq) };
   });
@@ -90,9 +90,11 @@ function misses(read: Read, { key, at, incoming, before = {}, siblings }: Restin
 
 /** The last read behind `write` that tells of the other's key, if it missed the other. */
 function missingRead(write: RestingWrite, { merged }: RestingWrite): Read | undefined {
-  const read = write.reads.findLast((one) => {
-    if (one.kind === 'keys.queried') return merged.at > one.at && changesRows(one, merged);
-    return one.kind === 'keys.listed' ? listCovers(one, merged.key) : one.key === merged.key;
+  const read = write.reads.findLast((access) => {
+    if (access.kind === 'keys.queried') return merged.at > access.at && changesRows(access, merged);
+    return access.kind === 'keys.listed'
+      ? listCovers(access, merged.key)
+      : access.key === merged.key;
   });
   return read !== undefined && misses(read, merged) ? read : undefined;
 }
@@ -102,11 +104,11 @@ function missingRead(write: RestingWrite, { merged }: RestingWrite): Read | unde
  * and if both read and wrote one key: that is a lost update.
  */
 export function writeSkewBetween(
-  one: readonly RestingWrite[],
-  other: readonly RestingWrite[],
+  ownWrites: readonly RestingWrite[],
+  otherWrites: readonly RestingWrite[],
 ): readonly [string, string] | undefined {
-  const cycles = one.flatMap((own) =>
-    other.flatMap((theirs) => {
+  const cycles = ownWrites.flatMap((own) =>
+    otherWrites.flatMap((theirs) => {
       const first = missingRead(own, theirs);
       const second = first && missingRead(theirs, own);
       if (first === undefined || second === undefined) return [];

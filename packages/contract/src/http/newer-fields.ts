@@ -71,7 +71,7 @@ function withField<T>(sent: T, stored: unknown, field: NewerField): T {
   if (!Array.isArray(own)) return { ...sent, [name]: withField(own, kept, inner) };
   const entries = entriesOf(own);
   const counterparts = counterpartsOf(entries, entriesOf(kept));
-  return { ...sent, [name]: entries.map((one, at) => withField(one, counterparts[at], inner)) };
+  return { ...sent, [name]: entries.map((entry, at) => withField(entry, counterparts[at], inner)) };
 }
 
 type Saved = Partial<DagShape> & { readonly respondWith?: readonly string[] | undefined };

@@ -6,8 +6,8 @@ export type Sentence = readonly (string | { readonly key: string })[];
 export const sentenceText = (sentence: Sentence): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.key)).join('');
 
-export const countText = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+export const countText = (count: number, singular: string, plural = `${singular}s`): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? singular : plural}`;
 
 /** `a`, `a and b`, `a, b and c` */
 export const listText = (names: readonly string[]): string =>

@@ -184,7 +184,9 @@ export class BatchIntent {
     const failures = await this.#undoDefinitions(intent);
     for (const part of inParts(intent.keys))
       failures.push(...(await Promise.all(part.map((key) => failureOf(this.#undoKey(key))))));
-    const failure = failures.find((one) => one !== undefined && !FINAL.has(one.type));
+    const failure = failures.find(
+      (candidate) => candidate !== undefined && !FINAL.has(candidate.type),
+    );
     // Whatever is saved from now on, this batch has failed.
     const failed = { ...intent, dag: '', trigger: undefined };
     this.#notUndone = failure && failed;

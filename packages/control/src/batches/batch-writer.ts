@@ -279,11 +279,11 @@ export class BatchWriter {
         ? await catalog.inTurn(() => triggers.putAll(batch.triggers, options))
         : saved;
     if (!last.ok) return last.failure;
-    for (const one of [...(deleted?.dags ?? []), ...(deleted?.functions ?? [])]) {
-      const precondition = { ifMatch: [etagOfDefinition(one)] };
+    for (const definition of [...(deleted?.dags ?? []), ...(deleted?.functions ?? [])]) {
+      const precondition = { ifMatch: [etagOfDefinition(definition)] };
       const removed = await catalog.remove(
-        'nodes' in one ? 'dag' : 'function',
-        one.name,
+        'nodes' in definition ? 'dag' : 'function',
+        definition.name,
         precondition,
         true,
       );

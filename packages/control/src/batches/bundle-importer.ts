@@ -118,8 +118,8 @@ export class BundleImporter {
     const indexWarnings = [];
     for (const index of plan.value.wanted) {
       const stored = plan.value.present.find(({ name }) => name === index.name);
-      for (const one of await warningsOfIndex(cluster, index, stored))
-        indexWarnings.push({ index: index.name, ...one });
+      for (const warning of await warningsOfIndex(cluster, index, stored))
+        indexWarnings.push({ index: index.name, ...warning });
     }
     if (!options.isDryRun) {
       // A bundle that is refused must leave no index.
@@ -242,9 +242,9 @@ export class BundleImporter {
     const refusal = this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
     const drafts: FunctionDraft[] = [];
-    for (const one of await this.#draftsOf(body, options)) {
-      if (!one.ok) return one;
-      drafts.push(one.value[0]);
+    for (const draft of await this.#draftsOf(body, options)) {
+      if (!draft.ok) return draft;
+      drafts.push(draft.value[0]);
     }
     return succeed(drafts);
   }
@@ -313,9 +313,9 @@ export class BundleImporter {
     const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
     const entries = await this.#entriesOf(data ?? []);
     if (!entries.ok) return entries;
-    for (const one of await this.#draftsOf(body, options)) {
-      if (!one.ok) return one;
-      built.push(one.value);
+    for (const draft of await this.#draftsOf(body, options)) {
+      if (!draft.ok) return draft;
+      built.push(draft.value);
     }
     const functions = built.map(([draft]) => draft);
     const { isDeploy } = options;
@@ -361,7 +361,7 @@ export class BundleImporter {
       keys: written + kept > 0 ? { written, replaced, kept } : undefined,
       warnings: unlessEmpty([
         ...functions.flatMap(({ name, warnings = [] }) =>
-          warnings.map((one) => ({ function: name, ...one })),
+          warnings.map((warning) => ({ function: name, ...warning })),
         ),
         ...(planned.value.answer.warnings ?? []),
       ]),

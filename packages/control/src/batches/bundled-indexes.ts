@@ -51,11 +51,11 @@ export async function planIndexesBack(
 ): Promise<Result<IndexPlan>> {
   const { gateway, space } = cluster;
   const present = indexesBefore.length === 0 ? [] : await gateway.indexes.list();
-  const differing = present.filter((one) =>
-    indexesBefore.some((before) => before.name === one.name && !isSameIndex(before, one)),
+  const differing = present.filter((index) =>
+    indexesBefore.some((before) => before.name === index.name && !isSameIndex(before, index)),
   );
-  const isOfLast = (one: NamedIndex): boolean =>
-    last.some((own) => own.name === one.name && isSameIndex(own, one));
+  const isOfLast = (index: NamedIndex): boolean =>
+    last.some((own) => own.name === index.name && isSameIndex(own, index));
   const replaced = differing.filter(isOfLast);
   const kept = differing.filter((one) => !isOfLast(one));
   const wanted = indexesBefore.filter(({ name }) => !kept.some((one) => one.name === name));

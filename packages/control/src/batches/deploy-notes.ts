@@ -21,14 +21,14 @@ export function loweredIn(space: SpaceId, { functions, dags }: Settings): Lowere
   const asked = (name: string, setting: string, from = 0, to: number = timeoutMs): Lowered =>
     from > to ? [{ name, setting, from, to }] : [];
   return [
-    ...functions.flatMap((one) => [
-      ...asked(`functions/${one.name}`, 'timeoutMs', one.timeoutMs),
-      ...asked(`functions/${one.name}`, 'memoryMb', one.memoryMb, memoryMb),
+    ...functions.flatMap((fn) => [
+      ...asked(`functions/${fn.name}`, 'timeoutMs', fn.timeoutMs),
+      ...asked(`functions/${fn.name}`, 'memoryMb', fn.memoryMb, memoryMb),
     ]),
-    ...dags.flatMap((one) => [
-      ...asked(`dags/${one.name}`, 'timeoutMs', one.timeoutMs),
-      ...one.nodes.flatMap((node) =>
-        asked(`dags/${one.name}`, `timeoutMs of ${node.id}`, node.timeoutMs),
+    ...dags.flatMap((dag) => [
+      ...asked(`dags/${dag.name}`, 'timeoutMs', dag.timeoutMs),
+      ...dag.nodes.flatMap((node) =>
+        asked(`dags/${dag.name}`, `timeoutMs of ${node.id}`, node.timeoutMs),
       ),
     ]),
   ];

@@ -64,9 +64,9 @@ export const editionChangesIn = ({
     'functions',
     functions,
     (one) => one,
-    (one) => [
-      ...traitsOfFunction({ ...one, usesCloud: one.cloudPosition !== undefined }),
-      ...traitsOfReach({ ...one, version: 0 }, find),
+    (fn) => [
+      ...traitsOfFunction({ ...fn, usesCloud: fn.cloudPosition !== undefined }),
+      ...traitsOfReach({ ...fn, version: 0 }, find),
     ],
   ),
   ...changesIn(

@@ -77,8 +77,8 @@ class ListPlan<Draft extends Named, Present extends Named> {
   }
 
   update(change: (draft: Draft) => Draft): void {
-    for (const [name, one] of this.changes)
-      this.changes.set(name, { ...one, draft: change(one.draft) });
+    for (const [name, planned] of this.changes)
+      this.changes.set(name, { ...planned, draft: change(planned.draft) });
   }
 
   drafts(): ReadonlyMap<string, Draft> {
@@ -314,9 +314,11 @@ export class ImportPlan {
       const callers = [...staying.values()].filter(
         (one) => invokes(one, name) || starts(one, name),
       );
-      const callOf = (one: FunctionDraft): string =>
-        `cloud.${invokes(one, name) ? 'invoke' : 'start'}`;
-      return callers.map((one) => ({ caller: one.name, kind, name, call: callOf(one) }) as const);
+      const callOf = (caller: FunctionDraft): string =>
+        `cloud.${invokes(caller, name) ? 'invoke' : 'start'}`;
+      return callers.map(
+        (caller) => ({ caller: caller.name, kind, name, call: callOf(caller) }) as const,
+      );
     });
   }
 
@@ -361,9 +363,9 @@ export class ImportPlan {
     const brought = [...this.#functions.drafts().values(), ...this.#dags.drafts().values()];
     const pathOf = (one: (typeof brought)[number]): string => `${kindOf(one)}s/${one.name}`;
     const after = new Map(
-      [...catalog.functions.all(), ...catalog.dags.all(), ...brought].map((one) => [
-        pathOf(one),
-        one,
+      [...catalog.functions.all(), ...catalog.dags.all(), ...brought].map((definition) => [
+        pathOf(definition),
+        definition,
       ]),
     );
     const users = [...after.values()].filter((one) => one.onFailure && !gone.has(pathOf(one)));
@@ -410,8 +412,8 @@ export class ImportPlan {
       functions: without(catalog.functions.all(), saved, removed?.functions),
       calleeNamed: (name: string) => this.#functionAfter(name) ?? this.#dagAfter(name),
     };
-    return saved.flatMap((one) =>
-      warningsOfFunction(one, surroundings).map((warning) => ({ function: one.name, ...warning })),
+    return saved.flatMap((fn) =>
+      warningsOfFunction(fn, surroundings).map((warning) => ({ function: fn.name, ...warning })),
     );
   }
 
@@ -446,12 +448,14 @@ export class ImportPlan {
       [...this.#changedTriggers(), ...this.#triggers.equal],
       (body) => ({ trigger: body.name, ...reviewOfTrigger(body, space) }),
     );
-    const closed = reviews.flatMap((one) =>
-      one.closed.length > 0 ? [[one.trigger, one.closed] as const] : [],
+    const closed = reviews.flatMap((review) =>
+      review.closed.length > 0 ? [[review.trigger, review.closed] as const] : [],
     );
     return {
       triggerWarnings: unlessEmpty(
-        reviews.flatMap(({ trigger, warnings }) => warnings.map((one) => ({ trigger, ...one }))),
+        reviews.flatMap(({ trigger, warnings }) =>
+          warnings.map((warning) => ({ trigger, ...warning })),
+        ),
       ),
       closedPorts: closed.length > 0 ? Object.fromEntries(closed) : undefined,
     };

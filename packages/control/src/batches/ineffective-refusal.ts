@@ -31,18 +31,22 @@ const reviewsOf = (
   { functions, dags, triggers, indexes }: Declared,
   { triggerWarnings = [] }: BundleImported,
 ): Reviewed[] => [
-  ...functions.map((one): Reviewed => ({
-    ...one,
+  ...functions.map((fn): Reviewed => ({
+    ...fn,
     kind: 'function',
-    warnings: ineffectiveOfFunction(one),
+    warnings: ineffectiveOfFunction(fn),
   })),
-  ...dags.map((one): Reviewed => ({ ...one, kind: 'dag', warnings: ineffectiveOfDag(one) })),
-  ...triggers.map((one): Reviewed => ({
-    ...one,
+  ...dags.map((dag): Reviewed => ({ ...dag, kind: 'dag', warnings: ineffectiveOfDag(dag) })),
+  ...triggers.map((definition): Reviewed => ({
+    ...definition,
     kind: 'trigger',
-    warnings: triggerWarnings.filter(({ trigger }) => trigger === one.name),
+    warnings: triggerWarnings.filter(({ trigger }) => trigger === definition.name),
   })),
-  ...indexes.map((one): Reviewed => ({ ...one, kind: 'index', warnings: ineffectiveOfIndex(one) })),
+  ...indexes.map((index): Reviewed => ({
+    ...index,
+    kind: 'index',
+    warnings: ineffectiveOfIndex(index),
+  })),
 ];
 
 /** @param planned the answer of the bundle's plan, which has looked at its triggers with their targets */
@@ -50,13 +54,13 @@ export function refusalOfIneffective(
   declared: Declared,
   planned: BundleImported,
 ): Failure | undefined {
-  const found = reviewsOf(declared, planned).flatMap((one) =>
-    one.warnings
-      .filter((warning) => isRefusedIn(one, warning))
+  const found = reviewsOf(declared, planned).flatMap((review) =>
+    review.warnings
+      .filter((warning) => isRefusedIn(review, warning))
       .map((warning) => ({
         ...warning,
-        owner: one,
-        path: `${one.kind === 'index' ? 'indexes' : `${one.kind}s`}/${one.name}`,
+        owner: review,
+        path: `${review.kind === 'index' ? 'indexes' : `${review.kind}s`}/${review.name}`,
       })),
   );
   const [first] = found;

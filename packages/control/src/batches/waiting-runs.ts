@@ -42,15 +42,15 @@ const newestOf = (catalog: Catalog, program: Program): Definition | undefined =>
 function isConcerned(catalog: Catalog, after: Lookup, program: Program): boolean {
   const parts = [
     newestOf(catalog, program),
-    ...program.subDags.map((one) => catalog.dags.newest(one)),
-    ...program.functions.map((one) => catalog.functions.newest(one)),
+    ...program.subDags.map((reference) => catalog.dags.newest(reference)),
+    ...program.functions.map((reference) => catalog.functions.newest(reference)),
   ];
   return parts.some((part) => {
     if (part === undefined) return false;
     const { dags, functions } = reachOf(part, catalog.lookup());
     return (
-      dags.some((one) => after.dag(one.name) !== one) ||
-      functions.some((one) => after.function(one.name) !== one)
+      dags.some((dag) => after.dag(dag.name) !== dag) ||
+      functions.some((fn) => after.function(fn.name) !== fn)
     );
   });
 }
@@ -63,12 +63,12 @@ async function isRestored(catalog: Catalog, after: Lookup, program: Program): Pr
   const { dags, functions } = reachOf(next, after);
   const [ownDags, ownFunctions] = await Promise.all([
     Promise.all([program, ...program.subDags].map((one) => catalog.dags.version(one))),
-    Promise.all(program.functions.map((one) => catalog.functions.version(one))),
+    Promise.all(program.functions.map((reference) => catalog.functions.version(reference))),
   ]);
   return (
-    dags.every((one) => ownDags.some((own) => own?.name === one.name && areEqualDags(own, one))) &&
-    functions.every((one) =>
-      ownFunctions.some((own) => own?.name === one.name && areEqualFunctions(own, one)),
+    dags.every((dag) => ownDags.some((own) => own?.name === dag.name && areEqualDags(own, dag))) &&
+    functions.every((fn) =>
+      ownFunctions.some((own) => own?.name === fn.name && areEqualFunctions(own, fn)),
     )
   );
 }

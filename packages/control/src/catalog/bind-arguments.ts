@@ -139,13 +139,13 @@ export function withActionParameters(
   const whole = parameters[0]?.name ?? '';
   if (runsAs !== 'openwhisk' || !isRecord(input) || Object.hasOwn(input, whole)) return input;
   const isLoose = ([name, value]: readonly [string, unknown]): boolean =>
-    typeof value === 'string' && !parameters.some((one) => one.name === name);
+    typeof value === 'string' && !parameters.some((parameter) => parameter.name === name);
   const entries = Object.entries(input);
   const fields = entries
     .filter(isLoose)
     .map(([name, text]) => `${JSON.stringify(name)}:${String(text)}`);
   return Object.fromEntries([
-    ...entries.filter((one) => !isLoose(one)),
+    ...entries.filter((entry) => !isLoose(entry)),
     [whole, `{${fields.join()}}`],
   ]);
 }

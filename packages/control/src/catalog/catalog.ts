@@ -237,8 +237,8 @@ export class Catalog {
   }: DefinitionBatch): Promise<Result<undefined>> {
     return this.#change(async () => {
       const all = [
-        ...functions.map((one) => ({ ...one, definitions: this.functions })),
-        ...dags.map((one) => ({ ...one, definitions: this.dags })),
+        ...functions.map((fn) => ({ ...fn, definitions: this.functions })),
+        ...dags.map((dag) => ({ ...dag, definitions: this.dags })),
       ];
       for (const { definitions, draft, precondition } of all) {
         const conflict = this.conflictOf(definitions.kind, draft.name, precondition);
@@ -425,10 +425,10 @@ export class Catalog {
   /** Finds definitions by their current names, those that a request brings first. */
   lookup(brought?: BroughtDefinitions): Lookup {
     if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
-    const functions = new Map(brought.functions.map((one) => [one.name, one]));
+    const functions = new Map(brought.functions.map((fn) => [fn.name, fn]));
     return {
       function: (name) => functions.get(name) ?? this.functions.named(name),
-      dag: (name) => brought.dags.find((one) => one.name === name) ?? this.dags.named(name),
+      dag: (name) => brought.dags.find((dag) => dag.name === name) ?? this.dags.named(name),
     };
   }
 
@@ -631,10 +631,10 @@ export class Catalog {
       'nodes' in definition
         ? this.partsOf(definition, find)
         : { functions: [definition], dags: [] };
-    const shown = (one: Definition): VersionReference =>
-      one.version > 0
-        ? referenceTo(one)
-        : { id: one.id ?? unpublishedId(one.name), name: one.name, version: 0 };
+    const shown = (listed: Definition): VersionReference =>
+      listed.version > 0
+        ? referenceTo(listed)
+        : { id: listed.id ?? unpublishedId(listed.name), name: listed.name, version: 0 };
     return makeProgram(target.kind, shown(definition), functions.map(shown), dags.map(shown));
   }
 

@@ -67,7 +67,7 @@ export async function dagWarningsOf(
     const ofEdges = names.has(dag.name) ? edgeWarningsOf(dag, signatureOf) : [];
     const found = [
       ...(names.has(dag.name) ? [...ineffectiveOfDag(dag), ...warningsOfErrorTypes(dag)] : []),
-      ...ofEdges.map((one) => ({ ...one, isOfEdges: true })),
+      ...ofEdges.map((edge) => ({ ...edge, isOfEdges: true })),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),

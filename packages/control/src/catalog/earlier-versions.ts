@@ -33,8 +33,8 @@ async function versionAt<T extends Definition>(
   { name, atMs }: { readonly name: string; readonly atMs: number },
 ): Promise<T | undefined> {
   if (newest === undefined) return undefined;
-  for await (const one of definitions.versionsBelow(newest, Infinity))
-    if (Math.floor(one.savedAtMs ?? 0) <= atMs) return { ...one, name };
+  for await (const definition of definitions.versionsBelow(newest, Infinity))
+    if (Math.floor(definition.savedAtMs ?? 0) <= atMs) return { ...definition, name };
   return undefined;
 }
 

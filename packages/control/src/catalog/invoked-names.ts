@@ -71,17 +71,17 @@ export function reachOf(root: Definition, find: Lookup): BroughtDefinitions {
   const dags = new Map<string, Dag>();
   const functions = new Map<string, FunctionDefinition>();
   const pending = [root];
-  for (const one of pending) {
-    if (('nodes' in one ? dags : functions).has(one.name)) continue;
-    if ('nodes' in one) {
-      const inner = withSubDags(dagsCalledBy(one), find.dag).values();
-      for (const dag of [one, ...inner].filter(({ name }) => !dags.has(name))) {
+  for (const definition of pending) {
+    if (('nodes' in definition ? dags : functions).has(definition.name)) continue;
+    if ('nodes' in definition) {
+      const inner = withSubDags(dagsCalledBy(definition), find.dag).values();
+      for (const dag of [definition, ...inner].filter(({ name }) => !dags.has(name))) {
         dags.set(dag.name, dag);
         pending.push(...functionsCalledBy(dag).flatMap((name) => find.function(name) ?? []));
       }
     } else {
-      functions.set(one.name, one);
-      for (const name of namesMentionedBy(one)) {
+      functions.set(definition.name, definition);
+      for (const name of namesMentionedBy(definition)) {
         const callee = find.function(name) ?? find.dag(name);
         if (callee !== undefined) pending.push(callee);
       }

@@ -46,12 +46,16 @@ export function warningsOfWatching(
   if (name === undefined) return [];
   // `cloud.invoke` takes a function before a DAG of its name.
   const isInvokable = dag === undefined || space.function(name) === undefined;
-  const users = space.all().flatMap((one) => {
-    if ('nodes' in one)
-      return one.nodes.some((node) => (dag === undefined ? node.function : node.dag) === name)
-        ? `the DAG ${one.name}`
+  const users = space.all().flatMap((definition) => {
+    if ('nodes' in definition)
+      return definition.nodes.some(
+        (node) => (dag === undefined ? node.function : node.dag) === name,
+      )
+        ? `the DAG ${definition.name}`
         : [];
-    return isInvokable && one.name !== name && invokes(one, name) ? `the function ${one.name}` : [];
+    return isInvokable && definition.name !== name && invokes(definition, name)
+      ? `the function ${definition.name}`
+      : [];
   });
   if (users.length === 0) return [];
   const named =
@@ -83,8 +87,8 @@ export function warningsOfFunction(
   const ofCallers = (limits === undefined ? [] : functions)
     .filter((one) => one.name !== name && invokes(one, name))
     .flatMap((caller) => warningsOfCall(caller.name, saved));
-  const ofCallees = namesInvokedBy(saved).flatMap((one) =>
-    warningsOfCall(name, one === name ? saved : calleeNamed(one)),
+  const ofCallees = namesInvokedBy(saved).flatMap((callee) =>
+    warningsOfCall(name, callee === name ? saved : calleeNamed(callee)),
   );
   const details = [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
   return [...warningsOfErrorTypes(saved), ...details];

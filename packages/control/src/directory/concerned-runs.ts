@@ -72,7 +72,7 @@ export class ConcernedRuns {
       if (wasListed) this.#runs.set(id, GONE);
       return;
     }
-    const members = (run.concerns ?? []).map((one) => memberOfConcern(run, one));
+    const members = (run.concerns ?? []).map((concern) => memberOfConcern(run, concern));
     if (isTrial(run)) this.#runs.set(id, GONE);
     // A run without concerns may have them in a store that is out of reach.
     else if (members.length === 0 && run.retriedBy === undefined) this.#runs.set(id, UNSURE);

@@ -69,7 +69,7 @@ interface Move extends DagChange {
 
 const treeOf = (dag: Dag, { dags }: BroughtDefinitions): NodeTree<Dag> => ({
   dag,
-  dagOf: (name) => dags.find((one) => one.name === name),
+  dagOf: (name) => dags.find((candidate) => candidate.name === name),
 });
 
 const isState = (path: string): boolean => path.includes(':');
@@ -121,11 +121,11 @@ function keptAfter({
 /** The paths of the results that the checkpoint has dropped. An `undefined` result is absent too. */
 function unsavedIn({ run, before }: Move): readonly string[] {
   const { given } = progressOf(run);
-  const hasEnded = (one: Given | undefined): boolean =>
-    one?.status === 'skipped' ||
-    (one !== undefined && one.status !== 'waiting' && one.isNew !== true);
-  const dropped = [...given].flatMap(([call, one]) => {
-    if (one.status !== 'returned' || one.value !== undefined || isState(call)) return [];
+  const hasEnded = (outcome: Given | undefined): boolean =>
+    outcome?.status === 'skipped' ||
+    (outcome !== undefined && outcome.status !== 'waiting' && outcome.isNew !== true);
+  const dropped = [...given].flatMap(([call, outcome]) => {
+    if (outcome.status !== 'returned' || outcome.value !== undefined || isState(call)) return [];
     const path = nodePathOf(call);
     const [dag, node] = [dagAround(before, path), nodeAt(before, path)];
     if (dag === undefined || node === undefined) return call;
@@ -182,10 +182,10 @@ function misfitOfOutcomes(move: Move, { outcomes, calls }: Passage, unsaved: Rea
 function misfitOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undefined {
   const [path] =
     [...outcomes].find(
-      ([call, one]) =>
-        one.status === 'waiting' &&
+      ([call, outcome]) =>
+        outcome.status === 'waiting' &&
         !isState(call) &&
-        canonicalJson(one.answer ?? null) !== answerOf(nodeAt(now, nodePathOf(call))),
+        canonicalJson(outcome.answer ?? null) !== answerOf(nodeAt(now, nodePathOf(call))),
     ) ?? [];
   return path && `The "answer" of its wait "${path}" has changed.`;
 }

@@ -38,7 +38,7 @@ export function refusalOfMovedItems(
     if (begun.length === 0 || edges.some(({ to, parameter }) => to === id && parameter === port))
       continue;
     const called = memberOf(memberOf(jsonOrNothing(past.arguments), id), port);
-    const earlier = past.dags?.[0]?.nodes.find((one) => pathOf(one.id) === id);
+    const earlier = past.dags?.[0]?.nodes.find((node) => pathOf(node.id) === id);
     const before = called ?? memberOf(earlier?.arguments, port);
     const own = memberOf(memberOf(sent, id), port);
     const now =

@@ -76,12 +76,12 @@ function pastOf({
 /** The nodes that have sent an unsafe request. */
 const sendersIn = (events: readonly EventRecord[]): string[] => [
   ...new Set(
-    events.flatMap((one) =>
-      one.kind === 'fetch.finished' &&
-      !isSafeRequest(one) &&
-      one.notSent === undefined &&
-      one.node !== undefined
-        ? nodePathOf(one.node)
+    events.flatMap((event) =>
+      event.kind === 'fetch.finished' &&
+      !isSafeRequest(event) &&
+      event.notSent === undefined &&
+      event.node !== undefined
+        ? nodePathOf(event.node)
         : [],
     ),
   ),
@@ -107,11 +107,14 @@ function requestLogOf(
   events: readonly EventRecord[],
   before?: string,
 ): string | undefined {
-  const isCut = (one: EventRecord): boolean =>
-    one.kind === 'events.omitted' && (one.requests ?? 0) + (one.calls ?? 0) > 0;
+  const isCut = (event: EventRecord): boolean =>
+    event.kind === 'events.omitted' && (event.requests ?? 0) + (event.calls ?? 0) > 0;
   if (events.some(isCut)) return undefined;
-  const committed = events.findLast((one) => one.kind === 'invocation.suspended');
-  const bySegment = Map.groupBy(events, (one) => ('segment' in one ? one.segment : undefined) ?? 1);
+  const committed = events.findLast((event) => event.kind === 'invocation.suspended');
+  const bySegment = Map.groupBy(
+    events,
+    (event) => ('segment' in event ? event.segment : undefined) ?? 1,
+  );
   let log = before;
   for (const [segment, own] of bySegment) {
     const sent = own
@@ -155,7 +158,8 @@ export function withSentBy(
   events: readonly EventRecord[],
 ): PastRun {
   const { senders = [], requestLog, keyedRequests } = past;
-  const { keyedRequests: own } = events.findLast((one) => one.kind === 'invocation.finished') ?? {};
+  const { keyedRequests: own } =
+    events.findLast((event) => event.kind === 'invocation.finished') ?? {};
   // A retry has begun with the log of the run before it.
   const isToAdd = requestLog?.includes(`"invocation":"${dryRun.id}"`) === false;
   return {
@@ -176,11 +180,13 @@ function keyedRequestsOf(
   const end = ends.at(-1);
   if (end === undefined) return attempts > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
   // A new controller may tell the end again, and lack the requests whose intents were still on their way.
-  const texts = ends.flatMap((one) =>
-    one.segment === end.segment ? (one.keyedRequests ?? []) : [],
+  const texts = ends.flatMap((other) =>
+    other.segment === end.segment ? (other.keyedRequests ?? []) : [],
   );
-  if (texts.length > 0) return texts.reduce((all, one) => joinKeyedRequests(all, one));
-  const last = events.filter((one) => one.kind === 'fetch.finished' && one.segment === end.segment);
+  if (texts.length > 0) return texts.reduce((all, text) => joinKeyedRequests(all, text));
+  const last = events.filter(
+    (event) => event.kind === 'fetch.finished' && event.segment === end.segment,
+  );
   return sendersIn(last).length > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
 }
 
@@ -197,15 +203,15 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     const past = event.kind === 'function.skipped' ? SKIPPED : pastOf(event);
     if (past !== undefined) outcomes.set(node, past);
   }
-  const cut = [...outcomes].flatMap(([node, one]) =>
-    one.status === 'returned' && !isWhole(one.value ?? 'null') ? node : [],
+  const cut = [...outcomes].flatMap(([node, outcome]) =>
+    outcome.status === 'returned' && !isWhole(outcome.value ?? 'null') ? node : [],
   );
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
   const kept = end && parseKeptGiven(end.given ?? '[]');
   // A wait whose time-out has failed the run asks again.
-  const isCause = (path: string, one: Given): boolean =>
-    end?.error?.type === 'timeout' && end.error.node === path && 'isTimedOut' in one;
+  const isCause = (path: string, outcome: Given): boolean =>
+    end?.error?.type === 'timeout' && end.error.node === path && 'isTimedOut' in outcome;
   const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
   return {
     kind: program.kind,
@@ -290,9 +296,9 @@ function retried({ given, status, related, hasCommitted }: PastRun): Result<Give
   if (given === undefined)
     return fail(notKept(undefined, 'the outcomes that the failed segment began with'));
   const outcomes = new Map<string, Given>();
-  for (const [path, one] of given) {
-    if (one.status === 'skipped' && !isNestedPath(path)) outcomes.set(path, SKIPPED);
-    else if (one.status !== 'waiting') outcomes.set(path, one);
+  for (const [path, outcome] of given) {
+    if (outcome.status === 'skipped' && !isNestedPath(path)) outcomes.set(path, SKIPPED);
+    else if (outcome.status !== 'waiting') outcomes.set(path, outcome);
   }
   return succeed(outcomes);
 }

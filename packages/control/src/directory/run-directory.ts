@@ -190,12 +190,12 @@ export class RunDirectory {
    */
   async dismiss(run: RunRecord, isDismissed: boolean, group?: string): Promise<void> {
     const { id, status, concerns: before = [] } = run;
-    const isMeant = (one: Concern): boolean =>
-      group === undefined || memberOfConcern(run, one).group.id === group;
-    const change = (one: Concern): Concern =>
-      isMeant(one)
-        ? { ...one, isDismissed }
-        : { ...one, isDismissed: one.isDismissed ?? run.isDismissed === true };
+    const isMeant = (concern: Concern): boolean =>
+      group === undefined || memberOfConcern(run, concern).group.id === group;
+    const change = (concern: Concern): Concern =>
+      isMeant(concern)
+        ? { ...concern, isDismissed }
+        : { ...concern, isDismissed: concern.isDismissed ?? run.isDismissed === true };
     if (before.some(isMeant))
       await this.#deps.invocations.accepted.concerns.change(id, (all) => all.map(change));
     // Lists of runs go by the run's own record.

@@ -94,7 +94,7 @@ export class RunReporter {
     const records = id
       ? [this.#invocations.find(id) ?? []].flat()
       : this.#invocations.all((runs) => runs.filter(({ saved }) => machineOfInvocation(saved.id)));
-    const runs = records.flatMap((one) => (machineOfInvocation(one.id) ? runOf(one) : []));
+    const runs = records.flatMap((record) => (machineOfInvocation(record.id) ? runOf(record) : []));
     await this.#flush();
     return id || hasWholeArguments ? runs : runs.map(listed);
   }

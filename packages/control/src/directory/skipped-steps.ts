@@ -56,8 +56,8 @@ type Stage = 'skipped' | 'ended' | 'waiting' | 'open';
 
 /** Whether the earlier DAG had this edge, or a way in its place through nodes that are gone. */
 function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage): boolean {
-  const [from, to] = [pathIn(parentOf(path), edge.from), path].map((one) =>
-    earlierPathOf(change, one),
+  const [from, to] = [pathIn(parentOf(path), edge.from), path].map((nodePath) =>
+    earlierPathOf(change, nodePath),
   );
   if (from === undefined || to === undefined || parentOf(from) !== parentOf(to)) return false;
   const { edges = [] } = dagAround(change.before, to) ?? {};
@@ -67,7 +67,7 @@ function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage
     !seen.has(id) &&
     isGone(id) &&
     edges.some(
-      (one) => one.from === id && (one.to === idIn(to) || leadsThere(one.to, seen.add(id))),
+      (next) => next.from === id && (next.to === idIn(to) || leadsThere(next.to, seen.add(id))),
     );
   const mayBypass = stage !== 'skipped' && (stage !== 'open' || edge.parameter === undefined);
   return edges.some((old) => {
@@ -162,8 +162,8 @@ export interface Passage {
 /** @param given the run's outcomes, by their paths in the new DAG */
 export function passageThrough(change: DagChange, given: GivenOutcomes): Passage {
   const outcomes = new Map(given);
-  const reached = [...given].flatMap(([path, one]) =>
-    one.status === 'returned' && one.isMock === true ? [] : path.replace(/:\w+$/u, ''),
+  const reached = [...given].flatMap(([path, outcome]) =>
+    outcome.status === 'returned' && outcome.isMock === true ? [] : path.replace(/:\w+$/u, ''),
   );
   const begun = new Set(reached.flatMap((path) => [path, ...outerPathsOf(path)]));
   const itemsOf = Map.groupBy(begun, (path) => ITEM.exec(path)?.groups?.['node']);
@@ -193,8 +193,8 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
     const inner =
       stage === 'open' && node.dag !== undefined ? change.now.dagOf(node.dag) : undefined;
     if (inner !== undefined)
-      for (const one of (node.each ?? node.repeat) === undefined ? [call] : open)
-        calls.push({ dag: inner, prefix: `${one}/` });
+      for (const callPath of (node.each ?? node.repeat) === undefined ? [call] : open)
+        calls.push({ dag: inner, prefix: `${callPath}/` });
     return misfit;
   };
 

@@ -39,7 +39,7 @@ function meantBy(from: string, to: string | null, { waiting, next }: Trees): str
   if (inner !== undefined)
     return `${inner}=${to === null ? '' : inner.slice(0, -from.length) + to}`;
   const near = nearestName(idIn(from), paths.map(idIn), distance);
-  const path = paths.find((one) => idIn(one) === near);
+  const path = paths.find((candidate) => idIn(candidate) === near);
   if (path === undefined) return undefined;
   return `${path}=${to === null ? '' : [parentOf(path), idIn(to)].filter(Boolean).join('/')}`;
 }

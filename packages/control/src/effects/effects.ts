@@ -38,7 +38,7 @@ function whyWritesUnknown(traced: TracedRun): string | undefined {
   const { events, missing } = traced;
   if (isInDoubt(traced)) return IN_DOUBT;
   const isCut = events.some(
-    (one) => one.kind === 'events.omitted' && one.writes + (one.calls ?? 0) > 0,
+    (event) => event.kind === 'events.omitted' && event.writes + (event.calls ?? 0) > 0,
   );
   return missing ?? (isCut ? 'Its trace leaves out some calls or writes.' : undefined);
 }

@@ -39,11 +39,11 @@ function sentBy(traced: TracedRun): Sent[] {
     // An earlier attempt has sent it, and has told of it only if it gave it up.
     const givenUp = isOfEarlier
       ? sent.findIndex(
-          ({ event: one }) =>
-            one.request === undefined &&
-            one.segment === event.segment &&
-            one.attempt < event.attempt &&
-            nameOf(one) === nameOf(event),
+          ({ event: earlier }) =>
+            earlier.request === undefined &&
+            earlier.segment === event.segment &&
+            earlier.attempt < event.attempt &&
+            nameOf(earlier) === nameOf(event),
         )
       : -1;
     if (givenUp >= 0) sent.splice(givenUp, 1);
@@ -85,7 +85,7 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   if (missing !== undefined) return missing;
   if (
     events.some(
-      (one) => one.kind === 'events.omitted' && (one.requests ?? 0) + (one.calls ?? 0) > 0,
+      (event) => event.kind === 'events.omitted' && (event.requests ?? 0) + (event.calls ?? 0) > 0,
     )
   )
     return 'Its trace leaves out some calls or requests.';
@@ -97,7 +97,9 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   if (stopped !== undefined)
     return `${stopped.node} was stopped while it ran, and may have had a request under way.`;
   // The next attempt tells of such a request only if it makes the same one.
-  const mark = events.filter((one) => one.kind === 'log').find((one) => one.repeatedRequest);
+  const mark = events
+    .filter((event) => event.kind === 'log')
+    .find((event) => event.repeatedRequest);
   return mark?.repeatedRequest !== undefined && interrupted.length > 0
     ? `An abandoned attempt may have had a request to ${mark.repeatedRequest.host} under way.`
     : undefined;
@@ -113,9 +115,9 @@ function outcomesOf(sent: readonly Sent[]): RequestEffect['outcomes'] {
 /** The calls that were interrupted, and whose next attempt was told of no earlier request. */
 function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   const replayed = new Set(
-    traced.events.flatMap((one) =>
-      one.kind === 'fetch.finished' && (one.replayed || one.error === 'interrupted')
-        ? [one.node]
+    traced.events.flatMap((event) =>
+      event.kind === 'fetch.finished' && (event.replayed || event.error === 'interrupted')
+        ? [event.node]
         : [],
     ),
   );

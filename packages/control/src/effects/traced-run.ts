@@ -81,7 +81,8 @@ export function lacksCheckpoint(
 ): boolean {
   const checkpoints = events.filter((event) => event.kind === 'invocation.suspended');
   const told = new Set(checkpoints.map(({ segment = 1 }) => segment));
-  const { segment: newest = 1 } = events.findLast((one) => one.kind === 'invocation.started') ?? {};
+  const { segment: newest = 1 } =
+    events.findLast((event) => event.kind === 'invocation.started') ?? {};
   if (waits.length === 0) return told.size < newest - 1;
   const open = new Set(waits.map(({ node }) => node));
   return (

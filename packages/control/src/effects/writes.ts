@@ -128,7 +128,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     const last = discarded.at(-1) ?? [...lastTries.values()].findLast((one) => takenBack.has(one));
     if (last === undefined) continue;
     const amounts = (discarded.length > 0 ? discarded : [last]).flatMap(({ added }) => added ?? []);
-    const added = amounts.length === 0 ? undefined : amounts.reduce((sum, one) => sum + one);
+    const added = amounts.length === 0 ? undefined : amounts.reduce((sum, amount) => sum + amount);
     dropped.push({ ...effectOf(last), added });
   }
   return { committed, dropped };

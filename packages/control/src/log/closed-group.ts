@@ -145,7 +145,7 @@ export const openBatches = (
   batches: readonly (Omit<ClosedBatch, 'closed'> & Pick<ClosedEvents, 'bytes'>)[],
   decompress: EventPacker['decompress'],
 ): readonly LogEntry[] =>
-  inCausalOrder(batches.map((one) => ({ ...one, items: readItems(decompress(one.bytes)) })));
+  inCausalOrder(batches.map((batch) => ({ ...batch, items: readItems(decompress(batch.bytes)) })));
 
 export const groupOf = (
   batches: readonly ClosedBatch[],
@@ -156,7 +156,7 @@ export const groupOf = (
   length: batches.reduce((sum, { closed }) => sum + closed.length, 0),
   open: () =>
     openBatches(
-      batches.map((one) => ({ ...one, bytes: one.closed.bytes })),
+      batches.map((batch) => ({ ...batch, bytes: batch.closed.bytes })),
       decompress,
     ),
 });

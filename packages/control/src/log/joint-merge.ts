@@ -142,7 +142,9 @@ export class JointMerge {
   }
 
   #isMember(machine: MachineId, incarnation: number): boolean {
-    return this.#members.some((one) => one.id === machine && one.incarnation === incarnation);
+    return this.#members.some(
+      (member) => member.id === machine && member.incarnation === incarnation,
+    );
   }
 
   #feedOf(machine: MachineId): Feed {

@@ -227,8 +227,10 @@ export type WaitingRun = AcceptedInvocation & {
   >;
 };
 
-export const isWaitingRun = (one: AcceptedInvocation): one is WaitingRun =>
-  [one.request, one.waiting, one.program, one.ordinal].every((field) => field !== undefined);
+export const isWaitingRun = (accepted: AcceptedInvocation): accepted is WaitingRun =>
+  [accepted.request, accepted.waiting, accepted.program, accepted.ordinal].every(
+    (field) => field !== undefined,
+  );
 
 /** In place of a node: the record of the values that a failed run has taken and not used. */
 export const UNUSED_VALUES = ' ';

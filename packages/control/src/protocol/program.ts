@@ -43,7 +43,7 @@ export function makeProgram(
   functions: readonly VersionReference[],
   subDags: readonly VersionReference[] = [],
 ): Program {
-  const marked = subDags.map((one) => ({ ...one, name: SUB_DAG + one.name }));
+  const marked = subDags.map((subDag) => ({ ...subDag, name: SUB_DAG + subDag.name }));
   const words = [target, ...functions, ...marked].map(
     ({ id, name, version }) => `${id} ${name} ${version}`,
   );
@@ -60,10 +60,10 @@ export function parseProgram(text: string): Program {
   const functions: VersionReference[] = [];
   const subDags: VersionReference[] = [];
   for (let at = 4; at < words.length; at += 3) {
-    const one = referenceAt(at);
-    if (one.name.startsWith(SUB_DAG))
-      subDags.push({ ...one, name: one.name.slice(SUB_DAG.length) });
-    else functions.push(one);
+    const reference = referenceAt(at);
+    if (reference.name.startsWith(SUB_DAG))
+      subDags.push({ ...reference, name: reference.name.slice(SUB_DAG.length) });
+    else functions.push(reference);
   }
   return {
     kind: words[0] === 'dag' ? 'dag' : 'function',

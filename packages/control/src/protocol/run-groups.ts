@@ -125,7 +125,7 @@ function failedMemberOf(run: RunRecord): Member {
 
 /** A retry accounts for the keyed requests of its run, and knows no other reason for a concern. */
 export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
-  type === 'repeated-request' && !cases.some((one) => isKeylessCase(one));
+  type === 'repeated-request' && !cases.some((caseId) => isKeylessCase(caseId));
 
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;

@@ -119,7 +119,13 @@ function optionalText({
   const times =
     (queuedMs ?? waitedMs) === undefined && last.length === 0 ? [] : [queuedMs, waitedMs, ...last];
   if (related !== undefined || times.length > 0)
-    return ['', trigger, startedBy, ...RELATIONS.map((one) => related?.[one]), ...times].join(' ');
+    return [
+      '',
+      trigger,
+      startedBy,
+      ...RELATIONS.map((relation) => related?.[relation]),
+      ...times,
+    ].join(' ');
   if (startedBy !== undefined) return ` ${trigger ?? ''} ${startedBy}`;
   return trigger === undefined ? '' : ` ${trigger}`;
 }

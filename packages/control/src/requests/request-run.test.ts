@@ -38,7 +38,7 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
   const clock = new ManualClock();
   const server = await startMemoryServer({ ...testOptions(), host, clock });
   const { catalog, runs, retries } = server;
-  for (const one of ['pay', 'close']) await putFunction(catalog, one);
+  for (const functionName of ['pay', 'close']) await putFunction(catalog, functionName);
   await catalog.putDag(paying(name, 'take'));
   if (name === 'inner')
     await catalog.putDag({ name: 'order', nodes: [{ id: 'sub', dag: name }], edges: [] });
@@ -131,7 +131,7 @@ test.each(['function', 'dag'])(
       await (kind === 'dag' ? putInner('later') : putFunction(catalog, 'look', ['id']));
       return kind === 'dag' ? { name: 'inner' } : { name: 'look', values: [['id', '1']] };
     };
-    for (const one of ['look', 'close', 'later']) await putFunction(catalog, one);
+    for (const name of ['look', 'close', 'later']) await putFunction(catalog, name);
     await putInner('look');
     const putOrder = ({ nodes, ...dag }) =>
       catalog.putDag({ ...dag, nodes: nodes.with(0, { id: 'sub', dag: 'inner' }) });

@@ -198,7 +198,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
     const { unseal, readable } = this.#deps.masking;
     const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
-    return readable === undefined ? records : records.map((one) => changeTexts(one, unseal));
+    return readable === undefined ? records : records.map((record) => changeTexts(record, unseal));
   }
 
   /** On a full disk the run goes on without the record, and its outcome is unknown after a restart. */

@@ -14,7 +14,7 @@ export type ValueAtPath =
 function memberOf(holder: unknown, name: string, outer: string | undefined): unknown {
   const isOfHeaders = outer === 'headers' && typeof holder === 'object' && holder !== null;
   const spellings = isOfHeaders ? Object.keys(holder) : [];
-  const spelt = spellings.find((one) => one.toLowerCase() === name.toLowerCase());
+  const spelt = spellings.find((spelling) => spelling.toLowerCase() === name.toLowerCase());
   return ownMemberOf(holder, name) ?? ownMemberOf(holder, spelt ?? name);
 }
 

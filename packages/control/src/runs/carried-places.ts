@@ -37,7 +37,9 @@ export async function carryPlaces(
     request: Request,
   ) =>
     repeat(scope, () =>
-      machines.view().machines.some((one) => one.id === id && one.incarnation === incarnation)
+      machines
+        .view()
+        .machines.some((machine) => machine.id === id && machine.incarnation === incarnation)
         ? machines.calls.call(id, topic, request)
         : null,
     );

@@ -118,7 +118,10 @@ export async function* ordinalsOf(
     const drained = readings.filter(({ unmerged }) => unmerged.length === 0);
     await Promise.all(drained.map((reading) => readOn(store, reading)));
     // Below this, a cohort may have runs that are not read yet.
-    const sure = readings.reduce((max, one) => (one.isDone ? max : Math.max(max, one.before)), 0);
+    const sure = readings.reduce(
+      (max, reading) => (reading.isDone ? max : Math.max(max, reading.before)),
+      0,
+    );
     const merged = readings.flatMap(({ unmerged }) => unmerged.filter((one) => one >= sure));
     for (const reading of readings) reading.unmerged = reading.unmerged.filter((one) => one < sure);
     readings = readings.filter(({ isDone, unmerged }) => !isDone || unmerged.length > 0);

@@ -34,16 +34,16 @@ export function withConcerns(
   withdrawn: readonly string[] = [],
 ): Concern[] {
   const gone = new Set(withdrawn);
-  const list = before.map((one) =>
-    one.cases?.some((id) => gone.has(id)) === true
-      ? { ...one, cases: one.cases.filter((id) => !gone.has(id)) }
-      : one,
+  const list = before.map((concern) =>
+    concern.cases?.some((id) => gone.has(id)) === true
+      ? { ...concern, cases: concern.cases.filter((id) => !gone.has(id)) }
+      : concern,
   );
-  for (const one of added) {
-    const at = list.findIndex((other) => isSameEntry(other, one));
+  for (const concern of added) {
+    const at = list.findIndex((other) => isSameEntry(other, concern));
     const known = list[at];
-    if (known === undefined) list.push(one);
-    else list[at] = merged(known, one, known !== before[at]);
+    if (known === undefined) list.push(concern);
+    else list[at] = merged(known, concern, known !== before[at]);
   }
   return list.filter(({ cases }) => cases?.length !== 0);
 }

@@ -102,7 +102,7 @@ export class Concerns {
     withdrawn?: readonly string[],
   ): Promise<void> {
     const isOfAlert = this.#accepted.notices.isOfAlert(id);
-    const added = concerns.map((one) => ({ ...one, isOfAlert, isDismissed: false }));
+    const added = concerns.map((concern) => ({ ...concern, isOfAlert, isDismissed: false }));
     return this.change(id, (before) => withConcerns(before, added, withdrawn));
   }
 
@@ -132,11 +132,11 @@ export class Concerns {
       marks ?? (first && [{ ...first, message: causeAt(first.host), cases: [first.host] }]);
     const hide = (text: string): string => this.masked(id, text);
     return {
-      marks: all?.map((one) => ({
-        ...one,
-        host: hide(one.host),
-        message: hide(one.message),
-        cases: marks ? one.cases : [hide(one.host)],
+      marks: all?.map((concern) => ({
+        ...concern,
+        host: hide(concern.host),
+        message: hide(concern.message),
+        cases: marks ? concern.cases : [hide(concern.host)],
       })),
       withdrawn,
       repeatedRequest: first && { ...first, host: hide(first.host) },

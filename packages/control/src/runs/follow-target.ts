@@ -50,7 +50,8 @@ async function dagsBefore(catalog: RunCatalog, { program, saved }: Run): Promise
   const drafts = saved.request?.definitions?.dags ?? [];
   const subDags = program.subDags.map(async (reference) => {
     const { name } = reference;
-    const dag = drafts.find((one) => one.name === name) ?? (await catalog.dags.version(reference));
+    const dag =
+      drafts.find((draft) => draft.name === name) ?? (await catalog.dags.version(reference));
     return dag === undefined ? [] : [{ ...dag, name }];
   });
   return [dagOfTarget(saved.target), ...(await Promise.all(subDags)).flat()];
@@ -72,7 +73,7 @@ async function versionsThatSent(
   if (unknown.length === 0 || target.kind !== 'dag') return versions;
   for (const reference of [run.program, ...run.program.subDags]) {
     const { name } = reference;
-    const isDraft = request?.definitions?.dags.some((one) => one.name === name) === true;
+    const isDraft = request?.definitions?.dags.some((dag) => dag.name === name) === true;
     const newest = isDraft ? 0 : (catalog.dags.newest(reference)?.version ?? 0);
     for (let version = reference.version + 1; version <= newest; version += 1) {
       const later = await catalog.dags.version({ ...reference, version });

@@ -437,7 +437,7 @@ export class InvocationService {
     let submitted: Result<Submission> | undefined;
     try {
       submitted = await run(
-        limits.some((one) => one.concurrent) ? withFreshSession(request) : request,
+        limits.some((limit) => limit.concurrent) ? withFreshSession(request) : request,
       );
       if (request.trace && submitted.ok && submitted.value.status === 'ended')
         this.accepted.warnOfMissingKeys(id, call.arguments, submitted.value.answer);

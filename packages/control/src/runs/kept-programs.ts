@@ -120,8 +120,8 @@ export class KeptPrograms {
   renumbered({ dags, functions }: BroughtDefinitions): BroughtDefinitions {
     return {
       dags,
-      functions: functions.map((one) =>
-        one.version < 0 ? one : { ...one, version: -1 - this.#draw() },
+      functions: functions.map((fn) =>
+        fn.version < 0 ? fn : { ...fn, version: -1 - this.#draw() },
       ),
     };
   }

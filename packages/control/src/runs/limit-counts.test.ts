@@ -82,11 +82,11 @@ test('at most so many run at once, and of the others the oldest that fits goes n
   const property = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
     const { wait, leave } = makeCounts(limits);
     let [running, waiting] = [[], []];
-    for (const [ordinal, one] of steps.entries()) {
+    for (const [ordinal, action] of steps.entries()) {
       const all = [...running, ...waiting];
-      const id = typeof one === 'string' ? one + ordinal : all[one % all.length];
+      const id = typeof action === 'string' ? action + ordinal : all[action % all.length];
       if (id === undefined) continue;
-      if (typeof one === 'string') waiting.push(id);
+      if (typeof action === 'string') waiting.push(id);
       else [running, waiting] = [running, waiting].map((ids) => ids.filter((each) => each !== id));
       const expected = [];
       for (const next of waiting) {
@@ -95,7 +95,7 @@ test('at most so many run at once, and of the others the oldest that fits goes n
           for (const ids of [running, expected]) ids.push(next);
       }
       waiting = waiting.filter((each) => !expected.includes(each));
-      expect(typeof one === 'string' ? wait(id) : leave(id)).toBe(expected.join(' '));
+      expect(typeof action === 'string' ? wait(id) : leave(id)).toBe(expected.join(' '));
     }
   });
   fc.assert(property);

@@ -172,7 +172,8 @@ export class LimitCounts {
 
   /** @param how a claim that is `refused` has not begun after all, and counts for no rate */
   leave(claim: Claim, how: 'ended' | 'suspended' | 'refused'): void {
-    const isKept = how === 'suspended' && this.limits.some((one) => one.whileSuspended === true);
+    const isKept =
+      how === 'suspended' && this.limits.some((limit) => limit.whileSuspended === true);
     if (isKept) this.keep(claim);
     const wasRunning = this.#running.delete(claim.id);
     const hadBegun = !isKept && this.#begun.delete(claim.id);
@@ -211,7 +212,7 @@ export class LimitCounts {
   obstaclesOf(claim: Claim): readonly Obstacle[] {
     const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
     const full = counts.filter((count) => !this.#fits(claim, count));
-    const behind = counts.filter((one) => positionIn(one.line, claim) > 0);
+    const behind = counts.filter((count) => positionIn(count.line, claim) > 0);
     const due = counts.filter(({ line, cancelTimer }) => cancelTimer && line[0]?.id === claim.id);
     return [...new Set([...full, ...behind, ...due])].map((count) => {
       const { index, limit, key, line } = count;

@@ -42,8 +42,8 @@ test('a long value makes a short key, which still tells it from others', () => {
     const args = new Map([['f', new Map([['id', { value: JSON.stringify(text) }]])]]);
     return limitKeysOf([{ key: 'id' }], 'function', args)[0];
   };
-  const [one, other] = ['a', 'b'].map((end) => keyOf('x'.repeat(5_000) + end));
-  expect([one === other, one.length < 300]).toEqual([false, true]);
+  const [first, second] = ['a', 'b'].map((end) => keyOf('x'.repeat(5_000) + end));
+  expect([first === second, first.length < 300]).toEqual([false, true]);
 });
 
 test('a DAG whose node has got no arguments has no key', () => {

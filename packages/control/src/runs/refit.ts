@@ -60,7 +60,9 @@ export function refit<Value>(
   const fitted = new Map<NodeId, Map<string, Value>>();
   for (const { id, node, parameters, fromEdges } of nodes.value) {
     const own = new Map<string, Value>();
-    for (const { name, required } of parameters.filter((one) => !fromEdges.has(one.name))) {
+    for (const { name, required } of parameters.filter(
+      (parameter) => !fromEdges.has(parameter.name),
+    )) {
       const found = offered.get(keyOf(id, name));
       unused.delete(keyOf(id, name));
       if (found !== undefined) own.set(name, found.value);

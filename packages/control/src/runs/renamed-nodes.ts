@@ -61,7 +61,7 @@ export const dagOfTarget = (target: InvocationTarget): Dag =>
 /** @param dags a DAG, followed by its sub-DAGs */
 export const treeOf = (dags: readonly Dag[]): NodeTree => ({
   dag: dags[0] ?? { nodes: [] },
-  dagOf: (name) => dags.find((one) => one.name === name),
+  dagOf: (name) => dags.find((dag) => dag.name === name),
 });
 
 /** The nodes from the outermost to the one at the path. It is shorter than the path if a node is missing. */
@@ -69,7 +69,7 @@ function nodesAlong({ dag, dagOf }: NodeTree, path: string): DagNode[] {
   const found: DagNode[] = [];
   let inner: Nodes | undefined = dag;
   for (const id of path.split('/')) {
-    const node: DagNode | undefined = inner?.nodes.find((one) => one.id === id);
+    const node: DagNode | undefined = inner?.nodes.find((candidate) => candidate.id === id);
     if (node === undefined) break;
     found.push(node);
     inner = node.dag === undefined ? undefined : dagOf(node.dag);
@@ -192,8 +192,8 @@ export function fitRetry(
   const { dags = [], senders = [] } = past;
   const before = treeOf(dags);
   const family = parseFamilyKeys(past.family);
-  const committed = [...given].flatMap(([path, one]) =>
-    one.status === 'returned' && one.isMock !== true ? path : [],
+  const committed = [...given].flatMap(([path, outcome]) =>
+    outcome.status === 'returned' && outcome.isMock !== true ? path : [],
   );
   const acted = new Map([
     ...family.acted,
@@ -224,8 +224,8 @@ export function fitRetry(
   };
   const moved = <T>(all: Iterable<readonly [string, T]>): Map<string, T> =>
     new Map(
-      [...all].flatMap(([path, one]) =>
-        [pathOf(path) ?? []].flat().map((to) => [to, one] as const),
+      [...all].flatMap(([path, outcome]) =>
+        [pathOf(path) ?? []].flat().map((to) => [to, outcome] as const),
       ),
     );
   const [outcomes, stillActed] = [moved(given), moved(acted)];
@@ -248,9 +248,10 @@ export function fitRetry(
   };
   for (const [path, { kind, name, functions }] of stillActed) {
     if (targets.has(path) || calls(nodeAt(now, path), kind, name)) continue;
-    const again = callersOf(now, new Set(functions.map((one) => now.nameOf('function', one)))).find(
-      isNew,
-    );
+    const again = callersOf(
+      now,
+      new Set(functions.map((functionName) => now.nameOf('function', functionName))),
+    ).find(isNew);
     if (again === undefined) continue;
     const earlier = movedPath(path, back);
     const heir = kind === 'dag' ? parentOf(again[0]) || again[0] : again[0];

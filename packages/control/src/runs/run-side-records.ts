@@ -170,7 +170,8 @@ export class RunSideRecords<T> {
       const known = new Set(await reader.known(page.flatMap((id) => keepersOf(id))));
       const unused: InvocationId[] = [];
       for (const id of page)
-        if (!keepersOf(id).some((one) => known.has(one)) && !(await isInUse(id))) unused.push(id);
+        if (!keepersOf(id).some((keeper) => known.has(keeper)) && !(await isInUse(id)))
+          unused.push(id);
       // A history that has closed meanwhile finds no run.
       if (unused.length === 0 || !history.isRecording) continue;
       await dependents?.remove(unused);

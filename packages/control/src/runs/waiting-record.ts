@@ -26,17 +26,19 @@ const SEAL = new RegExp(
 );
 
 export function mapGiven(given: GivenOutcomes, change: (text: string) => string): GivenOutcomes {
-  const changed = (one: Given): Given => {
-    if (one.status === 'returned') return { ...one, value: one.value && change(one.value) };
-    if (one.status === 'waiting') return { ...one, question: one.question && change(one.question) };
-    if (one.status === 'skipped') return one;
-    const { detail, error } = one.failure;
+  const changed = (outcome: Given): Given => {
+    if (outcome.status === 'returned')
+      return { ...outcome, value: outcome.value && change(outcome.value) };
+    if (outcome.status === 'waiting')
+      return { ...outcome, question: outcome.question && change(outcome.question) };
+    if (outcome.status === 'skipped') return outcome;
+    const { detail, error } = outcome.failure;
     const thrown = error && {
       ...error,
       message: change(error.message),
       stack: change(error.stack),
     };
-    return { ...one, failure: { ...one.failure, detail: change(detail), error: thrown } };
+    return { ...outcome, failure: { ...outcome.failure, detail: change(detail), error: thrown } };
   };
   return new Map(Array.from(given, ([path, one]) => [path, changed(one)]));
 }
@@ -94,7 +96,9 @@ export function leftValuesOf({ waiting }: AcceptedInvocation): AcceptedInvocatio
 }
 
 const textsOf = (parameters: ReturnType<ArgumentMap['get']>): readonly string[] =>
-  [...(parameters?.values() ?? [])].flatMap((one) => ('value' in one ? one.value : []));
+  [...(parameters?.values() ?? [])].flatMap((parameter) =>
+    'value' in parameter ? parameter.value : [],
+  );
 
 /** The failure of a run whose next segment needs a former value of a secret, which is stored nowhere. */
 export function lostSecretOf(
@@ -109,8 +113,8 @@ export function lostSecretOf(
   for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
   const needed = [
     ...[...request.arguments].flatMap(([node, args]) => (given.has(node) ? [] : textsOf(args))),
-    ...[...given].flatMap(([path, one]) =>
-      one.status === 'returned' && !unread.has(path) ? [one.value ?? ''] : [],
+    ...[...given].flatMap(([path, outcome]) =>
+      outcome.status === 'returned' && !unread.has(path) ? [outcome.value ?? ''] : [],
     ),
   ];
   return lostSecretIn(needed.map(unseal));
@@ -128,8 +132,8 @@ export function lostSecretIn(texts: readonly string[]): Failure | undefined {
 
 /** Credentials that a run has not been given need no mask, and so stay out of its record. */
 export function unrecordedToSave(unrecorded: Unrecorded, args: ArgumentMap): Unrecorded {
-  const mask = new Mask(unrecorded.credentials.map((one) => [one, '']));
-  const isGiven = args.values().some((one) => textsOf(one).some((text) => mask.mayBeIn(text)));
+  const mask = new Mask(unrecorded.credentials.map((credential) => [credential, '']));
+  const isGiven = args.values().some((arg) => textsOf(arg).some((text) => mask.mayBeIn(text)));
   return isGiven ? unrecorded : { ...unrecorded, credentials: [] };
 }
 

@@ -44,7 +44,7 @@ export const unknownWait = (node: string): Failure => ({
 });
 
 const isPathIn = (dags: readonly Dag[], path: string, isPath: typeof isWaitPath): boolean =>
-  dags[0] !== undefined && isPath(dags[0], path, (name) => dags.find((one) => one.name === name));
+  dags[0] !== undefined && isPath(dags[0], path, (name) => dags.find((dag) => dag.name === name));
 
 export const hasWaitAt = ({ dags }: Pick<BroughtDefinitions, 'dags'>, path: string): boolean =>
   isPathIn(dags, path, isWaitPath) || isPathIn(dags, path, isRoundlessPath);
@@ -123,9 +123,9 @@ export class Waits {
     identity?: RequestIdentity,
     signal: Delivery = { isInOrder: true },
   ): Promise<Resumed | undefined> {
-    const resumed = await this.#inFamily(id, (one) => {
-      const send = () => this.#resume(one, node, resume, { ...signal, identity });
-      return this.beforeResume?.(one)?.then(send) ?? send();
+    const resumed = await this.#inFamily(id, (memberId) => {
+      const send = () => this.#resume(memberId, node, resume, { ...signal, identity });
+      return this.beforeResume?.(memberId)?.then(send) ?? send();
     });
     if (resumed?.ok !== false || 'early' in resumed.failure) return resumed;
     const { failure } = resumed;
@@ -202,8 +202,8 @@ export class Waits {
 
   /** The path that a wait has now in the run or its retry, which may have renamed it. */
   async pathOf(id: InvocationId, named: string): Promise<string> {
-    const path = await this.#inFamily(id, (one) =>
-      this.#runs.table.withRun(one, async (run) =>
+    const path = await this.#inFamily(id, (memberId) =>
+      this.#runs.table.withRun(memberId, async (run) =>
         run && isWaitingRun(run.saved)
           ? pathIn(run, await this.#definitionsOf(run), named)
           : undefined,
@@ -238,8 +238,8 @@ export class Waits {
 
   /** The DAG and sub-DAGs of the run or its retry, while that can be suspended and has not ended. */
   dagsOf(id: InvocationId): Promise<readonly Dag[] | undefined> {
-    return this.#inFamily(id, (one) =>
-      this.#runs.table.withRun(one, async (run) =>
+    return this.#inFamily(id, (memberId) =>
+      this.#runs.table.withRun(memberId, async (run) =>
         run && isWaitingRun(run.saved) ? (await this.#definitionsOf(run))?.dags : undefined,
       ),
     );

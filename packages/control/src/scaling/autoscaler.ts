@@ -178,7 +178,7 @@ export class Autoscaler {
     const load = { ...loadOf(period, spanMs), atMs };
     this.#last = period;
     this.#open = new Period(atMs);
-    this.#loads = [...this.#loads.filter((one) => atMs - one.atMs < PEAK_WINDOW_MS), load];
+    this.#loads = [...this.#loads.filter((sample) => atMs - sample.atMs < PEAK_WINDOW_MS), load];
     this.#decide();
     const judged = this.#judge(load).filter(({ state }) => state !== undefined);
     const { serving: machines } = this.#peers;
@@ -235,7 +235,7 @@ export class Autoscaler {
     const { serving: machines } = this.#peers;
     const poolOf = (kind: 'workers' | 'storage', threadsPerMachine: number, serviceMs: number) => ({
       demand: load[kind],
-      peakDemand: Math.max(0, ...this.#loads.map((one) => one[kind])),
+      peakDemand: Math.max(0, ...this.#loads.map((sample) => sample[kind])),
       threadsPerMachine,
       serviceMs,
     });

@@ -42,9 +42,10 @@ function warningOf({ catalog, holds }: Parts, held: Definition): string | undefi
     for (const callee of calleesOf(catalog, caller))
       callers.set(callee, [...(callers.get(callee) ?? []), caller]);
   const reaching = new Set([held]);
-  for (const one of reaching) for (const caller of callers.get(one) ?? []) reaching.add(caller);
-  const names = [...reaching].flatMap((one) =>
-    holds.has(idOf(one)) ? [] : `${kindOf(one)}s/${one.name}`,
+  for (const definition of reaching)
+    for (const caller of callers.get(definition) ?? []) reaching.add(caller);
+  const names = [...reaching].flatMap((definition) =>
+    holds.has(idOf(definition)) ? [] : `${kindOf(definition)}s/${definition.name}`,
   );
   if (names.length === 0) return undefined;
   const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';

@@ -90,7 +90,8 @@ export class Replication {
     const scope = { timers: this.#timers, signal: must(this.#term, 'this machine leads') };
     await repeat(scope, async () => {
       const members = machines.view().machines;
-      if (!members.some((one) => one.id === id && one.incarnation === incarnation)) return true;
+      if (!members.some((member) => member.id === id && member.incarnation === incarnation))
+        return true;
       const hasIt = await machines.calls.call(id, this.#topics.change, update);
       // This machine's copy is this object, if it has one, and no link to it can break.
       return hasIt === true || id === machines.self ? true : undefined;

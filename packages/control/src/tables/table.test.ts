@@ -123,7 +123,7 @@ test('copies have a change when it is answered, over a broken link and a new con
   const { open, join, view, links, settle } = start();
   await (await open()).set({ a: 1 });
   const [m1, m2, m3] = ['m1', 'm2', 'm3'].map((id) => join(id));
-  for (const one of [m1, m2, m3]) one.follow();
+  for (const machine of [m1, m2, m3]) machine.follow();
   await settle();
   expect(m2.table.isCurrent).toBe(false);
   await m1.lead();

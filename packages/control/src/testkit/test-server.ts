@@ -19,7 +19,7 @@ export function putFunction(catalog: Catalog, name: string, parameters: readonly
   const source = 'export default () => 1';
   return catalog.putFunction({
     ...{ name, source, language: 'javascript', javascript: source },
-    parameters: parameters.map((one) => ({ name: one, required: true })),
+    parameters: parameters.map((parameter) => ({ name: parameter, required: true })),
     ...{ timeoutMs: 60_000, memoryMb: 8 },
   });
 }

@@ -101,12 +101,12 @@ function checkDag(name: string, args: object, targets: Targets): Result<string> 
   const bound = bindDagArguments(
     { ...found, version: 0 },
     mapValues(args, encoded),
-    (one) => {
-      const draft = targets.function(one);
+    (targetName) => {
+      const draft = targets.function(targetName);
       return draft && withoutRequired(draft);
     },
-    (one) => {
-      const draft = targets.dag(one);
+    (targetName) => {
+      const draft = targets.dag(targetName);
       return draft && { ...draft, version: 0 };
     },
   );

@@ -23,8 +23,8 @@ function findNeed(planned: PlannedNode, port: string): Need {
   const { node, subDag } = planned;
   if (hasDefault(node, port)) return { hasValue: true, lacksValue: false };
   if (subDag !== undefined) {
-    const inner = subDag.ports.flatMap((one) => {
-      const innerNode = one.name === port ? subDag.plan.get(one.node) : undefined;
+    const inner = subDag.ports.flatMap((innerPort) => {
+      const innerNode = innerPort.name === port ? subDag.plan.get(innerPort.node) : undefined;
       return innerNode === undefined ? [] : needOf(innerNode, port);
     });
     return {
@@ -79,7 +79,7 @@ export function warningsOfIgnored(
   isSent: (name: string) => boolean,
 ): string[] {
   const isTaken = (name: string): boolean =>
-    ports.some((one) => one.name === name && one.isClosed !== true && one.fixed === undefined);
+    ports.some((port) => port.name === name && port.isClosed !== true && port.fixed === undefined);
   return ports
     .filter(({ name, isClosed }) => isClosed === true && isSent(name) && !isTaken(name))
     .map(

@@ -85,8 +85,8 @@ export class ConcernNotices {
     if (run === undefined) return true;
     if (awaitsEnd && !hasRunEnded(run)) return undefined;
     const noticeOf = await this.#noticesFor(run);
-    const isDue = (one: Concern): boolean =>
-      isUntold(one) && (hasRunEnded(run) || one.type === 'repeated-request');
+    const isDue = (concern: Concern): boolean =>
+      isUntold(concern) && (hasRunEnded(run) || concern.type === 'repeated-request');
     let told: readonly SavedNotice[] = [];
     const markTold = (before: Concern[] = []) => {
       told = before.filter(isDue).flatMap((concern) => noticeOf(concern) ?? []);

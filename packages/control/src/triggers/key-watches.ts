@@ -31,7 +31,10 @@ export class KeyWatches {
     if (added.length === 0) return undefined;
     const texts = new Set(added.map((one) => canonicalJson(one)));
     const isAdded = (one: Watch): boolean => texts.has(canonicalJson(one));
-    return this.#set([...watchesOf(this.#deps.saved()).filter((one) => !isAdded(one)), ...added]);
+    return this.#set([
+      ...watchesOf(this.#deps.saved()).filter((watch) => !isAdded(watch)),
+      ...added,
+    ]);
   }
 
   /**

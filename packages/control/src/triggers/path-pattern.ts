@@ -58,7 +58,10 @@ export function parsePath(path: string): ParsedPath {
     const segment = segmentOf(part);
     if (typeof segment === 'string') return refuse(segment);
     if (segments.at(-1)?.kind === 'rest') return refuse('{name+} only at the end');
-    if ('name' in segment && segments.some((one) => 'name' in one && one.name === segment.name))
+    if (
+      'name' in segment &&
+      segments.some((other) => 'name' in other && other.name === segment.name)
+    )
       return refuse(`the parameter ${segment.name} only once`);
     segments.push(segment);
   }
@@ -70,4 +73,6 @@ export function parsePath(path: string): ParsedPath {
 
 /** The same text for two paths that match the same requests. */
 export const shapeOf = (segments: readonly Segment[]): string =>
-  JSON.stringify(segments.map((one) => (one.kind === 'literal' ? [one.text] : one.kind)));
+  JSON.stringify(
+    segments.map((segment) => (segment.kind === 'literal' ? [segment.text] : segment.kind)),
+  );

@@ -163,8 +163,8 @@ export class Schedules implements ScheduleHooks {
   /** The schedules that a hold has kept from a due time. */
   missedOnHold(): readonly Trigger[] {
     const { triggers, holds } = this.#deps;
-    const isDue = (one: Trigger): boolean =>
-      (this.#planOf(one)?.nextMs ?? Infinity) <= this.#ports.nowMs();
+    const isDue = (trigger: Trigger): boolean =>
+      (this.#planOf(trigger)?.nextMs ?? Infinity) <= this.#ports.nowMs();
     return triggers.all().filter((one) => one.schedule && holds.isOn(one.target) && isDue(one));
   }
 

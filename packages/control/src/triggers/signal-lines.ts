@@ -24,10 +24,10 @@ const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =
  * Not by the time of the call: a run that calls first may commit last, and a worker's clock may be wrong or
  * be set back. A note of 1.2.0 has neither field.
  */
-const isLater = (one: SignalNote, other: SignalNote): boolean =>
-  one.segment === other.segment
-    ? (one.order ?? 0) > (other.order ?? Infinity)
-    : (one.committedAtMs ?? 0) > (other.committedAtMs ?? Infinity);
+const isLater = (a: SignalNote, b: SignalNote): boolean =>
+  a.segment === b.segment
+    ? (a.order ?? 0) > (b.order ?? Infinity)
+    : (a.committedAtMs ?? 0) > (b.committedAtMs ?? Infinity);
 
 export class SignalLines {
   readonly #lines = new Map<string, Entry[]>();
@@ -65,7 +65,7 @@ export class SignalLines {
         if ((await first.deliver(first.isInOrder)) === 'unordered') {
           const present = [...line];
           await this.#whenTaken(first.note);
-          for (const one of present) one.isInOrder = true;
+          for (const note of present) note.isInOrder = true;
           continue;
         }
         first.done.resolve();

@@ -197,7 +197,7 @@ export class Signals {
     if (chosen.length === 0 && !none.ok) return { missed: none.failure.detail };
     const tries = await Promise.all(chosen.map((id) => this.#cancel(note, id, cancelled)));
     if (tries.includes(undefined)) return undefined;
-    const outcomes = tries.map((one) => (typeof one === 'object' ? one : NO_SUCH_RUN));
+    const outcomes = tries.map((result) => (typeof result === 'object' ? result : NO_SUCH_RUN));
     return outcomes.find(({ missed }) => missed === undefined) ?? outcomes[0];
   }
 
@@ -315,8 +315,8 @@ export class Signals {
 
   #warn({ run, address, resume, segment, attempt, call }: SignalNote, reason: string): void {
     const { cluster } = this.#deps;
-    const values = [address ?? run, ...(resume ? [resume.node] : [])].map((one) =>
-      JSON.stringify(one),
+    const values = [address ?? run, ...(resume ? [resume.node] : [])].map((part) =>
+      JSON.stringify(part),
     );
     cluster.emit({
       kind: 'log',

@@ -69,8 +69,8 @@ function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNo
   const { node, subDag } = planned;
   if (node.wait !== undefined && port === 'until') return true;
   if (hasDefault(node, port) && node.arguments?.[port] !== null) return true;
-  return (subDag?.ports ?? []).some((one) => {
-    const inner = one.name === port ? subDag?.plan.get(one.node) : undefined;
+  return (subDag?.ports ?? []).some((innerPort) => {
+    const inner = innerPort.name === port ? subDag?.plan.get(innerPort.node) : undefined;
     return inner !== undefined && isSetByDag(inner, port, seen);
   });
 }

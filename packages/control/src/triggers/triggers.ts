@@ -398,8 +398,8 @@ export class Triggers {
   }
 
   #useOf(kind: DefinitionKind, definition: Definition): Failure | undefined {
-    const isIt = (one: TargetReference | undefined): boolean =>
-      one?.kind === kind && one.id === idOf(definition);
+    const isIt = (target: TargetReference | undefined): boolean =>
+      target?.kind === kind && target.id === idOf(definition);
     const running = this.#all.filter(({ target }) => isIt(target));
     const watching = this.#all.filter(({ failure }) => isIt(failure?.of));
     const names = (running.length > 0 ? running : watching).map(({ name }) => name);

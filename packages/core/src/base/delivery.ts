@@ -40,6 +40,6 @@ export function deliveryOf({ delivery, status, code = '' }: RequestEnd): Deliver
 /** The number of requests with each delivery. */
 export function countDeliveries(all: readonly Delivery[]): Record<Delivery, number> {
   const counts = { 'not-sent': 0, rejected: 0, failed: 0, unknown: 0, acted: 0 };
-  for (const one of all) counts[one] += 1;
+  for (const delivery of all) counts[delivery] += 1;
   return counts;
 }

@@ -38,7 +38,10 @@ export function hmacSettings(
 ): HmacSettings | string {
   const options: unknown = JSON.parse(optionsText);
   const given = new Map(Object.entries(options ?? {}));
-  if (typeof options !== 'object' || given.keys().some((one) => !Object.hasOwn(CHOICES, one)))
+  if (
+    typeof options !== 'object' ||
+    given.keys().some((candidate) => !Object.hasOwn(CHOICES, candidate))
+  )
     return 'cloud.hmac: the options are an object with algorithm, keyEncoding and encoding, and nothing else.';
   const algorithm = choose(CHOICES.algorithm, given.get('algorithm'));
   const keyEncoding = choose(CHOICES.keyEncoding, given.get('keyEncoding'));

@@ -61,7 +61,7 @@ function headersOf(result: Members): Map<string, string[]> | undefined {
     result['multiValueHeaders'],
     { 'set-cookie': result['cookies'] },
   ];
-  for (const group of groups.map((one) => one ?? {})) {
+  for (const group of groups.map((captured) => captured ?? {})) {
     if (!hasMembers(group)) return undefined;
     for (const [written, values] of Object.entries(group)) {
       const name = written.toLowerCase();
@@ -87,7 +87,9 @@ export function headOfResponse(result: Members): ResponseHead | UnusableResponse
     return { fault: 'a statusCode that is not a whole number from 200 to 599' };
   const headers = headersOf(result);
   if (headers === undefined) return { fault: 'a header that HTTP does not allow' };
-  const lines = [...headers].flatMap(([name, values]) => values.map((one) => `${name}: ${one}`));
+  const lines = [...headers].flatMap(([name, values]) =>
+    values.map((value) => `${name}: ${value}`),
+  );
   return lines.join('\r\n').length > HEADERS_LENGTH_MAX
     ? { fault: 'more than 15 KB of headers' }
     : { status, headers };

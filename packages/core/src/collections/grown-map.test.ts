@@ -42,10 +42,10 @@ test('[DEP3] maps that share entries behave like copies, whichever of them grows
 
 test('[DEP3] a join of diverged maps visits only unshared entries, and misses nothing', () => {
   const root = new GrownMap(new Map(range(100).map((name) => [name, 0])));
-  const one = new GrownMap(root).set(1, 1).set(100, 1);
+  const child = new GrownMap(root).set(1, 1).set(100, 1);
   // Derived from the same map, which has been extended since.
   const other = new GrownMap(root).set(2, 2);
-  const further = new GrownMap(one).set(101, 1);
+  const further = new GrownMap(child).set(101, 1);
   const beyond = (map: GrownMap<number, number>, known: ReadonlyMap<number, number>) => [
     ...map.entriesBeyond(known),
   ];
@@ -55,16 +55,16 @@ test('[DEP3] a join of diverged maps visits only unshared entries, and misses no
     [100, 1],
     [101, 1],
   ]);
-  expect(beyond(further, one)).toEqual([[101, 1]]);
+  expect(beyond(further, child)).toEqual([[101, 1]]);
   expect(beyond(root, further)).toEqual([]);
   expect(beyond(root, new Map())).toHaveLength(100);
 });
 
 test('[DEP3] the entries that were set last are found without the others', () => {
   const root = new GrownMap(new Map(range(100).map((name) => [name, 0])));
-  const one = new GrownMap(root).set(100, 1).set(5, 1).set(101, 1);
-  const two = new GrownMap(one).set(100, 2);
-  expect([...one.lastSet(2)]).toEqual([
+  const child = new GrownMap(root).set(100, 1).set(5, 1).set(101, 1);
+  const two = new GrownMap(child).set(100, 2);
+  expect([...child.lastSet(2)]).toEqual([
     [5, 1],
     [101, 1],
   ]);

@@ -54,7 +54,9 @@ function testOf(expression: Expression): Test {
     cases: PAIRS,
     holds: (pair) =>
       PAIRS.some(
-        (one) => one === pair && compare(...(isSwapped ? ([one[1], one[0]] as const) : one)),
+        (candidate) =>
+          candidate === pair &&
+          compare(...(isSwapped ? ([candidate[1], candidate[0]] as const) : candidate)),
       ),
   };
 }
@@ -70,13 +72,15 @@ function testsIn(expression: Expression): readonly Test[] {
 /** A value of each kind that the tests can tell apart: the constants, and one between each two. */
 function casesOf(tests: readonly Test[]): readonly unknown[] {
   const constants = [...new Set([0, '', ...tests.map(({ constant }) => constant)])];
-  const numbers = constants.filter((one) => typeof one === 'number').toSorted((a, b) => a - b);
-  const texts = constants.filter((one) => typeof one === 'string');
+  const numbers = constants
+    .filter((constant) => typeof constant === 'number')
+    .toSorted((a, b) => a - b);
+  const texts = constants.filter((constant) => typeof constant === 'string');
   const [least, greatest] = [-Number.MAX_VALUE, Number.MAX_VALUE];
   return [
     ...[undefined, null, false, true, {}, least, greatest],
-    ...numbers.flatMap((one, at) => [one, one / 2 + (numbers[at + 1] ?? one) / 2]),
-    ...texts.flatMap((one) => [one, `${one}\0`]),
+    ...numbers.flatMap((number, at) => [number, number / 2 + (numbers[at + 1] ?? number) / 2]),
+    ...texts.flatMap((text) => [text, `${text}\0`]),
   ];
 }
 

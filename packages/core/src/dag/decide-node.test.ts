@@ -148,7 +148,9 @@ function waysOf(ids: readonly string[], edges: readonly DagEdge[]): (readonly Da
       const chosen = found.ok ? [...found.value.keys()] : [];
       return outcome.status === 'failed' && chosen.length === 0 ? [] : [chosen];
     });
-    const distinct = [...new Map(choices.map((one) => [JSON.stringify(one), one])).values()];
+    const distinct = [
+      ...new Map(choices.map((choice) => [JSON.stringify(choice), choice])).values(),
+    ];
     ways = ways.flatMap((way) =>
       runsIn(way, id, edges) ? distinct.map((chosen) => [...way, ...chosen]) : [way],
     );
@@ -176,9 +178,9 @@ test('saving warns of a node exactly if some run outvotes one of its edges', () 
   fc.assert(
     fc.property(fc.array(drawnEdge, { minLength: 3, maxLength: 8 }), (edges) => {
       const ways = waysOf(ids, edges);
-      const isAlternative = (one: DagEdge, other: DagEdge): boolean =>
-        (isErrorEdge(one) && isErrorEdge(other)) ||
-        !ways.some((way) => way.includes(one) && way.includes(other));
+      const isAlternative = (a: DagEdge, b: DagEdge): boolean =>
+        (isErrorEdge(a) && isErrorEdge(b)) ||
+        !ways.some((way) => way.includes(a) && way.includes(b));
       const isOutvoted = (edge: DagEdge, way: readonly DagEdge[]): boolean => {
         const others = way.filter(
           ({ to, parameter, required }) =>
@@ -197,7 +199,7 @@ test('saving warns of a node exactly if some run outvotes one of its edges', () 
         parameter !== undefined &&
         when !== undefined &&
         edges.some(
-          (one) => !one.parameter && one.from === from && one.to === to && one.when === when,
+          (edge) => !edge.parameter && edge.from === from && edge.to === to && edge.when === when,
         );
       const due = edges.filter(
         (edge) =>

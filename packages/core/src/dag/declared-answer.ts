@@ -24,7 +24,7 @@ function shown(value: unknown): string {
 
 const valuesText = (answer: DeclaredAnswer): string =>
   answerValuesOf(answer)
-    .map((one) => JSON.stringify(one))
+    .map((value) => JSON.stringify(value))
     .join(' or ');
 
 function misfitOf(answer: DeclaredAnswer, value: unknown): string | undefined {

@@ -14,7 +14,7 @@ const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 function periodOf(perMs: number): string {
-  const [unit, ms] = UNITS.find((one) => perMs % one[1] === 0) ?? [];
+  const [unit, ms] = UNITS.find((candidate) => perMs % candidate[1] === 0) ?? [];
   if (unit === undefined) return `in ${perMs} ms`;
   return perMs === ms ? `per ${unit}` : `in ${counted(perMs / ms, unit)}`;
 }

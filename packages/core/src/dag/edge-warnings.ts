@@ -80,8 +80,8 @@ export function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | un
 function outvotingWarning(possible: PossibleRuns, node: NodeId): NodeWarning | undefined {
   const found: Outvoted[] = [];
   for (const edge of possible.edgesInto(node)) {
-    const one = possible.formulas.isExhausted ? undefined : outvotedOf(possible, edge);
-    if (one !== undefined) found.push(one);
+    const warning = possible.formulas.isExhausted ? undefined : outvotedOf(possible, edge);
+    if (warning !== undefined) found.push(warning);
   }
   const [first, ...others] = found.toSorted(
     (a, b) => Number(a.hasAlternative) - Number(b.hasAlternative),

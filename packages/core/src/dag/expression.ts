@@ -82,8 +82,8 @@ export function evaluate(
   subject: ConditionSubject,
   isDoubtful = spellsNumber,
 ): Result<unknown> {
-  const isTextAndNumber = (one: unknown, other: unknown): boolean =>
-    typeof one === 'string' && typeof other === 'number' && isDoubtful(one);
+  const isTextAndNumber = (left: unknown, right: unknown): boolean =>
+    typeof left === 'string' && typeof right === 'number' && isDoubtful(left);
   let mismatch: string | undefined;
   const valueOf = (part: Expression): unknown => {
     switch (part.kind) {

@@ -113,11 +113,11 @@ export class Formulas {
   }
 
   any(formulas: readonly Formula[]): Formula {
-    return formulas.reduce((sofar, one) => this.or(sofar, one), NEVER);
+    return formulas.reduce((sofar, formula) => this.or(sofar, formula), NEVER);
   }
 
   all(formulas: readonly Formula[]): Formula {
-    return formulas.reduce((sofar, one) => this.and(sofar, one), ALWAYS);
+    return formulas.reduce((sofar, formula) => this.and(sofar, formula), ALWAYS);
   }
 
   #decisionOf(formula: Formula): Decision {

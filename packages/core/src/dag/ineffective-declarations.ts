@@ -121,9 +121,9 @@ const warningsOfSettings = ({
 export const ineffectiveOfDag = (
   dag: DagSettings & DagShape,
 ): (DeclarationWarning & { readonly node?: string; readonly plain?: string | undefined })[] => [
-  ...mistakesIn(dag).map((one) => ({
-    ...ineffective('invalid-condition', describeDagProblem(one)),
-    plain: describeCondition(dag, one),
+  ...mistakesIn(dag).map((error) => ({
+    ...ineffective('invalid-condition', describeDagProblem(error)),
+    plain: describeCondition(dag, error),
   })),
   ...warningsOfSettings(dag),
   ...dag.nodes.flatMap(({ id, eachKey, wait, arguments: args }) =>

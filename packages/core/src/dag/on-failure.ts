@@ -72,7 +72,8 @@ export function refusalOfHandler(
     return { type: dag === undefined ? 'unknown-function' : 'unknown-dag', detail };
   }
   const port = signature.parameters.find(
-    (one) => one.required && one.name !== 'event' && !PORTS.includes(one.name),
+    (parameter) =>
+      parameter.required && parameter.name !== 'event' && !PORTS.includes(parameter.name),
   )?.name;
   if (port === undefined) return when === undefined ? undefined : refusalOfWhen(when);
   const detail =

@@ -72,8 +72,8 @@ export class PossibleRuns {
   };
 
   /** Whether no run takes both. False if that is too hard to tell. */
-  areExclusive(one: DagEdge, other: DagEdge): boolean {
-    const both = this.formulas.and(this.taken(one), this.taken(other));
+  areExclusive(a: DagEdge, b: DagEdge): boolean {
+    const both = this.formulas.and(this.taken(a), this.taken(b));
     return both === NEVER && !this.formulas.isExhausted;
   }
 

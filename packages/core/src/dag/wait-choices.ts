@@ -48,7 +48,7 @@ function buttonsOf({ asked, yesNo }: WaitAnswers) {
   const texts = only?.kind === 'text' && second === undefined ? only.choices : [];
   return {
     path: only?.path ?? [],
-    parts: new Map<unknown, string>(texts.map((one) => [one, one])),
+    parts: new Map<unknown, string>(texts.map((text) => [text, text])),
   };
 }
 
@@ -136,7 +136,7 @@ export function waitChoicesOf(
 ): WaitChoices {
   const { wait, answers } = waitAnswersOf(dags, path);
   const prefix = path.slice(0, path.lastIndexOf('/') + 1);
-  const dagOf = (name: string | undefined) => dags.find((one) => one.name === name);
+  const dagOf = (name: string | undefined) => dags.find((candidate) => candidate.name === name);
   const [top] = dags;
   const dag =
     prefix === '' ? top : dagOf(top && nodeAtPath(top, prefix.slice(0, -1), dagOf)?.node.dag);

@@ -38,7 +38,7 @@ export function nodeAtPath(
   let found: ReturnType<typeof nodeAtPath>;
   for (const part of path.split('/')) {
     const { id, index: digits } = PART.exec(part)?.groups ?? {};
-    const node: DagNode | undefined = nodes?.find((one) => one.id === id);
+    const node: DagNode | undefined = nodes?.find((candidate) => candidate.id === id);
     const index = digits === undefined ? undefined : Number(digits);
     if (node === undefined || (index ?? -1) >= callsMaxOf(node)) return undefined;
     found = { node, index };

@@ -134,8 +134,8 @@ function lostWrites(steps: readonly HistoryStep[], keepsRule: boolean): readonly
   ) as string[];
 }
 
-const dotOf = (one: { readonly writer: string; readonly counter: number }): string =>
-  `${one.writer}:${one.counter}`;
+const dotOf = (dot: { readonly writer: string; readonly counter: number }): string =>
+  `${dot.writer}:${dot.counter}`;
 
 function newestDot(capsule: Capsule): string | undefined {
   if (capsule.kind !== 'register') return undefined;

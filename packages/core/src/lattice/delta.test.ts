@@ -44,11 +44,11 @@ test('[LAT13] a join of merges and pushes is whole only with every merge that it
     const pushes = states.map((state, index) => deltaSince(states[index - 1], state) ?? state);
     const all = [...writes, ...pushes];
     let joined: Capsule | undefined;
-    for (const one of picks.map((pick) => all[pick % all.length]!)) {
+    for (const copy of picks.map((pick) => all[pick % all.length]!)) {
       const before = joined;
-      joined = joinCopies(before, one);
+      joined = joinCopies(before, copy);
       if (before === undefined || isWhole(before))
-        expect(lacksBase(before, one)).toBe(!isWhole(joined));
+        expect(lacksBase(before, copy)).toBe(!isWhole(joined));
       if (!isWhole(joined)) continue;
       const clock = versionOf(joined);
       const counted = writes.filter((_, index) => (clock.get(steps[index]!.writer) ?? 0) > index);

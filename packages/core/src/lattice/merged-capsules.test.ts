@@ -175,20 +175,20 @@ test('max keeps the largest number', () => {
 });
 
 test('[LAT2] [LAT3] the relation of an incoming capsule to what a replica held', () => {
-  const one = merged(undefined, { kind: 'set', elements: ['1'] }, by('a', 1, 1));
-  const two = merged(undefined, { kind: 'set', elements: ['2'] }, by('b', 1, 1));
-  const both = join(one, two);
-  expect(relationOf(undefined, one)).toBe('new');
-  expect(relationOf(one, one)).toBe('equal');
-  expect(relationOf(one, { ...one })).toBe('equal');
-  expect(relationOf(one, both)).toBe('dominates');
-  expect(relationOf(both, one)).toBe('dominated');
-  expect(relationOf(one, two)).toBe('concurrent');
+  const first = merged(undefined, { kind: 'set', elements: ['1'] }, by('a', 1, 1));
+  const second = merged(undefined, { kind: 'set', elements: ['2'] }, by('b', 1, 1));
+  const both = join(first, second);
+  expect(relationOf(undefined, first)).toBe('new');
+  expect(relationOf(first, first)).toBe('equal');
+  expect(relationOf(first, { ...first })).toBe('equal');
+  expect(relationOf(first, both)).toBe('dominates');
+  expect(relationOf(both, first)).toBe('dominated');
+  expect(relationOf(first, second)).toBe('concurrent');
   const stamp = { ...by('a', 1, 1), dependencies: new Map([['k', new Map([['w', 1]])]]) };
   const late = merged(undefined, { kind: 'set', elements: ['1'] }, stamp);
-  expect(relationOf(one, late), 'dependencies that were forgotten').toBe('equal');
+  expect(relationOf(first, late), 'dependencies that were forgotten').toBe('equal');
   expect(relationOf(both, late), 'dependencies that were forgotten').toBe('dominated');
-  expect(join(both, one)).toBe(both);
+  expect(join(both, first)).toBe(both);
 });
 
 test('a merge carries its dependencies, has no siblings, and its size grows with what it holds', () => {

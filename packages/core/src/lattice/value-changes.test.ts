@@ -16,7 +16,7 @@ const held = (value: string | null, expiresAtMs?: number) =>
   });
 const changes = (before, after, nowMs: number, isExpiry = false) =>
   valueChangesOf(before, after, { isExpiry, nowMs }).map(
-    (one) => `${one.cause} ${one.before} ${one.value}`,
+    (change) => `${change.cause} ${change.before} ${change.value}`,
   );
 
 test('a join that replaces a due value is its expiry first', () => {

@@ -90,8 +90,8 @@ test('two compared versions that differ in any entry never look alike', () => {
     fc.property(fc.array(entry, { maxLength: 12, size: 'max' }), entry, (all, [writer, count]) => {
       const version = Object.fromEntries(all);
       fc.pre(version[writer] !== count);
-      const [one, other] = compared(version, { ...version, [writer]: count });
-      expect(one).not.toBe(other);
+      const [first, second] = compared(version, { ...version, [writer]: count });
+      expect(first).not.toBe(second);
     }),
     seeded,
   );

@@ -15,7 +15,7 @@ export function withDependencies(
   const changed = changedAlone(capsule, change);
   const { tombstones } = capsule;
   if (tombstones === undefined) return changed;
-  const after = tombstones.map((one) => changedAlone(one, change));
+  const after = tombstones.map((tombstone) => changedAlone(tombstone, change));
   const isSame = changed === capsule && after.every((one, index) => one === tombstones[index]);
   return isSame ? capsule : { ...changed, tombstones: after };
 }

@@ -165,7 +165,7 @@ export class QueryPlan {
   #placed(range: QueryRange): Placed[] {
     const read = [...this.#read.values()].filter((row) => row !== undefined);
     const names = this.method === 'list' ? [...read, ...this.#candidates] : undefined;
-    return inOrder(range, names?.map((one) => ({ ...one, value: undefined })) ?? read);
+    return inOrder(range, names?.map((row) => ({ ...row, value: undefined })) ?? read);
   }
 
   #nextOfPage(range: QueryRange, { end }: Scanned): QueryStep {

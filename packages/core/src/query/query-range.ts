@@ -88,7 +88,9 @@ function mistakeOfWhere({ fields }: KeyIndex, { index, where }: Query): Failure 
         );
     }
     if (
-      valuesOf(condition).some((one) => typeof one === 'string' && one.length >= INDEXED_LENGTH_MAX)
+      valuesOf(condition).some(
+        (value) => typeof value === 'string' && value.length >= INDEXED_LENGTH_MAX,
+      )
     )
       return mistake(
         `where.${field} is too long: an index has the first ${INDEXED_LENGTH_MAX} characters of a string, and a query's must be shorter.`,

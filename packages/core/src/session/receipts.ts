@@ -9,7 +9,7 @@ import type { Session } from './session.ts';
 export function recordReceipts(session: Session, added: readonly string[] | undefined): Session {
   if (added === undefined) return session;
   const receipts = writableMap(session.receipts ?? new Map<string, true>(), false);
-  for (const one of added) receipts.set(one, true);
+  for (const receipt of added) receipts.set(receipt, true);
   return { ...session, receipts };
 }
 

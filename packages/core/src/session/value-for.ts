@@ -25,7 +25,9 @@ export function valueFor(
   if (found.kind !== 'register' || own === undefined) return valueOf(found);
   // The session's merge may carry register tombstones from earlier deletes; those are not its last write.
   if (own.kind !== 'register') return isDeletedBeside(found, own) ? undefined : valueOf(found);
-  const there = own.writes.filter((one) => found.writes.some((write) => isSame(write, one)));
+  const there = own.writes.filter((candidate) =>
+    found.writes.some((write) => isSame(write, candidate)),
+  );
   // One branch may have deleted the key while another put it: the value wins over the tombstone.
   const last = there.find(({ value }) => value !== null) ?? there[0];
   return last === undefined ? valueOf(found) : (last.value ?? undefined);

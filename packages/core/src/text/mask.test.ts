@@ -7,7 +7,10 @@ const VALUE = 'sk "Live"/7+&=\\é 9f8e';
 
 test('a value is masked in each spelling, and JSON stays valid', () => {
   const spellings = [VALUE, JSON.stringify(VALUE).slice(1, -1), encodeURIComponent(VALUE)];
-  const json = JSON.stringify({ [VALUE]: spellings.map((one) => `a${one}b`), other: 'Live\\' });
+  const json = JSON.stringify({
+    [VALUE]: spellings.map((spelling) => `a${spelling}b`),
+    other: 'Live\\',
+  });
   expect(JSON.parse(maskOf(VALUE).inJson(json))).toEqual({
     '#': ['a#b', 'a#b', 'a#b'],
     other: 'Live\\',

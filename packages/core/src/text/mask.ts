@@ -126,15 +126,15 @@ export class Mask {
     if (!this.mayBeIn(text)) return text;
     // All are found first, because one value may be a part of another, or of its mark.
     const found: Found[] = [];
-    for (const one of this.#masked) {
-      const [value, mark] = one;
-      const isAnywhere = this.#distinct.has(one);
+    for (const masked of this.#masked) {
+      const [value, mark] = masked;
+      const isAnywhere = this.#distinct.has(masked);
       for (let start = text.indexOf(value); start !== -1;) {
         const end = start + value.length;
         if (isAnywhere || isWholeWord(text, start, end)) found.push({ start, end, mark });
         start = text.indexOf(value, end);
       }
-      const cut = mayBeCut && isAnywhere ? cutPlace(text, one) : undefined;
+      const cut = mayBeCut && isAnywhere ? cutPlace(text, masked) : undefined;
       if (cut !== undefined) found.push(cut);
     }
     let result = '';
@@ -190,7 +190,7 @@ function maskError(error: ThrownError, hide: (text: string) => string): ThrownEr
     stack: hide(stack),
     ...(code !== undefined && { code: hide(code) }),
     ...(cause && { cause: maskError(cause, hide) }),
-    ...(errors && { errors: errors.map((one) => maskError(one, hide)) }),
+    ...(errors && { errors: errors.map((inner) => maskError(inner, hide)) }),
   };
 }
 

@@ -107,7 +107,7 @@ export class InstancePool<Call> {
     roomMb: number,
   ): boolean {
     let heldBytes = 0;
-    for (const one of this.#functions.values()) if (one.budget === budget) heldBytes += one.bytes;
+    for (const fn of this.#functions.values()) if (fn.budget === budget) heldBytes += fn.bytes;
     let excess = budget.excessBytes(heldBytes, roomMb);
     if (excess <= 0) return true;
     const inOrder = [...this.#functions.values()].toSorted(

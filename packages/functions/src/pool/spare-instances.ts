@@ -107,7 +107,7 @@ export class SpareInstances {
         if (!instances.isWarm) this.#start(instances, { definition, secrets });
         loading.count -= 1;
         this.#host.cancel(id);
-        if (loading.count === 0) for (const one of loading.listeners.splice(0)) one();
+        if (loading.count === 0) for (const notify of loading.listeners.splice(0)) notify();
       },
     };
     const call = { id, definition, secrets, arguments: definition.parameters.map(() => undefined) };

@@ -704,7 +704,7 @@ def _catch(kind, action):
     },
   });
   const sent = (f: LoneInstance): FetchRequest[] =>
-    f.requests.splice(0).flatMap((one) => (one.type === 'fetch' ? one.request : []));
+    f.requests.splice(0).flatMap((request) => (request.type === 'fetch' ? request.request : []));
 
   function answer(asked: CloudRequest): CloudReply | 'later' | undefined {
     if (asked.type !== 'fetch') return undefined;
@@ -923,7 +923,9 @@ def main(cloud, url="https://model.example"):
         },
       );
       await f.result();
-      const steps = f.requests.map((one) => (one.type === 'delete' ? one.key : one.type));
+      const steps = f.requests.map((request) =>
+        request.type === 'delete' ? request.key : request.type,
+      );
       expect(steps).toEqual(['fetch', 'read', 'one', 'read', 'two', 'read']);
     },
   );

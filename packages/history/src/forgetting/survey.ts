@@ -69,7 +69,7 @@ function* noteLate(
 ): Generator<undefined> {
   const isChosen = matcherOf(choice);
   for (const names of pastValueNames(store.database)) {
-    for (const { key, etag } of names.filter((one) => one.key !== NO_KEY && isChosen(one.key))) {
+    for (const { key, etag } of names.filter((row) => row.key !== NO_KEY && isChosen(row.key))) {
       const state = findPastValue(store.database, key, etag);
       if (state !== undefined) touches.queries.noteState(JSON.parse(state));
     }
@@ -108,10 +108,10 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
   const links = new Map<InvocationId, RunLinks>();
   let untraced = 0;
   const isChosen = matcherOf(query);
-  const note = (one: RunLinks): void => {
-    if (one.changedKey !== undefined && isChosen(one.changedKey)) wanted.add(one.id);
-    if (wanted.has(one.id) || one.hasFailed || one.family.length > 0 || one.parent !== undefined)
-      links.set(one.id, one);
+  const note = (run: RunLinks): void => {
+    if (run.changedKey !== undefined && isChosen(run.changedKey)) wanted.add(run.id);
+    if (wanted.has(run.id) || run.hasFailed || run.family.length > 0 || run.parent !== undefined)
+      links.set(run.id, run);
   };
   for (const block of store.filled(newest)) {
     for (const run of store.allRunsOf(block)) {

@@ -186,7 +186,7 @@ class KeyScan {
     // The run read its own uncommitted write, so the read belongs to the version that its commit created.
     if ((this.#firstWrites.get(event.invocation) ?? Infinity) < event.seq) {
       return this.#merges.findLast(
-        (one) => one.event.invocation === event.invocation && one.event.seq > event.seq,
+        (merge) => merge.event.invocation === event.invocation && merge.event.seq > event.seq,
       );
     }
     const known = this.#unrecorded.get(etag);

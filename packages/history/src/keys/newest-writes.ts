@@ -80,10 +80,10 @@ const isSame = (a: VersionVector = {}, b: VersionVector = {}): boolean =>
 function siblingsIn(chain: readonly Commit[], state: HeldState): readonly Commit[] | undefined {
   const covered = chain.filter(({ version }) => coversVersion(state.version, version));
   // Two workers can issue the same timestamp, and then only the tags differ.
-  const replaces = (other: Commit, one: Commit): boolean =>
-    other !== one &&
-    coversVersion(other.version, one.version) &&
-    (!coversVersion(one.version, other.version) || other.etag === state.etag);
+  const replaces = (other: Commit, commit: Commit): boolean =>
+    other !== commit &&
+    coversVersion(other.version, commit.version) &&
+    (!coversVersion(commit.version, other.version) || other.etag === state.etag);
   const siblings = covered.filter((one) => !covered.some((other) => replaces(other, one)));
   const isWhole = Object.entries(state.version).every(([writer, count]) =>
     siblings.some(({ version }) => version[writer] === count),
@@ -104,10 +104,12 @@ function racingPairOf(reader: CommitReader, { key, lostUpdateRun }: KeyPlaces) {
   const { missed, lost } = verdictsOn(commits);
   // Under heavy traffic, the newest commits of those blocks are of later runs, which race too.
   const marked =
-    commits.findLast((one) => one.invocation === lostUpdateRun && missed.has(one)) ??
-    commits.findLast((one) => missed.has(one));
+    commits.findLast((commit) => commit.invocation === lostUpdateRun && missed.has(commit)) ??
+    commits.findLast((commit) => missed.has(commit));
   return commits
-    .filter((one) => marked !== undefined && (one === marked || one === missed.get(marked)))
+    .filter(
+      (commit) => marked !== undefined && (commit === marked || commit === missed.get(marked)),
+    )
     .map((commit) => ({ commit, isLost: lost.has(commit) }));
 }
 
@@ -151,10 +153,11 @@ function versionsOf(reader: CommitReader, places: KeyPlaces): readonly TrafficVe
   const racing = racingPairOf(reader, places)
     .map(({ commit, isLost }) => ({ ...writeOf(commit, isLost), stored: false, caches: [] }))
     .filter(
-      (one) =>
+      (candidate) =>
         !writes.some(
           (listed) =>
-            listed.write.invocation === one.write.invocation && isSame(listed.version, one.version),
+            listed.write.invocation === candidate.write.invocation &&
+            isSame(listed.version, candidate.version),
         ),
     );
   return [

@@ -69,14 +69,14 @@ export async function placesOfKeys(
   });
   const places = await Promise.all(compared);
   const versions = await history.reader()?.newestWrites(
-    places.map((one, at) => ({
-      ...one,
+    places.map((place, at) => ({
+      ...place,
       key: keys[at]?.key ?? '',
       lostUpdateRun: keys[at]?.lostUpdateRun,
     })),
   );
   return {
-    places: places.map((one, at) => ({ ...one, versions: versions?.[at]?.slice() })),
+    places: places.map((place, at) => ({ ...place, versions: versions?.[at]?.slice() })),
     silent: [...new Set(asked.flatMap(({ silent }) => silent))],
   };
 }

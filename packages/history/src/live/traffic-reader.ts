@@ -166,10 +166,10 @@ export class TrafficReader {
       figures.keys,
     );
     const held = this.#deps.countHeld(idOf(dag));
-    const series = figures.series.map((one) => {
-      const second = Date.parse(one.at) / 1_000;
+    const series = figures.series.map((point) => {
+      const second = Date.parse(point.at) / 1_000;
       const isSilent = this.#silentSeconds.has(second);
-      return { ...one, refused: refusedIn.get(second), ...(isSilent && { incomplete: true }) };
+      return { ...point, refused: refusedIn.get(second), ...(isSilent && { incomplete: true }) };
     });
     const refused = series.reduce((sum, one) => sum + (one.refused ?? 0), 0);
     return succeed({
@@ -179,9 +179,9 @@ export class TrafficReader {
       nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),
       ...(refused > 0 && { refused }),
       series,
-      caches: workers.map((one) => ({
-        ...figures.caches?.find(({ worker }) => worker === one.worker),
-        ...one,
+      caches: workers.map((entry) => ({
+        ...figures.caches?.find(({ worker }) => worker === entry.worker),
+        ...entry,
       })),
       keys: figures.keys.map((key, at) => ({ ...key, caches: [], ...places[at] })),
       ...(silentMachines.length > 0 && { silentMachines }),

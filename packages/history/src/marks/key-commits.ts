@@ -75,7 +75,9 @@ export class CommitReader {
   /** The keys, as JSON text, that were merged in the block, by these runs or by any. */
   mergedKeysIn(block: number, runs?: ReadonlySet<InvocationId | undefined>): readonly string[] {
     const merges = eventsOfKinds(this.store, block, ['storage.merged']);
-    return [...new Set(merges.filter((one) => runs?.has(one.invocation) ?? true).map(keyTextOf))];
+    return [
+      ...new Set(merges.filter((merge) => runs?.has(merge.invocation) ?? true).map(keyTextOf)),
+    ];
   }
 
   /** `undefined` until the run has ended. */
@@ -104,7 +106,8 @@ export class CommitReader {
       writers: [...new Set(writers)].map(copyOfText),
     };
     const isFinal = found.commits.every(
-      (one) => one.invocation === undefined || (one.program !== undefined && !one.isIncomplete),
+      (commit) =>
+        commit.invocation === undefined || (commit.program !== undefined && !commit.isIncomplete),
     );
     (isFinal ? this.#remembered : this.#unsettled).set(copyOfText(name), found);
     return found;
@@ -133,10 +136,10 @@ export class CommitReader {
   #eventsOfRuns(ids: readonly InvocationId[], block: number, keyText: string) {
     const runs = ids.flatMap((id) => this.runOf(id) ?? []);
     const wanted = new Set<InvocationId | undefined>(runs.map(({ run }) => run.id));
-    const isInOneBlock = runs.every((one) => one.run.firstBlock === block && one.block === block);
+    const isInOneBlock = runs.every((run) => run.run.firstBlock === block && run.block === block);
     const blocks = isInOneBlock ? [block] : blocksOfRuns(this.store, runs);
-    const events = blocks.flatMap((one) => {
-      const { byKey, byRun } = this.#indexOf(one);
+    const events = blocks.flatMap((blockId) => {
+      const { byKey, byRun } = this.#indexOf(blockId);
       return [
         ...(byKey.get(keyText) ?? []).filter(({ invocation }) => wanted.has(invocation)),
         ...runs.flatMap(({ run }) => byRun.get(run.id) ?? []),
@@ -153,11 +156,11 @@ export class CommitReader {
     const hasOmissions = events.some(({ kind }) => kind === 'events.omitted');
     const hasReads = events.some(({ kind }) => kind === 'cache.read');
     const needed = events.filter(
-      (one) =>
-        inLogOrder(one, merge) < 0 &&
-        (one.kind === 'cache.write' ||
-          one.kind === 'function.finished' ||
-          (hasReads && !hasOmissions && one.kind !== 'storage.merged')),
+      (event) =>
+        inLogOrder(event, merge) < 0 &&
+        (event.kind === 'cache.write' ||
+          event.kind === 'function.finished' ||
+          (hasReads && !hasOmissions && event.kind !== 'storage.merged')),
     );
     const write = committedWriteOf(
       merged,

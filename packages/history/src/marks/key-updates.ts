@@ -57,7 +57,10 @@ function blocksBehind(
 ): Set<number> {
   const { store } = reader;
   const earliest = updates.reduce((min, { block }) => Math.min(min, block), Infinity);
-  const sinceMs = updates.reduce((min, one) => Math.min(min, one.startedAtMs ?? min), Infinity);
+  const sinceMs = updates.reduce(
+    (min, update) => Math.min(min, update.startedAtMs ?? min),
+    Infinity,
+  );
   const first = Math.min(earliest, store.openAt(sinceMs - STALE_MS_MAX));
   const blocks = new Set<number>();
   let open = updates;
@@ -88,7 +91,7 @@ export function missedBy(
   const { store } = reader;
   const updates = commits.filter(isUpdate);
   const haveEnded = commits.every(
-    (one) => one.invocation === undefined || one.program !== undefined,
+    (commit) => commit.invocation === undefined || commit.program !== undefined,
   );
   if (updates.length === 0) return { missed: new Map(), isFinal: haveEnded };
   const lastUs = updates.reduce((max, { timeUs }) => Math.max(max, timeUs), 0);

@@ -73,7 +73,7 @@ export function lostUpdatesOfTrace(
   events: readonly EventRecord[],
 ): readonly LostUpdateMark[] {
   const finished = events.find(
-    (one) => one.kind === 'invocation.finished' && one.invocation === id,
+    (event) => event.kind === 'invocation.finished' && event.invocation === id,
   );
   if (finished?.kind !== 'invocation.finished' || finished.status !== 'succeeded') return [];
   return [...committedWritesOf(events.toSorted((a, b) => a.at - b.at))].flatMap(([key, writes]) =>

@@ -74,7 +74,9 @@ function marksFrom(
     stale: firstFew(stale),
     siblings: firstFew(keysOf(own.filter(hasSiblings))),
     'lost-update': [
-      ...new Map(lostUpdates.map((one) => [one.key, one])).values().take(KEYS_PER_MARK_MAX),
+      ...new Map(lostUpdates.map((update) => [update.key, update]))
+        .values()
+        .take(KEYS_PER_MARK_MAX),
     ],
     ...(repeated.length > 0 && { 'repeated-request': repeated.slice(0, KEYS_PER_MARK_MAX) }),
     ...(!isComplete && { incomplete: true }),
@@ -217,9 +219,13 @@ function staleRunsUpTo(
   const first = Math.max(store.oldest, block - BATCH_BLOCKS);
   const batch = new Map<number, readonly RecordedRead[]>();
   let count = 0;
-  for (let one = block; one >= first && count < BATCH_READS && !staleRuns.has(one); one -= 1) {
-    const reads = withStarts(store, one, readsIn(store, one));
-    batch.set(one, reads);
+  for (
+    let current = block;
+    current >= first && count < BATCH_READS && !staleRuns.has(current);
+    current -= 1
+  ) {
+    const reads = withStarts(store, current, readsIn(store, current));
+    batch.set(current, reads);
     count += reads.length;
   }
   return judgeBlocks(store, batch);
@@ -236,7 +242,7 @@ function lostUpdateRunsUpTo(
   const length = Math.min(BATCH_COMMIT_BLOCKS, block - reader.store.oldest + 1);
   const blocks = Array.from({ length }, (_, back) => block - back);
   const { byBlock } = lostUpdatesIn(reader, blocks);
-  return new Map(blocks.map((one) => [one, byBlock.get(one) ?? []]));
+  return new Map(blocks.map((blockId) => [blockId, byBlock.get(blockId) ?? []]));
 }
 
 /** For one search: a function from a written block to the runs that its events give the mark. */

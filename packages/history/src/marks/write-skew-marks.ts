@@ -115,7 +115,7 @@ function footprintsIn(store: BlockStore, block: number): Footprints {
   const located = ended.map((run) => ({ run, block }));
   const blocks = ended.length === 0 ? [] : blocksOfRuns(store, located).toSorted((a, b) => a - b);
   const byRun = Map.groupBy(
-    blocks.flatMap((one) => eventsOfRunsIn(store, one, ids, FOOTPRINT_KINDS)),
+    blocks.flatMap((blockId) => eventsOfRunsIn(store, blockId, ids, FOOTPRINT_KINDS)),
     ({ invocation }) => invocation,
   );
   const runs = ended.flatMap((run) => footprintOf(run, byRun.get(run.id) ?? [])).toReversed();
@@ -136,19 +136,19 @@ const isListed = ({ prefixes }: Footprint, key: string): boolean =>
   prefixes.some((prefix) => key.startsWith(prefix));
 
 /** Whether each read a key that the other wrote, and not only one and the same. */
-function mayBeSkewed(one: Footprint, other: Footprint): boolean {
-  if (other.committedMs + STALE_MS < one.firstReadMs) return false;
+function mayBeSkewed(a: Footprint, b: Footprint): boolean {
+  if (b.committedMs + STALE_MS < a.firstReadMs) return false;
   const readBy = (reader: Footprint, { writes }: Footprint) =>
     writes.filter((key) => reader.reads.has(key) || isListed(reader, key));
-  const [theirs, own] = [readBy(one, other), readBy(other, one)];
-  return theirs.some((x) => own.some((y) => x !== y || isListed(one, x) || isListed(other, y)));
+  const [theirs, own] = [readBy(a, b), readBy(b, a)];
+  return theirs.some((x) => own.some((y) => x !== y || isListed(a, x) || isListed(b, y)));
 }
 
 /** Spares a hot key's runs the comparison with each other. */
-function mayHaveRivalIn(one: Footprint, { read, written, hasLists }: Footprints): boolean {
-  if (hasLists || one.prefixes.length > 0) return true;
-  const contested = one.writes.filter((key) => read.has(key));
-  return one.reads.values().some((x) => written.has(x) && contested.some((y) => x !== y));
+function mayHaveRivalIn(footprint: Footprint, { read, written, hasLists }: Footprints): boolean {
+  if (hasLists || footprint.prefixes.length > 0) return true;
+  const contested = footprint.writes.filter((key) => read.has(key));
+  return footprint.reads.values().some((x) => written.has(x) && contested.some((y) => x !== y));
 }
 
 interface Remembered {
@@ -188,14 +188,14 @@ export class SkewFinder {
     if (known !== undefined) return known;
     const own = this.#footprintsOf(block);
     const earlier = this.#footprintsBefore(block, own);
-    const marks = own.runs.flatMap((one, at) =>
+    const marks = own.runs.flatMap((run, at) =>
       [{ ...own, runs: own.runs.slice(at + 1) }, ...earlier]
         .values()
-        .filter((some) => mayHaveRivalIn(one, some))
+        .filter((some) => mayHaveRivalIn(run, some))
         .flatMap(({ runs }) => runs)
-        .filter((other) => mayBeSkewed(one, other))
+        .filter((other) => mayBeSkewed(run, other))
         .take(RIVALS_MAX)
-        .flatMap((other) => this.#marksOf(one, other))
+        .flatMap((other) => this.#marksOf(run, other))
         .toArray(),
     );
     if ([own, ...earlier].every(({ isFinal }) => isFinal)) this.#remembered.marks.set(block, marks);
@@ -248,14 +248,14 @@ export class SkewFinder {
     return writes;
   }
 
-  #marksOf(one: Footprint, other: Footprint): readonly MarkedForSkew[] {
-    const keys = writeSkewBetween(this.#writesOf(one), this.#writesOf(other));
+  #marksOf(a: Footprint, b: Footprint): readonly MarkedForSkew[] {
+    const keys = writeSkewBetween(this.#writesOf(a), this.#writesOf(b));
     const mark = (own: Footprint, rival: Footprint, key: Key) => ({
       invocation: own.run.id,
       key: copyOfText(key),
       other: rival.run.id,
     });
-    return keys === undefined ? [] : [mark(one, other, keys[0]), mark(other, one, keys[1])];
+    return keys === undefined ? [] : [mark(a, b, keys[0]), mark(b, a, keys[1])];
   }
 }
 

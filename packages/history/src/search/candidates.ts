@@ -70,7 +70,7 @@ function* recordBlocks(
 }
 
 function* byRecord(store: BlockStore, filter: RunFilter, first?: number): Generator<Step> {
-  const searches = Object.values(textSearchesOf(filter)).filter((one) => one !== undefined);
+  const searches = Object.values(textSearchesOf(filter)).filter((search) => search !== undefined);
   for (const block of recordBlocks(store, filter, first)) {
     const text = searches.length === 0 ? undefined : store.runTextOf(block);
     const mayMatch = text === undefined || searches.every((search) => search.mayBeIn(text));

@@ -27,7 +27,9 @@ function keyFilter(access: Access, text: string | undefined): readonly KeyFilter
 /** Only committed writes count. A write that lost its merge matches the key, but no etag. */
 export function isAccess(record: EventRecord, { access, readings }: KeyFilter): boolean {
   const isOf = (key: Key, etag: string | undefined): boolean =>
-    readings.some((one) => one.key === key && (one.etag === undefined || one.etag === etag));
+    readings.some(
+      (reading) => reading.key === key && (reading.etag === undefined || reading.etag === etag),
+    );
   if (access === 'read') return record.kind === 'cache.read' && isOf(record.key, record.etag);
   return (
     record.kind === 'storage.merged' &&

@@ -141,7 +141,7 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
     activity.starts.push({ path, function: FUNCTION.exec(text)?.[1] ?? '', hasFailed: false });
   }
   if (kind === 'invocation.finished' || (kind === 'function.finished' && text.includes(FAILED))) {
-    const start = activity.starts.findLast((one) => one.path === path);
+    const start = activity.starts.findLast((candidate) => candidate.path === path);
     if (start !== undefined) start.hasFailed = true;
   }
   if (kind === 'events.omitted') node.calls += Number(OMITTED_CALLS.exec(text)?.[1] ?? 0);

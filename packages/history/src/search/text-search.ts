@@ -78,8 +78,8 @@ export class TextSearch {
     // A list ends a shortened value with an ellipsis.
     const text = typed.trim().replace(/(?<=.)…$/su, '') || typed;
     // Some JSON writers escape slashes and all that is not ASCII. The stored text does not.
-    const decoded = text.replaceAll(ESCAPE, (one) =>
-      /^\\[u/]/u.test(one) ? characterOf(one) : one,
+    const decoded = text.replaceAll(ESCAPE, (sequence) =>
+      /^\\[u/]/u.test(sequence) ? characterOf(sequence) : sequence,
     );
     this.#parts = [...new Set([text, decoded].map(comparable))];
     this.#words = this.#parts.map((part) => [...new Set(part.match(/[\p{L}\p{N}]+/gu))]);

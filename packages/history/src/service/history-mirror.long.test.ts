@@ -90,23 +90,23 @@ function gated(store: Store, isHeld: { scan?: (after?: string) => boolean; save?
 test('the next controller has the runs, traces, pins and replaced values, and goes on from them', async () => {
   const store = memoryStore();
   const first = await open(store);
-  const [one, two] = [first.run('a'), first.run('b')];
+  const [runA, runB] = [first.run('a'), first.run('b')];
   const write = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK };
   const value = JSON.stringify('x'.repeat(5_000));
   const replaced = registerOf({ ...write, dependencies: NO_DEPENDENCIES, value });
   first.history.addReplaced('a', replaced);
   const past = await first.history.pastValue('a', etagOf(replaced));
-  await first.reader().pin(two.id, true);
-  await first.reader().pin(one.id, true);
-  await first.reader().pin(two.id, false);
-  const trace = await first.reader().trace(two, true);
+  await first.reader().pin(runB.id, true);
+  await first.reader().pin(runA.id, true);
+  await first.reader().pin(runB.id, false);
+  const trace = await first.reader().trace(runB, true);
 
   const next = await open(store);
   const three = next.run('b');
-  expect(await next.ids()).toEqual([idOf(3), two.id, one.id]);
-  expect(await next.ids({ read: 'a' })).toEqual([one.id]);
-  expect(await next.ids({ pinned: true })).toEqual([one.id]);
-  expect(await next.reader().trace(two, true)).toEqual(trace);
+  expect(await next.ids()).toEqual([idOf(3), runB.id, runA.id]);
+  expect(await next.ids({ read: 'a' })).toEqual([runA.id]);
+  expect(await next.ids({ pinned: true })).toEqual([runA.id]);
+  expect(await next.reader().trace(runB, true)).toEqual(trace);
   expect(past).toContain('xxx');
   expect(await next.history.pastValue('a', etagOf(replaced))).toBe(past);
   // Both logs began at 1, and `at` still counts from the generation's start.

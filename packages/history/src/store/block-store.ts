@@ -376,7 +376,7 @@ export class BlockStore {
       ? this.withTerm(endTerm(id))
       : select.iterate(id, id).map((row) => Number(row['id']));
     for (const block of candidates) {
-      const run = this.runsOf(block).find((one) => one.id === id);
+      const run = this.runsOf(block).find((candidate) => candidate.id === id);
       if (run !== undefined) return { run, block };
     }
     return undefined;

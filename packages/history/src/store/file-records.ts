@@ -20,7 +20,7 @@ const TABLES = [
 
 const tableOf = (kind: Kind) =>
   must(
-    TABLES.find((one) => one.kind === kind),
+    TABLES.find((table) => table.kind === kind),
     'every kind has a table',
   );
 
@@ -124,8 +124,8 @@ export class FileRecords {
     const { table, id: column } = tableOf(kind);
     const found = this.#database.statement(`SELECT * FROM ${table} WHERE ${column} = ?`).get(id);
     if (found === undefined) return undefined;
-    const row: Row = Object.values(found).map((one) =>
-      typeof one === 'bigint' ? Number(one) : one,
+    const row: Row = Object.values(found).map((value) =>
+      typeof value === 'bigint' ? Number(value) : value,
     );
     if (kind === 'pin') return { kind, id: String(id), row };
     if (kind !== 'block') return { kind, id: Number(id), row };

@@ -261,9 +261,9 @@ export function writesBehind(
   const isEarlier = (event: StoredEvent): boolean =>
     event.invocation === invocation && event.seq < merged.seq;
   const writes = blocks
-    .flatMap((one) => eventsWith(store, one, field))
+    .flatMap((blockId) => eventsWith(store, blockId, field))
     .filter((event) => event.kind === 'cache.write' && isEarlier(event));
-  const drops = blocks.flatMap((one) => dropsIn(store, one)).filter(isEarlier);
+  const drops = blocks.flatMap((blockId) => dropsIn(store, blockId)).filter(isEarlier);
   if (drops.length === 0) return writes;
   const inOrder = [...writes, ...drops].toSorted((a, b) => a.seq - b.seq);
   const dropped = droppedWritesOf(inOrder.map(({ record }) => record()));

@@ -167,8 +167,8 @@ function heldBefore(
 function inThisStart(event: StoredEvent, own: readonly StoredEvent[]): StoredEvent {
   const merged = event.record();
   if (merged.kind !== 'storage.merged') return event;
-  for (const one of own) {
-    const record = one.record();
+  for (const ownEvent of own) {
+    const record = ownEvent.record();
     if (!('key' in record) || record.key !== merged.key) continue;
     let after: VersionVector | undefined;
     if (record.kind === 'cache.read' && record.etag === merged.etag) after = record.version;

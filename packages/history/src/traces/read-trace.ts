@@ -65,9 +65,10 @@ function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): bool
     ?.record();
   if (last?.kind !== 'invocation.started') return false;
   if (Object.values(last.schedule).some((place) => place.worker === worker)) return true;
-  return own.some((one) => {
-    if (one.kind !== 'function.started' || one.seq < last.seq || one.seq > event.seq) return false;
-    const started = one.record();
+  return own.some((ownEvent) => {
+    if (ownEvent.kind !== 'function.started' || ownEvent.seq < last.seq || ownEvent.seq > event.seq)
+      return false;
+    const started = ownEvent.record();
     return started.kind === 'function.started' && started.worker === worker;
   });
 }

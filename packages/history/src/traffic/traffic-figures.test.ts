@@ -403,7 +403,7 @@ test("a sampled run has each node's writes of ten keys, and always that of a los
   const alsoPuts = Array.from({ length: 30 }, (_, at) => `k${at >> 1}`);
   const run = { puts: true, reads: 1, alsoPuts };
   const { events = [] } = new History().second([run, run]).traffic().sample?.at(-1)?.runs[0] ?? {};
-  expect(events.flatMap((one) => (one.kind === 'cache.write' ? one.key : []))).toEqual([
+  expect(events.flatMap((event) => (event.kind === 'cache.write' ? event.key : []))).toEqual([
     ...[...new Set(alsoPuts)].slice(0, 10),
     'stock',
   ]);
@@ -609,7 +609,7 @@ test('a repeated request marks its run, which the filter finds and the figures c
   expect(history.traffic().repeatedRequests).toBe(1);
   expect(history.overview().dags[0]?.repeatedRequests).toBe(1);
   expect(countRuns(store, { targets: [], 'repeated-request': true })).toMatchObject({ runs: 2 });
-  expect(marksOfRuns(store, store.runsOf(1)).map((one) => one['repeated-request'])).toEqual([
+  expect(marksOfRuns(store, store.runsOf(1)).map((mark) => mark['repeated-request'])).toEqual([
     undefined,
     [{ host: 'pay' }],
     [{ host: 'mail' }],

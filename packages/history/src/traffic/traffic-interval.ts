@@ -111,8 +111,8 @@ export class TrafficInterval {
     for (let second = Math.min(this.#last, running); second >= this.#first; second -= 1) {
       if (this.#summed.has(second)) continue;
       const summaries = this.#unsettled.get(second) ?? summariesOf(store, second);
-      for (const [, one] of summaries)
-        if (one.needsJudging(nowMs) && !isLate()) one.judge(store, nowMs);
+      for (const [, summary] of summaries)
+        if (summary.needsJudging(nowMs) && !isLate()) summary.judge(store, nowMs);
       if (second === running) addTo(open, summaries);
       else this.#keep(second, summaries);
       if (summaries.length > 0) yield;

@@ -60,7 +60,7 @@ const overlaps = (a: Commit, b: Commit | undefined): boolean =>
 /** @param changes the updates and merges, oldest first */
 const changesBySecond = (changes: readonly Commit[]) =>
   Map.groupBy(
-    changes.map((one, at) => ({ ...one, isOverlapping: overlaps(one, changes[at - 1]) })),
+    changes.map((change, at) => ({ ...change, isOverlapping: overlaps(change, changes[at - 1]) })),
     ({ timeUs }) => Math.floor(timeUs / 1_000_000),
   );
 
@@ -148,7 +148,9 @@ export class UpdateCounts {
     );
     const bySecond = Map.groupBy(updates.filter(this.#isCounted), secondOf);
     const changes = changesBySecond(
-      commits.filter((one) => this.#isCounted(one) && (isUpdate(one) || one.operation === 'merge')),
+      commits.filter(
+        (commit) => this.#isCounted(commit) && (isUpdate(commit) || commit.operation === 'merge'),
+      ),
     );
     for (const [invocation, second] of this.#lostRuns)
       if (second >= from || second < last - LOST_RUNS_SECONDS) this.#lostRuns.delete(invocation);
@@ -185,7 +187,7 @@ export class UpdateCounts {
     for (const [node, lost] of counts.flatMap(({ lostByNode }) => [...lostByNode]))
       sums.set(node, (sums.get(node) ?? 0) + lost);
     const totalOf = (name: 'updates' | 'merges' | 'overlapping'): number =>
-      Math.round(factor * counts.reduce((sum, one) => sum + one[name], 0));
+      Math.round(factor * counts.reduce((sum, tally) => sum + tally[name], 0));
     return {
       updates: totalOf('updates'),
       merges: totalOf('merges'),

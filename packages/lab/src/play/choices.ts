@@ -95,7 +95,7 @@ function resumeValuesOf(stage: Stage, run: Run, path: string): readonly unknown[
   const fits =
     chosen === null || (chosen !== undefined && !refusalOfAnswer(answer, JSON.stringify(chosen)));
   if (fits || answer === undefined) return [chosen ?? null];
-  return [...answerValuesOf(answer).map((one) => ({ [answerFieldOf(answer)]: one })), null];
+  return [...answerValuesOf(answer).map((value) => ({ [answerFieldOf(answer)]: value })), null];
 }
 
 export const resumeChoices = (

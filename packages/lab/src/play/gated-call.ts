@@ -31,7 +31,7 @@ export const isRead = (operation: Operation): boolean =>
 export const isScan = (operation: Operation): boolean =>
   operation === 'list' || operation === 'query' || operation === 'count';
 export const isMail = (operation: Operation): boolean =>
-  cloudRequests.some((one) => one.isMail && one.step === operation);
+  cloudRequests.some((request) => request.isMail && request.step === operation);
 export const isEnd = (operation: Operation): boolean =>
   operation === 'return' || operation === 'fail';
 

@@ -75,7 +75,7 @@ describe('a play', () => {
   test("follows a function's edition", async () => {
     const a = `(cloud) => { await cloud.put('l', 2, { ttlMs: 500 }); return cloud.update('l', () => 3) }`;
     const old = experimentOf({ a });
-    const functions = old.functions.map((one) => ({ ...one, edition: 2027 }));
+    const functions = old.functions.map((fn) => ({ ...fn, edition: 2027 }));
     expect(results(await finish(old))).toEqual({ a: 3 });
     expect((await finish({ ...old, functions })).runs[0]?.error?.detail).toContain('keepTtl');
   });
@@ -92,7 +92,12 @@ describe('a play', () => {
     const played = await finish(experimentOf({ a }));
     expect(linesOf(played.steps)).toContain('main.a@w1 commit');
     expect([stored(played), played.runs[0]?.status]).toEqual([{ k: 1 }, 'failed']);
-    expect(played.accesses.map((one) => 'commitStep' in one)).toEqual([true, true, false, false]);
+    expect(played.accesses.map((access) => 'commitStep' in access)).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
   });
 
   test('continues the session of an earlier run past a stale cache', async () => {

@@ -162,7 +162,7 @@ function resumeWait(
 }
 
 async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {
-  const planned = stage.writes.values().find((one) => one.key === key);
+  const planned = stage.writes.values().find((candidate) => candidate.key === key);
   if (planned === undefined) return skipped(`The experiment has no further write of ${key}.`);
   stage.writes.delete(planned);
   return write(stage, planned);

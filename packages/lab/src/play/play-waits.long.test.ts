@@ -251,14 +251,16 @@ test.each([
 ])('after a failure, %s leaves the run %s', async (signal, type, status) => {
   const base = shop(signal, {}, "error.type == 'cancelled'");
   const source = 'export default (count) => { throw new Error() }';
-  const own = base.functions.map((one) => (one.name === 'take' ? { ...one, source } : one));
+  const own = base.functions.map((fn) => (fn.name === 'take' ? { ...fn, source } : fn));
   const { runs } = await play({ ...base, functions: own }, [TAKEN, HOOK, SIGNAL], 20);
   expect(runs).toMatchObject([{ error: { type } }, {}, { status }]);
 });
 
 test('a shield keeps a signal from ending its node, whose result the handler then has', async () => {
   const base = shop(CANCEL);
-  const nodes = base.dag.nodes.map((one) => (one.id === 'take' ? { ...one, shield: true } : one));
+  const nodes = base.dag.nodes.map((node) =>
+    node.id === 'take' ? { ...node, shield: true } : node,
+  );
   const { runs } = await play({ ...base, dag: { ...base.dag, nodes } }, [HOOK, SIGNAL], 20);
   expect(runs[2]?.results).toMatchObject({ undo: ['cancelled', { take: 2 }, {}] });
 });

@@ -118,7 +118,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
   );
 
   const dags = new Map([...experiment.dags, dag].map((one) => [one.name, dagOf(one)]));
-  for (const one of dags.values()) checkDag(one, { functions, dags });
+  for (const subDag of dags.values()) checkDag(subDag, { functions, dags });
   const handlers = handlerRunsOf(experiment);
   const runs: LabRun[] = [
     { name: MAIN_RUN, dag: dag.name, arguments: experiment.arguments, placement },
@@ -156,8 +156,8 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     stamps: experiment.stamps,
     hasFlows:
       dags.values().some(isFlow) ||
-      experiment.functions.some((one) => JSON.stringify(one).includes('invoke')),
-    mayCancel: experiment.functions.some((one) => JSON.stringify(one).includes('cancel')),
+      experiment.functions.some((fn) => JSON.stringify(fn).includes('invoke')),
+    mayCancel: experiment.functions.some((fn) => JSON.stringify(fn).includes('cancel')),
     hasLateNotices: experiment.setup?.hasLateNotices ?? false,
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,
     ...storageOf(experiment),
@@ -317,7 +317,7 @@ const signaturesIn = ({ functions, dags }: Definitions) =>
 function argumentsTextOf(run: LabRun, { name, nodes }: Dag, { functions }: Experiment): string {
   const isWrapped =
     nodes.every((node) => node.id === name && node.function === name) &&
-    functions.some((one) => one.name === name && one.onFailure !== undefined);
+    functions.some((fn) => fn.name === name && fn.onFailure !== undefined);
   const byNode = Object.entries(run.arguments).filter(([, own]) => Object.keys(own).length > 0);
   const isAlone = run.dag === undefined || isWrapped;
   return JSON.stringify(isAlone ? (byNode[0]?.[1] ?? {}) : Object.fromEntries(byNode));

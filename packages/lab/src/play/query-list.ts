@@ -29,7 +29,9 @@ export function listOfQuery(
   const parsed = parseQueryText(type, options);
   if (!parsed.ok) return undefined;
   const { index: name, prefix = '', where, order, cursor, limit } = parsed.value;
-  const index = newIndexOf(indexes.find((one) => one.name === name) ?? { prefix, fields: [] });
+  const index = newIndexOf(
+    indexes.find((candidate) => candidate.name === name) ?? { prefix, fields: [] },
+  );
   const whole = rangeOfQuery(index, parsed.value);
   if (!whole.ok) return undefined;
   const isCount = type === 'count';

@@ -199,7 +199,7 @@ export class RaceFinder {
 
   async #tryLevels(): Promise<void> {
     for (const { way, anomaly, pairing, levels } of this.#report.races) {
-      for (const level of allLevels.filter((one) => levels[one] === undefined)) {
+      for (const level of allLevels.filter((candidate) => levels[candidate] === undefined)) {
         const experiment = { ...atLevel(pairing, level), rule: ruleAgainst(anomaly) };
         // A level that cannot be searched stays without a result, and is shown as not tried.
         const searched = await this.#tools.search(experiment, hasFind).catch(() => undefined);

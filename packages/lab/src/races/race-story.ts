@@ -125,10 +125,10 @@ function namesOf(experiment: Experiment, placeOf: StoryOptions['placeOf']): Name
       return places.size === 0 ? '' : ` (${[...places].join(', ')})`;
     },
     pair: (a, b) => {
-      const [one, other] = a.run === b.run ? [a.node, b.node] : [program(a.run), program(b.run)];
-      return one === other
-        ? [`One run of ${one}`, 'another', `Two runs of ${one}`]
-        : [one, other, `${one} and ${other}`];
+      const [first, second] = a.run === b.run ? [a.node, b.node] : [program(a.run), program(b.run)];
+      return first === second
+        ? [`One run of ${first}`, 'another', `Two runs of ${first}`]
+        : [first, second, `${first} and ${second}`];
     },
   };
 }
@@ -144,10 +144,10 @@ const twoReads = (first: Deed, second: Deed, { program, at }: Names, adjective: 
 const tellers: Readonly<Record<AnomalyName, Teller>> = {
   writeSkew: ([read, write, otherRead, otherWrite], { pair, at }) => {
     if (!read || !write || !otherRead || !otherWrite) return undefined;
-    const [one, other, both] = pair(write, otherWrite);
+    const [first, second, both] = pair(write, otherWrite);
     const does = (deed: Deed) => say`${deedOf(deed)}${at(deed)}`;
     if (!areAlike(read, otherRead))
-      return say`${one} ${does(read)} and ${does(write)}, while ${other} ${does(otherRead)} and ${does(otherWrite)}. Neither sees the other’s write.`;
+      return say`${first} ${does(read)} and ${does(write)}, while ${second} ${does(otherRead)} and ${does(otherWrite)}. Neither sees the other’s write.`;
     const reading = say`${both} both ${deedOf(read, true)}${at(read, otherRead)}`;
     return areAlike(write, otherWrite)
       ? say`${reading}, and both ${deedOf(write, true)}${at(write, otherWrite)}.`
@@ -157,10 +157,10 @@ const tellers: Readonly<Record<AnomalyName, Teller>> = {
     if (lost === undefined) return undefined;
     if (winner === undefined)
       return say`${program(lost.run)} ${deedOf(lost)}${at(lost)}, and that write is lost.`;
-    const [one, other, both] = pair(lost, winner);
+    const [first, second, both] = pair(lost, winner);
     return areAlike(lost, winner)
       ? say`${both} both ${deedOf(lost, true)}${at(lost, winner)} at once, and only one write is kept.`
-      : say`${one} ${deedOf(lost)}${at(lost)} while ${other} ${deedOf(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
+      : say`${first} ${deedOf(lost)}${at(lost)} while ${second} ${deedOf(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
   },
   olderRead: ([first, second], names) =>
     first && second && twoReads(first, second, names, 'the older '),
@@ -222,8 +222,12 @@ function eventsOf(
 ): StoryEvent[] {
   const accesses = accessesAndLists(play).filter(
     ({ run, segment, attempt, key, operation }) =>
-      keys.some((one) => (operation === 'list' ? one.startsWith(key) : one === key)) &&
-      play.runs.some((one) => one.name === run && isKeptAttempt(one, { segment, attempt })),
+      keys.some((candidate) =>
+        operation === 'list' ? candidate.startsWith(key) : candidate === key,
+      ) &&
+      play.runs.some(
+        (candidate) => candidate.name === run && isKeptAttempt(candidate, { segment, attempt }),
+      ),
   );
   const isWitness = (access: Deed) =>
     deeds.some((deed) =>
@@ -270,7 +274,7 @@ function endingOf({ keys: stored }: PlayResult, keys: readonly string[], when: s
   const states = keys.map((key) => {
     const { value, siblings = [] } = stored.find((one) => one.key === key) ?? {};
     return siblings.length > 1
-      ? say`${siblings.length.toString()} siblings of ${code(key)}: ${code(siblings.map((one) => valueText(one)).join(', '))}`
+      ? say`${siblings.length.toString()} siblings of ${code(key)}: ${code(siblings.map((sibling) => valueText(sibling)).join(', '))}`
       : stateOf({ key, value });
   });
   return say`${when} the store has ${states.flatMap((state, at) => (at === 0 ? state : [' and ', ...state]))}.`;

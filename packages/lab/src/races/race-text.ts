@@ -100,10 +100,10 @@ export function racesHeadline(report: RaceReport): string {
   if (status === 'stopped') return `Stopped after ${count}.`;
   if (races.length > 0) return `${count} found.`;
   const conclusions = trials.map(({ result }) => result && conclusionOf(result));
-  if (conclusions.every((one) => one === 'nothing-concurrent'))
+  if (conclusions.every((conclusion) => conclusion === 'nothing-concurrent'))
     return 'No verdict: nothing ran side by side.';
   const isSure = (one: Conclusion | undefined) => one === 'holds' || one === 'nothing-concurrent';
-  if (!conclusions.every((one) => isSure(one) || one === 'not-found'))
+  if (!conclusions.every((conclusion) => isSure(conclusion) || conclusion === 'not-found'))
     return 'No verdict: some orders could not be judged.';
   if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
     return 'No race found, but runs failed.';
@@ -113,7 +113,7 @@ export function racesHeadline(report: RaceReport): string {
   if (causes.has('blind-spot') || causes.has('missing-callee') || causes.has('missing-response'))
     return 'No race found, but not all was judged.';
   if (causes.has('no-data')) return 'No verdict: the runs find no data, and write nothing.';
-  return conclusions.every((one) => isSure(one)) && omissions.length === 0
+  return conclusions.every((conclusion) => isSure(conclusion)) && omissions.length === 0
     ? 'No race with these rivals, inputs and data.'
     : 'No race in the orders that were tried.';
 }

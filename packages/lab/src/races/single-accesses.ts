@@ -30,6 +30,6 @@ export async function inSingleAccesses(
 
 /** The step at which the way breaks its rule, with the key that shows it. */
 export function viewOfFind({ step, witnesses }: Verdict): Experiment['view'] {
-  const key = witnesses.findLast((one) => one.key !== undefined)?.key;
+  const key = witnesses.findLast((witness) => witness.key !== undefined)?.key;
   return { step, ...(key !== undefined && { key }) };
 }

@@ -30,8 +30,8 @@ export const nodeLabel = (run: string, node: string): string =>
 const answerIn = ({ value, query }: Operation): unknown =>
   query?.isCount === true ? query.count : value;
 
-function witnessOf(one: Operation): Witness {
-  const { run, node, step, operation, key, siblings, query } = one;
+function witnessOf(witnessed: Operation): Witness {
+  const { run, node, step, operation, key, siblings, query } = witnessed;
   const verb =
     operation === 'list'
       ? query === undefined
@@ -39,12 +39,12 @@ function witnessOf(one: Operation): Witness {
         : query.isCount === true
           ? 'counted'
           : 'queried'
-      : reads(one)
+      : reads(witnessed)
         ? 'read'
         : 'wrote';
   const label = `${nodeLabel(run, node)} ${verb}`;
   const access = { run, node, step, operation, ...(query && { query }) };
-  return { label, key, value: siblings.length > 1 ? siblings : answerIn(one), access };
+  return { label, key, value: siblings.length > 1 ? siblings : answerIn(witnessed), access };
 }
 
 /** @param contradicted returns the earlier operations that a read contradicts, if there are any */
@@ -87,10 +87,10 @@ const olderRead = (way: PlayedWay) =>
   firstRead(way, (read, earlier) => [
     read.session
       .values()
-      .find((one) =>
-        hasListed(one, read.key)
+      .find((earlierAccess) =>
+        hasListed(earlierAccess, read.key)
           ? findsNothing(read) && !wasDeleted(read, earlier)
-          : one.key === read.key && isOlder(read, one.version, earlier),
+          : earlierAccess.key === read.key && isOlder(read, earlierAccess.version, earlier),
       ),
   ]);
 
@@ -102,10 +102,10 @@ const missedCause = (way: PlayedWay) =>
     const cause = read.past
       .values()
       .find(
-        (one) =>
-          one.key === read.key &&
-          isOlder(read, one.version, earlier) &&
-          effects.some(({ past }) => past.has(one)),
+        (earlierAccess) =>
+          earlierAccess.key === read.key &&
+          isOlder(read, earlierAccess.version, earlier) &&
+          effects.some(({ past }) => past.has(earlierAccess)),
       );
     if (cause !== undefined) return [cause, effects.find(({ past }) => past.has(cause))];
     return [
@@ -135,8 +135,10 @@ const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
       .filter((one) => same(questionOf(one), questionOf(read)))
       .filter((one) => (one.node === read.node) === (nodes === 'one'))
       .find(
-        (one) =>
-          !same(answerOf(one), answerOf(read)) && !followsOwnWrite(one) && !followsOwnWrite(read),
+        (other) =>
+          !same(answerOf(other), answerOf(read)) &&
+          !followsOwnWrite(other) &&
+          !followsOwnWrite(read),
       ),
   ]);
 
@@ -156,7 +158,7 @@ function mayReplace(later: Operation, put: Operation): boolean {
 /** The first concurrent write to be committed that wins over the put. */
 function replacerOf(put: Operation, writes: readonly Operation[]): Operation | undefined {
   const rivals = writes
-    .filter((one) => one !== put && !put.past.has(one))
+    .filter((write) => write !== put && !put.past.has(write))
     .toSorted((a, b) => a.committedStep - b.committedStep);
   return rivals.find(({ version }) => coversVersion(version, put.version)) ?? rivals.at(-1);
 }
@@ -165,7 +167,7 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
   const committed = causalHistory(way).filter((one) => !reads(one) && one.committedStep < Infinity);
   const lost: Anomaly[] = [];
   for (const [key, writes] of Map.groupBy(committed, (one) => one.key)) {
-    const stored = way.end.keys.find((one) => one.key === key);
+    const stored = way.end.keys.find((candidate) => candidate.key === key);
     // Each put needs a value of its own, since two increments may both have written 1.
     const unclaimed = [...(stored?.siblings ?? [])];
     for (const put of writes.toReversed()) {
@@ -178,7 +180,7 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
       const rival = replacerOf(put, writes);
       const involved = rival === undefined ? [put] : [put, rival];
       const step = Math.max(...involved.map(({ committedStep }) => committedStep));
-      const value = way.states[step]?.keys.find((one) => one.key === key)?.value;
+      const value = way.states[step]?.keys.find((candidate) => candidate.key === key)?.value;
       lost.push({
         key,
         step,
@@ -193,7 +195,9 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
 function skewOf(operations: readonly Operation[] | undefined): Anomaly | undefined {
   const last = operations?.at(-1);
   if (operations === undefined || last === undefined) return undefined;
-  const step = Math.max(...operations.map((one) => (reads(one) ? one.step : one.committedStep)));
+  const step = Math.max(
+    ...operations.map((operation) => (reads(operation) ? operation.step : operation.committedStep)),
+  );
   return { key: last.key, step, witnesses: operations.map(witnessOf) };
 }
 

@@ -40,8 +40,8 @@ export const reads = ({ operation }: Operation): boolean =>
   operation === 'list' || isRead(operation);
 
 /** Whether both are of one run and segment. No level promises equal reads across a checkpoint or a commit. */
-export const shareSegment = (one: Operation, other: Operation): boolean =>
-  one.run === other.run && one.segment === other.segment && one.commitStep === other.commitStep;
+export const shareSegment = (a: Operation, b: Operation): boolean =>
+  a.run === b.run && a.segment === b.segment && a.commitStep === b.commitStep;
 
 const namesOf = ({ value }: Operation): readonly unknown[] => (Array.isArray(value) ? value : []);
 
@@ -119,7 +119,7 @@ function sessionTest(
       : [experiment.dag, ...experiment.dags].find(({ name }) => name === planOf(run)?.dag);
   const calls = callAndAncestors(node, dag?.edges ?? []);
   const continued = new Set([planOf(run)?.continues]);
-  for (const one of continued) continued.add(planOf(one)?.continues);
+  for (const ancestor of continued) continued.add(planOf(ancestor)?.continues);
   return (other) =>
     other.run === run
       ? other.segment !== segment || calls.has(other.node)

@@ -40,14 +40,15 @@ function valueIn(preview = '…'): unknown {
 }
 
 function stateOf({ siblings: count = 1, preview, values }: Of<'cache.read' | 'storage.merged'>) {
-  const siblings = count === 0 ? [] : (values ?? [{ preview }]).map((one) => valueIn(one.preview));
+  const siblings =
+    count === 0 ? [] : (values ?? [{ preview }]).map((value) => valueIn(value.preview));
   return { value: siblings[0], siblings };
 }
 
 /** The accesses of the attempt that counted, and the merges of each commit as one group. */
 function stepsOf({ events }: InvocationTrace): EventRecord[][] {
   const dropped = droppedWritesOf(events);
-  const own = events.filter((one) => one.of === undefined && !dropped.has(one));
+  const own = events.filter((event) => event.of === undefined && !dropped.has(event));
   const attempt = own.findLast((one) => one.kind === 'invocation.started')?.attempt;
   const steps: EventRecord[][] = [];
   for (const event of own) {
@@ -68,13 +69,13 @@ function stepsOf({ events }: InvocationTrace): EventRecord[][] {
 
 function runStateOf({ invocation, consistency, events }: InvocationTrace): LabRunState {
   const ends = events
-    .filter((one) => one.kind === 'function.finished')
-    .filter((one) => one.invocation === invocation && one.result !== undefined);
+    .filter((event) => event.kind === 'function.finished')
+    .filter((event) => event.invocation === invocation && event.result !== undefined);
   return {
     name: invocation,
     status: 'succeeded',
     level: consistency,
-    attempts: events.findLast((one) => one.kind === 'invocation.started')?.attempt ?? 1,
+    attempts: events.findLast((event) => event.kind === 'invocation.started')?.attempt ?? 1,
     placement: {},
     results: Object.fromEntries(ends.map(({ node = '', result }) => [node, valueIn(result)])),
   };
@@ -89,10 +90,10 @@ function experimentOf(traces: readonly InvocationTrace[]): Experiment {
     dags: traces.flatMap(({ dag: name, nodes, edges }) =>
       name === undefined ? [] : { name, nodes, edges },
     ),
-    runs: traces.map((one) => ({
-      name: one.invocation,
-      dag: one.dag,
-      function: one.function,
+    runs: traces.map((trace) => ({
+      name: trace.invocation,
+      dag: trace.dag,
+      function: trace.function,
       arguments: {},
     })),
   };
@@ -116,7 +117,7 @@ function accessesOf(steps: readonly EventRecord[][], records: readonly EventReco
       const commit = steps.findIndex(
         (merges, at) =>
           at > index &&
-          merges.some((one) => one.kind === 'storage.merged' && one.invocation === run),
+          merges.some((merge) => merge.kind === 'storage.merged' && merge.invocation === run),
       );
       const flushedStep = commit === -1 ? Infinity : commit + 1;
       accesses.push({ ...head, operation, key, version, value, siblings: [], flushedStep });
@@ -140,7 +141,7 @@ function accessesOf(steps: readonly EventRecord[][], records: readonly EventReco
 export function recordingOf(traces: readonly InvocationTrace[]): Recording {
   const groups = traces.flatMap(stepsOf).toSorted((a, b) => (a[0]?.at ?? 0) - (b[0]?.at ?? 0));
   const records = groups.flat();
-  const merges = records.filter((one) => one.kind === 'storage.merged');
+  const merges = records.filter((record) => record.kind === 'storage.merged');
   const stored = new Map<string, LabKey>();
   for (const { key, before } of merges.toReversed()) {
     if (before === undefined) stored.delete(key);
@@ -153,10 +154,10 @@ export function recordingOf(traces: readonly InvocationTrace[]): Recording {
   const way = new PlayedWay(experiment, observe());
   let recordsTo = 0;
   const steps = groups.map((group) => {
-    for (const one of group.filter((event) => event.kind === 'storage.merged')) {
-      const { key, lattice: kind = 'register', after: version } = one;
-      if (one.siblings === 0) stored.delete(key);
-      else stored.set(key, { key, kind, version, ...stateOf(one) });
+    for (const merge of group.filter((event) => event.kind === 'storage.merged')) {
+      const { key, lattice: kind = 'register', after: version } = merge;
+      if (merge.siblings === 0) stored.delete(key);
+      else stored.set(key, { key, kind, version, ...stateOf(merge) });
     }
     const recordsFrom = recordsTo;
     recordsTo += group.length;

@@ -28,14 +28,14 @@ const MISSES = {
 
 /** `undefined` if the runs have too many accesses to be compared. */
 export function skewsBetween(
-  one: InvocationTrace,
-  other: InvocationTrace,
+  a: InvocationTrace,
+  b: InvocationTrace,
 ): readonly RecordedSkew[] | undefined {
-  const count = [...one.events, ...other.events].filter(
+  const count = [...a.events, ...b.events].filter(
     ({ kind }) => kind === 'cache.read' || kind === 'cache.write',
   ).length;
   if (count > STEPS_MAX) return undefined;
-  const recording = recordingOf([one, other]);
+  const recording = recordingOf([a, b]);
   return (['writeSkew', 'readSkew'] as const).flatMap((anomaly) => {
     const found = anomalies[anomaly](recording.way)?.witnesses;
     if (found === undefined) return [];

@@ -108,8 +108,8 @@ export class RuleInput {
 
   #reads(path: string, run: LabRunState, node: string): object {
     const label = nodeLabel(run.name, node);
-    const isOwn = (one: LabAccess | LabList): boolean =>
-      one.run === run.name && one.node === node && isRead(one.operation);
+    const isOwn = (access: LabAccess | LabList): boolean =>
+      access.run === run.name && access.node === node && isRead(access.operation);
     const fields = this.#way
       .keptAccesses()
       .filter(isOwn)
@@ -120,9 +120,9 @@ export class RuleInput {
   #store(path: string, valueOf: (key: LabKey) => unknown): object {
     this.hasUsedStore = true;
     const { keys } = this.#way.states[this.#storeStep] ?? this.#way.end;
-    const fields = keys.map((one): Field => [
-      one.key,
-      () => this.#show(this.#storeStep, { label: 'the store', key: one.key, value: valueOf(one) }),
+    const fields = keys.map((key): Field => [
+      key.key,
+      () => this.#show(this.#storeStep, { label: 'the store', key: key.key, value: valueOf(key) }),
     ]);
     return this.#table(path, fields, this.#storeStep);
   }

@@ -15,7 +15,9 @@ import {
 } from './causal-history.ts';
 
 const hasWritten = (operations: ReadonlySet<Operation>, { run, key }: Operation): boolean =>
-  operations.values().some((one) => one.run === run && one.key === key && !reads(one));
+  operations
+    .values()
+    .some((operation) => operation.run === run && operation.key === key && !reads(operation));
 
 /** The lists, and the reads that did not follow their own run's write of the key. */
 const foreignReads = (history: readonly Operation[]): Operation[] =>
@@ -80,9 +82,9 @@ export function writeSkewOf(history: readonly Operation[]): Operation[] | undefi
     );
   const skews = writes.flatMap((first, index) =>
     writes.slice(index + 1).flatMap((second) => {
-      const [one, other] = [readBefore(first, second), readBefore(second, first)];
-      return one && other && misses(one, second) && misses(other, first)
-        ? [[one, first, other, second]]
+      const [firstRead, secondRead] = [readBefore(first, second), readBefore(second, first)];
+      return firstRead && secondRead && misses(firstRead, second) && misses(secondRead, first)
+        ? [[firstRead, first, secondRead, second]]
         : [];
     }),
   );
@@ -93,7 +95,9 @@ export function writeSkewOf(history: readonly Operation[]): Operation[] | undefi
 export function readSkewOf(history: readonly Operation[]): Operation[] | undefined {
   const [candidates, writes] = [foreignReads(history), finalWrites(history)];
   for (const seeing of candidates) {
-    for (const seen of writes.filter((one) => one.run !== seeing.run && readsFrom(seeing, one))) {
+    for (const seen of writes.filter(
+      (write) => write.run !== seeing.run && readsFrom(seeing, write),
+    )) {
       const others = writes.filter(
         ({ run, key, committedStep }) =>
           run === seen.run && key !== seen.key && committedStep === seen.committedStep,

@@ -54,7 +54,7 @@ export class ReducedSearch {
   /** Leads a new walk along the next way. Returns false if it turns out to repeat one, and ends early. */
   async lead(walk: TracedWalk): Promise<boolean> {
     for (const { actor } of this.#steps) {
-      const choice = walk.choices().find((one) => one.actor === actor);
+      const choice = walk.choices().find((candidate) => candidate.actor === actor);
       if (choice === undefined) throw new Error(NOT_REPEATABLE);
       await walk.take(choice);
     }

@@ -113,7 +113,7 @@ function outcomeOfWay(program: SmallProgram, { runs, keys }: Observation): strin
   const seen = program.flatMap((run, index) =>
     dagOfRun(run, index).nodes.map(({ id }) => runs[index]?.results[id]),
   );
-  return outcomeText(seen, (key) => keys.find((one) => one.key === key)?.value);
+  return outcomeText(seen, (key) => keys.find((candidate) => candidate.key === key)?.value);
 }
 
 /** The outcomes of the ways that make a search exhaustive, and of the random ways between them. */

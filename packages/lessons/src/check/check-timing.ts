@@ -13,7 +13,7 @@ function problemOf(row: TimingRow, block: TimingBlock, story: PlayedStory): stri
   if (!names.includes(run))
     return `There is no run ${quoted(run)}. Use one of ${names.join(', ')}.`;
   const hasMiss = story.events.some(
-    (one) => one.kind === 'read' && one.run === run && one.outcome === 'miss',
+    (event) => event.kind === 'read' && event.run === run && event.outcome === 'miss',
   );
   if (kind === 'warm' && hasMiss)
     return `A read of ${run} misses, so its caches are not warm. Write "cold".`;

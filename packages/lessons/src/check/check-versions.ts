@@ -90,10 +90,10 @@ function checkOrder(
 ): void {
   if (comparison === undefined) return;
   const { values, order: stated, lineNumber } = comparison;
-  const [one, other] = values.map((value) => writeOf(value, lineNumber, writes, findings));
-  if (one === undefined || other === undefined) return;
-  const order = compareVersions(one.vector, other.vector);
-  const vectors = `${versionText(one.vector)} and ${versionText(other.vector)}`;
+  const [first, second] = values.map((value) => writeOf(value, lineNumber, writes, findings));
+  if (first === undefined || second === undefined) return;
+  const order = compareVersions(first.vector, second.vector);
+  const vectors = `${versionText(first.vector)} and ${versionText(second.vector)}`;
   if (order === 'same') findings.add(lineNumber, 'Compare two different writes.');
   else if (order !== stated)
     findings.add(lineNumber, `The vectors are ${vectors}. Write "→ ${order}".`);

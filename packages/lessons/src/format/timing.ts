@@ -57,7 +57,7 @@ export function timeRun(
 ): TimedRun {
   const all = story.events
     .filter((event) => event.kind !== 'stage')
-    .filter((one) => one.run === run);
+    .filter((event) => event.run === run);
   const events = all.filter(({ attempt }) => attempt === all.at(-1)?.attempt);
   const isRead = (event: StoryEvent) => event.kind === 'read';
   const played = events.filter(isRead).length;
@@ -70,7 +70,7 @@ export function timeRun(
   const shareUpTo = (count: number) =>
     played === 0 ? 0 : Math.round((count * (reads ?? played)) / played);
   const untimed = nodes.flatMap((node, at): Part[] => {
-    const own = events.filter((one) => one.node === node);
+    const own = events.filter((event) => event.node === node);
     const outcomes = own.flatMap((one) => (one.kind === 'read' ? one.outcome : []));
     const count = shareUpTo(readsBefore + outcomes.length) - shareUpTo(readsBefore);
     readsBefore += outcomes.length;
@@ -84,7 +84,7 @@ export function timeRun(
       ? []
       : own.filter((one) => one.kind === 'write').map(() => trip('put'));
     const isElsewhere =
-      events.find((one) => one.node === nodes[at - 1])?.machine !== own[0]?.machine;
+      events.find((event) => event.node === nodes[at - 1])?.machine !== own[0]?.machine;
     const handOver = hasCache ? (isElsewhere ? [hop] : []) : [trip('put'), trip('get')];
     const call = [
       { kind: 'work', count: 1, ms: PRICES.work } as const,
@@ -94,7 +94,7 @@ export function timeRun(
     return [...(at === 0 ? [] : handOver), ...call.map((part) => ({ ...part, node }))];
   });
   // With caches, all writes go to the store together, at the commit.
-  if (hasCache && events.some((one) => one.kind === 'write')) untimed.push(trip('put'));
+  if (hasCache && events.some((event) => event.kind === 'write')) untimed.push(trip('put'));
   let totalMs = 0;
   const parts = untimed.map((part) => {
     totalMs += part.ms;

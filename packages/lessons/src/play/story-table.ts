@@ -53,15 +53,15 @@ export class StoryTable {
     const { lineIndex } = step;
     const [key, ...others] = keysOf(step);
     const copies: StoryCopy[] = [
-      ...this.#schedule.keys.map((one) => ({
+      ...this.#schedule.keys.map((storedKey) => ({
         machine: undefined,
-        key: one,
-        ...contentOf(turn.stored.get(one)),
+        key: storedKey,
+        ...contentOf(turn.stored.get(storedKey)),
       })),
-      ...turn.cached.map((one) => ({
-        machine: one.worker,
-        key: one.key,
-        ...contentOf(one.copy),
+      ...turn.cached.map((cached) => ({
+        machine: cached.worker,
+        key: cached.key,
+        ...contentOf(cached.copy),
       })),
     ];
     return {
@@ -73,10 +73,10 @@ export class StoryTable {
       value: undefined,
       versions: [],
       copies,
-      replicas: turn.replicas.map((one) => ({
-        machine: one.storage,
-        key: one.key,
-        ...contentOf(one.copy),
+      replicas: turn.replicas.map((replica) => ({
+        machine: replica.storage,
+        key: replica.key,
+        ...contentOf(replica.copy),
       })),
     };
   }

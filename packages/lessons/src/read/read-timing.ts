@@ -30,7 +30,7 @@ export function readTiming(section: Section, report: Report): TimingBlock | unde
   const dials: { tripMs?: number; reads?: number } = {};
   for (const { line, gives, lineNumber } of notationOf(block)) {
     const [word = '', ...rest] = line.split(' ');
-    const [value, kind] = [rest.join(' '), timingKinds.find((one) => one === word)];
+    const [value, kind] = [rest.join(' '), timingKinds.find((candidate) => candidate === word)];
     if (word === 'trip' && gives === undefined) {
       dials.tripMs = msIn(value);
       if (!(dials.tripMs > 0 && dials.tripMs <= TRIP_MS_MAX))

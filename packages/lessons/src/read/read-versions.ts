@@ -22,13 +22,17 @@ export function readVersions(section: Section, report: Report): VersionsBlock | 
   if (otherPair !== undefined)
     report(otherPair.lineNumber, 'A step compares one pair. Move this line into another step.');
   if (pair === undefined) return { key, lines: singles, lineNumber };
-  const [one = '', other = '', third] = pair.line.split(',');
+  const [left = '', right = '', third] = pair.line.split(',');
   const order = versionOrders.find((word) => word === pair.gives?.toLowerCase());
   if (order === undefined || third !== undefined)
     report(
       pair.lineNumber,
       `${quoted(pair.line)} is no comparison. Name two values, then ${ORDERS}.`,
     );
-  const comparison = order && { values: [one, other] as const, order, lineNumber: pair.lineNumber };
+  const comparison = order && {
+    values: [left, right] as const,
+    order,
+    lineNumber: pair.lineNumber,
+  };
   return { key, lines: singles, lineNumber, ...(comparison && { comparison }) };
 }

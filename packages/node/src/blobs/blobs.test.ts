@@ -38,8 +38,8 @@ async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
     return blobs.uploads.receive(part, Readable.from([CONTENT.subarray(from, to)]), () => isWhole);
   };
   const files = () =>
-    readdirSync(path, { recursive: true, withFileTypes: true }).flatMap((one) =>
-      one.isFile() ? one.name : [],
+    readdirSync(path, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+      entry.isFile() ? entry.name : [],
     );
   return { blobs, send, files, time, timers, told, file: join(path, SHA256) };
 }

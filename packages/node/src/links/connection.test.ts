@@ -124,8 +124,10 @@ test('frames arrive whole and in order, however the stream cuts them and whateve
       const reasons = await Promise.all([sender.closed, receiver.closed]);
       expect(reasons).toEqual(['Done', 'The other end closed the connection']);
       const frames = drawn.map(({ frame }) => frame);
-      expect(receiver.seen.received).toEqual(frames.filter((one) => !one.includes(UNENCODABLE)));
-      expect(sender.seen.refused).toEqual(frames.filter((one) => one.includes(UNENCODABLE)));
+      expect(receiver.seen.received).toEqual(
+        frames.filter((frame) => !frame.includes(UNENCODABLE)),
+      );
+      expect(sender.seen.refused).toEqual(frames.filter((frame) => frame.includes(UNENCODABLE)));
     },
   );
   await fc.assert(property, { numRuns: 100 });

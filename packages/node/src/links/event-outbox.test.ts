@@ -93,8 +93,8 @@ test('events are the same at the other end, whatever their texts hold', () => {
     [0, 'cluster.changed', undefined],
     [2 ** 40 + 1, 'log', 'i1'],
   ]);
-  expect(entries?.map((one) => one.event())).toEqual(events.map(({ event }) => event));
-  expect(entries?.map((one) => one.text())).toEqual(
+  expect(entries?.map((entry) => entry.event())).toEqual(events.map(({ event }) => event));
+  expect(entries?.map((entry) => entry.text())).toEqual(
     events.map(({ event }) => JSON.stringify(event)),
   );
 });
@@ -266,12 +266,12 @@ test('run lines expand to the very texts that were emitted, and no event passes 
   const property = fc.property(fc.array(emitted, { maxLength: 40, size: 'max' }), (all) => {
     const { outbox, link } = linked();
     const expected: ReturnType<typeof shown>[] = [];
-    for (const one of all) {
+    for (const step of all) {
       link.nowUs += 7;
-      if (one === 'turn') outbox.flush();
-      else if ('hits' in one) outbox.emitHits(one);
-      else outbox.emit(one);
-      for (const event of one === 'turn' ? [] : 'hits' in one ? readsOfHits(one) : [one]) {
+      if (step === 'turn') outbox.flush();
+      else if ('hits' in step) outbox.emitHits(step);
+      else outbox.emit(step);
+      for (const event of step === 'turn' ? [] : 'hits' in step ? readsOfHits(step) : [step]) {
         const head = event as Pick<LogEntry, 'kind' | 'invocation'>;
         expected.push(
           shown(encodedEntry({ ...head, at: link.nowUs, text: JSON.stringify(event) }, 'w1')),
@@ -283,12 +283,14 @@ test('run lines expand to the very texts that were emitted, and no event passes 
     expect(got.toSorted((a, b) => a.at - b.at)).toEqual(expected);
     expect(link.entries.reduce((sum, { count }) => sum + count, 0)).toBe(expected.length);
     expect(got.filter((one) => one.text.includes('cannot be read'))).toEqual([]);
-    const passed = got.flatMap((one, index) =>
+    const passed = got.flatMap((received, index) =>
       got.slice(index).filter(({ at, kind, invocation, text: own }) => {
-        const isOfOtherRun = invocation !== one.invocation;
-        const isOfEarlierSegment = one.text.includes('"segment":') && !own.includes('"segment":');
+        const isOfOtherRun = invocation !== received.invocation;
+        const isOfEarlierSegment =
+          received.text.includes('"segment":') && !own.includes('"segment":');
         return (
-          at < one.at && !(kind.startsWith('function.') && (isOfOtherRun || isOfEarlierSegment))
+          at < received.at &&
+          !(kind.startsWith('function.') && (isOfOtherRun || isOfEarlierSegment))
         );
       }),
     );
@@ -343,7 +345,7 @@ test.each([
 ])('the damaged run line %s reads as one error for each event', (line, count) => {
   const [entry] = readEventLines(`1 run-line i1 ${line}`, 1, 'w1')!;
   expect(entry!.count).toBe(count);
-  expect(entriesOf(entry!).map((one) => one.event())).toMatchObject(
+  expect(entriesOf(entry!).map((part) => part.event())).toMatchObject(
     Array.from({ length: count }, () => ({ kind: 'log', level: 'error', invocation: 'i1' })),
   );
 });

@@ -101,7 +101,7 @@ test('[EXEC5] the server acknowledges the events that it has logged', async () =
     expect(await offer(hub, worker, next)).toBe(true);
   }
   await expect.poll(() => frames.length).toBeGreaterThan(4);
-  const acked = frames.map((one) => (one.type === 'events-ack' ? one.length : 0));
+  const acked = frames.map((sent) => (sent.type === 'events-ack' ? sent.length : 0));
   expect(acked.toSorted((a, b) => a - b)).toEqual(acked);
   expect(length - acked.at(-1)!).toBeLessThan(BACKLOG_LENGTH_MAX / 8);
 });

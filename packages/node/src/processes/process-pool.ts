@@ -156,7 +156,7 @@ export class ProcessPool {
 
   /** Marks the process with this token as ready. Returns `undefined` for an unknown or used token. */
   admit(token: string, link: Link): WorkerConnection | undefined {
-    const standby = [...this.#standbys].find((one) => one.token === token);
+    const standby = [...this.#standbys].find((candidate) => candidate.token === token);
     if (standby === undefined || standby.ready !== undefined) return undefined;
     standby.cancelTimer();
     this.#hasJailWorked ||= standby.isJailed;

@@ -347,8 +347,8 @@ test('[POOL1] a worker is dead when its watchdog is silent, not when a call keep
 test('[POOL2] a spare immediately replaces a lost worker or becomes an extra one', async () => {
   const { supervisor, events } = await startCluster(1, { spares: 1 });
   const spare = (): string => {
-    const [one] = supervisor.spares();
-    return one?.state === 'ready' ? `${one.id} ${one.pid}` : '';
+    const [firstSpare] = supervisor.spares();
+    return firstSpare?.state === 'ready' ? `${firstSpare.id} ${firstSpare.pid}` : '';
   };
   await vi.waitFor(() => expect(spare()).not.toBe(''));
   const first = spare();

@@ -65,5 +65,5 @@ export async function checkImports(
     { ...code, texts: [...code.texts], withPorts: code.withPorts ?? '' },
   );
   if (!checked.ok) return [{ detail: `The imports were not checked: ${checked.failure.detail}.` }];
-  return checked.value.warnings.map((one) => ({ ...one, file: one.file || undefined }));
+  return checked.value.warnings.map((warning) => ({ ...warning, file: warning.file || undefined }));
 }

@@ -19,11 +19,11 @@ export const HASH_FILE = '.sha256';
 async function linkFolder(from: string, to: string, prefix?: string): Promise<void> {
   await mkdir(to, { recursive: true });
   const entries = await readdir(from, { withFileTypes: true });
-  for (const { name } of entries.filter((one) => one.isDirectory())) {
+  for (const { name } of entries.filter((entry) => entry.isDirectory())) {
     const isPrefix = prefix !== undefined && name === PREFIX_FOLDER;
     await linkFolder(join(from, name), isPrefix ? prefix : join(to, name));
   }
-  const files = entries.filter((one) => !one.isDirectory() && one.name !== HASH_FILE);
+  const files = entries.filter((entry) => !entry.isDirectory() && entry.name !== HASH_FILE);
   for (const { name } of files) await linkFile(join(from, name), join(to, name));
 }
 
@@ -80,7 +80,7 @@ export class Environments {
       );
       // That setting would miss the packages of an interpreter that is a virtual environment itself.
       const lines = siteFolders.map(
-        (one) => `import site; site.addsitedir(${JSON.stringify(one)})\n`,
+        (siteFolder) => `import site; site.addsitedir(${JSON.stringify(siteFolder)})\n`,
       );
       await writeFile(join(sitePackages, 'zz-interpreter.pth'), lines.join(''));
       for (const wheel of wheels) await linkFolder(wheel, sitePackages, folder);

@@ -50,10 +50,10 @@ export function requirementsOf({
     const range = text.trim();
     const specifier = range === '*' ? '' : range.replace(/^\d/u, '==$&');
     const clauses = specifier === '' ? [] : specifier.split(',');
-    if (spelt === undefined || !clauses.every((one) => CLAUSE.test(one)))
+    if (spelt === undefined || !clauses.every((clause) => CLAUSE.test(clause)))
       return invalidRange(written, text);
     const name = normalisedName(spelt);
-    const ofClauses = clauses.map((one) => byPin.get(name + one.replaceAll(/\s/gu, '')));
+    const ofClauses = clauses.map((clause) => byPin.get(name + clause.replaceAll(/\s/gu, '')));
     requirements.push({
       name,
       line: name + extras + specifier,

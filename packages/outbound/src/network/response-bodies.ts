@@ -78,7 +78,7 @@ const IN_PARTS = new Map<string, () => Transform>([
 
 /** The body, decompressed as it is read; `undefined` if its encoding can be undone only for the whole. */
 export function partsOf(body: Readable, encoding: string): Readable | undefined {
-  const [coding, ...others] = codingsOf(encoding).filter((one) => one !== 'identity');
+  const [coding, ...others] = codingsOf(encoding).filter((name) => name !== 'identity');
   if (coding === undefined) return body;
   const undo = others.length === 0 ? IN_PARTS.get(coding) : undefined;
   return undo && pipeline(body, undo(), () => undefined);

@@ -22,12 +22,12 @@ function* samplesOf(schema, field = '', seen = []) {
   const { type, shape, element, valueType, innerType, options, items, left, right } = schema.def;
   // That field has a format of its own, which `hidden-values.test.ts` of the server fills.
   if (type === 'string' && field !== 'keyedRequests') yield [field, JSON.stringify(MARKED)];
-  for (const one of [innerType, left, right, ...(options ?? [])]) if (one) yield* inner(one);
-  for (const one of [element, ...(items ?? [])])
-    for (const [name, sample] of one ? inner(one) : []) yield [name, [sample]];
+  for (const child of [innerType, left, right, ...(options ?? [])]) if (child) yield* inner(child);
+  for (const child of [element, ...(items ?? [])])
+    for (const [name, sample] of child ? inner(child) : []) yield [name, [sample]];
   for (const [name, sample] of valueType ? inner(valueType) : []) yield [name, { any: sample }];
-  for (const [member, one] of Object.entries(shape ?? {}))
-    for (const [name, sample] of inner(one, member)) yield [name, { [member]: sample }];
+  for (const [member, child] of Object.entries(shape ?? {}))
+    for (const [name, sample] of inner(child, member)) yield [name, { [member]: sample }];
 }
 
 function maskingOf(kind) {

@@ -160,8 +160,8 @@ export class Masking implements RunMasking {
 
   /** Holds from now until a while after {@link endRun}. */
   beginRun(id: InvocationId, { credentials, bodies }: Unrecorded): void {
-    const masked = credentials.flatMap((one) =>
-      spellingsOf(one).map((text) => [text, CREDENTIAL_MARK] as const),
+    const masked = credentials.flatMap((credential) =>
+      spellingsOf(credential).map((text) => [text, CREDENTIAL_MARK] as const),
     );
     // A run that waits begins again with each segment.
     this.#ended.delete(id);
@@ -201,8 +201,10 @@ export class Masking implements RunMasking {
       (kind === RUN_LINE || kind.startsWith('function.') || kind === 'invocation.finished');
     if (masks.length === 0 && !bodies) return entry;
     const entries = entriesOf(entry);
-    const texts = entries.map((one) => JSON.stringify(maskFields(one.event(), '', masks, bodies)));
-    if (entries.every((one, index) => one.text() === texts[index])) return entry;
+    const texts = entries.map((part) =>
+      JSON.stringify(maskFields(part.event(), '', masks, bodies)),
+    );
+    if (entries.every((part, index) => part.text() === texts[index])) return entry;
     const text = joinedText(entry, entries, texts);
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
     const masked = encodedEntry({ ...head, text }, worker ?? '');
@@ -229,7 +231,7 @@ export class Masking implements RunMasking {
     if (change === undefined) return answer;
     const masks = this.#masksOf(this.#runs.get(id));
     const hide = (text: string): string =>
-      masks.reduce((one, mask) => mask.inText(one, true), text);
+      masks.reduce((masked, mask) => mask.inText(masked, true), text);
     return {
       ...answer,
       results: new Map(Array.from(results, ([sink, json]) => [sink, json && change(json)])),

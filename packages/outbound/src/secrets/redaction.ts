@@ -189,10 +189,10 @@ export function redact(
   if (found.length === 0) return text;
   let result = '';
   let done = 0;
-  for (const one of found.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
-    if (one.end <= done) continue;
-    result += text.slice(done, Math.max(done, one.start)) + one.placeholder;
-    done = one.end;
+  for (const match of found.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    if (match.end <= done) continue;
+    result += text.slice(done, Math.max(done, match.start)) + match.placeholder;
+    done = match.end;
   }
   result += text.slice(done);
   if (result.length > lengthMax) throw tooLarge('The response', lengthMax);

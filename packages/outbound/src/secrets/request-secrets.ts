@@ -130,11 +130,11 @@ export class RequestSecrets {
   ): AsyncGenerator<Buffer> {
     if (this.#all().length === 0) return yield* parts;
     let last: Buffer = Buffer.alloc(0);
-    const hidden = this.#all().map((one) => ({
-      ...one,
+    const hidden = this.#all().map((secret) => ({
+      ...secret,
       placeholder: (): string => {
-        if (hasLength || !(isText || isUtf8(last))) throw cannotHide(one.name ?? '', IN_BYTES);
-        return one.placeholder();
+        if (hasLength || !(isText || isUtf8(last))) throw cannotHide(secret.name ?? '', IN_BYTES);
+        return secret.placeholder();
       },
     }));
     const redactor = new StreamRedactor(hidden, this.#lengthMax);
@@ -167,7 +167,7 @@ export class RequestSecrets {
   }
 
   #valueFor(name: string, target: Target): string {
-    const secret = this.#secrets.find((one) => one.name === name);
+    const secret = this.#secrets.find((candidate) => candidate.name === name);
     if (secret !== undefined && !isListed(secret.hosts, target)) {
       const message = `The secret ${name} may not be sent to ${entryOf(target)}. Add that to the secret's hosts.`;
       throw new FetchError('secret-not-allowed', message);

@@ -43,7 +43,7 @@ export const secretNotFound = (name: string): Failure => ({
 
 /** Throws a {@link FetchError} if there is no such secret, or its key is gone. */
 export function valueOfSecret(secrets: readonly OpenSecret[], name: string): string {
-  const { value } = secrets.find((one) => one.name === name) ?? {};
+  const { value } = secrets.find((secret) => secret.name === name) ?? {};
   if (value === undefined) throw new FetchError('secret-not-found', secretNotFound(name).detail);
   if (value.ok) return value.value;
   throw new FetchError(
@@ -167,10 +167,10 @@ export class Secrets {
   hasPlaceholder(text: string): boolean {
     // A body may name one secret very often, and each signature takes time.
     const signed = new Map<string, string>();
-    const isOwn = (one: string, name: string): boolean => {
+    const isOwn = (placeholder: string, name: string): boolean => {
       if (this.#table.get(name) === undefined) return false;
       if (!signed.has(name)) signed.set(name, this.placeholderOf(name));
-      return one === signed.get(name);
+      return placeholder === signed.get(name);
     };
     return replacePlaceholders(text, (one, name) => (isOwn(one, name) ? '' : one)) !== text;
   }

@@ -80,13 +80,14 @@ export class DependencyIndex {
     if (isSame(before.latest, latest) && isSame(before.causalCut, causalCut)) return;
     if (latest.length === 0 && causalCut.length === 0) this.#setsOfCached.delete(key);
     else this.#setsOfCached.set(key, { latest, causalCut });
-    if (latest !== causalCut) for (const one of latest) this.#link(one, key);
-    for (const one of causalCut) this.#link(one, key).inCut += 1;
+    if (latest !== causalCut) for (const dependency of latest) this.#link(dependency, key);
+    for (const dependency of causalCut) this.#link(dependency, key).inCut += 1;
     // A successor in the cut inherits all dependencies that are not stable.
     const isReplaced = this.#options.isInCut(key);
-    for (const one of before.causalCut) this.#leaveCut(one, isReplaced);
-    for (const one of new Set([...before.latest, ...before.causalCut])) {
-      if (!latest.includes(one) && !causalCut.includes(one)) this.#unlink(one, key);
+    for (const dependency of before.causalCut) this.#leaveCut(dependency, isReplaced);
+    for (const dependency of new Set([...before.latest, ...before.causalCut])) {
+      if (!latest.includes(dependency) && !causalCut.includes(dependency))
+        this.#unlink(dependency, key);
     }
   }
 

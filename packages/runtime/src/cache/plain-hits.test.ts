@@ -101,7 +101,9 @@ function play(levels: ConsistencyLevel[], steps: Step[], strategies: ProtocolStr
       sent.push(structuredClone(message));
       send(to, message);
       if (message.type !== 'cache.get-result' && message.type !== 'cache.write-result') return;
-      const run = sessions.findIndex((one) => one.invocation === message.session.invocation);
+      const run = sessions.findIndex(
+        (session) => session.invocation === message.session.invocation,
+      );
       if (run >= 0) sessions[run] = message.session;
     },
   });

@@ -16,9 +16,9 @@ test.each(['lww', 'causal'] as const)('[CACHE44] %s: one request for each node',
   stage.get(stage.session(level), '1a', '2a', '1b', '1a', '2b');
   expect(asked(stage)).toEqual(['storage/s1 1a 1b', 'storage/s2 2a 2b']);
   for (const { request, key, moreKeys = [] } of stage.take('storage.get')) {
-    const [first, ...more] = [key, ...moreKeys].map((one) => ({
-      key: one,
-      found: causal(one, [one, 1]),
+    const [first, ...more] = [key, ...moreKeys].map((readKey) => ({
+      key: readKey,
+      found: causal(readKey, [readKey, 1]),
     }));
     const header = { request, from: '', keyspace: 'user' } as const;
     stage.cache.receive({ type: 'storage.get-result', ...header, ...first!, more });

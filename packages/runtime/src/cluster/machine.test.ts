@@ -124,7 +124,7 @@ describe('joining', () => {
   test('[MEMBER2] a machine that finds only dead members ends them, and has a new era and their data', async () => {
     const { stage, a, b, c } = await threeMachines();
     await put(stage, a, 'k', '7654');
-    for (const one of [a, b, c]) one.kill();
+    for (const machine of [a, b, c]) machine.kill();
     const next = await stage.start();
     expect(membersOf(next)).toEqual(['m4.1']);
     expect(next.ready.founding.era).toBe('era2');
@@ -183,7 +183,7 @@ describe('joining', () => {
     const all = Array.from({ length: 32 }, () => stage.launch(waiting));
     await stage.advance(0);
     expect((await stage.start()).started).toMatchObject({ detail: expect.stringContaining('32') });
-    for (const one of all) one.kill();
+    for (const machine of all) machine.kill();
     expect(membersOf(await stage.start())).toEqual(['m1.2']);
   });
 
@@ -233,13 +233,13 @@ describe('failures', () => {
 
   test('[MEMBER5] an outage of the engine ends nobody', async () => {
     const { stage, a, b, c } = await threeMachines();
-    for (const one of [a, b, c]) one.engineFault = 'unreachable';
+    for (const machine of [a, b, c]) machine.engineFault = 'unreachable';
     await stage.advance(25_000);
     expect(a.machine.hasLease()).toBe(false);
     expect(a.conditions.get('engine-unreachable')).toContain('No primary');
     a.engineFault = undefined;
     await stage.advance(3_000);
-    for (const one of [b, c]) one.engineFault = undefined;
+    for (const machine of [b, c]) machine.engineFault = undefined;
     await stage.advance(10_000);
     expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
     expect(a.conditions.get('engine-unreachable')).toBeUndefined();
@@ -380,14 +380,14 @@ describe('failures', () => {
     await stage.advance(1_000);
     a.areLinksQuiet = true;
     expect(a.machine.isIsolated()).toBe(true);
-    for (const one of [b, c]) one.isPaused = true;
+    for (const machine of [b, c]) machine.isPaused = true;
     await stage.advance(2_000);
     expect(a.machine.isIsolated()).toBe(false);
   });
 
   test('[MEMBER15] a member is not isolated by the death of all others', async () => {
     const { stage, a, b, c } = await threeMachines();
-    for (const one of [a, b]) one.kill();
+    for (const machine of [a, b]) machine.kill();
     await stage.until(() => c.machine.isIsolated() || c.nodes.length === 6);
     expect([c.nodes.length, c.end]).toEqual([6, undefined]);
   });
@@ -427,7 +427,7 @@ const countOf = ({ sent }: StagedMachine, type: string): number =>
 describe('saves and reads that do not get through', () => {
   test('[MEMBER16] a lock is a condition with its reason, ends nobody, and repeats no request', async () => {
     const { stage, a, b, c } = await threeMachines();
-    for (const one of [a, b, c]) one.isSavingBlocked = true;
+    for (const machine of [a, b, c]) machine.isSavingBlocked = true;
     const written = a.ready.client.put(keyAt(b), '1');
     await stage.advance(9_000);
     expect(countOf(a, 'storage.merge')).toBe(1);
@@ -437,7 +437,7 @@ describe('saves and reads that do not get through', () => {
       expect(conditions.get('engine-unreachable')).toContain('saves (Lock time-out)');
     expect(a.machine.waits().storageMs).toBe(27_000);
     expect(b.machine.waits().engineMs).toBeCloseTo(27_000, -1);
-    for (const one of [a, b, c]) one.isSavingBlocked = false;
+    for (const machine of [a, b, c]) machine.isSavingBlocked = false;
     expect(await stage.result(written)).toMatchObject({ ok: true });
     await stage.advance(10_000);
     for (const { conditions, end, machine } of [a, b, c]) {
@@ -486,11 +486,11 @@ describe('saves and reads that do not get through', () => {
 
   test('[MEMBER17] none leaves if no other does better, or if the engine itself says no', async () => {
     const { stage, a, b, c } = await threeMachines();
-    for (const one of [a, b, c]) one.areRecordsUnreachable = true;
+    for (const machine of [a, b, c]) machine.areRecordsUnreachable = true;
     const written = a.ready.client.put(keyAt(b), '1');
     await stage.advance(20_000);
     b.isSavingBlocked = true;
-    for (const one of [a, b, c]) one.areRecordsUnreachable = false;
+    for (const machine of [a, b, c]) machine.areRecordsUnreachable = false;
     await stage.advance(20_000);
     b.isSavingBlocked = false;
     await stage.result(written);
@@ -499,11 +499,11 @@ describe('saves and reads that do not get through', () => {
 
   test('[MEMBER18] requests that a suspended machine has dropped are repeated when it resumes', async () => {
     const { stage, a, b, c } = await threeMachines();
-    for (const one of [a, b, c]) one.engineFault = 'unreachable';
+    for (const machine of [a, b, c]) machine.engineFault = 'unreachable';
     await stage.advance(4_000);
     const written = [a, b].map(({ ready }) => ready.client.put(keyAt(b), '1'));
     await stage.advance(3_000);
-    for (const one of [a, b, c]) one.engineFault = undefined;
+    for (const machine of [a, b, c]) machine.engineFault = undefined;
     const sinceMs = stage.nowMs;
     await stage.result(Promise.all(written));
     expect(stage.nowMs - sinceMs).toBeLessThan(1_000);

@@ -12,8 +12,8 @@ async function threeMachines(storageNodes = 6) {
   const stage = new MachineStage();
   const start = () => stage.start({ settings: { storageNodes, tokenDigest: '' } });
   const [a, b, c] = [await start(), await start(), await start()];
-  const write = (through: StagedMachine, one: KeyWrite, identity?: RequestIdentity) =>
-    stage.result(through.ready.client.write(one, identity));
+  const write = (through: StagedMachine, keyWrite: KeyWrite, identity?: RequestIdentity) =>
+    stage.result(through.ready.client.write(keyWrite, identity));
   const read = async (through: StagedMachine, key: string) =>
     valueOf((await stage.result(through.ready.client.get(key)))!);
   return { stage, a, b, c, write, read };
@@ -97,7 +97,7 @@ describe('promises', () => {
   test('[STO25] most of 32 nodes open together, without waiting for a retry', async () => {
     const { stage, a, b, c, write } = await threeMachines(32);
     const keys = [keyAt(a), keyAt(b)];
-    for (const one of [a, b]) one.kill();
+    for (const machine of [a, b]) machine.kill();
     await stage.until(() => c.nodes.length === 32);
     const sinceMs = stage.nowMs;
     for (const key of keys) expect(outcomeOf(await write(c, { key, value: '1' }))).toBe('ok');
@@ -139,8 +139,8 @@ describe('conditions through two machines (C5)', () => {
   test('[STO27] of two that create a key, one succeeds', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const [round, order] of [[a, c] as const, [c, a] as const].entries()) {
-      const one = { key: keyAt(b, `k${round}-`), value: '1', precondition: IF_ABSENT };
-      const both = order.map(({ ready }) => ready.client.write(one));
+      const keyWrite = { key: keyAt(b, `k${round}-`), value: '1', precondition: IF_ABSENT };
+      const both = order.map(({ ready }) => ready.client.write(keyWrite));
       const outcomes = (await stage.result(Promise.all(both))).map(outcomeOf);
       expect(outcomes.toSorted()).toEqual(['ok', 'version-conflict']);
     }
@@ -167,9 +167,9 @@ describe('conditions through two machines (C5)', () => {
     '[GATE4] a conditional write that another machine commits %s is replayed',
     async (moment) => {
       const { stage, a, b, c } = await threeMachines();
-      const one = { key: keyAt(b), value: '1', precondition: IF_ABSENT };
+      const keyWrite = { key: keyAt(b), value: '1', precondition: IF_ABSENT };
       a.loses = (_to, { type }) => moment !== 'at once' && type === 'storage.get-result';
-      const both = [a, c].map(({ ready }) => ready.client.write(one, identityAt(b)));
+      const both = [a, c].map(({ ready }) => ready.client.write(keyWrite, identityAt(b)));
       await stage.advance(100);
       a.loses = () => false;
       const written = (await stage.result(Promise.all(both))).map((done) => done.ok && done.value);

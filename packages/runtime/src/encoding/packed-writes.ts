@@ -58,8 +58,8 @@ function pack(
   encoder: DependencyDeltaEncoder,
 ): PackedWrites {
   const growths: DependencyDelta[] = [];
-  const bare = all.map(([key, one]): [Key, Capsule] => {
-    const without = withDependencies(one, (depends) => {
+  const bare = all.map(([key, capsule]): [Key, Capsule] => {
+    const without = withDependencies(capsule, (depends) => {
       growths.push(encoder.next(depends));
       return NO_DEPENDENCIES;
     });

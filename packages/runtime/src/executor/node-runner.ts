@@ -372,8 +372,8 @@ export class NodeRunner {
     if (isShown && ports.events.isListening('function.triggered')) {
       const origin = { local, path: node, worker, executor: self };
       const { hidden } = local.outgoing(node);
-      for (const one of targets)
-        if (one.target !== hidden) emitTriggered(ports, origin, one.target, one);
+      for (const target of targets)
+        if (target.target !== hidden) emitTriggered(ports, origin, target.target, target);
     }
     let { time, nodeTimes } = end;
     const { left } = local.traceRoom;

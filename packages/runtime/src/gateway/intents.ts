@@ -17,12 +17,12 @@ function itemOf(path: string): string {
   return below.startsWith(`${node}[`) ? below : node;
 }
 
-const takesPlaceOf = (later: Sent, one: Sent): boolean =>
-  later.request === one.request ||
-  (later.node === one.node &&
-    later.method === one.method &&
-    later.host === one.host &&
-    later.after.toSorted().join() === one.after.toSorted().join());
+const takesPlaceOf = (later: Sent, earlier: Sent): boolean =>
+  later.request === earlier.request ||
+  (later.node === earlier.node &&
+    later.method === earlier.method &&
+    later.host === earlier.host &&
+    later.after.toSorted().join() === earlier.after.toSorted().join());
 
 export class Intents {
   readonly #sent = new Map<number, Sent>();
@@ -95,10 +95,10 @@ export class Intents {
 
   /** Whether the run has asked its service anew after this request, and has then sent none in its place. */
   isNeedless(ordinal: number): boolean {
-    const one = this.#sent.get(ordinal);
-    if (one?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
+    const sent = this.#sent.get(ordinal);
+    if (sent?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
     return !this.#sent
       .values()
-      .some((later) => later.ordinal > ordinal && takesPlaceOf(later, one));
+      .some((later) => later.ordinal > ordinal && takesPlaceOf(later, sent));
   }
 }

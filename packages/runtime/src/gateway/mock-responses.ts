@@ -18,10 +18,10 @@ export function mocksFor<Mock extends Pattern>(
   { node, method, url }: Readonly<Record<keyof Pattern, string>>,
 ): readonly Mock[] {
   const fitting = mocks.filter(
-    (one) =>
-      fits(one.url, url) &&
-      (one.method?.toUpperCase() ?? method) === method &&
-      (one.node ?? node) === node,
+    (mock) =>
+      fits(mock.url, url) &&
+      (mock.method?.toUpperCase() ?? method) === method &&
+      (mock.node ?? node) === node,
   );
   const whole = fitting.filter((one) => !one.url.endsWith('*'));
   return whole.length > 0 ? whole : fitting;

@@ -532,7 +532,7 @@ export class RunRequests {
       (digest) =>
         `${(this.#counts.get(`${attempt} ${node} ${digest}`) ?? 0) + 1} ${node} ${digest}`,
     );
-    return keys.find((one) => this.#entries.has(one)) ?? must(keys[0], 'a request has a key');
+    return keys.find((key) => this.#entries.has(key)) ?? must(keys[0], 'a request has a key');
   }
 
   #count({ attempt, node }: Place, digest: string): void {

@@ -72,7 +72,8 @@ export class SpaceIndexes {
     const answers = await this.#askAll();
     const isReady = (id: string): boolean =>
       answers.every(
-        ({ list, building }) => !building.includes(id) && list.indexes.some((one) => one.id === id),
+        ({ list, building }) =>
+          !building.includes(id) && list.indexes.some((index) => index.id === id),
       );
     return newestOf(answers)
       .indexes.map((index): IndexState => {
@@ -107,9 +108,9 @@ export class SpaceIndexes {
   delete(name: string): Promise<Result<undefined>> {
     let id: string | undefined;
     return this.#change(({ indexes }) => {
-      id ??= indexes.find((one) => one.name === name)?.id;
+      id ??= indexes.find((index) => index.name === name)?.id;
       if (id === undefined) return fail(indexNotFound(name));
-      const others = indexes.filter((one) => one.id !== id);
+      const others = indexes.filter((index) => index.id !== id);
       return succeed(others.length < indexes.length ? others : undefined);
     });
   }

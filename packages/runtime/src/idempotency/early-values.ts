@@ -42,9 +42,9 @@ export function openRoundOf(
     given
       .entries()
       .find(
-        ([call, one]) =>
-          one.status === 'waiting' &&
-          one.untilMs > nowMs &&
+        ([call, outcome]) =>
+          outcome.status === 'waiting' &&
+          outcome.untilMs > nowMs &&
           !kept.has(call) &&
           isRoundOf(sent, call),
       ) ?? [];

@@ -169,7 +169,7 @@ test('[WIRE5] a result is shortened only if no field would be lost', () => {
 
 test('parts that are not followed by their message violate the protocol', () => {
   const small = { ...LINK_LIMITS, parts: { writesMax: 1, keysMax: 1 } };
-  const causalContext = new Map(KEYS.map((one) => [one, clockAt(1)]));
+  const causalContext = new Map(KEYS.map((dependency) => [dependency, clockAt(1)]));
   const [part] = wireFramesOf(new LinkEncoder('worker', small).encode(sink({}, { causalContext })));
   const decoder = new LinkDecoder('server');
   expect([decoder.decode(part), decoder.hasParts]).toEqual([undefined, true]);

@@ -49,16 +49,16 @@ test('[WIRE5] frames decode to themselves, however those of both directions cros
       const [wires = [], expected = []] = from.underWay.shift() ?? [];
       expect(wires.flatMap((wire) => decoder.decode(wire) ?? [])).toEqual(expected);
     };
-    for (const one of steps) {
-      const from = one.from === 'worker' ? worker : server;
-      if (one.sent === undefined) {
+    for (const action of steps) {
+      const from = action.from === 'worker' ? worker : server;
+      if (action.sent === undefined) {
         deliver(from);
         continue;
       }
-      const wire = from.encoder.encode(one.sent);
+      const wire = from.encoder.encode(action.sent);
       const wires = wire instanceof FrameParts ? [...wire.frames] : [wire];
-      if (one.isRefused) wires.splice(-1, 1, from.encoder.reset());
-      from.underWay.push([structuredClone(wires), one.isRefused ? [] : [one.sent]]);
+      if (action.isRefused) wires.splice(-1, 1, from.encoder.reset());
+      from.underWay.push([structuredClone(wires), action.isRefused ? [] : [action.sent]]);
     }
     for (const from of [worker, server]) while (from.underWay.length > 0) deliver(from);
   });

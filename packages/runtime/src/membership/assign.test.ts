@@ -29,7 +29,7 @@ test('[MEMBER11] no even assignment leaves more nodes where they are', () => {
       const kept = Array.from({ length: 2 ** machines.length }, (_, bits) =>
         machines.map((_machine, index) => share + ((bits >> index) & 1)),
       )
-        .filter((shares) => shares.reduce((sum, one) => sum + one) === holders.size)
+        .filter((shares) => shares.reduce((sum, part) => sum + part) === holders.size)
         .map((shares) =>
           machines.reduce((sum, id, at) => sum + Math.min(shares[at]!, countOf(holders, id)), 0),
         );

@@ -47,8 +47,10 @@ export class BrokenLinks {
     const lacks = (from: Member, to: Member): boolean =>
       reports.get(memberIdOf(from))?.unlinked.includes(memberIdOf(to)) === true;
     // A joining member never counts against another, so that it cannot drive out one that serves.
-    const brokenOf = (one: Member): Member[] =>
-      state.members.filter((other) => isServing(other) && (lacks(one, other) || lacks(other, one)));
+    const brokenOf = (member: Member): Member[] =>
+      state.members.filter(
+        (other) => isServing(other) && (lacks(member, other) || lacks(other, member)),
+      );
     const broken = brokenOf(self);
     this.#sinceMs = new Map(
       broken.map(memberIdOf).map((id) => [id, this.#sinceMs.get(id) ?? nowMs]),

@@ -105,7 +105,7 @@ export const tenureOf = (state: ClusterState, store: StoreName): Tenure =>
 export const isServing = ({ state }: Member): boolean => state !== 'joining';
 
 export const memberOf = (state: ClusterState, id: MachineId): Member | undefined =>
-  state.members.find((one) => one.id === id);
+  state.members.find((candidate) => candidate.id === id);
 
 /** The members of `before` that `after` lacks. */
 export const missingFrom = (after: ClusterState, before: ClusterState | undefined): Member[] =>
@@ -179,7 +179,7 @@ export function changeOf(
   return {
     epoch: before.epoch,
     state: stateText(after),
-    ended: beats.filter((one) => ended.has(one.member)),
+    ended: beats.filter((beat) => ended.has(beat.member)),
     joined: joined.map(memberIdOf),
     moved: [...moved, ...joined.map(({ id, incarnation }) => ({ store: id, term: incarnation }))],
   };

@@ -100,8 +100,10 @@ export class EngineSaves {
       const stores = tie?.stores ?? [store];
       // The holder closes all stores of a tie together, since none can tell its outcome alone.
       if (stores.some(({ isClosed }) => isClosed)) this.#ready.delete(store);
-      else if (stores.every((one) => this.#ready.has(one) && one.nextTie === tie)) {
-        const batches = stores.map((one) => [one, one.nextBatch(STATEMENT_BYTES_MAX)] as const);
+      else if (stores.every((other) => this.#ready.has(other) && other.nextTie === tie)) {
+        const batches = stores.map(
+          (other) => [other, other.nextBatch(STATEMENT_BYTES_MAX)] as const,
+        );
         for (const [, open] of batches) bytes += open.bytes;
         if (statement.length > 0 && bytes > STATEMENT_BYTES_MAX) break;
         for (const batch of batches) {

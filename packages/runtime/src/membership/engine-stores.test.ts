@@ -122,7 +122,7 @@ describe('saves', () => {
       await stage.open('s4'),
     ];
     const first = [save(s1, { a: '1' }), save(s2, { a: '1' }), save(s1, { a: '2' })];
-    const one = await stage.next('save', 's1#1', 's2#1');
+    const firstSave = await stage.next('save', 's1#1', 's2#1');
     const later = save(s1, { a: '3' });
     save(s3, { a: '1' });
     await stage.next('save', 's3#1');
@@ -130,7 +130,7 @@ describe('saves', () => {
     await stage.advance(7);
     expect(stage.statements).toEqual([]);
     await (
-      await one.run()
+      await firstSave.run()
     )();
     expect([...first, later].map(({ outcome }) => outcome)).toEqual([
       'done',

@@ -37,8 +37,8 @@ export class MemberTime {
     const { id, leaseMs, joinedEpoch } = this.#self;
     this.#epoch = state.epoch;
     const others = state.members
-      .filter((one) => one.id !== id && isServing(one))
-      .flatMap((one) => reports.get(memberIdOf(one)) ?? []);
+      .filter((member) => member.id !== id && isServing(member))
+      .flatMap((member) => reports.get(memberIdOf(member)) ?? []);
     const times = others.flatMap(({ time }) => time ?? []);
     if (others.length > 0) this.#keeper.countFrom(state.originMs);
     // A jump may lie between an earlier reading and this machine's first.

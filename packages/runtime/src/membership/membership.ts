@@ -121,11 +121,11 @@ export class Membership {
    */
   isIsolated(hasLease: boolean): boolean {
     const others = this.#others().filter(isServing);
-    if (!hasLease) return others.length > 0 && others.every((one) => !this.#hears(one));
+    if (!hasLease) return others.length > 0 && others.every((other) => !this.#hears(other));
     // Sooner than the links break. Of two machines one stays, and only the reports tell which.
-    const isUnheard = (one: Member): boolean =>
-      this.#options.network.isQuiet?.(one.id) === true &&
-      this.#silence.isBeating(one, one.leaseMs / 4);
+    const isUnheard = (member: Member): boolean =>
+      this.#options.network.isQuiet?.(member.id) === true &&
+      this.#silence.isBeating(member, member.leaseMs / 4);
     return this.#brokenLinks.isIsolated || (others.length > 1 && others.every(isUnheard));
   }
 
@@ -284,7 +284,7 @@ export class Membership {
     if (beat <= this.#lastBeat || view.epoch < (this.#state?.epoch ?? 0)) return WRITES_LOST;
     this.#lastBeat = beat;
     this.#reports = reportsOf(view.members);
-    const isReported = [...this.#reports.values()].some((one) => one.hasFoundLoss === true);
+    const isReported = [...this.#reports.values()].some((report) => report.hasFoundLoss === true);
     if (isReported && isServing(this.#selfIn(reading.state))) return WRITES_LOST;
     return view.epoch === this.#state?.epoch ? this.#state : reading.state;
   }

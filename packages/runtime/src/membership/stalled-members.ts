@@ -56,8 +56,8 @@ export class StalledMembers {
   judge(others: readonly Member[], reports: Reports): MachineEnd | undefined {
     const stall = this.#options.stall();
     const reportOf = (member: Member): Report | undefined => reports.get(memberIdOf(member));
-    if (stall === undefined && others.some((one) => reportOf(one)?.isStalled)) void this.#try();
-    const able = others.find((one) => reportOf(one)?.canSave);
+    if (stall === undefined && others.some((other) => reportOf(other)?.isStalled)) void this.#try();
+    const able = others.find((other) => reportOf(other)?.canSave);
     if (stall === undefined || able === undefined) {
       this.reset();
       return undefined;

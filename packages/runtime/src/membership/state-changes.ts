@@ -101,7 +101,9 @@ export function withMemberState(
   id: MachineId,
   next: 'ready' | 'draining',
 ): ClusterState {
-  const members = state.members.map((one) => (one.id === id ? { ...one, state: next } : one));
+  const members = state.members.map((member) =>
+    member.id === id ? { ...member, state: next } : member,
+  );
   return { ...state, members };
 }
 
@@ -112,8 +114,8 @@ export function withStarting(
   isStarting: boolean,
 ): ClusterState {
   if ((memberOf(state, id)?.isStarting ?? false) === isStarting) return state;
-  const members = state.members.map((one) =>
-    one.id === id ? { ...one, isStarting: isStarting || undefined } : one,
+  const members = state.members.map((member) =>
+    member.id === id ? { ...member, isStarting: isStarting || undefined } : member,
   );
   return { ...state, members };
 }

@@ -106,7 +106,7 @@ export class CausalMerge<Entry = LogEntry> {
     // During a pause each offer admits as many events as it brings, so that the backlog does not grow.
     this.#advance(
       this.#isPaused
-        ? events.reduce((sum, one) => sum + this.#eventsIn(one), 0)
+        ? events.reduce((sum, event) => sum + this.#eventsIn(event), 0)
         : EVENTS_PER_TURN_MAX,
     );
     const { bufferedMax = BUFFERED_EVENTS_MAX } = this.#options;

@@ -118,7 +118,7 @@ export function describeStoreContract(
       const inside = ['p/', 'p/a', 'p/a\0', 'p/a\0b', 'p/b', 'p/\u{1F300}', 'p/\uFFEE'];
       await store.save([...inside, 'o', 'p0'].map((key) => ({ key, bytes: bytesOf('') })));
       const bounds = [undefined, 'a', 'p/', 'p/a\0', 'p/aa', 'p/\uFFEE', 'z'];
-      for (const [from, before] of bounds.flatMap((one) => bounds.map((other) => [one, other])))
+      for (const [from, before] of bounds.flatMap((bound) => bounds.map((other) => [bound, other])))
         for (const isDescending of [false, true]) {
           const all = inside.filter((key) => key >= (from ?? '') && key < (before ?? 'q'));
           const found = await store.scan({

@@ -167,7 +167,7 @@ export class MachineStage {
       const nextMs = Math.max(this.nowMs, Math.min(...wakes.map(({ atMs }) => atMs)));
       this.nowMs = Math.min(nextMs, untilMs);
       if (nextMs > untilMs) return;
-      for (const one of wakes) if (one.atMs <= nextMs && this.#wakes.delete(one)) one.wake();
+      for (const wake of wakes) if (wake.atMs <= nextMs && this.#wakes.delete(wake)) wake.wake();
     }
   }
 

@@ -142,7 +142,7 @@ class ScriptedRun {
       },
       key: {
         ...{ text, hasCallKey: /^k\d/u.test(text), inContent },
-        idempotencyKeys: keyOrigins.find((one) => one === field('keys')),
+        idempotencyKeys: keyOrigins.find((origin) => origin === field('keys')),
         call: field('by') ?? 'pay',
         retriedIn: field('retried'),
       },

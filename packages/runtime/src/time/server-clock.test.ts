@@ -53,7 +53,7 @@ test.each([
   time.elapsedMs += CLOCK_JUMP_WAIT_MS - 1;
   expect(clock.wallMs()).toBe(trueMs());
   time.elapsedMs += 10_001;
-  for (const one of [clock, worker]) expect(one.wallMs() - trueMs()).toBe(followedMs);
+  for (const timeSource of [clock, worker]) expect(timeSource.wallMs() - trueMs()).toBe(followedMs);
   time.elapsedMs += 20 * HOUR_MS;
   expect([clock.wallMs() - trueMs(), clock.keeper.offByMs()]).toEqual([byMs, 0]);
 });

@@ -72,9 +72,9 @@ test('machines agree at every moment, whatever the engine says and whenever they
         const look = () => {
           const apartMs = time.monotonicMs <= seenByAllAtMs ? noiseMs : 0;
           const now = { wallMs: founder.wallMs(), nowUs: founder.nowUs() };
-          for (const one of all.filter(({ hasStarted }) => hasStarted)) {
-            expect(Math.abs(one.wallMs() - now.wallMs)).toBeLessThan(apartMs + 1);
-            expect(Math.abs(one.nowUs() - now.nowUs)).toBeLessThan(200_000);
+          for (const timeSource of all.filter(({ hasStarted }) => hasStarted)) {
+            expect(Math.abs(timeSource.wallMs() - now.wallMs)).toBeLessThan(apartMs + 1);
+            expect(Math.abs(timeSource.nowUs() - now.nowUs)).toBeLessThan(200_000);
           }
           expect(now.wallMs).toBeGreaterThan(last.wallMs);
           expect(now.nowUs - last.nowUs).toBeLessThan(265_000);

@@ -236,12 +236,13 @@ export class Timekeeper implements Clock {
       .filter((one) => isSettling || leadAt(one, nowMs) <= ownLeadMs + RATE_CHANGE_MS_MAX);
     const leadMs = Math.max(
       ...[own, ...others].map((one) => leadAt(one, nowMs)),
-      ...reports.map((one) => one.sourceMs + one.leadMs - nowMs),
+      ...reports.map((report) => report.sourceMs + report.leadMs - nowMs),
     );
     const waits = own.status === 'waiting' || leadMs > ownLeadMs + NOISE_MS;
-    const endsMs = [own, ...others].flatMap((one) =>
-      one.status === 'waiting' && (one === own || leadMs - one.leadMs <= CLOCK_OFF_MS_MIN)
-        ? one.untilMs
+    const endsMs = [own, ...others].flatMap((reading) =>
+      reading.status === 'waiting' &&
+      (reading === own || leadMs - reading.leadMs <= CLOCK_OFF_MS_MIN)
+        ? reading.untilMs
         : [],
     );
     this.#settleOn(

@@ -42,7 +42,7 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     .filter(({ what }) => what === 'accept' || what === 'twin');
   const lookUps = history
     .filter((entry) => entry.kind === 'looked-up')
-    .filter(({ name }) => requests.some((one) => one.name === name));
+    .filter(({ name }) => requests.some((request) => request.name === name));
   const saves = history.filter((entry) => entry.kind === 'controller-saved');
   const calls = history.filter((entry) => entry.kind === 'service-call');
   const standstills = history.filter(
@@ -54,7 +54,9 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     const endedUs = saves.find(({ keys }) => keys.includes(HISTORY_PREFIX + run))?.atUs ?? 0;
     meet(
       'a 202 outlasts a standstill beyond its time-out',
-      standstills.some((one) => calledUs <= one.atUs && one.atUs < endedUs),
+      standstills.some(
+        (processPause) => calledUs <= processPause.atUs && processPause.atUs < endedUs,
+      ),
     );
     meet('a 202 takes effect once');
     meet(
@@ -64,13 +66,13 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
   }
   const ofKind = (kind: string) => (sentence: string) => ({ kind, sentence });
   return [
-    ...requests.flatMap((one) => earlyAnswer(one, history)).map(ofKind('accepted-early')),
+    ...requests.flatMap((request) => earlyAnswer(request, history)).map(ofKind('accepted-early')),
     ...[...Map.groupBy(requests, ({ name }) => name)]
       .flatMap(([name, own]) => wrongEffect(name, own, effects))
       .map(ofKind('accepted-effect')),
     ...lookUps
-      .filter((one) => !endsWithFact(one, history))
-      .flatMap((one) => wrongStatus(one, effects))
+      .filter((lookUp) => !endsWithFact(lookUp, history))
+      .flatMap((lookUp) => wrongStatus(lookUp, effects))
       .map(ofKind('accepted-status')),
     ...(history.find((entry) => entry.kind === 'outdated-records')?.keys ?? [])
       .map((key) => `${key} is still stored, although its work is done`)

@@ -35,8 +35,8 @@ export function checkBills(
     if (isRefused && (hasEachKey || onlyGrow))
       wrong.push('has failed with retry-does-not-fit, though all its keys fit');
     const isRefusedAtOnce = history.some(
-      (one) =>
-        one.kind === 'requested' && one.name === name && one.outcome === 'retry-does-not-fit',
+      (entry) =>
+        entry.kind === 'requested' && entry.name === name && entry.outcome === 'retry-does-not-fit',
     );
     const given = runs.map(({ lists: [list] }) => list.join());
     if (

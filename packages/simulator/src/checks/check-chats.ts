@@ -75,7 +75,7 @@ function* wrongMessages(
     meet('a resume for no run or for several is told of', times === 0 && isTold === true);
   }
   const isTaken = (turn: number): boolean =>
-    messages.some((one) => one.turn === turn && one.fate === 'taken');
+    messages.some((message) => message.turn === turn && message.fate === 'taken');
   for (const log of logs) {
     const taken = log.heard.filter(isTaken);
     if (taken.some((turn, at) => turn < (taken[at - 1] ?? 0)))

@@ -34,9 +34,9 @@ function* wrongRun(
   const lookUps = history
     .filter((one) => one.kind === 'looked-up')
     .filter((one) => one.name === name);
-  const hasAsked = (what: string): boolean => requests.some((one) => one.what === what);
+  const hasAsked = (what: string): boolean => requests.some((request) => request.what === what);
   const isAnswered = (what: string): boolean =>
-    requests.some((one) => one.what === what && one.outcome === 'ok');
+    requests.some((request) => request.what === what && request.outcome === 'ok');
 
   const shown = lookUps.flatMap(({ waits = [] }) => waits.map(([, question]) => timesOf(question)));
   const trails = [...shown, timesOf(valueAt('trail'))];
@@ -60,7 +60,7 @@ function* wrongRun(
   const calls = history.filter((one) => one.kind === 'service-call');
   const hasRunAgain = nodes.some(
     ({ writes }, at) =>
-      !writes && calls.filter((one) => one.name === nodeCallOf(name, at)).length > 1,
+      !writes && calls.filter((call) => call.name === nodeCallOf(name, at)).length > 1,
   );
   const wasFull = history.some((one) => one.kind === 'disturbance' && one.isFull === true);
   if (!hasRunAgain) return;

@@ -83,14 +83,14 @@ class ClientReads {
       }
       case 'answer':
         if (entry.failure !== undefined) break;
-        for (const one of this.#attempts.get(`${entry.invocation}.${entry.attempts}`) ?? [])
-          one.generation.tell(index, `${entry.invocation} had committed`, one.capsule);
+        for (const write of this.#attempts.get(`${entry.invocation}.${entry.attempts}`) ?? [])
+          write.generation.tell(index, `${entry.invocation} had committed`, write.capsule);
         break;
       case 'flush':
         if (!entry.isDone) break;
-        for (const one of this.#attempts.get(`${entry.invocation}.${entry.attempt}`) ?? [])
-          if (one.node === entry.node)
-            one.generation.tell(index, `${entry.invocation} had flushed`, one.capsule);
+        for (const write of this.#attempts.get(`${entry.invocation}.${entry.attempt}`) ?? [])
+          if (write.node === entry.node)
+            write.generation.tell(index, `${entry.invocation} had flushed`, write.capsule);
         break;
       case 'put':
         return this.#onWritten(entry, index);

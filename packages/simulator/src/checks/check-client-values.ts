@@ -41,10 +41,11 @@ function outcomesOfValues({
   for (const session of sessions) {
     const isAbandoned =
       session.kind === 'function' && abandoned.has(`${session.invocation}.${session.attempt}`);
-    for (const one of session.operations) {
-      if (one.kind !== 'write' || one.text === undefined) continue;
-      const hasFailed = one.status === undefined ? isAbandoned : one.status === 'failed';
-      const value = `${keyOfName(one.key)} ${one.text}`;
+    for (const operation of session.operations) {
+      if (operation.kind !== 'write' || operation.text === undefined) continue;
+      const hasFailed =
+        operation.status === undefined ? isAbandoned : operation.status === 'failed';
+      const value = `${keyOfName(operation.key)} ${operation.text}`;
       outcomes.set(value, outcomes.get(value) === true || !hasFailed);
     }
   }

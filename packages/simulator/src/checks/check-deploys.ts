@@ -35,7 +35,7 @@ const callsOf = ({ history }: Facts, name: string) =>
 
 function* wrongMoves(facts: Facts, name: string, fails: boolean): Generator<string> {
   const { values, step, meet } = facts;
-  if (!requestsOf(facts, 'deployed run', name).some((one) => one.outcome === 'ok')) return;
+  if (!requestsOf(facts, 'deployed run', name).some((request) => request.outcome === 'ok')) return;
   const [first, last] = (['first', 'last'] as const).map((part) =>
     Number(values.get(deployKeyOf(name, part)) ?? 0),
   );

@@ -18,8 +18,8 @@ export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): It
   if (runs !== seen.length) yield `${name} has had ${runs} runs for ${seen.length} changes`;
   // How often each value was reached, less how often it was left.
   const balance = new Map<number | null, number>([[null, 1]]);
-  const add = (one: number | null, amount: number) =>
-    balance.set(one, (balance.get(one) ?? 0) + amount);
+  const add = (content: number | null, amount: number) =>
+    balance.set(content, (balance.get(content) ?? 0) + amount);
   add(value, -1);
   for (const [cause, before, after] of seen) {
     add(before, -1);
@@ -34,9 +34,9 @@ export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): It
           : after !== null;
     if (!fits) yield `${name} has not gone from ${before} to ${after} by a ${cause}`;
   }
-  for (const [one, amount] of balance)
+  for (const [content, amount] of balance)
     if (amount !== 0)
-      yield `${name} is ${value}, but its runs were told of ${Math.abs(amount)} ${amount > 0 ? 'more changes to' : 'more changes from'} ${one} than fit`;
+      yield `${name} is ${value}, but its runs were told of ${Math.abs(amount)} ${amount > 0 ? 'more changes to' : 'more changes from'} ${content} than fit`;
   // A whole round, told twice or never, would leave the balance as it is.
   const made = seen.filter(
     ([cause, before, after]) => cause === 'write' && before === null && after !== null,

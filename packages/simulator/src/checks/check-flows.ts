@@ -127,7 +127,7 @@ function replay(
   const edges: DagEdge[] = [];
   const failed = new Set<string>();
   const unexplained = new Set(calls.keys());
-  const functionOf = (name: string | undefined) => functions.find((one) => one.name === name);
+  const functionOf = (name: string | undefined) => functions.find((fn) => fn.name === name);
   const expect = (subject: string, got: unknown, due: unknown): void => {
     if (textOf(got) !== textOf(due))
       faults.push(`${subject} ${textOf(got)}, and not ${textOf(due)}`);
@@ -135,16 +135,18 @@ function replay(
   const played = playFlow(dag, {
     argumentsOf: (node) =>
       Object.fromEntries(
-        Array.from(step.arguments?.get(node) ?? [], ([name, one]) => [
+        Array.from(step.arguments?.get(node) ?? [], ([name, argument]) => [
           name,
-          'value' in one ? one.value : undefined,
+          'value' in argument ? argument.value : undefined,
         ]),
       ),
     requiredOf: (node) => functionOf(node.function)?.required ?? [],
-    dagOf: (name) => dags.find((one) => one.name === name),
+    dagOf: (name) => dags.find((candidate) => candidate.name === name),
     isLabelled: (name) =>
       dags.some(
-        (one) => one.name === name && one.nodes.some((node) => functionOf(node.function)?.needs),
+        (candidate) =>
+          candidate.name === name &&
+          candidate.nodes.some((node) => functionOf(node.function)?.needs),
       ),
     choose: (count) => (count < 2 ? 0 : (choices[counts.push(count) - 1] ?? 0)),
     expect,

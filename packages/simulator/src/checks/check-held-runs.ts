@@ -14,7 +14,7 @@ import {
   type Turns,
 } from './limited-turns.ts';
 
-const shownOf = ({ runs }: HeldRunsEntry, { name }: Turn) => runs.find((one) => one.name === name);
+const shownOf = ({ runs }: HeldRunsEntry, { name }: Turn) => runs.find((run) => run.name === name);
 const isHeld = (look: HeldRunsEntry, turn: Turn) => shownOf(look, turn)?.heldBy !== undefined;
 
 /** The looks for which the step's limits hold. */
@@ -58,10 +58,10 @@ function* needlessHolds(all: Turns): Iterable<string> {
         yield `shows ${turn.name} as held by ${JSON.stringify(heldBy)}`;
         continue;
       }
-      const others = turns.filter((one) => one !== turn && sharesCount(limit, one, turn));
+      const others = turns.filter((other) => other !== turn && sharesCount(limit, other, turn));
       const places = isResumed && limit.runs ? Infinity : (limit.concurrent ?? limit.runs ?? 0);
-      const counted = others.filter((one) => mayCount(all, look, limit, one));
-      if (counted.length < places && !others.some((one) => isHeld(look, one)))
+      const counted = others.filter((other) => mayCount(all, look, limit, other));
+      if (counted.length < places && !others.some((other) => isHeld(look, other)))
         yield `has held ${turn.name}, although the limit ${heldBy.limit} had a place`;
       meet('a held run names its limit and its value');
       meet('a run waits until it fits all its limits', step.limits.length > 1);
@@ -77,7 +77,9 @@ function* needlessHolds(all: Turns): Iterable<string> {
       const isUnderWay = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);
       meet(
         'held runs do not delay those of other values',
-        turns.slice(turns.indexOf(turn)).some((one) => one.count !== turn.count && isUnderWay(one)),
+        turns
+          .slice(turns.indexOf(turn))
+          .some((other) => other.count !== turn.count && isUnderWay(other)),
       );
     }
 }
@@ -108,9 +110,9 @@ function* fullLines(all: Turns): Iterable<string> {
     const turn = turns.find(({ name }) => name === look.before);
     const [request] = turn?.requests ?? [];
     if (turn === undefined || turn.manner === 'keyed' || hasNoCaller(turn)) continue;
-    const waiting = turns.filter((one) => {
-      const limit = step.limits[shownOf(look, one)?.heldBy?.limit ?? -1];
-      return limit !== undefined && limit === step.limits[0] && sharesCount(limit, one, turn);
+    const waiting = turns.filter((other) => {
+      const limit = step.limits[shownOf(look, other)?.heldBy?.limit ?? -1];
+      return limit !== undefined && limit === step.limits[0] && sharesCount(limit, other, turn);
     });
     const isSynchronous = turn.manner === 'synchronous' || turn.manner === 'beside';
     if (waiting.length < (isSynchronous ? 1 : heldMax)) continue;
@@ -166,7 +168,8 @@ function* tooLoose({ step, history, turns, looks, final, meet }: Turns): Iterabl
         );
       };
       const other = turns.find(
-        (one) => one !== turn && sharesCount(limit, one, turn) && isInTheWay(one),
+        (candidate) =>
+          candidate !== turn && sharesCount(limit, candidate, turn) && isInTheWay(candidate),
       );
       if (other !== undefined)
         yield `has begun ${turn.name} beside ${other.name} after its limits were tightened`;

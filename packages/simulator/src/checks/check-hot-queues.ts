@@ -73,7 +73,7 @@ export function checkHotQueues(
       (list) => list.filter((one) => stepOfLabel(one) === invocation).length,
     );
     const allowed = outcome === undefined ? [0, 1] : [Number(outcome === 'ok')];
-    if (allowed.some((count) => counts.every((one) => one === count))) continue;
+    if (allowed.some((count) => counts.every((other) => other === count))) continue;
     const found = `is in ${keys.join(' and ')} ${counts.join(' and ')} times`;
     const sentence = `${invocation}, whose outcome is ${outcome ?? 'unknown'}, ${found}`;
     violations.push({ kind: 'not-once', sentence });

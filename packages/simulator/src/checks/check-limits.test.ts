@@ -73,10 +73,10 @@ test('[SVC22] the runs of a key take turns, and only a segment that was lost may
 });
 
 test('[CAP1] a value is counted by its text or its name', () => {
-  const overlap = (one, other) =>
+  const overlap = (firstKey, secondKey) =>
     judged(SLOT, [
-      { ...at(0), key: one },
-      { ...at(5, 200), key: other },
+      { ...at(0), key: firstKey },
+      { ...at(5, 200), key: secondKey },
     ]).length;
   expect([overlap(7, '7'), overlap(null, undefined), overlap({ ref: 'a' }, 'a')]).toEqual([
     1, 1, 1,

@@ -28,8 +28,10 @@ function* overlaps({ step, history, turns, liftedUs, meet }: Turns): Iterable<st
     const spans = turns.flatMap((turn) =>
       spansOf(step, limit, turn).map((span) => ({ turn, span })),
     );
-    for (const { turn, span } of spans.filter((one) => one.span[0] < liftedUs)) {
-      const others = spans.filter((one) => one.turn !== turn && sharesCount(limit, one.turn, turn));
+    for (const { turn, span } of spans.filter((other) => other.span[0] < liftedUs)) {
+      const others = spans.filter(
+        (other) => other.turn !== turn && sharesCount(limit, other.turn, turn),
+      );
       const beside = others.filter(({ span: [from, until] }) => from <= span[0] && span[0] < until);
       if (beside.length >= (limit.concurrent ?? Infinity))
         yield `has run ${beside.map((one) => one.turn.name).join(' and ')} and ${turn.name} at once`;
@@ -37,10 +39,10 @@ function* overlaps({ step, history, turns, liftedUs, meet }: Turns): Iterable<st
       meet(
         'a call keeps its place when its controller hands over',
         !turn.isAccepted &&
-          others.some((one) => one.turn.requests.some(({ atUs }) => isDuring(atUs))) &&
+          others.some((other) => other.turn.requests.some(({ atUs }) => isDuring(atUs))) &&
           history.some(({ kind, atUs }) => kind === 'hand-over' && isDuring(atUs)),
       );
-      for (const { turn: other } of others.filter((one) => one.span[0] < span[0]))
+      for (const { turn: other } of others.filter((rival) => rival.span[0] < span[0]))
         meetTurns(limit, other, turn, meet);
     }
   }
@@ -81,7 +83,7 @@ function* overtakings({ step, history, turns, liftedUs, meet }: Turns): Iterable
   for (const [index, { name, count, status, first, manner }] of turns.entries()) {
     if (status !== 'succeeded' || (hasNoCaller({ manner }) && beganSuspended(history, name)))
       continue;
-    const later = turns.slice(index + 1).filter((one) => one.count === count);
+    const later = turns.slice(index + 1).filter((turn) => turn.count === count);
     const passing = later.find(
       (one) => (one.first[0] ?? Infinity) < Math.min(first[0] ?? 0, liftedUs),
     );
@@ -103,7 +105,7 @@ function* staleReads({ step, history, turns, liftedUs, meet }: Turns): Iterable<
       return mark === undefined ? [] : { ...mark, turn, name: `${turn.name}/${node}` };
     }),
   );
-  for (const { turn, name, atUs, saw } of calls.filter((one) => one.atUs < liftedUs))
+  for (const { turn, name, atUs, saw } of calls.filter((call) => call.atUs < liftedUs))
     for (const earlier of calls) {
       const { count, status } = earlier.turn;
       if (earlier.turn === turn || count !== turn.count || earlier.atUs >= atUs) continue;
@@ -155,13 +157,13 @@ function* unfinished({ step, history, all, final, meet }: Turns): Iterable<strin
       first.length === 0
     )
       yield `has never run ${name}`;
-    const takenUs = requests.find((one) => !isRefusal(one))?.sinceUs ?? Infinity;
+    const takenUs = requests.find((request) => !isRefusal(request))?.sinceUs ?? Infinity;
     if ((first[0] ?? Infinity) < takenUs) yield `has run ${name}, which it refused`;
-    const [one, again] = requests;
-    if (one?.outcome === 'function-failed' && fails !== true) yield `has failed at ${name}`;
+    const [initial, again] = requests;
+    if (initial?.outcome === 'function-failed' && fails !== true) yield `has failed at ${name}`;
     meet(
       'a 429 leaves the idempotency key unused',
-      one?.outcome === 'too-many-runs' && !!again?.isAccepted,
+      initial?.outcome === 'too-many-runs' && !!again?.isAccepted,
     );
     meet('the limit of a function does not apply to a node', marks.last !== undefined);
     const isLeft = (entry: SimHistory[number]): boolean =>

@@ -60,7 +60,7 @@ function watchedIn({ clients }: Scenario): readonly Watched[] {
   );
   return [...byName].flatMap(([name, touches]) => {
     const [owner, rest] = partsOfTouch(name);
-    const first = watches.find((one) => one.name === owner) ?? { name: owner };
+    const first = watches.find((watch) => watch.name === owner) ?? { name: owner };
     return [first, ...watches.filter(({ beside }) => beside === owner)].map((trigger) => ({
       ...{ trigger, touches },
       name: trigger.name + rest,
@@ -84,7 +84,7 @@ const seenBy = ({ name }: Watched, values: Values): readonly SeenChange[] =>
 function* wrongRuns(watched: Watched, values: Values): Iterable<string> {
   const { name, key, trigger } = watched;
   const value = values.get(key) ?? 'null';
-  const [, runs = '0', copy = 'null'] = watchKeysOf(name).map((one) => values.get(one));
+  const [, runs = '0', copy = 'null'] = watchKeysOf(name).map((watchKey) => values.get(watchKey));
   if (trigger.manner === 'off') {
     if (runs !== '0') yield `${name} has had ${runs} runs, although its trigger is off`;
   } else if (trigger.manner === 'each') {
@@ -129,7 +129,7 @@ interface Judged {
 
 function* lostStarter(step: StartStep, { values, requests, meet }: Judged): Iterable<string> {
   const { name, fails, flushes = false, afterMs } = step;
-  const { outcome } = requests.find((one) => one.name === name) ?? {};
+  const { outcome } = requests.find((request) => request.name === name) ?? {};
   const [hasEnded, hasMark] = startKeysOf(name).map((key) => values.has(key));
   if (outcome === 'ok' && (flushes ? hasMark !== true : !fails && hasEnded !== true))
     yield `${name} was answered with success, and has not committed`;
@@ -163,7 +163,7 @@ function meetLastChange({ name, key, touches }: Watched, { history, values, meet
 function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   const { name, key, trigger, touches } = watched;
   const { history, values, meet } = judged;
-  const requests = judged.requests.filter((one) => one.name === touches[0]?.name);
+  const requests = judged.requests.filter((request) => request.name === touches[0]?.name);
   const isAnswered = requests.length === touches.length && requests.at(-1)?.outcome === 'ok';
   for (const { holders } of requests) {
     if ((holders ?? 1) > 1) yield `${key} has ${holders} holders, although it is watched`;

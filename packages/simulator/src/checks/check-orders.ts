@@ -100,7 +100,7 @@ export function checkOrders(
   );
   return steps.flatMap((step) => {
     const { name } = step;
-    const entry = entries.find((one) => one.name === name);
+    const entry = entries.find((candidate) => candidate.name === name);
     if (entry === undefined || effects === undefined) return [];
     const requests = history
       .filter((one) => one.kind === 'requested')

@@ -68,10 +68,10 @@ function lostDelete(
   const { key, capsule } = read;
   if (capsule === 'absent' || capsule.kind === 'register' || !hasValue(capsule)) return undefined;
   return writes.find(
-    (one) =>
-      one.write.type === 'delete' &&
-      one.capsule.kind === capsule.kind &&
-      (capsule.epoch < epochOf(one.capsule) || !merged.has(epochName(key, capsule))),
+    (write) =>
+      write.write.type === 'delete' &&
+      write.capsule.kind === capsule.kind &&
+      (capsule.epoch < epochOf(write.capsule) || !merged.has(epochName(key, capsule))),
   );
 }
 

@@ -27,8 +27,8 @@ const scenarioAt = (level: ConsistencyLevel): Scenario => ({
 });
 
 const emptied = (history: SimHistory, isChosen: (entry: QueriedEntry) => boolean): SimHistory =>
-  history.map((one) =>
-    one.kind === 'queried' && isChosen(one) ? { ...one, rows: [], count: 0 } : one,
+  history.map((entry) =>
+    entry.kind === 'queried' && isChosen(entry) ? { ...entry, rows: [], count: 0 } : entry,
   );
 
 test.each([

@@ -23,9 +23,9 @@ export function checkQueries(
   if (queries.length === 0) return [];
   const runs = rowRunsIn(history, scenario);
   const final = new Map(
-    history.flatMap((one) =>
-      one.kind === 'final' && one.key.startsWith(ROWS) && one.value !== undefined
-        ? [[one.key, one.value] as const]
+    history.flatMap((entry) =>
+      entry.kind === 'final' && entry.key.startsWith(ROWS) && entry.value !== undefined
+        ? [[entry.key, entry.value] as const]
         : [],
     ),
   );
@@ -52,7 +52,7 @@ const writesOf = ({ steps }: RowRun): RowAccess[] =>
 
 const hasGot = (steps: RowRun['steps'], { key, value }: RowAccess): boolean =>
   value !== undefined &&
-  steps.some((one) => one.kind === 'get' && one.key === key && one.value === value);
+  steps.some((step) => step.kind === 'get' && step.key === key && step.value === value);
 
 /** For each key, the values that the query may have met. */
 function possibleValues(
@@ -67,7 +67,7 @@ function possibleValues(
       const sinceUs = entry.sinceUs ?? own?.begunAtUs ?? 0;
       // Whoever has read a part of a commit must find the rest.
       const isKnown =
-        run.committedByUs < sinceUs || writesOf(run).some((one) => hasGot(earlier, one));
+        run.committedByUs < sinceUs || writesOf(run).some((write) => hasGot(earlier, write));
       return writesOf(run).map((write) => ({ ...write, run, isKnown }));
     });
   const possible = new Map<Key, Value[]>();

@@ -37,7 +37,7 @@ export function* retryTimes(all: Turns): Iterable<string> {
     for (const [number, request] of turn.requests.entries()) {
       if (request.outcome !== 'too-many-runs') continue;
       const waits = number === 0 && isCaller(turn);
-      const bounds = waits ? step.limits.map((one) => boundsOf(all, one, turn, request)) : [];
+      const bounds = waits ? step.limits.map((limit) => boundsOf(all, limit, turn, request)) : [];
       const secondsAt = (end: 0 | 1): number =>
         Math.max(1, ...bounds.map((both) => Math.ceil(both[end] / 1_000)));
       const { retryAfterSeconds: told = 0 } = request;

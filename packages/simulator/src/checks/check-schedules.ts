@@ -92,7 +92,9 @@ function* notOnce({
     const runs = [...new Set(ofTime.map(({ run }) => run))];
     if (runs.length > 1) yield wrong(`has run as ${runs.join(' and ')}`);
     // An idempotency record hides a second run for a day. Only the mark prevents it after a longer stop.
-    for (const run of runs.filter((one) => !hasMark(firstSaveOf(queueKeyOf(one), saves))))
+    for (const run of runs.filter(
+      (candidate) => !hasMark(firstSaveOf(queueKeyOf(candidate), saves)),
+    ))
       yield wrong(`has run as ${run}, which was not saved with its mark`);
     const aheadUs = (atUs: number): number =>
       jump !== undefined && atUs >= jump.atUs ? Math.max(0, jump.byMs * 1000) : 0;
@@ -148,8 +150,10 @@ function isUndisturbed(schedule: Schedule, dueMs: number, endedUs: number): bool
   const { history, calls, jump, isLossy } = schedule;
   const [call, again] = calls.get(dueMs) ?? [];
   const dueUs = virtualUsOf(dueMs);
-  const isNear = (one: SimHistory[number]): boolean =>
-    one.kind === 'disturbance' && one.atUs < endedUs + NEAR_US && one.untilUs > dueUs - NEAR_US;
+  const isNear = (entry: SimHistory[number]): boolean =>
+    entry.kind === 'disturbance' &&
+    entry.atUs < endedUs + NEAR_US &&
+    entry.untilUs > dueUs - NEAR_US;
   const isInTime = call !== undefined && call.atUs - dueUs < NEAR_US / 2 && again === undefined;
   return isInTime && jump === undefined && !isLossy && !history.some(isNear);
 }

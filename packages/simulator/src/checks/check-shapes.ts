@@ -129,21 +129,26 @@ function hasCause(family: Family, host: string): boolean {
   );
   const isAccountedFor = ({ item, idempotencyKey: key, receipt }: ChargeEntry): boolean =>
     committed.some(
-      (one) =>
-        one.item === item &&
-        hasAnswer(one) &&
-        (one.key === key || (receipt !== undefined && one.receipt === receipt)),
+      (charge) =>
+        charge.item === item &&
+        hasAnswer(charge) &&
+        (charge.key === key || (receipt !== undefined && charge.receipt === receipt)),
     );
-  const sharesKey = (one: ChargeEntry): boolean =>
-    arrived.some((other) => other.idempotencyKey === one.idempotencyKey && other.item !== one.item);
+  const sharesKey = (charge: ChargeEntry): boolean =>
+    arrived.some(
+      (other) => other.idempotencyKey === charge.idempotencyKey && other.item !== charge.item,
+    );
   // Without a setting, equal bodies under two keys may be one thing.
   const isAlike = (a: ChargeEntry, b: ChargeEntry): boolean =>
     a.item === b.item ||
     (family.step.idempotencyKeys !== 'own' && family.step.runs[0]?.keys === 'id only in key');
-  const isRepeatedInDoubt = (one: ChargeEntry): boolean =>
-    one.status !== 200 &&
-    (one.status !== 503 || done.some((other) => other.idempotencyKey === one.idempotencyKey)) &&
-    arrived.some((other) => isAlike(one, other) && other.idempotencyKey !== one.idempotencyKey);
+  const isRepeatedInDoubt = (charge: ChargeEntry): boolean =>
+    charge.status !== 200 &&
+    (charge.status !== 503 ||
+      done.some((other) => other.idempotencyKey === charge.idempotencyKey)) &&
+    arrived.some(
+      (other) => isAlike(charge, other) && other.idempotencyKey !== charge.idempotencyKey,
+    );
   const hasOtherResponse = ({ key, item, receipt }: CommittedRequest): boolean =>
     receipt !== undefined &&
     !arrived.some((one) => one.idempotencyKey === key && one.item === item);
@@ -183,22 +188,27 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
   if (runs.some(({ isRolledBack }) => isRolledBack)) return false;
   // What a handled failure drops comes again only in a further round, and only under a key of one's own.
   const hasOwnKeys = keys === 'id' || keys === 'id only in key';
-  const drops = (one: Shape): boolean =>
-    one.kind === 'handled'
-      ? one.by === 'edge' || !hasOwnKeys || takesNumbers
-      : 'goesOn' in one && one.goesOn === true;
+  const drops = (candidate: Shape): boolean =>
+    candidate.kind === 'handled'
+      ? candidate.by === 'edge' || !hasOwnKeys || takesNumbers
+      : 'goesOn' in candidate && candidate.goesOn === true;
   const mayFail =
     faults.length > 0 || runs.some(({ failsAt, throwsAt = 0 }) => failsAt + throwsAt > 0);
   if (mayFail && shapes.some(drops)) return false;
   // Parallel calls take their numbers in any order.
   if (takesNumbers && shapes.some(isParallel)) return false;
   // A node's `retry` takes new numbers for what a checkpoint has committed.
-  const waits = (one: Shape): boolean =>
-    one.kind === 'wait' || (one.kind === 'rounds' && one.waits);
-  if (takesNumbers && shapes.some((one) => one.hasRetry === true && allShapesIn(one).some(waits)))
+  const waits = (candidate: Shape): boolean =>
+    candidate.kind === 'wait' || (candidate.kind === 'rounds' && candidate.waits);
+  if (
+    takesNumbers &&
+    shapes.some((candidate) => candidate.hasRetry === true && allShapesIn(candidate).some(waits))
+  )
     return false;
   // A further round has another key, and takes another number.
-  const hasRounds = shapes.some((one) => one.kind === 'pay' && one.onFault === 'round');
+  const hasRounds = shapes.some(
+    (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
+  );
   if (hasRounds && faults.length > 0 && (!hasOwnKeys || takesNumbers)) return false;
   // A key that is drawn anew helps only where the edition lends it the first request's response.
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);

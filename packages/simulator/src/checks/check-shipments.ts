@@ -22,7 +22,7 @@ export function checkShipments(
   return steps.flatMap(({ name: step, isShielded, runs }) =>
     runs.flatMap((_, index) => {
       const name = exitNameOf(step, index);
-      const status = lookups.findLast((one) => one.name === name)?.status;
+      const status = lookups.findLast((lookup) => lookup.name === name)?.status;
       if (status === undefined) return [];
       const [booked, handled] = (['booked', 'handled'] as const).map((part) =>
         Number(values?.get(shipKeyOf(name, part)) ?? 0),

@@ -71,7 +71,7 @@ function overlaps(history: SimHistory, requests: readonly WaitedEntry[]): readon
     .flatMap(({ run, invocation, failure }) => {
       if (run === undefined || run.invocation !== invocation || failure !== undefined) return [];
       const own = calls.filter(
-        (one) => one.invocation === invocation && one.attempt === run.attempts,
+        (call) => call.invocation === invocation && call.attempt === run.attempts,
       );
       const times = own.map(({ atUs }) => atUs);
       return { step: stepOfTry(invocation), fromUs: Math.min(...times), toUs: Math.max(...times) };

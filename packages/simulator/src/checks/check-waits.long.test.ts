@@ -93,7 +93,8 @@ test('[SVC10] a refusal names what came first, and a repeat with a key gets its 
   const late = (endedBy) => [resume(50, 7), { ...resume(55, 8, 'already-resumed'), endedBy }];
   expect(judge({ requests: late('request') })).toEqual([]);
   expect(judge({ requests: late('timeout') })).toEqual(['refused-resume']);
-  const withKey = (...outcomes) => outcomes.map((one) => ({ ...resume(50, 7, one), hasKey: true }));
+  const withKey = (...outcomes) =>
+    outcomes.map((outcome) => ({ ...resume(50, 7, outcome), hasKey: true }));
   expect(judge({ requests: withKey('ok', 'ok') })).toEqual([]);
   expect(judge({ requests: [resume(50, 7), resume(51, 7)] })).toEqual(['wait-end']);
   expect(judge({ requests: withKey('unanswered', 'already-resumed') })).toEqual([

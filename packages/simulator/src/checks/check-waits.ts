@@ -49,7 +49,7 @@ interface Run {
 type Rule = (run: Run) => Iterable<string>;
 
 const requestsTo = ({ requests }: Run, what: RequestedEntry['what']) =>
-  requests.filter((one) => one.what === what);
+  requests.filter((request) => request.what === what);
 
 /** A request without an answer, or with 503, may have taken effect. */
 const mayCount = ({ outcome }: RequestedEntry): boolean => outcome !== 'already-resumed';
@@ -154,7 +154,9 @@ function* readsEarlier({ marks, meet }: Run): Iterable<string> {
 /** The values that were first sent after this time, and yet taken. */
 function takenAfter(run: Run, wait: PlannedWait, atUs: number): readonly RequestedEntry[] {
   const resumes = resumesOf(run, wait).filter(mayCount);
-  const earlier = new Set(resumes.flatMap((one) => (one.sinceUs <= atUs ? [one.version] : [])));
+  const earlier = new Set(
+    resumes.flatMap((resume) => (resume.sinceUs <= atUs ? [resume.version] : [])),
+  );
   return resumes.filter(({ outcome, version }) => outcome === 'ok' && !earlier.has(version));
 }
 
@@ -179,7 +181,7 @@ function* shownWaits(run: Run): Iterable<string> {
   const { shape, concurrency = Infinity } = step;
   for (const { waits = [], atUs } of lookUps) {
     for (const [path, question, untilMs] of waits) {
-      const wait = plan.waits.find((one) => one.path === path);
+      const wait = plan.waits.find((candidate) => candidate.path === path);
       if (wait === undefined || !marks.has(wait.behind)) yield `shows the wait ${path} too early`;
       else yield* wrongUntil(run, wait, { atUs, untilUs: virtualUsOf(untilMs) });
       if (wait?.asks === undefined) continue;
@@ -210,7 +212,7 @@ function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
   for (const { version } of taken.filter((one) => !isOfMark(one)))
     yield `has taken the value ${version} at ${path}, and has gone on with ${mark.value}`;
   const isResumed = resumes.some(
-    (one) => mayCount(one) && isOfMark(one) && one.sinceUs <= mark.atUs,
+    (resume) => mayCount(resume) && isOfMark(resume) && resume.sinceUs <= mark.atUs,
   );
   if (!isResumed && mark.value !== null)
     yield `has gone on with ${mark.value} at ${path}, which it has not taken`;
@@ -230,7 +232,7 @@ function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
 /** A resume is refused only if another, the time-out, a cancellation or a failure may have come first. */
 function* refusals(run: Run, wait: PlannedWait): Iterable<string> {
   const resumes = resumesOf(run, wait);
-  for (const { atUs, version, endedBy } of resumes.filter((one) => !mayCount(one))) {
+  for (const { atUs, version, endedBy } of resumes.filter((resume) => !mayCount(resume))) {
     const isEarlier = ({ sinceUs }: RequestedEntry): boolean => sinceUs <= atUs;
     const causes = [
       resumes.filter(mayCount).some(isEarlier) && 'request',
@@ -250,7 +252,7 @@ function* refusals(run: Run, wait: PlannedWait): Iterable<string> {
 /** Each try of a resume with an idempotency key is told whether that resume has counted. */
 function* repeats(run: Run, wait: PlannedWait): Iterable<string> {
   const withKeys = resumesOf(run, wait).filter(({ hasKey }) => hasKey === true);
-  for (const [version, tries] of Map.groupBy(withKeys, (one) => one.version)) {
+  for (const [version, tries] of Map.groupBy(withKeys, (key) => key.version)) {
     const isTaken = tries.some(({ outcome }) => outcome === 'ok');
     const hasCounted = isTaken || run.marks.get(wait.before)?.value === version;
     if (hasCounted && !tries.every(mayCount))

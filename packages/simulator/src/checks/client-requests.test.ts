@@ -20,7 +20,7 @@ import {
   writes,
 } from '../testkit/small-history.ts';
 
-const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
+const [valueOne, valueTwo] = [stamped('"one"', 1), stamped('"two"', 2)];
 const [once, twice] = [counter({ a: 1 }, { a: 1 }), counter({ a: 1, b: 1 }, { a: 1, b: 1 })];
 
 test.each([gets, scans])(
@@ -46,8 +46,12 @@ test('[REQ1] a read includes what was flushed, put, deleted or read before it', 
   expect(alarmsIn([running, { ...flush, isDone: true }, gets(1)])).toEqual(['stale-get']);
   expect(alarmsIn([running, gets(1), scans(2, once)])).toEqual([]);
   expect(alarmsIn([running, scans(1, once), gets(2)])).toEqual(['stale-get']);
-  expect(alarmsIn([puts(1, one), puts(2, two), gets(3, one)])).toEqual(['stale-get']);
-  expect(alarmsIn([puts(1, one), puts(2, stamped(null, 2)), scans(3, one)])).toEqual(['stale-get']);
+  expect(alarmsIn([puts(1, valueOne), puts(2, valueTwo), gets(3, valueOne)])).toEqual([
+    'stale-get',
+  ]);
+  expect(alarmsIn([puts(1, valueOne), puts(2, stamped(null, 2)), scans(3, valueOne)])).toEqual([
+    'stale-get',
+  ]);
 });
 
 test('[REQ1] two invocations that each delete a key and give it another kind may leave it deleted', () => {
@@ -58,31 +62,37 @@ test('[REQ1] two invocations that each delete a key and give it another kind may
     writes(id, { ...made, tombstones: [deleted] }),
     answered(id),
   ];
-  const [toCounter, toRegister] = [reuses('i', noRegister, once), reuses('j', noCounter, two)];
+  const [toCounter, toRegister] = [reuses('i', noRegister, once), reuses('j', noCounter, valueTwo)];
   expect(alarmsIn([toCounter, toRegister, scans(1)])).toEqual([]);
   expect(alarmsIn([toCounter, scans(1)])).toEqual(['stale-get']);
 });
 
 test('[REQ1] after a start a read includes what storage held, and nothing that this had replaced', () => {
-  const before = [puts(1, one), puts(2, two), restarts(two)];
-  expect(alarmsIn([before, gets(3, two)])).toEqual([]);
+  const before = [puts(1, valueOne), puts(2, valueTwo), restarts(valueTwo)];
+  expect(alarmsIn([before, gets(3, valueTwo)])).toEqual([]);
   expect(alarmsIn([before, gets(3)])).toEqual(['stale-get']);
   expect(alarmsIn([before, scans(3)])).toEqual(['stale-get']);
   const gone = stamped(null, 2);
-  const deleted = [puts(1, one), puts(2, gone), restarts(gone)];
+  const deleted = [puts(1, valueOne), puts(2, gone), restarts(gone)];
   expect(alarmsIn([deleted, gets(3)])).toEqual([]);
-  expect(alarmsIn([deleted, gets(3, one)])).toEqual(['stale-get']);
+  expect(alarmsIn([deleted, gets(3, valueOne)])).toEqual(['stale-get']);
 });
 
 test.each(['version-conflict', 'lattice-mismatch', 'storage-full'])(
   '[REQ2] a put that is refused with %s is seen by nobody, although a later version covers it',
   (failure) => {
-    const refused = puts(1, one, { failure });
-    expect(alarmsIn([refused, gets(2), puts(3, two), rests(two)])).toEqual([]);
-    expect(alarmsIn([refused, gets(2, one), puts(3, two), rests(two)])).toEqual(['failed-read']);
-    expect(alarmsIn([refused, rests(one)])).toEqual(['resurrected']);
-    const sentLater = [asks(1, one), acknowledged(1, one, { failure }), arrives(one)];
-    expect(alarmsIn([sentLater, rests(one)])).toEqual(['resurrected']);
+    const refused = puts(1, valueOne, { failure });
+    expect(alarmsIn([refused, gets(2), puts(3, valueTwo), rests(valueTwo)])).toEqual([]);
+    expect(alarmsIn([refused, gets(2, valueOne), puts(3, valueTwo), rests(valueTwo)])).toEqual([
+      'failed-read',
+    ]);
+    expect(alarmsIn([refused, rests(valueOne)])).toEqual(['resurrected']);
+    const sentLater = [
+      asks(1, valueOne),
+      acknowledged(1, valueOne, { failure }),
+      arrives(valueOne),
+    ];
+    expect(alarmsIn([sentLater, rests(valueOne)])).toEqual(['resurrected']);
   },
 );
 
@@ -104,12 +114,12 @@ test('[REQ2] an unanswered attempt may have committed, unless its commit was ref
 });
 
 test('[REQ3] an acknowledged put survives a start, on whichever side of it the answer falls', () => {
-  const [sent, answer] = [[asks(1, one), arrives(one)], acknowledged(1, one)];
-  expect(alarmsIn([sent, restarts(one), answer, rests(one)])).toEqual([]);
+  const [sent, answer] = [[asks(1, valueOne), arrives(valueOne)], acknowledged(1, valueOne)];
+  expect(alarmsIn([sent, restarts(valueOne), answer, rests(valueOne)])).toEqual([]);
   expect(alarmsIn([sent, answer, restarts(), rests('absent')])).toEqual(['lost-write']);
   expect(alarmsIn([sent, restarts(), answer, rests('absent')])).toEqual(['lost-write']);
 });
 
 test('[REQ3] a put that no storage node has got is not acknowledged', () => {
-  expect(alarmsIn([asks(1, one), acknowledged(1, one)])).toEqual(['lost-write']);
+  expect(alarmsIn([asks(1, valueOne), acknowledged(1, valueOne)])).toEqual(['lost-write']);
 });

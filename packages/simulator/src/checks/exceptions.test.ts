@@ -27,7 +27,7 @@ import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
 
 const atUs = 0;
-const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
+const [valueOne, valueTwo] = [stamped('"one"', 1), stamped('"two"', 2)];
 const [once, twice] = [counter({ a: 1 }, { a: 1 }), counter({ a: 2 }, { a: 2 })];
 const compacted = counter({ former: 2 }, { former: 2 });
 const addedTwice = [commits('i', once), commits('j', twice)];
@@ -84,9 +84,9 @@ test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its la
     asks(9, stamped(null, timestamp)),
     arrives(stamped(null, timestamp)),
   ];
-  expect(alarmsIn([puts(1, two), deleting(3), scans(2)])).toEqual([]);
-  expect(alarmsIn([puts(1, two), deleting(1), scans(2)])).toEqual(['stale-get']);
-  const overtaken = puts(1, two, { version: { lww: 3 } });
+  expect(alarmsIn([puts(1, valueTwo), deleting(3), scans(2)])).toEqual([]);
+  expect(alarmsIn([puts(1, valueTwo), deleting(1), scans(2)])).toEqual(['stale-get']);
+  const overtaken = puts(1, valueTwo, { version: { lww: 3 } });
   expect(alarmsIn([deleting(3), overtaken, scans(2)])).toEqual([]);
   expect(alarmsIn([deleting(1), overtaken, scans(2)])).toEqual(['stale-get']);
   expect(alarmsIn([commits('i', dotted('"x"', 'a 1', {}, { expiresAtMs: 5 })), scans(1)])).toEqual(
@@ -96,35 +96,40 @@ test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its la
 });
 
 test('[SIM4] a put without an answer, or with 503, may take effect or not', () => {
-  for (const open of [[asks(1, one), arrives(one)], puts(1, one, { failure: 'unavailable' })]) {
-    expect(alarmsIn([open, gets(2, one), rests(one)])).toEqual([]);
+  for (const open of [
+    [asks(1, valueOne), arrives(valueOne)],
+    puts(1, valueOne, { failure: 'unavailable' }),
+  ]) {
+    expect(alarmsIn([open, gets(2, valueOne), rests(valueOne)])).toEqual([]);
     expect(alarmsIn([open, rests('absent')])).toEqual([]);
-    expect(alarmsIn([open, gets(2, one), gets(3)])).toEqual(['stale-get']);
+    expect(alarmsIn([open, gets(2, valueOne), gets(3)])).toEqual(['stale-get']);
   }
-  expect(alarmsIn([puts(1, one), rests('absent')])).toEqual(['lost-write']);
-  expect(alarmsIn([puts(1, one, { failure: 'storage-full' }), rests(one)])).toEqual([
+  expect(alarmsIn([puts(1, valueOne), rests('absent')])).toEqual(['lost-write']);
+  expect(alarmsIn([puts(1, valueOne, { failure: 'storage-full' }), rests(valueOne)])).toEqual([
     'resurrected',
   ]);
 });
 
 test('[SIM5] the copy of a put after a start is no new write, if the put is stored or not acknowledged', () => {
-  const sent = [asks(1, one), arrives(one)];
-  const answer = acknowledged(1, one);
-  expect(alarmsIn([sent, restarts(one), arrives(one), answer, rests(one)])).toEqual([]);
-  expect(alarmsIn([sent, restarts(), arrives(one), rests('absent')])).toEqual([]);
-  expect(alarmsIn([sent, restarts(), arrives(one), answer, rests('absent')])).toEqual([
+  const sent = [asks(1, valueOne), arrives(valueOne)];
+  const answer = acknowledged(1, valueOne);
+  expect(alarmsIn([sent, restarts(valueOne), arrives(valueOne), answer, rests(valueOne)])).toEqual(
+    [],
+  );
+  expect(alarmsIn([sent, restarts(), arrives(valueOne), rests('absent')])).toEqual([]);
+  expect(alarmsIn([sent, restarts(), arrives(valueOne), answer, rests('absent')])).toEqual([
     'lost-write',
   ]);
-  expect(alarmsIn([sent, restarts(), arrives(one), rests(one)])).toEqual(['resurrected']);
+  expect(alarmsIn([sent, restarts(), arrives(valueOne), rests(valueOne)])).toEqual(['resurrected']);
 });
 
 test('[SIM6] two puts on the condition of absence succeed only with a delete between them', () => {
   const [first, second] = [
-    puts(1, one, { ifTag: '' }),
+    puts(1, valueOne, { ifTag: '' }),
     puts(3, stamped('"three"', 3), { ifTag: '' }),
   ];
   expect(alarmsIn([first, puts(2, stamped(null, 2)), second])).toEqual([]);
-  expect(alarmsIn([first, puts(2, two), second])).toEqual(['two-with-one-tag']);
+  expect(alarmsIn([first, puts(2, valueTwo), second])).toEqual(['two-with-one-tag']);
 });
 
 test('[SIM7] what an ended machine runs is left out, unless it succeeds', () => {

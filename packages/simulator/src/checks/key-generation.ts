@@ -100,8 +100,8 @@ export class KeyGeneration {
   whyListed(since: number): string | undefined {
     const lasting = this.#told.filter((one) => one.index < since && one.lasting !== undefined);
     return reasonOf(
-      lasting.findLast((one) =>
-        this.#removals.every((removal) => covers(one.lasting ?? one.version, removal)),
+      lasting.findLast((write) =>
+        this.#removals.every((removal) => covers(write.lasting ?? write.version, removal)),
       ),
     );
   }

@@ -55,8 +55,8 @@ export const isRefusal = ({ outcome }: RequestedEntry): boolean =>
 export const isCaller = (turn: Turn): boolean =>
   turn.manner !== 'accepted' && turn.manner !== 'cancelled' && !hasNoCaller(turn);
 
-export const sharesCount = (limit: RunLimit, one: Turn, other: Turn): boolean =>
-  limit.key === undefined || one.count === other.count;
+export const sharesCount = (limit: RunLimit, a: Turn, b: Turn): boolean =>
+  limit.key === undefined || a.count === b.count;
 
 /**
  * The runs that the limits may have met before they judged the request. The step's client sends one request
@@ -71,13 +71,13 @@ export function turnsAhead(
   const hasWaited =
     step.limits.some(({ whileSuspended }) => whileSuspended) &&
     looks.some(({ before, isCounting }) => before === turn.name && isCounting);
-  const isAhead = (one: Turn): boolean =>
-    all.indexOf(one) < all.indexOf(turn) ||
+  const isAhead = (other: Turn): boolean =>
+    all.indexOf(other) < all.indexOf(turn) ||
     (hasWaited &&
       isCaller(turn) &&
-      !isCaller(one) &&
-      (one.requests[0]?.sinceUs ?? Infinity) < atUs);
-  return turns.filter((one) => !one.isRefused && isAhead(one));
+      !isCaller(other) &&
+      (other.requests[0]?.sinceUs ?? Infinity) < atUs);
+  return turns.filter((other) => !other.isRefused && isAhead(other));
 }
 
 /** Whether one controller has had the whole stretch. A new one shows only at its first save. */
@@ -114,9 +114,9 @@ export function turnsOf(history: SimHistory, step: LimitedStep): readonly Turn[]
   return step.runs.map((run, index) => {
     const name = turnNameOf(step.name, index);
     const requests = asked.filter((one) => one.name === name && one.what === 'limited');
-    const atRest = lookUps.find((one) => one.name === name && one.isLast);
+    const atRest = lookUps.find((lookUp) => lookUp.name === name && lookUp.isLast);
     const timesOf = (node: string) =>
-      calls.flatMap((one) => (one.name === turnNameOf(step.name, index, node) ? one.atUs : []));
+      calls.flatMap((call) => (call.name === turnNameOf(step.name, index, node) ? call.atUs : []));
     const markOf = (node: string): TurnMark | undefined => {
       const text = values?.get(turnMarkKeyOf(turnNameOf(step.name, index, node)));
       return text === undefined ? undefined : JSON.parse(text);

@@ -93,7 +93,7 @@ export function withNestedSessions(
     const id = `${invocation}.${attempt}`;
     const shape = shapes.get(id);
     if (shape !== undefined && !attempts.has(id)) {
-      const step = steps.find((one) => one.invocation === stepOfTry(invocation));
+      const step = steps.find((candidate) => candidate.invocation === stepOfTry(invocation));
       attempts.set(id, new AttemptSessions(shape, step));
     }
     return attempts.get(id);

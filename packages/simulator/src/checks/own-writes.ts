@@ -48,8 +48,8 @@ export const standingMerge = (own: readonly WriteResultEntry[]): WriteResultEntr
       write.type === 'merge' && !own.some((other) => isLaterEpoch(other.capsule, capsule)),
   );
 
-const isLaterEpoch = (one: Capsule, other: Capsule): boolean =>
-  one.kind === other.kind && epochOf(one) > epochOf(other);
+const isLaterEpoch = (a: Capsule, b: Capsule): boolean =>
+  a.kind === b.kind && epochOf(a) > epochOf(b);
 
 /**
  * The write that decides what the session's get returns: a standing merge, else a put that no delete has

@@ -65,12 +65,12 @@ export class RecordedDeletes {
     const noted = { attempt, write: { ...write, context }, context, epoch };
     const { writes } = this.#at(key);
     const deletes = writes.filter(isMergedDelete);
-    for (const one of writes) {
-      if (isMergedDelete(noted) && isLater(one, noted) && this.#canMeet(one, noted))
-        add(one, noted);
-      if (!replaces(noted, one) || !this.#canMeet(noted, one)) continue;
-      if (isMergedDelete(one)) add(noted, one);
-      for (const gone of deletes) if (isIn(one.context, gone)) add(noted, gone);
+    for (const other of writes) {
+      if (isMergedDelete(noted) && isLater(other, noted) && this.#canMeet(other, noted))
+        add(other, noted);
+      if (!replaces(noted, other) || !this.#canMeet(noted, other)) continue;
+      if (isMergedDelete(other)) add(noted, other);
+      for (const gone of deletes) if (isIn(other.context, gone)) add(noted, gone);
     }
     writes.push(noted);
     return noted.write;
@@ -93,18 +93,23 @@ export class RecordedDeletes {
     // Two deletes can start the same epoch, so the tombstone's clock must have the delete's dot too.
     const hasTombstone = (gone: Noted): boolean =>
       tombstones.some(
-        (one) => one.kind !== 'register' && one.epoch === gone.epoch && isIn(one.clock, gone),
+        (tombstone) =>
+          tombstone.kind !== 'register' &&
+          tombstone.epoch === gone.epoch &&
+          isIn(tombstone.clock, gone),
       );
     const all = this.#at(key).writes;
     const there = all.filter(
-      (one) =>
-        names.has(one.write.value) ||
-        (isMergedDelete(one) &&
-          hasTombstone(one) &&
+      (candidate) =>
+        names.has(candidate.write.value) ||
+        (isMergedDelete(candidate) &&
+          hasTombstone(candidate) &&
           // Other attempts see the delete together with its attempt's later writes; its own branches
           // may not.
-          (one.attempt === reader ||
-            !all.some((other) => other.attempt === one.attempt && replaces(other, one)))),
+          (candidate.attempt === reader ||
+            !all.some(
+              (other) => other.attempt === candidate.attempt && replaces(other, candidate),
+            ))),
     );
     const deletes = there.filter(
       (one) => one.write.effect.kind === 'delete' && !there.some((other) => replaces(other, one)),
@@ -135,14 +140,14 @@ export class RecordedDeletes {
       const tookEffect = (gone: Noted): boolean =>
         !discarded.has(gone.write.value) && isIn(rest, gone) && (gone.epoch ?? 0) <= restEpoch;
       const deletes = writes.filter(isMergedDelete);
-      for (const one of writes) {
+      for (const write of writes) {
         const isAbsorbed = deletes.some(
           (later) =>
-            (later.attempt === one.attempt || tookEffect(later)) &&
-            isOlder(one, later) &&
-            !isIn(later.context, one),
+            (later.attempt === write.attempt || tookEffect(later)) &&
+            isOlder(write, later) &&
+            !isIn(later.context, write),
         );
-        if (isAbsorbed) names.add(one.write.value);
+        if (isAbsorbed) names.add(write.write.value);
       }
     }
     return names;
@@ -201,26 +206,26 @@ export function withoutAbsorbed<Session extends FunctionSession>(
   const merged = new Map<string, WriteOperation[]>();
   const authors = new Map<string, string>();
   for (const session of sessions) {
-    for (const one of session.operations) {
-      if (one.kind !== 'write' || !absorbed.has(one.value)) continue;
-      const place = placeOf(session, one);
-      merged.set(place, [...(merged.get(place) ?? []), one]);
-      authors.set(one.value, place);
+    for (const operation of session.operations) {
+      if (operation.kind !== 'write' || !absorbed.has(operation.value)) continue;
+      const place = placeOf(session, operation);
+      merged.set(place, [...(merged.get(place) ?? []), operation]);
+      authors.set(operation.value, place);
     }
   }
   return sessions.map((session) => ({
     ...session,
-    operations: session.operations.flatMap((one): readonly Operation[] => {
-      if (one.kind === 'write') return absorbed.has(one.value) ? [] : [one];
-      const place = placeOf(session, one);
-      if (one.values === undefined) return merged.has(place) ? [] : [one];
-      const values = one.values.filter((value) => !absorbed.has(value));
-      const read = hasDotOfAny(one.version, merged.get(place))
-        ? { ...one, version: undefined }
-        : one;
-      if (values.length === one.values.length) return [read];
-      const isBeside = one.values.some((value) => authors.get(value) === place);
-      const isBesideOwnDelete = one.isBesideOwnDelete ?? (isBeside ? true : undefined);
+    operations: session.operations.flatMap((operation): readonly Operation[] => {
+      if (operation.kind === 'write') return absorbed.has(operation.value) ? [] : [operation];
+      const place = placeOf(session, operation);
+      if (operation.values === undefined) return merged.has(place) ? [] : [operation];
+      const values = operation.values.filter((value) => !absorbed.has(value));
+      const read = hasDotOfAny(operation.version, merged.get(place))
+        ? { ...operation, version: undefined }
+        : operation;
+      if (values.length === operation.values.length) return [read];
+      const isBeside = operation.values.some((value) => authors.get(value) === place);
+      const isBesideOwnDelete = operation.isBesideOwnDelete ?? (isBeside ? true : undefined);
       return [{ ...read, values, isBesideOwnDelete }];
     }),
   }));

@@ -80,9 +80,9 @@ describe('recorded history', () => {
       { id: 'j', continues: 'i' },
     ]);
     const described = recorded.sessions.flatMap(({ id, operations }) =>
-      operations.map((one) => {
-        const values = one.kind === 'write' ? one.value : one.values?.join();
-        return `${id} ${one.kind} ${one.key} ${values?.replace(/ (?:of|at) .*/u, '')}`;
+      operations.map((operation) => {
+        const values = operation.kind === 'write' ? operation.value : operation.values?.join();
+        return `${id} ${operation.kind} ${operation.key} ${values?.replace(/ (?:of|at) .*/u, '')}`;
       }),
     );
     expect(described).toEqual([

@@ -172,9 +172,9 @@ function recordStart(
           clientWrites.set(write.value, write);
         deletes.noteRest(entry.key, entry.capsule);
         const held = places.get(entry.place);
-        const one = { key: nameIn(start, entry.key), ...show(entry.key, entry.capsule) };
-        if (held === undefined) places.set(entry.place, [one]);
-        else held.push(one);
+        const copy = { key: nameIn(start, entry.key), ...show(entry.key, entry.capsule) };
+        if (held === undefined) places.set(entry.place, [copy]);
+        else held.push(copy);
         break;
       }
       default:
@@ -245,8 +245,8 @@ interface OpenSession extends FunctionSession {
 }
 
 const withoutReads = (session: FunctionSession, reads: ReadonlySet<Operation>): FunctionSession =>
-  session.operations.some((one) => reads.has(one))
-    ? { ...session, operations: session.operations.filter((one) => !reads.has(one)) }
+  session.operations.some((operation) => reads.has(operation))
+    ? { ...session, operations: session.operations.filter((operation) => !reads.has(operation)) }
     : session;
 
 function sessionAt(sessions: Map<string, OpenSession>, entry: CallSite): OpenSession {

@@ -89,11 +89,11 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     const all = edgesIn({ invocation, attempt: attempt.number });
     return all.length > edges.length ? { ...attempt, edges: pairsOf(all) } : attempt;
   };
-  return Array.from(invocations.values(), (one) => ({
-    ...one,
-    attempts: one.attempts.map((attempt) => withHiddenEdges(one, attempt)),
-    begunAtUs: starts.get(one.id)?.[0]?.atUs,
-    answeredAtUs: answeredAtUs.get(one.id),
+  return Array.from(invocations.values(), (invocation) => ({
+    ...invocation,
+    attempts: invocation.attempts.map((attempt) => withHiddenEdges(invocation, attempt)),
+    begunAtUs: starts.get(invocation.id)?.[0]?.atUs,
+    answeredAtUs: answeredAtUs.get(invocation.id),
   }));
 }
 

@@ -98,7 +98,9 @@ export class RecordedWrites {
     const register = partOf(capsule, 'register');
     if (operation !== 'merge' && register?.kind === 'register') {
       // There is no new write if it lost to an earlier write of the same session.
-      const made = register.writes.find((one) => !this.#dots.has(this.nameOf(one, key)));
+      const made = register.writes.find(
+        (candidate) => !this.#dots.has(this.nameOf(candidate, key)),
+      );
       if (made !== undefined) {
         this.#dots.add(this.nameOf(made, key));
         const recorded = { ...this.#registerWrite(key, made), text: textOf(write), atUs };

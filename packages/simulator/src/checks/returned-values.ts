@@ -86,7 +86,7 @@ export class ReturnedValues {
     const place = parseCallAddress(call);
     if (place === undefined || !this.#answered.has(sessionName(place))) return;
     const bound = this.#stepOf(place.invocation)?.arguments?.get(place.node);
-    const declared = this.#scenario.functions.find((one) => one.name === name);
+    const declared = this.#scenario.functions.find((fn) => fn.name === name);
     const given = (declared?.parameters ?? []).flatMap(
       (parameter, index): readonly ReturnedValue[] => {
         const argument = bound?.get(parameter);

@@ -28,9 +28,9 @@ export interface RowRun {
 
 export function rowRunsIn(history: SimHistory, scenario: Scenario): readonly RowRun[] {
   const runs = new Map<string, RowRun>();
-  for (const one of invocationsOf(history, scenario)) {
-    const { id, level, begunAtUs = 0, answeredAtUs = Infinity } = one;
-    const last = one.attempts.find(({ status }) => status !== 'abandoned');
+  for (const invocation of invocationsOf(history, scenario)) {
+    const { id, level, begunAtUs = 0, answeredAtUs = Infinity } = invocation;
+    const last = invocation.attempts.find(({ status }) => status !== 'abandoned');
     if (last === undefined || !id.startsWith(ROWS_RUN)) continue;
     const committedByUs = last.status === 'committed' ? answeredAtUs : Infinity;
     const isSerializable = level === 'serializable';
@@ -47,7 +47,8 @@ export function rowRunsIn(history: SimHistory, scenario: Scenario): readonly Row
       const { key, write, capsule } = entry;
       const put = write.type === 'put' ? write : undefined;
       const mayExpire =
-        capsule.kind === 'register' && capsule.writes.some((one) => one.expiresAtMs !== undefined);
+        capsule.kind === 'register' &&
+        capsule.writes.some((candidate) => candidate.expiresAtMs !== undefined);
       const isValidated = put?.isValidated === true;
       stepsOf(entry)?.push({ kind: 'write', key, value: put?.value, mayExpire, isValidated });
     }

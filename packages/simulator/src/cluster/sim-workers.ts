@@ -35,7 +35,9 @@ export class SimWorkers {
 
   /** Whether no worker waits for its replacement. */
   get isWhole(): boolean {
-    return this.#workers.values().every((one) => one.lifetime.isAlive || this.#unreplaced.has(one));
+    return this.#workers
+      .values()
+      .every((worker) => worker.lifetime.isAlive || this.#unreplaced.has(worker));
   }
 
   get(id: WorkerId): SimWorker {
@@ -92,7 +94,7 @@ export class SimWorkers {
   replace(id: WorkerId): void {
     const { queue, network, scenario } = this.#deps;
     const server = this.#server();
-    const storages = scenario.storages.map((one) => server.storageOf(one).lifetime.machine);
+    const storages = scenario.storages.map((storage) => server.storageOf(storage).lifetime.machine);
     const isQuiet =
       server.lifetime.isRunningAt(queue.nowUs) &&
       [...storages, ...this.#workers.keys()].every((to) => network.isQuiet(id, to)) &&

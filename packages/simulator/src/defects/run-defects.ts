@@ -80,7 +80,7 @@ const forgetsSignals: Plant = () => {
       ...termStore(() => store),
       save: (entries, removed) =>
         store.save(
-          entries.filter((one) => !isOfSignal(one)),
+          entries.filter((entry) => !isOfSignal(entry)),
           removed,
         ),
     }),

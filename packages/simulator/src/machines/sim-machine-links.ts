@@ -86,8 +86,7 @@ export interface SimMachineLinksOptions {
 const isSame = (a: MachinePeer, b: MachinePeer): boolean =>
   a.id === b.id && a.incarnation === b.incarnation;
 
-const lists = (one: Endpoint, other: Endpoint): boolean =>
-  one.peers.some((peer) => isSame(peer, other.self));
+const lists = (a: Endpoint, b: Endpoint): boolean => a.peers.some((peer) => isSame(peer, b.self));
 
 const pairOf = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
@@ -201,7 +200,9 @@ export class SimMachineLinks {
   #has(manner: 'hold' | 'cut', { own, other }: Pick<Socket, 'own' | 'other'>): boolean {
     if (this.#partitions.size === 0) return false;
     const pair = pairOf(own.host, other.host);
-    return this.#partitions.values().some((one) => one.manner === manner && one.pairs.has(pair));
+    return this.#partitions
+      .values()
+      .some((partition) => partition.manner === manner && partition.pairs.has(pair));
   }
 
   #setPeers(endpoint: Endpoint, peers: readonly MachinePeer[]): void {

@@ -134,13 +134,13 @@ export class SimMachines {
     const epochs = new Set(serving.map(({ machine }) => machine.view().epoch));
     return (
       epochs.size === 1 &&
-      serving.every((one) => {
-        const { machines, holders } = one.machine.view();
-        const held = stores.filter((store) => holders.get(store)?.machine === one.serving?.id);
+      serving.every((member) => {
+        const { machines, holders } = member.machine.view();
+        const held = stores.filter((store) => holders.get(store)?.machine === member.serving?.id);
         return (
-          one.workers?.isWhole === true &&
-          one.machine.hasLease() &&
-          !one.machine.view().isCompacting &&
+          member.workers?.isWhole === true &&
+          member.machine.hasLease() &&
+          !member.machine.view().isCompacting &&
           machines.length === serving.length &&
           held.length >= Math.floor(stores.length / serving.length) &&
           held.length <= Math.ceil(stores.length / serving.length) &&
@@ -264,9 +264,9 @@ export class SimMachines {
     for (const { network } of this.live) network.healAll();
   }
 
-  async #drain(one: SimMachine, restartAfterMs: number): Promise<void> {
+  async #drain(member: SimMachine, restartAfterMs: number): Promise<void> {
     const { queue } = this.#world;
-    const { machine, lifetime, serving, services } = one;
+    const { machine, lifetime, serving, services } = member;
     const deadlineUs = queue.nowUs + DRAIN_MS * 1000;
     const waitWhile = async (isNeeded: () => boolean): Promise<void> => {
       while (isNeeded() && queue.nowUs < deadlineUs) await queue.wait(POLL_MS);
@@ -275,7 +275,9 @@ export class SimMachines {
     const isRunning = (): boolean =>
       services !== undefined && (serving?.client.unansweredInvocations ?? 0) > 0;
     const isBusy = (): boolean =>
-      one.requests > 0 || isRunning() || this.live.some(({ loans }) => loans.hasWorkerOf(one));
+      member.requests > 0 ||
+      isRunning() ||
+      this.live.some(({ loans }) => loans.hasWorkerOf(member));
     await machine.drain();
     if (services !== undefined) {
       const { machines } = services.all.cluster;
@@ -293,9 +295,9 @@ export class SimMachines {
       services?.all.owesController() === true && machine.view().holders.has(CONTROLLER);
     await waitWhile(() => isBusy() || isOwing());
     if (services !== undefined) await services.close();
-    one.relaunchMs = restartAfterMs;
+    member.relaunchMs = restartAfterMs;
     await machine.leave();
-    if (lifetime.isAlive) this.#replace(one, restartAfterMs, false);
+    if (lifetime.isAlive) this.#replace(member, restartAfterMs, false);
   }
 
   #onEnd(machine: SimMachine, end: MachineEnd): void {

@@ -132,7 +132,7 @@ export class SimServices {
     const store = termStore(() => this.#store);
     const remove: Store['remove'] = (keys) => {
       const { prefix } = RECORDS.retried;
-      for (const key of keys.filter((one) => one.startsWith(prefix))) {
+      for (const key of keys.filter((candidate) => candidate.startsWith(prefix))) {
         const run = key.slice(prefix.length);
         const areForgotten = [run, retryIdOf(run)].every((id) => this.history.hadForgotten(id));
         options.onLinkRemoved(run, areForgotten);

@@ -420,8 +420,8 @@ export class ClientScripts {
   #outlastClocks(client: number, step: ClockStep): Promise<void> {
     return outlastClocks(step, {
       ...this.#options,
-      invoke: async ({ invocation, ...one }) => {
-        const first = { ...one, invocation: one.idempotencyKey ?? invocation };
+      invoke: async ({ invocation, ...invokeStep }) => {
+        const first = { ...invokeStep, invocation: invokeStep.idempotencyKey ?? invocation };
         const answer = await this.#request({ client, invocation }, (role) =>
           invokeAs(role, { invocation, step: first }),
         );

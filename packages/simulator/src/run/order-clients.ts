@@ -60,7 +60,7 @@ export class OrderClients {
       if (!(await this.#newestIs(first, hasRunFailed))) return;
       const retry = () => this.#retry(step, first, round < step.failingRetries);
       const answers = await Promise.all([retry(), retry()]);
-      if (!answers.some((one) => one?.ok === true && one.value !== undefined)) continue;
+      if (!answers.some((answer) => answer?.ok === true && answer.value !== undefined)) continue;
       // A retry keeps the value that its wait has got. A cancellation has left the wait open.
       const isOpen = round === 0 && cancelsAfterMs !== undefined;
       if (isOpen || (await this.#newestIs(first, ({ status }) => status === 'suspended')))

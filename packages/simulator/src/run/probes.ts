@@ -68,8 +68,8 @@ function planOf(
   client: ClientGateway,
   value: string,
 ): readonly unknown[] {
-  const held = history.flatMap((one) =>
-    one.kind === 'held' && one.place === 'storage' ? one : [],
+  const held = history.flatMap((entry) =>
+    entry.kind === 'held' && entry.place === 'storage' ? entry : [],
   );
   const ofNodes = new Map<string, Key>();
   for (let number = 1; ofNodes.size < scenario.storages.length; number += 1)

@@ -131,8 +131,8 @@ export class ServiceClients {
     const untilEnded = () =>
       line.untilRuns((runs) => resumeLong(runs).then(() => runs.every(isDone)));
     await untilEnded();
-    for (const one of this.#chats) await one.retry();
-    for (const one of this.#deploys) await one.untilTold();
+    for (const chat of this.#chats) await chat.retry();
+    for (const deploy of this.#deploys) await deploy.untilTold();
     // The clocks of workers are a little off.
     if (all.some((step) => step.do === 'touch' && step.how === 'expiry'))
       await queue.wait(2 * TOUCH_TTL_MS);
@@ -152,7 +152,7 @@ export class ServiceClients {
     const hasSignals = all.some((step) => step.do === 'signal');
     // The last signals may have been delivered only just now.
     if (hasSignals) await untilEnded();
-    for (const one of this.#chats) await one.recordRest();
+    for (const chat of this.#chats) await chat.recordRest();
     const values = must(await line.read(valuesOf), 'The cluster answers at rest');
     await this.#notes.lookUpTargets(values);
     record({ kind: 'effects', atUs: queue.nowUs, healedAtMs, values });

@@ -126,14 +126,17 @@ export async function planBatch(services: Services, { name, version, endsWith }:
     })),
   );
   const names = [`${name}Left`, `${name}Right`];
-  const functions = names.map((one) => ({
-    draft: functionOf(one, version),
-    before: catalog.functions.named(one),
+  const functions = names.map((functionName) => ({
+    draft: functionOf(functionName, version),
+    before: catalog.functions.named(functionName),
   }));
-  const nodes = names.map((one) => ({ id: one, function: one }));
+  const nodes = names.map((functionName) => ({ id: functionName, function: functionName }));
   const draft = { ...dagOf({ name, nodes, edges: [] }), timeoutMs: version };
   const dag = { draft, before: catalog.dags.named(name) };
-  const triggers = endsWith === 'dag' ? [] : names.map((one) => triggerOf(one, version, one));
+  const triggers =
+    endsWith === 'dag'
+      ? []
+      : names.map((functionName) => triggerOf(functionName, version, functionName));
   const deploy = { functions: [], dags: [], triggers: [] };
   const history = endsWith === 'history' ? await changeAdding(cluster, deploy) : undefined;
   const batch: Batch = { keys, functions, dags: [dag], triggers, history };
@@ -143,7 +146,7 @@ export async function planBatch(services: Services, { name, version, endsWith }:
     ),
     ...[...functions, dag].map((one) => [one.draft.name, one.before?.timeoutMs ?? null] as const),
     ...triggers.map(
-      (one) => [`trigger ${one.name}`, versionOfTrigger(services, one.name)] as const,
+      (trigger) => [`trigger ${trigger.name}`, versionOfTrigger(services, trigger.name)] as const,
     ),
   ];
   return { batch, versions };

@@ -59,7 +59,7 @@ export async function readSpace(role: SpaceAccess): Promise<Pick<SpaceEntry, 'va
   const { entries } = await role.in(SPACE).scan({ prefix: '', limit: SPACE_LIMITS.keys });
   const nodes = await role.usageByNode(SPACE);
   const sumOf = (field: 'keys' | 'bytes'): number =>
-    nodes.reduce((sum, one) => sum + one[field], 0);
+    nodes.reduce((sum, node) => sum + node[field], 0);
   const values = entries.map(
     ([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')] as const,
   );

@@ -117,7 +117,7 @@ describe('invocations on three machines', () => {
     const steerMachines = async (handle: MachinesHandle): Promise<void> => {
       const { machines, queue } = handle;
       const first = await leader(handle);
-      for (const one of nine) await submit(first.services!.all, one, true);
+      for (const invocation of nine) await submit(first.services!.all, invocation, true);
       await queue.wait(500);
       expect(running(handle)).toEqual([3, 3, 3]);
       machines.crash(first.host, 16_000);
@@ -285,8 +285,8 @@ test('a schedule skips no time because a machine that drains has held up its run
   const due = { everyMs: 1_000 };
   const ticks: ClientStep = { do: 'schedule', name: 'tick', level: 'lww', workMs: 200, due };
   const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
-    const isRunner = (one: (typeof machines.serving)[number]): boolean =>
-      one !== machines.holderOf(CONTROLLER) && one.serving!.client.unansweredInvocations > 0;
+    const isRunner = (member: (typeof machines.serving)[number]): boolean =>
+      member !== machines.holderOf(CONTROLLER) && member.serving!.client.unansweredInvocations > 0;
     while (!machines.serving.some(isRunner)) await queue.wait(10);
     const { host } = machines.serving.find(isRunner)!;
     machines.drain(host, 0);

@@ -54,8 +54,10 @@ async function run({ f, node, handler, level = 'causal', diskMs = 0.05, before }
     clients: [[...(before ? [invoke('before')] : []), invoke('flow')]],
   });
   const trace = events.map(({ event }) => event);
-  const values = history.flatMap((one) =>
-    one.kind === 'final' && one.value !== undefined ? [[one.key, JSON.parse(one.value)]] : [],
+  const values = history.flatMap((entry) =>
+    entry.kind === 'final' && entry.value !== undefined
+      ? [[entry.key, JSON.parse(entry.value)]]
+      : [],
   );
   return {
     answer: history.findLast((one) => one.kind === 'answer'),

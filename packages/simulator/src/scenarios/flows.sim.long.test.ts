@@ -37,9 +37,9 @@ test('without faults, a trace calls dropped exactly the writes of the calls that
   const failed = history.filter((one) => one.kind === 'write').filter((one) => !kept.has(one));
   const dropped = [...droppedWritesOf(events.map(({ event }) => event))];
   const succeeded = new Set(
-    history.flatMap((one) =>
-      one.kind === 'answer' && one.failure === undefined && one.attempts === 1
-        ? one.invocation
+    history.flatMap((entry) =>
+      entry.kind === 'answer' && entry.failure === undefined && entry.attempts === 1
+        ? entry.invocation
         : [],
     ),
   );

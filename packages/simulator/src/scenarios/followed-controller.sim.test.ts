@@ -32,8 +32,8 @@ test('a controller that was followed does not answer the end of a hold that it n
   const { history } = await runMachines('1', scenario, { isStrict: false });
   expect(violationsIn(history, scenario)).toEqual([]);
   expect(
-    history.flatMap((one) =>
-      one.kind === 'requested' && one.what === 'unhold' ? one.outcome : [],
+    history.flatMap((entry) =>
+      entry.kind === 'requested' && entry.what === 'unhold' ? entry.outcome : [],
     ),
   ).toEqual(['unanswered', 'ok']);
 });

@@ -79,7 +79,7 @@ test.each([
   async (groups, size, limitMs) => {
     const calls = callsOf(groups * size, 0);
     const groupOf = (index: number): readonly string[] =>
-      calls.filter((_, other) => other % groups === index % groups).map((one) => one.invocation);
+      calls.filter((_, other) => other % groups === index % groups).map((call) => call.invocation);
     const together = calls.map((call, index) => ({ ...call, startedWith: groupOf(index) }));
     expect((await play(1, together)).slowestMs).toBeLessThan(limitMs);
   },

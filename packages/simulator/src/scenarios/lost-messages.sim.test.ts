@@ -251,7 +251,7 @@ test.each([
     }
     const scenario: Scenario = {
       ...world,
-      functions: world.functions.map((one) => (one.name === 'flushes' ? { ...one, script } : one)),
+      functions: world.functions.map((fn) => (fn.name === 'flushes' ? { ...fn, script } : fn)),
       clients: [[...settleHomes, invoke('flushing', level)]],
     };
     const { history, events } = await runSimulation(1, scenario);

@@ -62,7 +62,7 @@ async function play(scenario: Scenario, options: MachinesOptions = {}) {
   // A client calls again one pause after its last answer.
   const waitsMs = ['a', 'b'].flatMap((own) => {
     const times = answers
-      .filter((one) => one.invocation.startsWith(own))
+      .filter((answer) => answer.invocation.startsWith(own))
       .map(({ atUs }) => atUs / 1000);
     return times.slice(1).map((atMs, index) => atMs - times[index]! - PAUSE_MS);
   });
@@ -267,7 +267,9 @@ describe('a commit is interrupted after its keys were promised', () => {
       const { ring } = machines.serving[0]!.serving!;
       const coordinator = ring.ownerOf('user', 'k1');
       const first = machines.holderOf(coordinator)!;
-      const key = keys.find((one) => machines.holderOf(ring.ownerOf('user', one)) !== first)!;
+      const key = keys.find(
+        (candidate) => machines.holderOf(ring.ownerOf('user', candidate)) !== first,
+      )!;
       const dying = machines.holderOf(victim(coordinator, ring.ownerOf('user', key)))!;
       const crashed = Promise.withResolvers<void>();
       onMessage = (to, message) => {

@@ -57,9 +57,7 @@ export async function playSchedule(text: string, options: PlayOptions): Promise<
       step.kind === 'mark' ? mark(step.mark, cluster, schedule.keys) : undefined,
   });
   const scripted = scenarioOf(schedule, player, options.clocks);
-  const functions = scripted.functions.map((one) =>
-    withFirstGet(one, options.readsFirst?.[one.name]),
-  );
+  const functions = scripted.functions.map((fn) => withFirstGet(fn, options.readsFirst?.[fn.name]));
   const scenario = { ...scripted, functions, pace: PACE };
   const simulation = await runSimulation(options.seed ?? '1', scenario, {
     plant: options.plant,

@@ -61,10 +61,10 @@ const drawnQuery = fc.record({
 });
 type Drawn = typeof drawnQuery extends fc.Arbitrary<infer One> ? One : never;
 
-const rankOf = (one: Field): number =>
-  [null, false, true].includes(one ?? null)
-    ? [null, false, true].indexOf(one ?? null)
-    : 3 + ['number', 'string', 'object'].indexOf(typeof one);
+const rankOf = (actual: Field): number =>
+  [null, false, true].includes(actual ?? null)
+    ? [null, false, true].indexOf(actual ?? null)
+    : 3 + ['number', 'string', 'object'].indexOf(typeof actual);
 
 function compare(a: Field, b: Field): number {
   const isScalar = rankOf(a) === rankOf(b) && [3, 4].includes(rankOf(a));
@@ -73,12 +73,13 @@ function compare(a: Field, b: Field): number {
 
 const SIGNS = { gt: [1], gte: [0, 1], lt: [-1], lte: [-1, 0] };
 
-const matches = (one: Field, wanted: Field | Bounds): boolean =>
+const matches = (actual: Field, wanted: Field | Bounds): boolean =>
   typeof wanted === 'object' && wanted !== null
     ? Object.entries(wanted).every(
-        ([name, bound]) => typeof one === typeof bound && SIGNS[name].includes(compare(one, bound)),
+        ([name, bound]) =>
+          typeof actual === typeof bound && SIGNS[name].includes(compare(actual, bound)),
       )
-    : compare(one, wanted) === 0;
+    : compare(actual, wanted) === 0;
 
 function modelKeys(all: readonly Write[], { subject: asked, order }: Drawn): string[] {
   const rows = [...new Map(all)].flatMap(([key, value]) =>
@@ -146,11 +147,15 @@ test('[QRY2] [QRY4] pages and counts are those of a model, for clients and over 
         await client.indexes.create([{ name: 'i', prefix: 'k', fields: ['a', 'b.c'] }]);
         await write(after);
         await wait(50);
-        for (const one of queries) {
-          const query = parseQuery('query', { ...one.subject, order: one.order, limit: one.limit });
+        for (const spec of queries) {
+          const query = parseQuery('query', {
+            ...spec.subject,
+            order: spec.order,
+            limit: spec.limit,
+          });
           const page = query.ok ? await client.query('query', query.value) : query;
           expect(page.ok ? page.value.rows.map(({ key }) => key) : page).toEqual(
-            modelKeys([...before, ...after], one).slice(0, one.limit),
+            modelKeys([...before, ...after], spec).slice(0, spec.limit),
           );
         }
         const { results, failure } = await client.invoke({
@@ -160,7 +165,7 @@ test('[QRY2] [QRY4] pages and counts are those of a model, for clients and over 
           consistency: level,
           trace: false,
         });
-        const expected = queries.map((one) => modelKeys([...before, ...after, ...own], one));
+        const expected = queries.map((query) => modelKeys([...before, ...after, ...own], query));
         expect(failure ?? JSON.parse(results.get('querying')!)).toEqual(
           expected.map((keys) => [keys, keys.length]),
         );

@@ -27,7 +27,7 @@ describe('in a world without faults', () => {
         const timesMax = level === 'repeatable-read' ? 1 : 3;
         for (const keys of asked.values()) {
           for (const key of keys)
-            expect(keys.filter((one) => one === key).length).toBeLessThanOrEqual(timesMax);
+            expect(keys.filter((other) => other === key).length).toBeLessThanOrEqual(timesMax);
         }
         for (const entry of history) {
           if (entry.kind === 'answer') expect(entry.failure).not.toBe('unavailable');

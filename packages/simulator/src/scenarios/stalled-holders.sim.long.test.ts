@@ -23,8 +23,10 @@ async function count(
   ]);
   const played = await playTransactions({ scripts: { slowCount }, clients, ...world }, options);
   expect([played.failures, played.valueOf('n')]).toEqual([[], runs]);
-  const tookMs = played.history.flatMap((one) =>
-    one.kind === 'waited' && one.run !== undefined ? [(one.atUs - one.sinceUs) / 1_000] : [],
+  const tookMs = played.history.flatMap((entry) =>
+    entry.kind === 'waited' && entry.run !== undefined
+      ? [(entry.atUs - entry.sinceUs) / 1_000]
+      : [],
   );
   return { ...played, tookMs };
 }
@@ -90,9 +92,9 @@ test('[VAL14] a try leaves the queue when its request has been answered elsewher
       ...times(4, (index) => [calling('slow', `slow${index}`, 'serializable')]),
     ],
   });
-  for (const one of history)
-    if (one.kind === 'waited' && one.run?.invocation === 'twice')
-      answeredMs = (one.atUs - one.sinceUs) / 1_000;
+  for (const entry of history)
+    if (entry.kind === 'waited' && entry.run?.invocation === 'twice')
+      answeredMs = (entry.atUs - entry.sinceUs) / 1_000;
   expect(failures).toEqual([]);
   expect(answeredMs).toBeLessThan(4_000);
 });

@@ -89,7 +89,7 @@ export class TurnRecorder {
       .map(({ step }) => step);
     const step = this.#schedule.runs
       .get(session.invocation)
-      ?.steps.find((one) => one.node === node && !made.includes(one));
+      ?.steps.find((candidate) => candidate.node === node && !made.includes(candidate));
     const keys = [...message.restart.conflicts, ...message.restart.minimumVersions.keys()];
     if (step !== undefined) this.#add(step, session.attempt, { kind: 'conflict', keys });
   };
@@ -121,7 +121,10 @@ export class TurnRecorder {
 
   #add(step: RunLine, attempt: number, result: Access['result']): void {
     const own = this.#events.filter(
-      (one) => 'attempt' in one && one.invocation === step.run && one.attempt === attempt,
+      (candidate) =>
+        'attempt' in candidate &&
+        candidate.invocation === step.run &&
+        candidate.attempt === attempt,
     );
     const started = own.find((one) => one.kind === 'invocation.started');
     const event = own

@@ -47,8 +47,8 @@ const entriesOf = <Wanted extends Kind>({ history }: Played, kind: Wanted) =>
 
 const messagesOf = <Type extends RoleMessage['type']>({ happenings }: Played, type: Type) =>
   happenings.filter(
-    (one): one is Happening & { to: string; message: { type: Type }; isLost?: boolean } =>
-      'message' in one && one.message.type === type,
+    (event): event is Happening & { to: string; message: { type: Type }; isLost?: boolean } =>
+      'message' in event && event.message.type === type,
   );
 
 const isOneAttempt = (a: CallSite, b: CallSite): boolean =>
@@ -56,7 +56,7 @@ const isOneAttempt = (a: CallSite, b: CallSite): boolean =>
 
 const answerOf = (played: Played, { invocation, attempt }: CallSite) =>
   entriesOf(played, 'answer').find(
-    (one) => one.invocation === invocation && one.attempts === attempt && !one.failure,
+    (entry) => entry.invocation === invocation && entry.attempts === attempt && !entry.failure,
   );
 
 const isText = ({ capsule }: GetResultEntry): boolean =>
@@ -86,15 +86,15 @@ const someRead =
 const fetchesTwiceForPut = (played: Played): boolean =>
   messagesOf(played, 'cache.write').some(({ atUs, to: cache, message }) => {
     const done = messagesOf(played, 'cache.write-result').find(
-      (one) => one.to === message.from && one.message.request === message.request,
+      (candidate) => candidate.to === message.from && candidate.message.request === message.request,
     );
     const fetched = messagesOf(played, 'storage.get-result').filter(
-      (one) =>
-        one.to === cache &&
-        one.isLost !== true &&
-        answersOfGet(one.message).some(({ key }) => key === message.key) &&
-        one.atUs >= atUs &&
-        one.atUs <= (done?.atUs ?? 0),
+      (candidate) =>
+        candidate.to === cache &&
+        candidate.isLost !== true &&
+        answersOfGet(candidate.message).some(({ key }) => key === message.key) &&
+        candidate.atUs >= atUs &&
+        candidate.atUs <= (done?.atUs ?? 0),
     );
     const fetches = new Set(fetched.map((one) => one.message.request));
     return message.write.type === 'put' && fetches.size > 1;
@@ -103,10 +103,10 @@ const fetchesTwiceForPut = (played: Played): boolean =>
 const startWithDependencies = (played: Played) =>
   entriesOf(played, 'start').find(({ atUs, held }) =>
     entriesOf(played, 'write-result').some(
-      (one) =>
-        one.atUs < atUs &&
-        dependenciesOf(one.capsule).size > 0 &&
-        covers(versionOf(held.get(one.key)), versionOf(one.capsule)),
+      (entry) =>
+        entry.atUs < atUs &&
+        dependenciesOf(entry.capsule).size > 0 &&
+        covers(versionOf(held.get(entry.key)), versionOf(entry.capsule)),
     ),
   );
 
@@ -136,14 +136,14 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
   ),
   'answered-from-an-earlier-try': (played) =>
     entriesOf(played, 'answer').some(({ invocation }) =>
-      entriesOf(played, 'write-result').some((one) => one.invocation === `${invocation}~2`),
+      entriesOf(played, 'write-result').some((entry) => entry.invocation === `${invocation}~2`),
     ),
   'asks-a-controller-that-was-followed': (played) =>
     entriesOf(played, 'requested').some(
       ({ run, atUs, isAccepted }) =>
         isAccepted === true &&
         entriesOf(played, 'machine-end').some((end) => end.atUs > atUs) &&
-        entriesOf(played, 'looked-up').every((one) => one.run !== run || one.isLast),
+        entriesOf(played, 'looked-up').every((entry) => entry.run !== run || entry.isLast),
     ),
   'clock-behind-what-was-written': (played) => {
     const [first] = entriesOf(played, 'sent');
@@ -168,7 +168,8 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     (read, _, played) =>
       isText(read) &&
       entriesOf(played, 'write-result').some(
-        (one) => isOneAttempt(one, read) && one.key === read.key && one.write.type === 'merge',
+        (entry) =>
+          isOneAttempt(entry, read) && entry.key === read.key && entry.write.type === 'merge',
       ),
   ),
   'deletes-what-is-deleted-later': someRead((read, own) =>
@@ -190,7 +191,7 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
   }),
   'needs-what-an-earlier-start-needed': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
-    return messagesOf(played, 'storage.reopen').some((one) => one.atUs > atUs);
+    return messagesOf(played, 'storage.reopen').some((message) => message.atUs > atUs);
   },
   'retried-while-its-request-is-held': (played) =>
     messagesOf(played, 'scheduler.outbound').some(
@@ -256,7 +257,7 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     (read, own, played) =>
       own.some(isMergedDelete) &&
       entriesOf(played, 'write-result').some(
-        (one) => isOneAttempt(one, read) && one.key === read.key && !own.includes(one),
+        (entry) => isOneAttempt(entry, read) && entry.key === read.key && !own.includes(entry),
       ),
   ),
   'reads-text-where-it-had-counted': someRead(
@@ -271,15 +272,18 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
   'renewed-before-eviction': (played) =>
     messagesOf(played, 'storage.register').some(({ atUs, message: renewal }) => {
       const reply = messagesOf(played, 'cache.registered').find(
-        (one) => one.to === renewal.from && one.atUs > atUs && one.message.round === renewal.round,
+        (message) =>
+          message.to === renewal.from &&
+          message.atUs > atUs &&
+          message.message.round === renewal.round,
       );
       return played.happenings.some(
-        (one) =>
-          'event' in one &&
-          one.event.kind === 'cache.evicted' &&
-          renewal.from.endsWith(one.event.worker) &&
-          one.atUs > atUs &&
-          one.atUs < (reply?.atUs ?? 0),
+        (event) =>
+          'event' in event &&
+          event.event.kind === 'cache.evicted' &&
+          renewal.from.endsWith(event.event.worker) &&
+          event.atUs > atUs &&
+          event.atUs < (reply?.atUs ?? 0),
       );
     }),
   'server-dies-of-the-last-hello': diesOfStarting('w2'),
@@ -303,13 +307,13 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
           (crash) =>
             crash.atUs > atUs &&
             entriesOf(played, 'restart').some(
-              (one) => one.machine === 'w1' && one.atUs > crash.atUs,
+              (entry) => entry.machine === 'w1' && entry.atUs > crash.atUs,
             ),
         ) && held.values().some((capsule) => nextExpiryMs(capsule) < Infinity),
     ),
   'waits-for-what-an-earlier-start-had': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
-    return entriesOf(played, 'read').some((one) => one.atUs > atUs);
+    return entriesOf(played, 'read').some((entry) => entry.atUs > atUs);
   },
 };
 

@@ -55,7 +55,7 @@ export const counter = (sums: Clock, clock: Clock, epoch = 0): Capsule => ({
 });
 
 export const joined = (...capsules: readonly Capsule[]): Capsule =>
-  capsules.reduce((all, one) => joinCopies(all, one));
+  capsules.reduce((all, capsule) => joinCopies(all, capsule));
 
 /** @param site `invocation.node`, always of the first attempt */
 function siteOf(site: string) {

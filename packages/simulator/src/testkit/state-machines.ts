@@ -138,9 +138,9 @@ export function dagsOfMachine(name: string, machine: Machine): readonly Scenario
     const { inner = [], ...state } = must(machine[at], 'a state');
     const id = `s${at}`;
     nodes.push({ id, function: 'state', arguments: { at, state } });
-    const parts = inner.map((one, index): DagNode => {
+    const parts = inner.map((innerMachine, index): DagNode => {
       const dag = `${name}-${at}-${index}`;
-      dags.push(...dagsOfMachine(dag, one));
+      dags.push(...dagsOfMachine(dag, innerMachine));
       const each = state.type === 'Map' ? { each: 'trail', concurrency: 2 } : undefined;
       pass(id, `${id}-${index}`, each && { value: 'result.items' });
       return { id: `${id}-${index}`, dag, ...each };

@@ -64,7 +64,7 @@ type Way = Pick<TouchStep, 'by' | 'how' | 'isSpread' | 'level'>;
 function drawWay(random: Random, level: ConsistencyLevel, hows: readonly Way['how'][]): Way {
   const how = drawOne(
     random,
-    hows.filter((one) => one !== 'flush' || mayFlush(level)),
+    hows.filter((candidate) => candidate !== 'flush' || mayFlush(level)),
   );
   if (how === 'idempotent' || how === 'replicas') return { how };
   const needsFunction = how !== undefined && how !== 'expiry';

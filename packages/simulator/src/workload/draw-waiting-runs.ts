@@ -47,7 +47,7 @@ export function drawWaitingRun(
   const requests = drawRequests(random, waits);
   const hasKey = drawChance(random, 0.6);
   const isDeleted = mayDelete && drawChance(random, 0.3);
-  const mayRepeat = hasKey && !isDeleted && requests.every((one) => 'wait' in one);
+  const mayRepeat = hasKey && !isDeleted && requests.every((request) => 'wait' in request);
   return {
     ...{ do: 'run-with-waits', name, level, requests, hasKey, isDeleted },
     shape: drawOne(random, SHAPES),

@@ -83,7 +83,7 @@ function* end(plan: Plan, hasPaid = false): ScriptRun<void> {
 
 function sliceOf({ customers, from }: Part, start: number, size: number): Part {
   const [first = ''] = customers.slice(start);
-  const equals = customers.slice(0, start).filter((one) => one === first).length;
+  const equals = customers.slice(0, start).filter((customer) => customer === first).length;
   return {
     id: `${first}${equals}`,
     customers: customers.slice(start, start + size),

@@ -51,13 +51,17 @@ export const orderFunctions: readonly ScenarioFunction[] = [
 ];
 
 function dagsOver(x: string, y: string): readonly ScenarioDag[] {
-  const one = (name: string, called: string, values: Record<string, unknown>): ScenarioDag => ({
+  const singleNodeDag = (
+    name: string,
+    called: string,
+    values: Record<string, unknown>,
+  ): ScenarioDag => ({
     name,
     nodes: [{ id: 'n', function: called, arguments: values }],
     edges: [],
   });
   return [
-    one('one-call', 'reserveAndPay', { key: x }),
+    singleNodeDag('one-call', 'reserveAndPay', { key: x }),
     {
       name: 'two-nodes',
       nodes: [
@@ -81,9 +85,9 @@ function dagsOver(x: string, y: string): readonly ScenarioDag[] {
       ],
       edges: [],
     },
-    one('fixed', 'payAndReserve', { key: x, isFixed: true }),
-    one('late', 'payAndReserve', { key: x }),
-    one('read-pay-put', 'readPayPut', { key: x }),
+    singleNodeDag('fixed', 'payAndReserve', { key: x, isFixed: true }),
+    singleNodeDag('late', 'payAndReserve', { key: x }),
+    singleNodeDag('read-pay-put', 'readPayPut', { key: x }),
   ];
 }
 

@@ -33,7 +33,7 @@ function drawRowsPlan(random: Random, name: string): readonly unknown[] {
   const key = drawOne(random, KEYS);
   const other = drawOne(
     random,
-    KEYS.filter((one) => one !== key),
+    KEYS.filter((candidate) => candidate !== key),
   );
   const valueOf = (suffix: string): string => `${drawOne(random, ['a', 'b'])} ${name}${suffix}`;
   const write = { value: valueOf(''), ...(drawChance(random, 0.1) && { ttlMs: 20 }) };
@@ -116,6 +116,6 @@ export const withQueries: Feature = (random, level, scenario) => {
     ...scenario,
     storages,
     clients: [...scenario.clients, [{ do: 'put-index', name: FIRST_INDEX }], ...clients],
-    faults: [...faults, ...crashes.map((one) => ({ ...one, id: `${one.id} among queries` }))],
+    faults: [...faults, ...crashes.map((crash) => ({ ...crash, id: `${crash.id} among queries` }))],
   };
 };

@@ -169,7 +169,7 @@ export function* invokeAll(
   name: string,
   calls: readonly Readonly<Record<string, unknown>>[],
 ): ScriptRun<void> {
-  const requests = calls.map((one) => ({ type: 'invoke', name, values: textsOf(one) }) as const);
+  const requests = calls.map((call) => ({ type: 'invoke', name, values: textsOf(call) }) as const);
   if (requests.length > 0) yield* resultOf({ type: 'all', requests });
 }
 

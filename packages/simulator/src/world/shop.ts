@@ -192,6 +192,6 @@ export const shopOf = (world: EventQueue, name: string): Shop =>
 
 /** `undefined` if the request goes to no shop. */
 export function askShop(world: EventQueue, request: FetchRequest): Served | undefined {
-  const base = Object.values(SHOP_URLS).find((one) => request.url.startsWith(one));
+  const base = Object.values(SHOP_URLS).find((url) => request.url.startsWith(url));
   return base && shopOf(world, request.url.slice(base.length)).serve(request);
 }

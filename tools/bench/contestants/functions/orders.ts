@@ -43,7 +43,7 @@ export function price({ order, article, quantity }: Item): number {
 }
 
 export function bill(prices: readonly number[]): Bill {
-  const total = prices.reduce((sum, one) => sum + one, 0);
+  const total = prices.reduce((sum, amount) => sum + amount, 0);
   return { total, isLarge: total > 1_000 * prices.length, billedAtMs: Date.now() };
 }
 

@@ -149,9 +149,10 @@ test('an image counts the events that passed a log unread, and knows which runs 
     const { log, images } = createLogWithImages(8);
     const image = () => new Promise<{ seq: number; view: ClusterView }>(images.request);
     let opened = 0;
-    const add = (one: ClosedGroup): void => {
-      if (isClosed) log.appendClosed({ ...one, open: () => ((opened += 1), one.open()) });
-      else for (const each of one.open()) log.append(each);
+    const add = (closedGroup: ClosedGroup): void => {
+      if (isClosed)
+        log.appendClosed({ ...closedGroup, open: () => ((opened += 1), closedGroup.open()) });
+      else for (const each of closedGroup.open()) log.append(each);
     };
     log.append(joined('s1'));
     log.append(entry({ kind: 'cluster.changed', change: 'worker-joined', id: 'w1' }));

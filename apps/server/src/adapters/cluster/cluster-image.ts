@@ -202,9 +202,9 @@ export class ClusterImage implements ImageSource, LogFollower {
     this.#deferred.push(deferred);
     if (this.#deferred.length <= this.#deferredMax) return;
     const useful: DeferredEvent[] = [];
-    for (const one of this.#deferred) {
-      if (this.#isOutlined(one.run, one.entry.kind)) useful.push(one);
-      else one.run.hasGaps = true;
+    for (const deferredEntry of this.#deferred) {
+      if (this.#isOutlined(deferredEntry.run, deferredEntry.entry.kind)) useful.push(deferredEntry);
+      else deferredEntry.run.hasGaps = true;
     }
     this.#deferred = useful.slice(-DEFERRED_EVENTS_MAX);
     this.#deferredMax = 2 * Math.max(this.#deferred.length, INVOCATIONS_IN_VIEW_MAX * 2);

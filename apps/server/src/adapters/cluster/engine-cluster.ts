@@ -316,7 +316,9 @@ async function startOn(
     isLinked: connections.links.isLinked,
     isQuiet: connections.links.isQuiet,
     backlogBytes: () =>
-      machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
+      machine
+        .view()
+        .machines.reduce((sum, peer) => sum + connections.links.backlogBytes(peer.id), 0),
     peers: connections.links,
     calls,
     engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),

@@ -33,7 +33,7 @@ export class Eras {
     const eras = new Eras(store, start);
     const entries = await store.scan({ prefix: ERA_PREFIX, limit: Number.MAX_SAFE_INTEGER });
     const stored = entries.map(({ bytes }) => codec.decode(bytes));
-    for (const one of stored.toSorted((a, b) => a.sinceMs - b.sinceMs)) eras.#add(one);
+    for (const era of stored.toSorted((a, b) => a.sinceMs - b.sinceMs)) eras.#add(era);
     return eras;
   }
 
@@ -50,11 +50,11 @@ export class Eras {
 
   /** Ends the last timed era at the engine's watermark, unless it is over already. */
   async endLast(untilMs: number): Promise<void> {
-    for (const one of this.#byName.values()) {
-      if (one.isTimed !== true || one.untilMs !== undefined) continue;
-      const ended = { ...one, untilMs };
-      await this.#store.save([{ key: ERA_PREFIX + one.name, bytes: codec.encode(ended) }]);
-      this.#byName.set(one.name, ended);
+    for (const era of this.#byName.values()) {
+      if (era.isTimed !== true || era.untilMs !== undefined) continue;
+      const ended = { ...era, untilMs };
+      await this.#store.save([{ key: ERA_PREFIX + era.name, bytes: codec.encode(ended) }]);
+      this.#byName.set(era.name, ended);
     }
   }
 
@@ -76,7 +76,7 @@ export class Eras {
   /** Whether the folder has lived through this era or, without a name, this start of an earlier release. */
   includes(start: number, name: string | undefined): boolean {
     const eras = this.#ofStart(start);
-    if (name !== undefined) return eras?.some((one) => one.name === name) === true;
+    if (name !== undefined) return eras?.some((era) => era.name === name) === true;
     return start <= this.#start && eras === undefined;
   }
 
@@ -86,12 +86,12 @@ export class Eras {
     if (eras !== undefined) return eras;
     const before = this.#byStart
       .keys()
-      .reduce((last, one) => (one < start ? Math.max(last, one) : last), -1);
+      .reduce((last, key) => (key < start ? Math.max(last, key) : last), -1);
     return this.#byStart.get(before);
   }
 
-  #add(one: Era): void {
-    this.#byName.set(one.name, one);
-    this.#byStart.set(one.start, [...(this.#byStart.get(one.start) ?? []), one]);
+  #add(era: Era): void {
+    this.#byName.set(era.name, era);
+    this.#byStart.set(era.start, [...(this.#byStart.get(era.start) ?? []), era]);
   }
 }

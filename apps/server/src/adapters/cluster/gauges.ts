@@ -49,7 +49,7 @@ export function budgetsOf(
   );
   return Object.keys(BUDGETS).flatMap((name) => {
     const usages = found.get(name)?.flatMap(([, usage]) => usage ?? []) ?? [];
-    const nearlyFull = usages.filter((one) => isNearlyFull(name, one, near.has(name)));
+    const nearlyFull = usages.filter((candidate) => isNearlyFull(name, candidate, near.has(name)));
     const usage = fullestOf(nearlyFull) ?? fullestOf(usages);
     if (usage === undefined) return [];
     return { name, ...usage, ...(nearlyFull.length > 0 && { isNearlyFull: true as const }) };
@@ -64,7 +64,7 @@ function workOf(all: readonly Readings[]): WorkStatus[] {
   return Object.keys(WORK).flatMap((name) => {
     const backlogs = found.get(name)?.flatMap(([, backlog]) => backlog ?? []) ?? [];
     if (backlogs.length === 0) return [];
-    const count = backlogs.reduce((sum, one) => sum + one.count, 0);
+    const count = backlogs.reduce((sum, backlog) => sum + backlog.count, 0);
     const ages = backlogs.flatMap(({ oldestMs }) => oldestMs ?? []);
     if (ages.length === 0) return { name, count };
     const oldestMs = Math.round(Math.max(...ages));
@@ -149,7 +149,7 @@ export class Gauges {
       .flatMap((one) => Object.entries(one.files ?? {}))
       .map(([name, bytes]) => ({ name, machine: machines.self, bytes }));
     return {
-      budgets: budgets.map((one) => ({ ...one, machine: machines.self })),
+      budgets: budgets.map((budget) => ({ ...budget, machine: machines.self })),
       ...(work.length > 0 && { work }),
       ...(files.length > 0 && { files }),
     };

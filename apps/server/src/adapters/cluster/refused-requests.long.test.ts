@@ -5,14 +5,14 @@ const NO_KEY = { type: 'unauthorized', status: 401 };
 const NO_ROOM = { type: 'missing-argument', status: 400, parameter: 'room' };
 
 test('refusals are counted by space, trigger and reason, and added up over the machines', () => {
-  const [one, other] = [new RefusedRequests(), new RefusedRequests()];
-  one.add('main', 'book', NO_KEY, 1_000);
-  one.add('main', 'book', NO_KEY, 5_000);
-  one.add('main', 'book', NO_ROOM, 5_000);
-  one.add('main', 'pay', NO_ROOM, 5_000);
-  one.add('class', 'book', NO_ROOM, 5_000);
-  other.add('main', 'book', NO_ROOM, 6_000);
-  const all = [one, other].flatMap((machine) => machine.since('main', 2_000));
+  const [first, second] = [new RefusedRequests(), new RefusedRequests()];
+  first.add('main', 'book', NO_KEY, 1_000);
+  first.add('main', 'book', NO_KEY, 5_000);
+  first.add('main', 'book', NO_ROOM, 5_000);
+  first.add('main', 'pay', NO_ROOM, 5_000);
+  first.add('class', 'book', NO_ROOM, 5_000);
+  second.add('main', 'book', NO_ROOM, 6_000);
+  const all = [first, second].flatMap((machine) => machine.since('main', 2_000));
   expect(refusalsOf('book', all)).toEqual([
     { ...NO_ROOM, requests: 2 },
     { ...NO_KEY, requests: 1 },

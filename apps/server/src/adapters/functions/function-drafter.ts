@@ -93,7 +93,7 @@ async function build(
       return version === undefined ? range === undefined : allows(range, version);
     });
   const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
-  const ofPackages = saved?.warnings?.filter((one) => one.package !== undefined);
+  const ofPackages = saved?.warnings?.filter((warning) => warning.package !== undefined);
   const kept = fits(saved)
     ? { ...withWarnings(draft, ofPackages), packages: saved.packages, artifact: saved.artifact }
     : undefined;

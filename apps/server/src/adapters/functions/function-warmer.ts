@@ -13,9 +13,9 @@ export const warmerOf =
     const ofMachines = machineIdsOf(cluster).map(async (machine) => {
       const failures = (await calls.call(machine, WARM_FUNCTIONS, [...names])) ?? [];
       const where = isAlone ? '' : ` on ${machine}`;
-      return failures.map((one) => ({
-        ...one,
-        detail: `It is deployed, but not warm${where}. ${one.detail}`,
+      return failures.map((failure) => ({
+        ...failure,
+        detail: `It is deployed, but not warm${where}. ${failure.detail}`,
       }));
     });
     return (await Promise.all(ofMachines)).flat();

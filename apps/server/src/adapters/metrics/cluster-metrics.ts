@@ -21,8 +21,8 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
   }
   const conditions = new Counts('type', condition.shape.type.options);
   for (const { type } of status.conditions ?? []) conditions.add(type);
-  const underWay = schedulers.reduce((sum, one) => sum + one.running, 0);
-  const waiting = schedulers.reduce((sum, one) => sum + (one.waiting ?? 0), 0);
+  const underWay = schedulers.reduce((sum, scheduler) => sum + scheduler.running, 0);
+  const waiting = schedulers.reduce((sum, scheduler) => sum + (scheduler.waiting ?? 0), 0);
   return [
     gauge('stormglass_condition', '1 while a fault needs attention.', conditions.samples()),
     gauge('stormglass_workers', 'Worker processes, by state.', states.samples()),

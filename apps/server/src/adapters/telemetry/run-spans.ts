@@ -91,9 +91,9 @@ export class RunSpans {
         this.#startRun(event, entry);
       return;
     }
-    for (const one of entriesOf(entry)) {
-      run.lastAt = one.at;
-      this.#follow(run, one.event(), one.at);
+    for (const part of entriesOf(entry)) {
+      run.lastAt = part.at;
+      this.#follow(run, part.event(), part.at);
     }
   };
 

@@ -19,7 +19,7 @@ const bareAddress = (text: string): string =>
 export function callerAddressBehind(networks: readonly string[] = []): CallerAddress {
   if (networks.length === 0) return bareAddress;
   const trusted = new BlockList();
-  for (const [address = '', bits] of networks.map((one) => one.split('/'))) {
+  for (const [address = '', bits] of networks.map((network) => network.split('/'))) {
     if (bits === undefined) trusted.addAddress(address, familyOf(address));
     else trusted.addSubnet(address, Number(bits), familyOf(address));
   }

@@ -27,7 +27,7 @@ export function headersForFunction(
   const bearer = bearerOf(sent);
   if (bearer !== undefined && isCredential(bearer.trim())) headers.delete('authorization');
   const apiKeys = headers.get('x-api-key')?.split(',');
-  if (apiKeys?.some((one) => isCredential(one.trim())) === true) headers.delete('x-api-key');
+  if (apiKeys?.some((apiKey) => isCredential(apiKey.trim())) === true) headers.delete('x-api-key');
   const cookies = cookiesOf(headers).filter((cookie) => !isStudioCookie(cookie));
   if (cookies.length > 0) headers.set('cookie', cookies.join('; '));
   else headers.delete('cookie');

@@ -23,8 +23,8 @@ async function startShop() {
   });
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
   const warningsOf = async (id: string) =>
-    (await get(`invocations/${id}/trace`)).events.flatMap((one) =>
-      one.level === 'warn' ? one.text : [],
+    (await get(`invocations/${id}/trace`)).events.flatMap((event) =>
+      event.level === 'warn' ? event.text : [],
     );
   return { ...server, ...endpoints, get, warningsOf };
 }

@@ -12,7 +12,7 @@ async function start() {
   const warningsOf = async ({ headers }) => {
     await server.settled();
     const { events } = await get(`invocations/${headers['x-invocation-id']}/trace`);
-    return events.flatMap((one) => (one.level === 'warn' ? one.text : []));
+    return events.flatMap((event) => (event.level === 'warn' ? event.text : []));
   };
   const define = (name: string, code: string, more = {}) =>
     endpoints.put(`/functions/${name}`, { source: `export default ${code}`, ...more });

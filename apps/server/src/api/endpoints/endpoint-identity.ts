@@ -96,7 +96,8 @@ export async function identityOf(
   // Earlier releases stored one answer for all callers, and a sender may still repeat such a request.
   const earlier = await cluster.gateway.recall(shared);
   if (earlier !== undefined && (earlier.answer.failure === undefined || isFact(earlier.answer))) {
-    const isPublic = credentials.every((one) => one === null) && parts.params.size === 0;
+    const isPublic =
+      credentials.every((credential) => credential === null) && parts.params.size === 0;
     const mayBeShown = route.idempotencyPath !== undefined || isPublic;
     return mayBeShown ? succeed(identityWith(shared)) : fail(OF_UNKNOWN_CALLER);
   }

@@ -94,7 +94,7 @@ export class MachinePorts implements EndpointsAccess {
   async #openAll(isNeeded: boolean): Promise<readonly string[]> {
     const machines = this.#machines;
     const members = new Map(
-      machines.view().machines.map((one) => [`${one.id} ${one.incarnation}`, one]),
+      machines.view().machines.map((machine) => [`${machine.id} ${machine.incarnation}`, machine]),
     );
     for (const key of this.#open.keys()) if (!members.has(key)) this.#open.delete(key);
     const refusals = await Promise.all(

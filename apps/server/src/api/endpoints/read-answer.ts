@@ -191,9 +191,9 @@ function meansNoField(value: unknown, tested: readonly AskedValue[]): boolean {
 /** A browser leaves out a box that is not ticked, so only a yes under nearly that name shows a slip. */
 const hasMisspelledYes = (form: object, field: string): boolean =>
   Object.entries(form).some(([name, sent]) => {
-    const [one, other] = [name.toLowerCase(), field.toLowerCase()];
-    const isNear = one.startsWith(other) || other.startsWith(one);
-    return isNear && Math.abs(one.length - other.length) <= 2 && YES.test(String(sent));
+    const [given, known] = [name.toLowerCase(), field.toLowerCase()];
+    const isNear = given.startsWith(known) || known.startsWith(given);
+    return isNear && Math.abs(given.length - known.length) <= 2 && YES.test(String(sent));
   });
 
 /** The refusal of a value that has no place for what the wait's conditions ask. */

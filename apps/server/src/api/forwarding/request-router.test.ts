@@ -197,7 +197,7 @@ test('a controller that stops serves on while it has long requests, and then get
   await expect.poll(() => m1.state.held.length).toBe(2);
   m1.state.held[0]();
   // The second outlasts the closing, which is called off.
-  await expect.poll(() => m1.state.closings.some((one) => one.isCalledOff)).toBe(true);
+  await expect.poll(() => m1.state.closings.some((closing) => closing.isCalledOff)).toBe(true);
   expect(await put('third')).toBe('controller of m1: third');
   m1.state.held[1]();
   await closed;

@@ -150,7 +150,7 @@ export class RequestRouter {
   async handOver(term: Term, deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<boolean> {
     const { changes, reads } = this.atController;
     const underWay = () => [
-      ...changes.keys().filter((one) => !outlastsTerm(one)),
+      ...changes.keys().filter((key) => !outlastsTerm(key)),
       ...term.neededBy(),
     ];
     const close = async (untilMs: number): Promise<boolean> => {

@@ -7,8 +7,8 @@ import type { OutageReport, TimedCall } from '@stormglass/control';
 /** The calls of each outcome that a report or an outage lists. */
 const LISTED_MAX = 4;
 
-export const memberOf = (one: { readonly id: string; readonly incarnation: number }): string =>
-  `${one.id}.${one.incarnation}`;
+export const memberOf = (machine: { readonly id: string; readonly incarnation: number }): string =>
+  `${machine.id}.${machine.incarnation}`;
 
 const isWaiting = ({ toMs }: TimedCall): boolean => typeof toMs !== 'number';
 const lengthOf = ({ fromMs, toMs }: TimedCall): number =>
@@ -61,13 +61,13 @@ export function outagesOf(
     .map((report) =>
       members.includes(report.reporter)
         ? report
-        : { ...report, waiting: 0, calls: report.calls.filter((one) => !isWaiting(one)) },
+        : { ...report, waiting: 0, calls: report.calls.filter((call) => !isWaiting(call)) },
     );
   return [...Map.groupBy(current, ({ member }) => member).values()]
     .flatMap((reports) => {
       // A machine that is cut off takes all others for silent, so before the loss only one's own view counts.
       const first = reports.find(
-        (one) => typeof one.lostAtMs === 'number' || one.reporter === self,
+        (report) => typeof report.lostAtMs === 'number' || report.reporter === self,
       );
       return first === undefined ? [] : [outageOf(first, reports)];
     })

@@ -43,7 +43,7 @@ export function watchMethods(
     const path: Path | undefined = router.find('GET', url)?.store ?? undefined;
     if (path === undefined || path.methods.includes(method) || !REFUSED_METHODS.has(method))
       return undefined;
-    const allow = path.methods.filter((one) => one !== 'HEAD');
+    const allow = path.methods.filter((name) => name !== 'HEAD');
     const detail = `This address takes ${allow.join(', ')}, not ${method}.`;
     return { url: path.url, allow, problem: problemFor('method-not-allowed', detail, { allow }) };
   };

@@ -77,7 +77,7 @@ function broughtDag(
 function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails {
   return {
     dag: dag && { ...dagDetailOf(dag), etag: undefined },
-    functions: functions.map((one) => ({ ...functionDetailOf(one), version: 0, etag: undefined })),
+    functions: functions.map((fn) => ({ ...functionDetailOf(fn), version: 0, etag: undefined })),
   };
 }
 
@@ -100,7 +100,7 @@ export async function bindDraft(
   const { nodes = [], onFailure } = sent.dag ?? {};
   const callees = [...nodes, ...(onFailure ? [handlerNodeOf(onFailure)] : [])].flatMap((node) => {
     const [kind, callee] = [calleeKindOf(node), calleeOf(node)];
-    const isDrafted = kind === 'function' && functions.some((one) => one.name === callee);
+    const isDrafted = kind === 'function' && functions.some((fn) => fn.name === callee);
     return node.wait !== undefined || isDrafted ? [] : { kind, name: callee };
   });
   const unasked = await catalog.learnFormerNames(callees);

@@ -88,8 +88,8 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
       const indexes = readsIndexes(headers) ? await indexesOf(context) : [];
       const fields = {
         functions: streamedList(
-          byName(readableFunctions(headers, catalog.functions.all())).map((one) =>
-            readableSettings(headers, bundledFunction(one)),
+          byName(readableFunctions(headers, catalog.functions.all())).map((fn) =>
+            readableSettings(headers, bundledFunction(fn)),
           ),
         ),
         dags: streamedList(
@@ -132,8 +132,8 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
             ? streamedList(byName(subDags).map((one) => readableSettings(headers, bundledDag(one))))
             : undefined,
         functions: streamedList(
-          byName(readableFunctions(headers, functions)).map((one) =>
-            readableSettings(headers, bundledFunction(one)),
+          byName(readableFunctions(headers, functions)).map((fn) =>
+            readableSettings(headers, bundledFunction(fn)),
           ),
         ),
         arguments: args,
@@ -203,16 +203,16 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       const isDryRun = parsed.query.dryRun === 'true';
       const restored = (dag: NonNullable<typeof sent.dag>) =>
         withStoredFields(headers, dag, catalog.dags.named(dag.name));
-      const functions = sent.functions?.map((one) =>
-        withStoredFields(headers, one, catalog.functions.named(one.name)),
+      const functions = sent.functions?.map((fn) =>
+        withStoredFields(headers, fn, catalog.functions.named(fn.name)),
       );
       const body = {
         ...sent,
         ...(functions && { functions }),
         dag: sent.dag && restored(sent.dag),
         dags: sent.dags?.map(restored),
-        triggers: sent.triggers?.map((one) =>
-          withStoredFields(headers, one, triggers.bodyNamed(one.name)),
+        triggers: sent.triggers?.map((trigger) =>
+          withStoredFields(headers, trigger, triggers.bodyNamed(trigger.name)),
         ),
       };
       const keepsPython =

@@ -26,7 +26,9 @@ test('a draft runs in place of the published code, for its request alone', async
   expect(await get(server, '/functions/square')).toMatchObject({ version: 1 });
 
   const { invocations } = await get(server, '/invocations?dag=composition');
-  const published = invocations.filter((one: { isDraft?: true }) => one.isDraft === undefined);
+  const published = invocations.filter(
+    (invocation: { isDraft?: true }) => invocation.isDraft === undefined,
+  );
   expect(published).toHaveLength(1);
   const latest = await get(server, '/invocations/latest');
   expect(latest.invocations).toMatchObject([{ invocation: published[0].invocation }]);

@@ -90,11 +90,14 @@ describe.each(['on disk', 'in memory'])('runs %s', (where) => {
     const { api, putDag, run } = server;
     for (const name of ['one', 'two', 'idle']) await putDag(name);
     await run('/dags/one');
-    const [one, two] = [await run('/dags/one'), await run('/dags/two', { a: { fail: 'no' } })];
+    const [runOfOne, runOfTwo] = [
+      await run('/dags/one'),
+      await run('/dags/two', { a: { fail: 'no' } }),
+    ];
     await api('PATCH', '/dags/two', { name: 'renamed' });
-    const second = { dag: 'renamed', invocation: two, status: 'failed' };
+    const second = { dag: 'renamed', invocation: runOfTwo, status: 'failed' };
     expect((await api('GET', '/invocations/latest')).invocations).toMatchObject([
-      { dag: 'one', invocation: one, status: 'succeeded' },
+      { dag: 'one', invocation: runOfOne, status: 'succeeded' },
       second,
     ]);
     expect((await api('GET', '/invocations/latest?dag=idle,renamed')).invocations).toMatchObject([

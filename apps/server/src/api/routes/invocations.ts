@@ -230,7 +230,7 @@ async function changeRun(
   }
   const own = [
     ...(run.status === 'failed' ? membersOf(run) : []),
-    ...(run.concerns ?? []).map((one) => memberOfConcern(run, one)),
+    ...(run.concerns ?? []).map((concern) => memberOfConcern(run, concern)),
   ];
   if (group !== undefined && own.every((member) => member.group.id !== group)) {
     const detail =

@@ -290,8 +290,10 @@ async function invokeTogether(
   const submitted = await Promise.all(
     startedWith.map((id) => context.invocations.submit(request, undefined, false, { id })),
   );
-  const invocations = submitted.flatMap((one) =>
-    one.ok ? ('answer' in one.value ? one.value.answer : one.value).invocation : [],
+  const invocations = submitted.flatMap((submission) =>
+    submission.ok
+      ? ('answer' in submission.value ? submission.value.answer : submission.value).invocation
+      : [],
   );
   const [failure] = submitted.flatMap((one) => (one.ok ? [] : one.failure));
   return failure !== undefined && invocations.length === 0

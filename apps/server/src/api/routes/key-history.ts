@@ -89,7 +89,9 @@ export async function historyOfKey(
   const current = stored === undefined ? [] : [unrecordedVersion(stored, requestedMs)];
   // Where the key has been written since, the history is ahead of what was read from storage.
   const isRecorded = ({ etag }: KeyVersion): boolean =>
-    recorded.versions.some((one) => one.etag === etag || Date.parse(one.at) >= requestedMs);
+    recorded.versions.some(
+      (version) => version.etag === etag || Date.parse(version.at) >= requestedMs,
+    );
   const unrecorded =
     cursor === undefined && stored !== undefined && !isDeleted(stored)
       ? current.filter((one) => !isRecorded(one))

@@ -89,7 +89,7 @@ export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
       ]);
       const counts = await history.reader()?.versionCounts(keys);
       return json(200, {
-        keys: summaries.map((one) => ({ ...one, versions: counts?.get(one.key) })),
+        keys: summaries.map((summary) => ({ ...summary, versions: counts?.get(summary.key) })),
       });
     },
   });

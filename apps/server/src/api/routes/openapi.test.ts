@@ -39,7 +39,9 @@ test('the document has every operation, its schemas and its problems', async () 
   for (const [method, path] of named) {
     const operation = document.paths[path]?.[method];
     expect(operation, `${method} ${path}`).toMatchObject({ summary: expect.any(String) });
-    const parameters = (operation.parameters ?? []).map((one: { name: string }) => one.name);
+    const parameters = (operation.parameters ?? []).map(
+      (parameter: { name: string }) => parameter.name,
+    );
     const inPath = [...path.matchAll(/\{(\w+)\}/gu)].map((match) => match[1]);
     expect(parameters).toEqual(expect.arrayContaining(inPath));
   }

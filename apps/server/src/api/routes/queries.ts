@@ -52,7 +52,7 @@ async function describe(
   status = 200,
   warnings: readonly DeclarationWarning[] = [],
 ): Promise<HttpAnswer> {
-  const index = (await indexesOf(context)).find((one) => one.name === name);
+  const index = (await indexesOf(context)).find((candidate) => candidate.name === name);
   return index === undefined
     ? refuseFailure(indexNotFound(name))
     : json(status, { ...index, ...(warnings.length > 0 && { warnings }) });

@@ -75,7 +75,7 @@ async function repairsIn(services: SpaceServices, { headers }: EndpointInput): P
   if (shop === undefined)
     return refuse(problemFor('dag-not-found', 'The class space has no shop. Open a round first.'));
   const { repairsOf } = await import('@stormglass/functions/repair');
-  const functions = shop.functions.map((one) => functionDetailOf(one));
+  const functions = shop.functions.map((fn) => functionDetailOf(fn));
   const { place, ...found } = repairsOf({ dag: dagDetailOf(shop.dag), functions, key: shop.key });
   // A round counts the puts of the stock, so merges into another key would look like losses.
   const repairs = found.repairs

@@ -92,8 +92,8 @@ export async function familyOf(
   const earlier = await relativesOf(context, run, ({ related }) => related?.retryOf);
   const later = await relativesOf(context, run, ({ retriedBy }) => retriedBy);
   const runs: TracedRun[] = [];
-  for (const one of [...earlier.found.toReversed(), run, ...later.found])
-    runs.push(await tracedRunOf(context, one, withKeys));
+  for (const relative of [...earlier.found.toReversed(), run, ...later.found])
+    runs.push(await tracedRunOf(context, relative, withKeys));
   const lacks = { lacksEarlier: !earlier.isWhole, lacksLater: !later.isWhole };
   return { runs, ...lacks, ...(await dryRunsOf(context, run)) };
 }

@@ -31,7 +31,7 @@ const groupsQuery = pageQuery
 
 function shownGroup(catalog: Catalog, group: CountedGroup): RunGroup {
   const { id, concern, runStatus, target, node, cause, runs, fromMs, toMs } = group;
-  const status = STATUSES.find((one) => one === runStatus) ?? group.status;
+  const status = STATUSES.find((candidate) => candidate === runStatus) ?? group.status;
   const newest = catalog.of(target.kind).newest(target);
   return {
     ...{ id, status, [target.kind]: (newest ?? target).name },

@@ -29,7 +29,10 @@ export async function signaturesOfRun({ functions }: Catalog, run: RunRecord): P
     known.set(reference.name, await functions.version(reference));
   for (const { name, parameters, optional } of detailsOf(run).functions)
     known.set(name, {
-      parameters: parameters.map((one) => ({ name: one, required: !optional.includes(one) })),
+      parameters: parameters.map((parameter) => ({
+        name: parameter,
+        required: !optional.includes(parameter),
+      })),
     });
   return (name) => known.get(name);
 }

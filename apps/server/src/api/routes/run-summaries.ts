@@ -8,13 +8,15 @@ import { graphOf } from './run-program.ts';
 import type { ServerContext } from './server-context.ts';
 
 async function dagsOf({ catalog }: ServerContext, run: RunRecord): Promise<readonly Dag[]> {
-  const subDags = await Promise.all(run.program.subDags.map((one) => catalog.dags.version(one)));
+  const subDags = await Promise.all(
+    run.program.subDags.map((reference) => catalog.dags.version(reference)),
+  );
   const dag = {
     ...(await graphOf(catalog, run)),
     name: run.program.name,
     version: run.program.version,
   };
-  return [dag, ...subDags.filter((one) => one !== undefined)];
+  return [dag, ...subDags.filter((subDag) => subDag !== undefined)];
 }
 
 /** In the order of the runs; `undefined` where the history has no trace. */
@@ -26,9 +28,9 @@ export async function summariesOf(
   const dagsByProgram = new Map<string, readonly Dag[]>();
   const summaries: (RunSummary | undefined)[] = [];
   for (const [at, run] of runs.entries()) {
-    const one = traced[at];
-    if (one === undefined) continue;
-    const { resumed, ...facts } = one;
+    const tracedRun = traced[at];
+    if (tracedRun === undefined) continue;
+    const { resumed, ...facts } = tracedRun;
     const program = run.draft === undefined ? run.program.text : run.id;
     // A list has no draft, so a draft's answers have no labels.
     if (resumed.length > 0 && run.draft === undefined && !dagsByProgram.has(program))

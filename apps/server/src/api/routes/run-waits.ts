@@ -111,8 +111,8 @@ export async function waitsOf(
   const untaken = await context.invocations.waits.resumedOf(run.id);
   const { runs } = await familyOf(context, { ...run, retriedBy: undefined }, false);
   const ended: EndedWait[] = [];
-  for (const one of runs)
-    ended.push(...endedWaitsOf(one, (await context.runs.actors.of(one.run)).actor, untaken));
+  for (const member of runs)
+    ended.push(...endedWaitsOf(member, (await context.runs.actors.of(member.run)).actor, untaken));
   return {
     open: await openWaitsOf(context, run, caller),
     ended: ended.slice(-WAITS_MAX),

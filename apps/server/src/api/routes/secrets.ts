@@ -81,8 +81,8 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
     problems: [],
     handle: (_input, body) =>
       withHosts(body.hosts, { isQuoted: true }, async (hosts) => {
-        const harmless = body.harmless?.map((one) => normalEntry(one) ?? one);
-        const stray = harmless?.findIndex((one) => !hosts.includes(one)) ?? -1;
+        const harmless = body.harmless?.map((host) => normalEntry(host) ?? host);
+        const stray = harmless?.findIndex((host) => !hosts.includes(host)) ?? -1;
         if (stray !== -1)
           return refuseField(
             `harmless/${stray}`,

@@ -202,8 +202,9 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
         const candidates = context.signIns
           .invited()
           .filter(
-            (one) =>
-              one.person !== holder && (mayBeAdded(context, one) || people.includes(one.person)),
+            (invitee) =>
+              invitee.person !== holder &&
+              (mayBeAdded(context, invitee) || people.includes(invitee.person)),
           );
         return json(
           200,

@@ -111,8 +111,8 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
     answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
     problems: [],
     handle: async ({ headers }) => {
-      const details = await mapInSlices(turns, context.triggers.all(), (one) =>
-        detailOf(context, one, headers),
+      const details = await mapInSlices(turns, context.triggers.all(), (trigger) =>
+        detailOf(context, trigger, headers),
       );
       return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
     },

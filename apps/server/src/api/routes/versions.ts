@@ -126,7 +126,10 @@ export function versionRoutes<T extends Definition>(
               firstVersion: earlier.at(-1),
               savedAt: isoTime(equal.savedAtMs),
               actor: equal.actor,
-              runs: equal.versions.reduce((sum, one) => sum + (counts?.get(one) ?? 0), 0),
+              runs: equal.versions.reduce(
+                (sum, equalVersion) => sum + (counts?.get(equalVersion) ?? 0),
+                0,
+              ),
             });
           }
           return json(200, page);

@@ -179,8 +179,8 @@ test('a deleted token ends at once, with its cookies, streams and open requests'
     401, 1008, 1008,
   ]);
   await room.token('read');
-  for (const one of [holder, browser])
-    expect((await one.send('GET', '/keys')).statusCode).toBe(401);
+  for (const client of [holder, browser])
+    expect((await client.send('GET', '/keys')).statusCode).toBe(401);
 });
 
 test('a token expires with its cookies and open connections, and needs an owner and a free name', async () => {
@@ -200,8 +200,8 @@ test('a token expires with its cookies and open connections, and needs an owner 
   expect(await Promise.all([poll, ...streams.map(({ closed }) => closed)])).toEqual([
     401, 1008, 1008,
   ]);
-  for (const one of [holder, browser])
-    expect((await one.send('GET', '/keys')).statusCode).toBe(401);
+  for (const client of [holder, browser])
+    expect((await client.send('GET', '/keys')).statusCode).toBe(401);
   await using open = await makeTestApp();
   expect((await open.send('POST', '/api/v1/tokens', { name: 'ci', role: 'read' })).statusCode).toBe(
     400,

@@ -25,7 +25,7 @@ async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: Acces
     );
   const signOut = 'DELETE /api/v1/me';
   const wrong: string[] = [];
-  for (const route of new Set([...routes.filter((one) => one !== signOut), signOut])) {
+  for (const route of new Set([...routes.filter((candidate) => candidate !== signOut), signOut])) {
     const [method, path] = route.split(' ') as [Method, string];
     const body = path.endsWith('/copies') ? { from: { space: 'class', dag: 'x' } } : undefined;
     const { statusCode } = await room.send(method, path, body, headers);

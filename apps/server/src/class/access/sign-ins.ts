@@ -123,8 +123,8 @@ export class SignIns {
     await Promise.all([this.#records.lead(term), this.tokens.lead(term)]);
     for (const [key, { person }] of this.#records.entries()) this.#keysByPerson.set(person, key);
     const stop = this.tokens.onChange(() => {
-      for (const one of this.#records.values())
-        if (one.token !== undefined && !this.isValid(one)) this.#forget(one);
+      for (const record of this.#records.values())
+        if (record.token !== undefined && !this.isValid(record)) this.#forget(record);
       this.#notify();
     });
     term.addEventListener('abort', stop);
@@ -289,10 +289,12 @@ export class SignIns {
 
   /** @param token the key of a named token; without one, the owner's sign-ins are meant */
   #forgetOld(token: string | undefined): void {
-    const all = this.#records.values().filter((one) => !isInvited(one) && one.token === token);
+    const all = this.#records
+      .values()
+      .filter((record) => !isInvited(record) && record.token === token);
     const max = token === undefined ? OWNER_SIGN_INS_MAX : SIGN_INS_PER_TOKEN_MAX;
-    for (const [index, one] of all.entries()) {
-      if (index < all.length - max || !this.isValid(one)) this.#forget(one);
+    for (const [index, signIn] of all.entries()) {
+      if (index < all.length - max || !this.isValid(signIn)) this.#forget(signIn);
     }
   }
 

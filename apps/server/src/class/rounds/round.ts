@@ -60,8 +60,12 @@ export const exportRound = (round: Round) => ({
 /** The last read and the last write of the stock in a run's trace. */
 export function stockAccessesIn(events: readonly EventRecord[], key: string) {
   return {
-    read: events.filter((one) => one.kind === 'cache.read').findLast((one) => one.key === key),
-    write: events.filter((one) => one.kind === 'cache.write').findLast((one) => one.key === key),
+    read: events
+      .filter((event) => event.kind === 'cache.read')
+      .findLast((event) => event.key === key),
+    write: events
+      .filter((event) => event.kind === 'cache.write')
+      .findLast((event) => event.key === key),
   };
 }
 

@@ -62,7 +62,9 @@ const stockIn = async ({ owner }: Room) =>
 async function expectAgreement(room: Room, { counts, stock, taps = [] }: RoundState) {
   expect([stock, await stockIn(room)]).toEqual([STOCK - counts.counted, STOCK - counts.counted]);
   // The counted runs make one chain, from the full stock down to the store's.
-  const chain = taps.filter(({ status }) => status === 'counted').map((one) => one.wrote ?? 0);
+  const chain = taps
+    .filter(({ status }) => status === 'counted')
+    .map((counted) => counted.wrote ?? 0);
   expect(chain.toSorted((a, b) => b - a)).toEqual(chain.map((_, index) => STOCK - 1 - index));
 }
 

@@ -149,7 +149,7 @@ export class Rounds {
 
   /** A person's second tap changes nothing, unless the run of the first has failed. */
   async tap(round: Round, person: string): Promise<Result<Round>> {
-    const earlier = round.taps.find((one) => one.person === person);
+    const earlier = round.taps.find((candidate) => candidate.person === person);
     if (earlier !== undefined && earlier.status !== 'failed') {
       await this.#records.whenWritten();
       return succeed(round);

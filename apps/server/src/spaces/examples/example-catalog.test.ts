@@ -7,7 +7,7 @@ import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 
 async function open(server: TestApp, id: string) {
   const { examples } = (await server.send('GET', '/api/v1/examples')).json();
-  const example = examples.find((one: { id: string }) => one.id === id);
+  const example = examples.find((candidate: { id: string }) => candidate.id === id);
   const installed = await server.send('POST', `/api/v1/examples/${id}/install`);
   expect(installed.statusCode, installed.body).toBe(200);
   expect(installed.json()).toEqual({ dag: example.dag });
@@ -167,7 +167,9 @@ test.each([
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
   await server.send('PUT', `/api/v1/keys/${key}`, { value: 'mine' });
   const own = await get('keys');
-  const example = (await get('examples')).examples.find((one: { id: string }) => one.id === id);
+  const example = (await get('examples')).examples.find(
+    (candidate: { id: string }) => candidate.id === id,
+  );
   for (const restoreKeys of [false, true]) {
     expect(await install(server, id, { restoreKeys })).toEqual({ dag: id, keyPrefix: 'example:' });
     const body = { arguments: example.arguments };
@@ -175,7 +177,9 @@ test.each([
     expect(run.statusCode, run.body).toBe(200);
   }
   const { keys } = await get('keys?limit=200');
-  expect(keys.filter((one: { key: string }) => !one.key.startsWith('example:'))).toEqual(own.keys);
+  expect(
+    keys.filter((candidate: { key: string }) => !candidate.key.startsWith('example:')),
+  ).toEqual(own.keys);
 });
 
 test('an example keeps its keys after its functions were changed', async () => {

@@ -145,7 +145,7 @@ async function installKeys(
     if (present !== undefined && !restores) changed.push(key);
     else writes.push({ key, value: delivered, level: example.consistency });
   }
-  for (const written of await Promise.all(writes.map((one) => destination.gateway.write(one))))
+  for (const written of await Promise.all(writes.map((write) => destination.gateway.write(write))))
     if (!written.ok) return written;
   if (example.counter === undefined) return succeed(changed);
   const counter = { ...example.counter, key: prefix + example.counter.key };

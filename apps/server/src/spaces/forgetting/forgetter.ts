@@ -251,9 +251,9 @@ export class Forgetter {
       surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
     // Runs may have begun or ended during the survey.
     const byId = new Map(
-      [...[...unrecorded, ...(await runs.unrecorded())].map(linksOf), ...links].map((one) => [
-        one.id,
-        one,
+      [...[...unrecorded, ...(await runs.unrecorded())].map(linksOf), ...links].map((link) => [
+        link.id,
+        link,
       ]),
     );
     const isChosen = matcherOf(choice);
@@ -271,7 +271,7 @@ export class Forgetter {
     const lacking = [...first.erased.keys(), ...first.kept.keys()].filter((id) => !byId.has(id));
     const late = await Promise.all(lacking.map((id) => runs.find(id)));
     const more = late.flatMap((run) => (run === undefined ? [] : linksOf(run)));
-    for (const one of more) byId.set(one.id, one);
+    for (const link of more) byId.set(link.id, link);
     const closure = more.length === 0 ? first : closureOf(facts);
     const erased = [...closure.erased.keys()];
     return {

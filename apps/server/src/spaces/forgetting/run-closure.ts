@@ -45,7 +45,9 @@ function reach(start: Iterable<InvocationId>, ...ways: readonly Way[]): Set<Invo
 
 function waysOf({ links, resumes }: ClosureFacts) {
   const all = [...links.values()];
-  const family = all.flatMap(({ id, family: others }) => others.map((one) => [id, one] as const));
+  const family = all.flatMap(({ id, family: others }) =>
+    others.map((other) => [id, other] as const),
+  );
   const started = all.flatMap(({ id, parent }) => (parent ? [[parent, id] as const] : []));
   return {
     relatives: wayOver([...family, ...family.map(([id, other]) => [other, id] as const)]),

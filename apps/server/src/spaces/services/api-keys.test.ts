@@ -80,7 +80,7 @@ test('a space has ten API keys of its own, which outlast a restart and are not s
   const { secret } = await create({ triggers: ['f'] });
   const answers = await Promise.all(Array.from({ length: 10 }, () => post({})));
   expect(
-    answers.filter(({ statusCode }) => statusCode !== 201).map((one) => one.json()),
+    answers.filter(({ statusCode }) => statusCode !== 201).map((answer) => answer.json()),
   ).toMatchObject([{ status: 429, type: 'space-full', limit: 'api-keys' }]);
   const stored = await server.cluster.ownStore.scan({ prefix: '', limit: 1_000 });
   expect(stored.filter(({ bytes }) => Buffer.from(bytes).includes(secret.slice(4)))).toEqual([]);

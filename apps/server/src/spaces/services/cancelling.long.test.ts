@@ -275,8 +275,8 @@ test('[LIM4] a run without a value at the key of a limit is told so', async () =
   ];
   await settled();
   const logOf = async (id: string) =>
-    (await send('GET', `invocations/${id}/trace`)).events.flatMap((one) =>
-      one.kind === 'log' ? one.text : [],
+    (await send('GET', `invocations/${id}/trace`)).events.flatMap((event) =>
+      event.kind === 'log' ? event.text : [],
     );
   const missing = expect.stringContaining('no value at order.customer');
   expect(await Promise.all(ids.map(logOf))).toEqual([[missing], [missing], []]);
@@ -332,7 +332,9 @@ test('cancelling a failed run starts its handler once, and ends its family', asy
   expect(await find(shown.handledBy)).toMatchObject({ status: 'succeeded', handles: first });
   expect(await retry(second)).toMatchObject({ type: 'already-handled' });
   const listed = async (query: string) =>
-    (await send('GET', `invocations?${query}`)).invocations.map((one) => one.invocation);
+    (await send('GET', `invocations?${query}`)).invocations.map(
+      (invocation) => invocation.invocation,
+    );
   expect(await listed('status=failed')).toEqual([second]);
   expect(await listed('retried=true')).toEqual([second]);
   expect(await listed('status=cancelled')).toEqual([retried, first]);

@@ -76,7 +76,10 @@ async function start(settings: object) {
     const path = `invocations/${accepted.invocation}`;
     const ended = await send('GET', `${path}?wait=30000`);
     const { events } = await send('GET', `${path}/trace`);
-    return { ...ended, marks: events.flatMap((one) => (one.repeatedRequest ? one.text : [])) };
+    return {
+      ...ended,
+      marks: events.flatMap((event) => (event.repeatedRequest ? event.text : [])),
+    };
   };
   const setDue = (due: string) => put('keys/due', { value: due.split('') });
   return {

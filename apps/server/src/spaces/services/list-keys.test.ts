@@ -93,8 +93,8 @@ async function start() {
         ).values(),
       ].toSorted((a, b) => a.localeCompare(b)),
     warningsOf: async (id: string) =>
-      (await send('GET', `invocations/${id}/trace`)).events.flatMap((one) =>
-        one.level === 'warn' ? one.text : [],
+      (await send('GET', `invocations/${id}/trace`)).events.flatMap((event) =>
+        event.level === 'warn' ? event.text : [],
       ),
   };
 }

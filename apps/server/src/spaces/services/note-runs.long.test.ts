@@ -119,7 +119,10 @@ test('a chain grows no longer by a note that comes twice before its run is accep
     const take = notes.take.bind(notes);
     notes.take = async (node, cursor) => {
       const page = await take(node, cursor);
-      return { ...page, notes: page.notes.flatMap((one) => (one.depth === 1 ? [one, one] : one)) };
+      return {
+        ...page,
+        notes: page.notes.flatMap((note) => (note.depth === 1 ? [note, note] : note)),
+      };
     };
   });
   // The flush and the sleep bring the next note while the copy still waits.

@@ -70,7 +70,7 @@ async function start(settings: object = { edition: 2027 }) {
     told: async (): Promise<string[]> => (await send('GET', 'keys/told')).value ?? [],
     marksOf: async (id: string) =>
       (await send('GET', `invocations/${id}/trace`)).events.flatMap(
-        (one) => one.repeatedRequest?.host ?? [],
+        (event) => event.repeatedRequest?.host ?? [],
       ),
     retry: (invocation: string) => shop.accept('dags/d', undefined, { rerun: { invocation } }),
   };

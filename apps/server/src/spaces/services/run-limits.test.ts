@@ -30,18 +30,18 @@ async function start(clock = new ManualClock(Date.now())) {
 
 test('[LIM1] a limit that cannot work is not saved', async () => {
   const { send } = await start();
-  const one = { concurrent: 1 };
+  const oneAtATime = { concurrent: 1 };
   const wrong = [
     ...['', 'order.', '.order', 'order..id', 'orde', 'orders.id', 'cloud'].map((key) => [
-      { ...one, key },
+      { ...oneAtATime, key },
     ]),
-    ...[{}, { concurrent: 0 }, { runs: 1 }, { perMs: 1 }, { ...one, ...EACH_MINUTE }].map(
+    ...[{}, { concurrent: 0 }, { runs: 1 }, { perMs: 1 }, { ...oneAtATime, ...EACH_MINUTE }].map(
       (limit) => [limit],
     ),
     [{ ...EACH_MINUTE, whileSuspended: true }],
     [{ runs: 10_001, perMs: 1 }],
     [{ runs: 1, perMs: 86_400_001 }],
-    [one, one, one, one, one],
+    [oneAtATime, oneAtATime, oneAtATime, oneAtATime, oneAtATime],
   ];
   const refused = { code: 400, detail: expect.stringContaining('limits') };
   for (const limits of wrong)
@@ -49,12 +49,17 @@ test('[LIM1] a limit that cannot work is not saved', async () => {
       await send('PUT', 'functions/f', { source, limits }),
       JSON.stringify(limits),
     ).toMatchObject(refused);
-  const limits = [{ runs: 10_000, perMs: 86_400_000 }, { ...one, key: 'order[0].id' }, one, one];
+  const limits = [
+    { runs: 10_000, perMs: 86_400_000 },
+    { ...oneAtATime, key: 'order[0].id' },
+    oneAtATime,
+    oneAtATime,
+  ];
   expect(await send('PUT', 'functions/f', { source, limits })).toMatchObject({ code: 201 });
   const nodes = ['take', 'ship'].map((id) => ({ id, function: 'f' }));
   const edges = [{ from: 'take', to: 'ship', parameter: 'order' }];
   const putDag = (key: string) =>
-    send('PUT', 'dags/d', { nodes, edges, limits: [{ ...one, key }] });
+    send('PUT', 'dags/d', { nodes, edges, limits: [{ ...oneAtATime, key }] });
   for (const key of ['order', 'take', 'ship.order'])
     expect(await putDag(key), key).toMatchObject(refused);
   expect(await putDag('take.order.id')).toMatchObject({ code: 201 });
@@ -70,8 +75,8 @@ test.each([
   const order = { customer: { id: 7 }, items: ['tea', 'jam'], headers: { 'x-user': 'ann' } };
   const other = { customer: { id: 8 }, items: ['tea', 'pie'], headers: { 'x-user': 'bob' } };
   const ids: string[] = [];
-  for (const one of [order, { ...order, more: 1 }, other])
-    ids.push(await accept('functions/f', { arguments: { order: one, change: 0 } }));
+  for (const variant of [order, { ...order, more: 1 }, other])
+    ids.push(await accept('functions/f', { arguments: { order: variant, change: 0 } }));
   expect(await statuses(ids)).toEqual(['succeeded', 'held', 'succeeded']);
   expect((await find(ids[1]!)).heldBy).toEqual({ limit: 0, key: value });
 });

@@ -788,9 +788,9 @@ test('a retry addresses the family: it ships once, under one key, and the first 
   const { invocation: cancelled } = await invoke();
   await send('DELETE', `invocations/${cancelled}`);
   const listed = async (query: string) =>
-    (await send('GET', `invocations?${query}`)).invocations.map((one) => [
-      one.invocation,
-      one.retriedBy,
+    (await send('GET', `invocations?${query}`)).invocations.map((invocation) => [
+      invocation.invocation,
+      invocation.retriedBy,
     ]);
   expect(await listed('status=failed,cancelled&retried=false')).toEqual([[cancelled, undefined]]);
   expect(await listed('retried=true')).toEqual([

@@ -25,7 +25,7 @@ export function FunctionsScreen() {
   );
   const unpublished = [...useFunctions(({ drafts }) => drafts).values()]
     .flatMap((draft) => draft.unpublished?.name ?? [])
-    .filter((name) => definitions.functions?.every((one) => one.name !== name));
+    .filter((name) => definitions.functions?.every((fn) => fn.name !== name));
   return (
     <Page
       title="Functions"

@@ -25,7 +25,7 @@ const TRAFFIC = { callers: 4, seconds: 300 };
 
 /** The first level at which this order breaks no rule. */
 async function remedyFor(experiment: Experiment): Promise<ConsistencyLevel | undefined> {
-  for (const level of allLevels.filter((one) => one !== experiment.level)) {
+  for (const level of allLevels.filter((other) => other !== experiment.level)) {
     const replay = await replayAt(experiment, level);
     if (replay.ok && replay.value.verdict.status === 'holds') return level;
   }

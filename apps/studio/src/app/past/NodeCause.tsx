@@ -15,7 +15,9 @@ export function NodeCause({ page }: { readonly page: RunPage }) {
   const taken = (page.program.dag?.edges ?? []).filter(
     ({ from, to }, index) =>
       to === node &&
-      nodes.get(from)?.triggers.some((one) => one.to === to && takesEdge(one, index)) === true,
+      nodes
+        .get(from)
+        ?.triggers.some((trigger) => trigger.to === to && takesEdge(trigger, index)) === true,
   );
   const causes = taken.flatMap((edge) => {
     const { from, when = '' } = edge;

@@ -25,7 +25,9 @@ async function loadProgram(backend: Backend, name: string): Promise<ApiResult<Pr
   const dag = await getDag(backend, name);
   if (!dag.ok) return dag;
   const names = functionsCalledBy(dag.value);
-  const responses = await Promise.all(names.map((one) => getFunction(backend, one)));
+  const responses = await Promise.all(
+    names.map((functionName) => getFunction(backend, functionName)),
+  );
   const functions = responses.flatMap((response) => (response.ok ? [response.value] : []));
   return (
     responses.find((response) => !response.ok) ?? { ok: true, value: { dag: dag.value, functions } }

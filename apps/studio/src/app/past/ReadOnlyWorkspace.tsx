@@ -61,7 +61,7 @@ export function ReadOnlyWorkspace({
   const isCut = useRun((run) => run.trace?.missing !== undefined);
   const selected = useSelectedNode();
   const node = graph.nodes.find(({ id }) => id === selected);
-  const ran = program.functions.find((one) => one.name === node?.function);
+  const ran = program.functions.find((fn) => fn.name === node?.function);
   // The page does not scroll to a node that it has opened by itself.
   const [hasChosen, setHasChosen] = useState(false);
   const { run } = useShownNode(selected ?? '');

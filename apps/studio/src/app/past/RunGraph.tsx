@@ -104,7 +104,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
           };
         }}
         wireLook={({ from, to }, index) => {
-          const trigger = runOf(from)?.triggers.find((one) => one.to === to);
+          const trigger = runOf(from)?.triggers.find((candidate) => candidate.to === to);
           const isTaken = trigger !== undefined && takesEdge(trigger, index);
           return {
             isUntaken: own.size > 0 && !isTaken,

@@ -327,7 +327,9 @@ function Headline({ page, time }: TimedProps) {
   }
   if (status !== 'running') return `${subject} was cancelled`;
   if (record.heldBy !== undefined) return `${subject} waits for its turn`;
-  const running = [...nodes.values()].flatMap((one) => (one.status === 'running' ? one.node : []));
+  const running = [...nodes.values()].flatMap((node) =>
+    node.status === 'running' ? node.node : [],
+  );
   if (running.length === 0) return `${subject} is under way`;
   return `${lead}${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
 }
@@ -349,9 +351,9 @@ function Summary({ page }: Props) {
   const kept = new Set(skippedBehind(failed, edges, nodes));
   const told = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
   const idle = [...nodes.values()]
-    .filter((one) => one.status === 'skipped' && !told.has(one.node))
-    .filter((one) => !isCutShort || one.skipped === undefined || kept.has(one.node))
-    .filter((one) => record.retryOf === undefined || behind.has(one.node))
+    .filter((node) => node.status === 'skipped' && !told.has(node.node))
+    .filter((node) => !isCutShort || node.skipped === undefined || kept.has(node.node))
+    .filter((node) => record.retryOf === undefined || behind.has(node.node))
     .map(({ node }) => node);
   const [wait, second] = status === 'suspended' ? (waits?.open ?? []) : [];
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);

@@ -28,8 +28,8 @@ function fieldText(value: unknown): string {
   const json = JSON.stringify(value) ?? '';
   const whole = valueWithin(json, FIELD_LENGTH_MAX + 1);
   if (whole.length <= FIELD_LENGTH_MAX) return whole;
-  const one = oneValueOf(json, { room: FIELD_LENGTH_MAX });
-  return one.more === undefined ? one.text : `${one.text} and ${one.more}`;
+  const shown = oneValueOf(json, { room: FIELD_LENGTH_MAX });
+  return shown.more === undefined ? shown.text : `${shown.text} and ${shown.more}`;
 }
 
 export function fieldsOf(run: InvocationStatus) {
@@ -100,7 +100,9 @@ export function versionLines(run: InvocationStatus, now: Date): readonly string[
     const [first, last] = [move?.segment ?? 1, (moves[at]?.segment ?? Infinity) - 1];
     if (last < first) return [];
     const differing = Object.entries(functionVersions).flatMap(([name, version]) =>
-      stages.every((one) => one.functionVersions?.[name] === version) ? [] : `${name} v${version}`,
+      stages.every((stage) => stage.functionVersions?.[name] === version)
+        ? []
+        : `${name} v${version}`,
     );
     const range = last === first ? `Segment ${first}` : `Segments ${first} to ${last}`;
     const moved = move && `moved ${timeText(move.at, now)}${move.actor ? ` by ${move.actor}` : ''}`;

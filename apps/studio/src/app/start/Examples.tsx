@@ -43,8 +43,10 @@ interface ExamplesProps {
 export function Examples({ title, examples }: ExamplesProps) {
   const id = useId();
   const [isWhole, setWhole] = useState(false);
-  const first = examples.filter((one) => FIRST.has(one.id));
-  const shown = isWhole ? [...first, ...examples.filter((one) => !FIRST.has(one.id))] : first;
+  const first = examples.filter((example) => FIRST.has(example.id));
+  const shown = isWhole
+    ? [...first, ...examples.filter((example) => !FIRST.has(example.id))]
+    : first;
   return (
     <section aria-labelledby={id} className={styles['examples']}>
       <h2 id={id}>{title}</h2>
@@ -57,11 +59,11 @@ export function Examples({ title, examples }: ExamplesProps) {
         {isWhole ? 'Only three' : `All ${examples.length} examples`}
       </Button>
       <ul>
-        {shown.map((one) => (
+        {shown.map((example) => (
           <ExampleCard
-            key={one.id}
-            example={one}
-            text={(!isWhole && FIRST.get(one.id)) || one.summary}
+            key={example.id}
+            example={example}
+            text={(!isWhole && FIRST.get(example.id)) || example.summary}
           />
         ))}
       </ul>

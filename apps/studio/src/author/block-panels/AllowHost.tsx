@@ -13,7 +13,7 @@ export function AllowHost({ hosts }: { readonly hosts: readonly string[] }) {
   const isOwner = useHasRole('owner');
   const listed = useOutboundHosts();
   const [refusal, setRefusal] = useState<string>();
-  const host = listed && hosts.find((one) => !coversHost(listed, one));
+  const host = listed && hosts.find((candidate) => !coversHost(listed, candidate));
   if (host === undefined) return null;
   const allow = (
     <Button size="small" onPress={() => void allowHost(backend, host).then(setRefusal)}>

@@ -108,11 +108,11 @@ export function ConditionRows({
       }
       action={<AddButton onPress={add}>Condition</AddButton>}
     >
-      {conditions.map((one, at) => {
+      {conditions.map((condition, at) => {
         const [label, path] = [`Condition ${at + 1}`, ['conditions', `${at}`]];
         const edit: Edit<Condition> = (next, how) =>
-          change(conditions.with(at, fitted(sketch, preview, next, one)), how);
-        const { left, test, right } = one;
+          change(conditions.with(at, fitted(sketch, preview, next, condition)), how);
+        const { left, test, right } = condition;
         return (
           <div
             key={at}
@@ -128,7 +128,7 @@ export function ConditionRows({
               isNarrow
               autoFocus={at === added}
               value={left}
-              onEdit={(next, how) => edit({ ...one, left: next }, how)}
+              onEdit={(next, how) => edit({ ...condition, left: next }, how)}
             />
             <Select
               label={`${label}, test`}
@@ -151,7 +151,7 @@ export function ConditionRows({
                 mode="value"
                 isNarrow
                 value={right}
-                onEdit={(next, how) => edit({ ...one, right: next }, how)}
+                onEdit={(next, how) => edit({ ...condition, right: next }, how)}
               />
             )}
             {(conditions.length > 1 || !needsOne) && (

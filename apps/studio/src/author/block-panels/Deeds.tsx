@@ -139,8 +139,8 @@ function RequestLines({ card, form, sent, isBrief }: RequestProps) {
   const all = sent.headers.filter(
     ([name, text]) => !isDefaultType(name, text) && !(isBrief && text.startsWith(RUN_KEY)),
   );
-  const withFields = rowsOf(form?.headers).flatMap(([name, one]) =>
-    chipsOf(one).some(isFieldChip) ? name.toLowerCase() : [],
+  const withFields = rowsOf(form?.headers).flatMap(([name, value]) =>
+    chipsOf(value).some(isFieldChip) ? name.toLowerCase() : [],
   );
   const kept = all.filter(([name]) => withFields.includes(name));
   const count = all.length - kept.length;

@@ -71,14 +71,14 @@ function Step({ card, preview }: { readonly card: Card; readonly preview: CardPr
 }
 
 function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview }) {
-  const steps = card.row.flatMap((one) => {
-    const preview = item.row.get(one.id);
-    return preview === undefined || preview.way === 'skipped' ? [] : { one, preview };
+  const steps = card.row.flatMap((step) => {
+    const preview = item.row.get(step.id);
+    return preview === undefined || preview.way === 'skipped' ? [] : { one: step, preview };
   });
-  return steps.map(({ one, preview }, at) => (
-    <Fragment key={one.id}>
+  return steps.map(({ one: step, preview }, at) => (
+    <Fragment key={step.id}>
       {at > 0 && <hr />}
-      <Step card={one} preview={preview} />
+      <Step card={step} preview={preview} />
     </Fragment>
   ));
 }

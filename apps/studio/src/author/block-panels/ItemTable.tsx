@@ -70,11 +70,11 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
       ),
     ) + 3;
   const total = columns.reduce((sum, names) => sum + lengthOf(names), 3);
-  const fails = (one: ItemPreview, names: readonly string[]) =>
-    one.stays === false &&
+  const fails = (preview: ItemPreview, names: readonly string[]) =>
+    preview.stays === false &&
     conditions.some(
       ({ left: field }, at) =>
-        one.conditions[at]?.holds === false && pathOf(field)?.join('.') === names.join('.'),
+        preview.conditions[at]?.holds === false && pathOf(field)?.join('.') === names.join('.'),
     );
   const failed = left.filter(({ error }) => error !== undefined).length;
   const out = left.length - failed;
@@ -112,19 +112,19 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
           </tr>
         </thead>
         <tbody>
-          {rows.map((one, at) => {
-            const place = staying.indexOf(one);
+          {rows.map((row, at) => {
+            const place = staying.indexOf(row);
             return (
               <tr
                 key={at}
                 data-stays={place >= 0}
-                data-shown={place >= 0 && one === shown}
+                data-shown={place >= 0 && row === shown}
                 onClick={() => place >= 0 && onShow(place)}
               >
                 <td>
                   {place >= 0 ? (
                     <button type="button" tabIndex={-1} aria-label={`Show item ${place + 1}`}>
-                      {one.stays === true ? (
+                      {row.stays === true ? (
                         <Check aria-hidden className={styles['verdict']} data-holds />
                       ) : (
                         '?'
@@ -132,16 +132,16 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
                     </button>
                   ) : (
                     <>
-                      {one.error !== undefined && <b aria-hidden>!</b>}
-                      <span className="visually-hidden">{one.error ? 'Fails' : 'Left out'}</span>
+                      {row.error !== undefined && <b aria-hidden>!</b>}
+                      <span className="visually-hidden">{row.error ? 'Fails' : 'Left out'}</span>
                     </>
                   )}
                 </td>
                 {columns.map((names) => {
-                  const text = cellText(memberAt(one.item, names));
+                  const text = cellText(memberAt(row.item, names));
                   return (
                     <td key={names.join('.')} data-number={isNumber(names)} title={text}>
-                      {fails(one, names) ? <s>{text}</s> : text}
+                      {fails(row, names) ? <s>{text}</s> : text}
                     </td>
                   );
                 })}

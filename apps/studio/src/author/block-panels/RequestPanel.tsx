@@ -80,7 +80,7 @@ function withWholeUrl(form: Request): Request {
   const [first, ...rest] = textPartsOf(form.url) ?? [];
   if (typeof first !== 'string' || first.trim() === '') return form;
   const [, word = '', typed = ''] = /^\s*(?:([a-z]+)\s+(?=\S))?(.*)$/isu.exec(first) ?? [];
-  const method = METHODS.find((one) => one === word.toUpperCase());
+  const method = METHODS.find((candidate) => candidate === word.toUpperCase());
   const start = method === undefined ? first.trimStart() : typed;
   return {
     ...form,

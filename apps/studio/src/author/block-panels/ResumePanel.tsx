@@ -41,7 +41,7 @@ function DeclaredAnswer({
           ['Yes', true],
           ['No', false],
         ])
-      : new Map(choices.map((one) => [one, one]));
+      : new Map(choices.map((choice) => [choice, choice]));
   const chosen = [...options].find(([, one]) => one === given)?.[0] ?? BY_FIELD;
   const made = (answer: FormValue, text: FormValue) =>
     rowsValue([[name, answer], ...(isEmpty(text) ? [] : [['note', text] satisfies Row])]);
@@ -98,7 +98,7 @@ export function ResumePanel(props: PanelProps<'resume'>) {
   const [dag, waits] = [dags?.find(({ name }) => name === form.dag), waitsOf(form.dag)];
   const wait = waits.find(({ id }) => id === form.wait)?.wait;
   const usedBy = (name: string, id: string) =>
-    usedFieldsOf(dags?.find((one) => one.name === name)?.nodes ?? [], id);
+    usedFieldsOf(dags?.find((candidate) => candidate.name === name)?.nodes ?? [], id);
   const [given] = preview?.deeds.flatMap((deed) => (deed.kind === 'resume' ? [deed] : [])) ?? [];
   const lacking = usedBy(form.dag, form.wait).filter(
     (name) =>
@@ -108,7 +108,9 @@ export function ResumePanel(props: PanelProps<'resume'>) {
   );
   const onAnswer: Edit = (answer, how) => edit({ ...form, answer }, how);
   function choose(name: string, id: string | undefined) {
-    const [only, other] = waitsOf(name).filter((one) => id === undefined || one.id === id);
+    const [only, other] = waitsOf(name).filter(
+      (candidate) => id === undefined || candidate.id === id,
+    );
     const chosen = other === undefined ? only : undefined;
     edit({
       ...form,

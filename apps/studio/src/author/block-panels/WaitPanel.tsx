@@ -86,7 +86,7 @@ function Length({
         choices={UNITS}
         value={unit.id}
         onChange={(id) => {
-          const next = UNITS.find((one) => one.id === id) ?? unit;
+          const next = UNITS.find((candidate) => candidate.id === id) ?? unit;
           choose(next);
           if (amount !== undefined)
             set({ timeoutMs: Math.min(Math.round(amount * next.ms), FLOW_LIMITS.waitMsMax) });
@@ -102,7 +102,7 @@ function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
   const [line] = lateLinesOf(sketch, card.id);
   const before = sketch.drawing.precedence.before(card.id);
   const others = sketch.drawing.cards.filter(({ id }) => id !== card.id && !before.has(id));
-  const isOpen = card.outcomes.some((one) => one.isOpen);
+  const isOpen = card.outcomes.some((outcome) => outcome.isOpen);
   return (
     <LabelledRow label="Then">
       <Select
@@ -221,7 +221,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
           hint="Scripts of these pages may call the wait’s link."
           value={wait.cors?.origins.join(', ')}
           check={(text) =>
-            originsOf(text).every((one) => ORIGIN_PATTERN.test(one))
+            originsOf(text).every((origin) => ORIGIN_PATTERN.test(origin))
               ? undefined
               : 'Type origins such as https://shop.example, or *.'
           }

@@ -60,10 +60,20 @@ export function readAsNumbers(
     const kind = sketch.card(originOf(side).node ?? '')?.kind;
     return side.as !== undefined || kind === 'add' ? side : { ...side, as: 'number' };
   }
-  const next = conditions.map((one, at) => {
-    if (one.right === undefined || one.isUntyped === true || one.test === 'contains') return one;
-    const [left, right] = [read(one.left, tested[at]?.left), read(one.right, tested[at]?.right)];
-    return left === one.left && right === one.right ? one : { ...one, left, right };
+  const next = conditions.map((condition, at) => {
+    if (
+      condition.right === undefined ||
+      condition.isUntyped === true ||
+      condition.test === 'contains'
+    )
+      return condition;
+    const [left, right] = [
+      read(condition.left, tested[at]?.left),
+      read(condition.right, tested[at]?.right),
+    ];
+    return left === condition.left && right === condition.right
+      ? condition
+      : { ...condition, left, right };
   });
   return next.some((one, at) => one !== conditions[at]) ? next : undefined;
 }

@@ -75,11 +75,14 @@ export function jsonPieces(made: unknown, value: FormValue | undefined, indent =
   const [open, close] = isList ? '[]' : '{}';
   if (all.length === 0)
     return [{ text: `${open}${close}`, chip: isChip(value) ? value : undefined }];
-  const entries = all.slice(0, ENTRIES_MAX).map(([name, one]: [string, unknown]) => ({
+  const entries = all.slice(0, ENTRIES_MAX).map(([name, member]: [string, unknown]) => ({
     name: isList ? '' : `${JSON.stringify(name)}: `,
-    pieces: jsonPieces(one, innerOf(value, name, all.length), indent + 2),
+    pieces: jsonPieces(member, innerOf(value, name, all.length), indent + 2),
   }));
-  const length = entries.reduce((sum, one) => sum + one.name.length + lengthOf(one.pieces) + 2, 0);
+  const length = entries.reduce(
+    (sum, entry) => sum + entry.name.length + lengthOf(entry.pieces) + 2,
+    0,
+  );
   const isOneLine = indent + length < LINE_MAX && (indent > 0 || isList || all.length === 1);
   const width = Math.max(
     0,

@@ -16,7 +16,7 @@ const AMOUNT = { $field: 'paid.amount' };
 const LATE = 'Timed out goes on at Answered with null';
 
 const pillsOf = ({ sketch }: Drawer) =>
-  sketch.card('paid')?.outcomes.map((one) => `${one.label} ${endText(one)}`.trim());
+  sketch.card('paid')?.outcomes.map((outcome) => `${outcome.label} ${endText(outcome)}`.trim());
 
 function switchTo(drawer: Drawer, kind: WaitKind): void {
   const { wait = {} } = drawer.sketch.card('paid')?.node ?? {};

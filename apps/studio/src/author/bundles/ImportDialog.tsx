@@ -208,7 +208,9 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
         {rows.length > 0 && <Parts rows={rows} />}
         {differing > 0 && (
           <Choices
-            choices={conflictChoices.filter((one) => one !== 'copy' || taken.length > 0)}
+            choices={conflictChoices.filter(
+              (candidate) => candidate !== 'copy' || taken.length > 0,
+            )}
             chosen={choice}
             onChoose={setChoice}
           />

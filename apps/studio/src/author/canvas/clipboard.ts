@@ -140,7 +140,7 @@ function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
       neededPortsOf(node, callees)
         .filter((port) => !hasDefault(node, port))
         .filter(
-          (port) => !document.edges.some((one) => one.to === node.id && one.parameter === port),
+          (port) => !document.edges.some((edge) => edge.to === node.id && edge.parameter === port),
         )
         .map((port) => ({ node: node.id, port })),
     );

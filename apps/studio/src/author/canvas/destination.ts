@@ -41,14 +41,14 @@ export function behind(scene: Scene, what: Addition, id: NodeId, chosen?: string
   if (card?.box !== undefined) return behind(scene, what, card.box, outputId({}));
   const outcomes = card?.outcomes ?? [];
   const outcome =
-    outcomes.find((one) => one.id === chosen) ??
+    outcomes.find((candidate) => candidate.id === chosen) ??
     outcomes.find(({ label, end }) => label === ANSWERED && end !== undefined) ??
     outcomes.find(({ isOpen, end }) => isOpen && end !== 'ignored') ??
     outcomes[0];
-  const [line, second] = lines.filter((one) =>
+  const [line, second] = lines.filter((candidate) =>
     card !== undefined && outcome === undefined
-      ? one.to === id
-      : one.from === id && outputId(one.output) === outputId(outcome?.output ?? {}),
+      ? candidate.to === id
+      : candidate.from === id && outputId(candidate.output) === outputId(outcome?.output ?? {}),
   );
   const goesBetween = scene.isStacked && second === undefined && blockOf(what) !== 'respond';
   if (line !== undefined && goesBetween) return { line: line.key };
@@ -134,7 +134,7 @@ export function destinationText(
   { input: { sketch } }: Scene,
   { link, line: key, box }: Destination,
 ): string {
-  const line = sketch.drawing.lines.find((one) => one.key === key);
+  const line = sketch.drawing.lines.find((candidate) => candidate.key === key);
   const sourceText = (source: LinkSource) =>
     [labelOf(sketch, source), nameOf(source.node)].filter((text) => text !== '').join(' of ');
   if (box !== undefined) return `in ${box}`;

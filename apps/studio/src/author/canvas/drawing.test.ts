@@ -27,7 +27,7 @@ const signatureOf = (node: DagDocument['nodes'][number]) => signatureIn(CALLEES)
 function mended(document: DagDocument, left = 3): DagDocument {
   const [mark] = marksOf(document);
   const mend =
-    mark && mendsOf(document, CALLEES, mark).find((one) => one.mend.kind === 'edit')?.mend;
+    mark && mendsOf(document, CALLEES, mark).find((fix) => fix.mend.kind === 'edit')?.mend;
   return mend?.kind === 'edit' && left > 0
     ? mended(edited(document, mend.commands), left - 1)
     : document;
@@ -145,15 +145,17 @@ describe('Tickets', () => {
     'Yes onto the %s, result %j, and else nowhere: the missing line is marked',
     (yes, hasResult) => {
       const document = drawing(yes, 'nowhere', hasResult);
-      for (const one of [document, published(document)]) {
-        expect(marksOf(one).map((mark) => [headlineOf(mark), mark.title, mark.missing])).toEqual([
+      for (const variant of [document, published(document)]) {
+        expect(
+          marksOf(variant).map((mark) => [headlineOf(mark), mark.title, mark.missing]),
+        ).toEqual([
           [
             'pay and mail do not run when total ≤ 500.',
             'No line leads from else to pay',
             { from: 'basket', to: 'pay', when: 'else' },
           ],
         ]);
-        expect(paymentsOf(mended(one))).toEqual(RIGHT);
+        expect(paymentsOf(mended(variant))).toEqual(RIGHT);
       }
     },
   );
@@ -265,9 +267,9 @@ describe('a drop', () => {
       );
     fc.assert(
       fc.property(twoOrders, fc.shuffledSubarray(stored), (orders, edges) => {
-        const [one, other] = orders.map((order) => drawn({ ...canvas, edges }, ...order));
-        expect(toDagBody(other!)).toStrictEqual(toDagBody(one!));
-        const { old = [], fresh = [] } = Object.groupBy(one!.edges, (edge) =>
+        const [first, second] = orders.map((order) => drawn({ ...canvas, edges }, ...order));
+        expect(toDagBody(second!)).toStrictEqual(toDagBody(first!));
+        const { old = [], fresh = [] } = Object.groupBy(first!.edges, (edge) =>
           edges.includes(edge) ? 'old' : 'fresh',
         );
         expect(old).toStrictEqual(edges);

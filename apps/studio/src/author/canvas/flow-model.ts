@@ -79,7 +79,8 @@ function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[
     isReached ? '' : 'No line leads to it, so it does not run',
     ...ports,
     ...outcomes.map(
-      (one) => one.label && [`Outcome ${one.label}`, endText(one)].filter(Boolean).join(', '),
+      (outcome) =>
+        outcome.label && [`Outcome ${outcome.label}`, endText(outcome)].filter(Boolean).join(', '),
     ),
     face.isNamed && face.aside === calleeOf(node) ? '' : face.aside,
     ...face.facts,
@@ -167,7 +168,8 @@ export const missingLinesOf = ({ input: { sketch } }: Scene, marks: readonly Mar
       sketch.drawing.ownerOf.get(id),
     );
     const output =
-      sketch.card(from)?.outcomes.find((one) => one.output.when === missing.when)?.output ?? {};
+      sketch.card(from)?.outcomes.find((outcome) => outcome.output.when === missing.when)?.output ??
+      {};
     return {
       key: `missing:${edgeKey(missing)}`,
       from,

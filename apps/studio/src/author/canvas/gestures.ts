@@ -41,10 +41,10 @@ export function drawLink(
     const cut = old ? removeLineCommands(sketch, new Set([old.key])) : [];
     const drawn = connectCommands(sketch.after(cut), wayOf(source), node, parameter);
     if (typeof drawn === 'string') return drawn;
-    const asBefore = (one: Command): Command =>
-      one.type === 'connect' && required !== undefined
-        ? { ...one, edge: { ...one.edge, required } }
-        : one;
+    const asBefore = (command: Command): Command =>
+      command.type === 'connect' && required !== undefined
+        ? { ...command, edge: { ...command.edge, required } }
+        : command;
     const commands = [...cut, ...drawn.map(asBefore)];
     const after = sketch.after(commands);
     if (after.document === sketch.document) return 'That line is there already.';
@@ -84,7 +84,7 @@ export function removeOutcome(
   const [subject, before] = [`the outcome ${label} of ${node}`, getDocument()];
   edit(backend, `Delete ${subject}`, (sketch) => {
     const lines = sketch.drawing.lines.filter(
-      (one) => one.from === node && outputId(one.output) === id,
+      (line) => line.from === node && outputId(line.output) === id,
     );
     const cut = removeLineCommands(sketch, new Set(lines.map(({ key }) => key)));
     const isOwn = isTimeoutEdge(output) && waitsForValue(sketch.card(node)?.node);

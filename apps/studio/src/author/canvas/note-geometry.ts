@@ -49,7 +49,9 @@ export function stepsAside(frame: Rect, held: readonly Rect[], others: readonly 
     GRID * Math.ceil(Math.max(0, ...overlaps.map((overlap) => overlap + PADDING)) / GRID);
   const up = step(above.map(({ y, height }) => y + height - frame.y));
   const down = step(below.map(({ y }) => frame.y + frame.height - y));
-  return others.map((one) => (below.includes(one) ? down : 0) - (above.includes(one) ? up : 0));
+  return others.map(
+    (other) => (below.includes(other) ? down : 0) - (above.includes(other) ? up : 0),
+  );
 }
 
 export const movedNote = (note: Note, by: Pick<Note, 'x' | 'y'>): Note => ({

@@ -209,7 +209,7 @@ function roomInRow(
   if (target.x <= source.x) return new Map([[id, place]]);
   const x = Math.max(source.x + COLUMN, Math.min(place.x, target.x - COLUMN));
   const shift = Math.max(0, x + COLUMN - target.x);
-  const beyond = outerCards(before).filter((one) => one.x >= target.x);
+  const beyond = outerCards(before).filter((card) => card.x >= target.x);
   return new Map([
     ...beyond.map((one) => [one.id, { x: one.x + shift, y: one.y }] as const),
     [id, { x, y: place.y }],
@@ -223,14 +223,17 @@ function roomInColumn(before: Scene, after: Scene, added: Placed, source: Placed
   const x = source.x + (isBranch ? INDENT : 0);
   const y = source.y + source.height + gapBelow(after.byId.get(source.id)?.face);
   const below = outerCards(before).filter(
-    (one) =>
-      one.id !== added.id && one.y > source.y && one.x < x + NODE_WIDTH && x < one.x + one.width,
+    (card) =>
+      card.id !== added.id &&
+      card.y > source.y &&
+      card.x < x + NODE_WIDTH &&
+      x < card.x + card.width,
   );
   const end = y + added.height + gapBelow(added.face);
   const shift = Math.max(0, end - Math.min(...below.map((one) => one.y)));
   return new Map([
     ...outerCards(before).map(
-      (one) => [one.id, { x: one.x, y: one.y + (below.includes(one) ? shift : 0) }] as const,
+      (card) => [card.id, { x: card.x, y: card.y + (below.includes(card) ? shift : 0) }] as const,
     ),
     [added.id, { x, y }],
   ]);

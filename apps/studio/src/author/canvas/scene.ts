@@ -68,7 +68,7 @@ export function facesOf(input: SceneInput) {
   const into = Map.groupBy(document.edges, ({ to }) => to);
   const from = Map.groupBy(drawing.lines, (line) => line.from);
   const placeOf = ({ to }: Line) => document.places.get(to) ?? { x: 0, y: 0 };
-  const one = (card: Card, width: number, inner?: number): Face => {
+  const measure = (card: Card, width: number, inner?: number): Face => {
     const lines = (from.get(card.id) ?? []).toSorted(
       (a, b) => placeOf(a).x - placeOf(b).x || placeOf(b).y - placeOf(a).y,
     );
@@ -86,10 +86,10 @@ export function facesOf(input: SceneInput) {
     );
   };
   return (card: Card, width: number) => {
-    const row = card.row.map((held) => one(held, width - IN_BOX.left - IN_BOX.right));
+    const row = card.row.map((held) => measure(held, width - IN_BOX.left - IN_BOX.right));
     const heights = row.reduce((sum, { height }) => sum + height + IN_BOX.gap, 0);
     const last = takesMore(card) ? IN_BOX.plus - (row.length > 0 ? IN_BOX.gap : GRID) : GRID;
-    return { row, face: one(card, width, card.kind === 'each' ? heights + last : 0) };
+    return { row, face: measure(card, width, card.kind === 'each' ? heights + last : 0) };
   };
 }
 
@@ -128,14 +128,14 @@ function sizedCards(input: SceneInput): Sized[] {
     );
   });
   const narrowed = (all: readonly Sized[]) =>
-    all.map((one) => {
+    all.map((item) => {
       // A box leaves the whole gap between two columns to the lines.
       const isLevel = ({ x, y, height }: Sized) =>
-        (one.width > BLOCK_WIDTH && x >= one.x + BLOCK_WIDTH) ||
-        (y < one.y + Math.max(LEVEL, one.height) && one.y < y + Math.max(LEVEL, height));
-      const beside = all.filter((other) => other.x >= one.x + NODE_WIDTH + GRID && isLevel(other));
-      const free = Math.min(...beside.map(({ x }) => x - one.x - SIDE_GAP));
-      return free >= one.width ? one : sized(one.id, one, Math.max(NODE_WIDTH, free));
+        (item.width > BLOCK_WIDTH && x >= item.x + BLOCK_WIDTH) ||
+        (y < item.y + Math.max(LEVEL, item.height) && item.y < y + Math.max(LEVEL, height));
+      const beside = all.filter((other) => other.x >= item.x + NODE_WIDTH + GRID && isLevel(other));
+      const free = Math.min(...beside.map(({ x }) => x - item.x - SIDE_GAP));
+      return free >= item.width ? item : sized(item.id, item, Math.max(NODE_WIDTH, free));
     });
   // A card that wraps grows, and may then have a further neighbour.
   return narrowed(narrowed(wide));
@@ -150,7 +150,7 @@ function looseStart(input: SceneInput, cards: readonly Sized[]): Sized {
     .toSorted((a, b) => Number(hanging.has(b.id)) - Number(hanging.has(a.id)));
   const x = Math.min(
     first?.x ?? 0,
-    ...cards.filter((one) => first && first.x - one.x === INDENT).map((one) => one.x),
+    ...cards.filter((card) => first && first.x - card.x === INDENT).map((card) => card.x),
   );
   const narrow = start.titles[0]?.trigger === undefined ? NODE_WIDTH : START_WIDTH;
   const width = isStackedOf(drawing)
@@ -191,7 +191,7 @@ export function sceneOf(input: SceneInput): Scene {
   const standing = sized.map((one) => ({ ...one, ...apart.get(one.id) }));
   const all = standing[0]?.id === START ? standing : [looseStart(input, standing), ...standing];
   const cards = all.flatMap((one) => [one, ...heldBy(one)]);
-  return { input, isStacked, cards, byId: new Map(cards.map((one) => [one.id, one])) };
+  return { input, isStacked, cards, byId: new Map(cards.map((card) => [card.id, card])) };
 }
 
 export const sceneAfter = ({ input }: Scene, sketch: Sketch): Scene =>
@@ -204,11 +204,11 @@ export const outerCards = ({ cards }: Scene): Placed[] =>
 /** The scene during a drag, which changes no size and moves no other card. */
 export function withDragged(scene: Scene, dragged: ReadonlyMap<string, NodePlace>): Scene {
   if (dragged.size === 0) return scene;
-  const cards = scene.cards.map((one) => {
-    const [from, to] = [scene.byId.get(one.box ?? one.id), dragged.get(one.box ?? one.id)];
-    return from && to ? { ...one, x: one.x + to.x - from.x, y: one.y + to.y - from.y } : one;
+  const cards = scene.cards.map((card) => {
+    const [from, to] = [scene.byId.get(card.box ?? card.id), dragged.get(card.box ?? card.id)];
+    return from && to ? { ...card, x: card.x + to.x - from.x, y: card.y + to.y - from.y } : card;
   });
-  return { ...scene, cards, byId: new Map(cards.map((one) => [one.id, one])) };
+  return { ...scene, cards, byId: new Map(cards.map((card) => [card.id, card])) };
 }
 
 /** The room that lines go round: a card with its pills. */
@@ -220,7 +220,7 @@ export const obstaclesOf = (scene: Scene): Rect[] =>
 
 /** Where a card's lines from one outcome begin, if they go down. */
 export function exitOf({ x, y, height, face }: Placed, outcome: string) {
-  const exit = face?.exits.find((one) => one.outcome.id === outcome);
+  const exit = face?.exits.find((candidate) => candidate.outcome.id === outcome);
   return exit === undefined
     ? { point: { x: x + MEASURES.rail, y: y + height }, side: 'bottom', isFree: true }
     : {

@@ -16,7 +16,8 @@ function beside({ cards, input }: Scene, here: Placed, side: 1 | -1): Placed | u
   const away = ({ x, y }: Placed) => Math.hypot(x - here.x, y - here.y);
   return cards
     .filter(
-      (one) => one.id !== START && (one.x - here.x) * side > 0 && (isAlone(here) || isAlone(one)),
+      (card) =>
+        card.id !== START && (card.x - here.x) * side > 0 && (isAlone(here) || isAlone(card)),
     )
     .toSorted((a, b) => away(a) - away(b))[0];
 }

@@ -168,16 +168,16 @@ function addToBox(
   if (typeof commands === 'string') return commands;
   // One bad address must not mail everybody again tomorrow.
   const beginsToSend = form.block === 'request' && row.every(({ block }) => block !== 'request');
-  const goingOn = (one: Command): Command =>
-    one.type === 'set-options'
-      ? { ...one, options: { ...one.options, continueOnError: true } }
-      : one;
+  const goingOn = (command: Command): Command =>
+    command.type === 'set-options'
+      ? { ...command, options: { ...command.options, continueOnError: true } }
+      : command;
   return { id, commands: beginsToSend ? commands.map(goingOn) : commands };
 }
 
 /** Leads a line through a card that has none. The card at its end keeps its port and its `required`. */
 export function insertCommands(sketch: Sketch, id: NodeId, key: string, port?: string): Edit {
-  const line = sketch.drawing.lines.find((one) => one.key === key);
+  const line = sketch.drawing.lines.find((candidate) => candidate.key === key);
   const [card, end] = [sketch.card(id), sketch.card(line?.to)];
   if (line === undefined || card === undefined || end === undefined)
     return 'That line is no longer there.';
@@ -193,10 +193,10 @@ export function insertCommands(sketch: Sketch, id: NodeId, key: string, port?: s
     return typeof into === 'string' ? into : onward;
   const { required } =
     line.edges.find(({ parameter }) => parameter === undefined) ?? line.edges[0] ?? {};
-  const asBefore = (one: Command): Command =>
-    one.type === 'connect' && required !== undefined
-      ? { ...one, edge: { ...one.edge, required } }
-      : one;
+  const asBefore = (command: Command): Command =>
+    command.type === 'connect' && required !== undefined
+      ? { ...command, edge: { ...command.edge, required } }
+      : command;
   return [removeEdges(line.edges), ...into, ...onward.map(asBefore), ...drawCommands(kept)];
 }
 
@@ -311,8 +311,8 @@ export function renameCommands(
   if (clash !== undefined) return `There is already a ${clash[1]}.`;
   const row = storedFormOf(card.node);
   if (card.box !== undefined && row?.block === 'row') {
-    const blocks = row.row.map((one) =>
-      one.id === from && !isNew ? { ...one, firstId: one.firstId ?? from } : one,
+    const blocks = row.row.map((step) =>
+      step.id === from && !isNew ? { ...step, firstId: step.firstId ?? from } : step,
     );
     const named = renameInForm({ ...row, row: blocks }, (id) => (id === from ? to : id));
     return [formCommand(card.node, named)];

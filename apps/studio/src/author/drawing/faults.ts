@@ -74,7 +74,7 @@ function chainTo(chip: FieldChip, form: Form | undefined): FieldChip[] {
     form &&
     chipsInForm(form)
       .filter(isFieldChip)
-      .find((one) => one.else === chip);
+      .find((candidate) => candidate.else === chip);
   return holder === undefined ? [chip] : [...chainTo(holder, form), chip];
 }
 
@@ -146,11 +146,11 @@ function emptyStandIn({ program }: Sketch, chip: Chip, at: SlotPath): Found | un
   };
 }
 
-function areComparable({ test, isUntyped }: Condition, one: unknown, other: unknown): boolean {
-  if (one === null) return false;
-  if (isUntyped !== true) return typeof one === typeof other;
+function areComparable({ test, isUntyped }: Condition, left: unknown, right: unknown): boolean {
+  if (left === null) return false;
+  if (isUntyped !== true) return typeof left === typeof right;
   const isNumber = (value: unknown) => value !== '' && Number.isFinite(Number(value));
-  return !/^[<>]/u.test(test) || isNumber(one) === isNumber(other);
+  return !/^[<>]/u.test(test) || isNumber(left) === isNumber(right);
 }
 
 /** The example has the field, so it never shows that a run without it would fail at its stand-in. */
@@ -260,7 +260,7 @@ function lackingFaults(sketch: Sketch, { id, node, form, kind }: Card): Found[] 
       runsWith(
         sketch,
         node.id,
-        edges.map((one) => ({ ...one, taken: possible.taken(one) })),
+        edges.map((incoming) => ({ ...incoming, taken: possible.taken(incoming) })),
       );
     const [lines, chip] = [into.filter((one) => !isChipEdge(one)), chipOfEdge(edge)];
     if (chip === undefined || runsBy(lines) === runsBy([...lines, edge])) return [];
@@ -361,7 +361,7 @@ export function faultsOf(sketch: Sketch, published?: DagDocument): readonly Faul
   if (before !== undefined && before.published === published) return before.faults;
   const faults = [...sketch.drawing.cardById.values()]
     .flatMap((card) =>
-      cardFaults(sketch, card, published).map((one) => ({ ...one, card: card.id })),
+      cardFaults(sketch, card, published).map((fault) => ({ ...fault, card: card.id })),
     )
     .toSorted((a, b) => Number(a.kind === 'outcome') - Number(b.kind === 'outcome'));
   known.set(sketch, { published, faults });

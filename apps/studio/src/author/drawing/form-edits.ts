@@ -131,10 +131,10 @@ function ownFormCommands(
   return rowCommands(
     sketch,
     card,
-    rowOf(card).map((one) =>
-      one.id === card.id
-        ? { id: card.id, ...(one.firstId && { firstId: one.firstId }), ...form }
-        : one,
+    rowOf(card).map((step) =>
+      step.id === card.id
+        ? { id: card.id, ...(step.firstId && { firstId: step.firstId }), ...form }
+        : step,
     ),
   );
 }

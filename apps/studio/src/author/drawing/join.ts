@@ -36,12 +36,12 @@ export function joinOf(sketch: Sketch, card: Card): Join | undefined {
   if (card.box !== undefined || edges.length < 2) return undefined;
   const { possible } = sketch;
   const { formulas, taken } = possible;
-  const differ = (one: DagEdge, other: DagEdge) =>
-    taken(one) !== taken(other) && formulas.and(taken(one), taken(other)) !== NEVER;
-  if (!edges.some((one) => edges.some((other) => differ(one, other)))) return undefined;
+  const differ = (a: DagEdge, b: DagEdge) =>
+    taken(a) !== taken(b) && formulas.and(taken(a), taken(b)) !== NEVER;
+  if (!edges.some((edge) => edges.some((other) => differ(edge, other)))) return undefined;
   // Of lines that exclude each other, such as those of Yes and No, one is enough also with `and`.
-  const isAlternative = (one: DagEdge) =>
-    edges.some((other) => other !== one && possible.areExclusive(one, other));
+  const isAlternative = (edge: DagEdge) =>
+    edges.some((other) => other !== edge && possible.areExclusive(edge, other));
   const isAnd = edges.some(({ required }) => required === true);
   const isOr = edges.every(({ required }) => required === false);
   return {
@@ -63,7 +63,7 @@ export function runsWith({ possible }: Sketch, node: NodeId, edges: readonly Tak
   const needs = [
     edges,
     afterAlternatives(edges),
-    ...edges.filter(({ required }) => required === true).map((one) => [one]),
+    ...edges.filter(({ required }) => required === true).map((edge) => [edge]),
     ...Map.groupBy(needed, ({ parameter }) => parameter).values(),
   ];
   return formulas.all(
@@ -99,7 +99,8 @@ export function joinedCommands(
     const joined = (required: (line: Line) => boolean | undefined) =>
       into.flatMap((line): TakenEdge | [] => {
         const edge = orderingEdge(sketch, line, to);
-        if (edge === undefined || others.some((one) => edgeKey(one) === edgeKey(edge))) return [];
+        if (edge === undefined || others.some((other) => edgeKey(other) === edgeKey(edge)))
+          return [];
         const [own] = line.edges;
         const taken = own === undefined ? possible.runs(edge.from) : possible.taken(own);
         return { ...edge, required: required(line), taken };

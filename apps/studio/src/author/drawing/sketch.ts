@@ -71,7 +71,7 @@ export class Sketch {
 
   /** Whether `node` can run without a field from any of these sources. */
   mayLack(node: NodeId, ...sources: readonly Source[]): boolean {
-    const sure = sources.filter((one) => one.isError || !this.mayGiveNull(one.node));
+    const sure = sources.filter((source) => source.isError || !this.mayGiveNull(source.node));
     return this.mayRunWithout(node, ...sure);
   }
 

@@ -401,7 +401,7 @@ function Environment({ saved, onClose }: Props) {
   const backend = useBackend();
   const [rows, setRows] = useState(saved.env === undefined ? [emptyRow(0)] : rowsOf(saved.env));
   const change = (row: Row, part: Partial<Row>) =>
-    setRows(rows.map((one) => (one === row ? { ...one, ...part } : one)));
+    setRows(rows.map((other) => (other === row ? { ...other, ...part } : other)));
   const perform = async () => {
     const filled = rows.filter(({ name, value }) => name !== '' || value !== '');
     const env = Object.fromEntries(
@@ -444,7 +444,7 @@ function Environment({ saved, onClose }: Props) {
           />
           <IconButton
             label={`Remove ${row.name}`}
-            onPress={() => setRows(rows.filter((one) => one !== row))}
+            onPress={() => setRows(rows.filter((other) => other !== row))}
           >
             <X size={16} aria-hidden />
           </IconButton>

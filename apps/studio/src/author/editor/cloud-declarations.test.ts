@@ -89,8 +89,8 @@ function stubsOf(
       const doc = [`"""${first}`, ...more, '', `>>> ${example}`, '"""'];
       const overloads = type.replaceAll('list[', 'builtins.list[').split('\n');
       if (!type.startsWith('(')) return [`${name}${type}`, ...doc];
-      return overloads.flatMap((one) => {
-        const signature = `def ${name}(self${one.startsWith('()') ? '' : ', '}${one.slice(1)}:`;
+      return overloads.flatMap((overload) => {
+        const signature = `def ${name}(self${overload.startsWith('()') ? '' : ', '}${overload.slice(1)}:`;
         const broken = signature
           .replace(/\((.*)\) ->/u, '(\n    $1\n) ->')
           .replace(', *, ', ', *,\n    ');

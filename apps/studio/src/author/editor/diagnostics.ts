@@ -28,7 +28,8 @@ interface Subject {
 const setSubject = StateEffect.define<Subject>();
 const subjectField = StateField.define<Subject | undefined>({
   create: () => undefined,
-  update: (subject, { effects }) => effects.find((one) => one.is(setSubject))?.value ?? subject,
+  update: (subject, { effects }) =>
+    effects.find((effect) => effect.is(setSubject))?.value ?? subject,
 });
 
 /** Without a length, the mark is on one character, or at the end of the line. */

@@ -41,8 +41,8 @@ const members = {
 function completeNames(context: CompletionContext): CompletionResult | null {
   const word = context.matchBefore(/\.?\w*/u);
   if (word?.text.startsWith('.') === true) return null;
-  const found = [localCompletionSource(context), globalCompletion(context)].flatMap((one) =>
-    one === null || one instanceof Promise ? [] : one,
+  const found = [localCompletionSource(context), globalCompletion(context)].flatMap((result) =>
+    result === null || result instanceof Promise ? [] : result,
   );
   const options: Completion[] = found.flatMap((one) => one.options);
   return found[0] === undefined ? null : { from: found[0].from, options, validFor: /^\w*$/u };

@@ -32,7 +32,9 @@ export function useEditorView(
         start.current.extensions(),
         EditorState.readOnly.of(report.current === undefined),
         EditorView.updateListener.of((update) => {
-          const isRemote = update.transactions.some((one) => one.annotation(Transaction.remote));
+          const isRemote = update.transactions.some((transaction) =>
+            transaction.annotation(Transaction.remote),
+          );
           if (update.docChanged && !isRemote) report.current?.(update.state.doc.toString());
         }),
       ],

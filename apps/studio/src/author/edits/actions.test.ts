@@ -26,7 +26,7 @@ function opened() {
   drawer.add('all', { ...BLANK_FORMS.each, list: [1] }, 'log');
   drawer.add('keep', KEEP, { kind: 'box', box: 'all' });
   const backend = fakeBackend({ request: () => new Promise(() => undefined) });
-  const functions = new Map(FUNCTIONS.map((one) => [one.name, { ...one, parameters: [] }]));
+  const functions = new Map(FUNCTIONS.map((fn) => [fn.name, { ...fn, parameters: [] }]));
   functionStoreOf(backend).setState({ functions, details: functions });
   documentStore.setState({ name: 'orders', phase: { status: 'open' }, history: drawer.history });
   return backend;

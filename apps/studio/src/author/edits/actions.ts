@@ -164,7 +164,7 @@ export function changeForm(
   const isMerged = typing !== undefined && typing.key === key;
   const sketches = isMerged ? [sketch, getSketch(backend, documents[done - 1])] : [sketch];
   const blocks = [
-    ...(sketches.some((one) => one.card(id)?.isReleased) ? [form.block] : []),
+    ...(sketches.some((candidate) => candidate.card(id)?.isReleased) ? [form.block] : []),
     ...(usesParts(form) && sketches.some(({ drawing }) => drawing.start.parts === undefined)
       ? (['parts'] as const)
       : []),

@@ -24,7 +24,7 @@ const OPTIONS = { url: 'https://service.example/?', prefix: '' };
 function pathOf({ document: { nodes }, callees }: Sketch, edges: readonly DagEdge[], seed: number) {
   const [taken, ran, failed] = [new Set<DagEdge>(), new Set<string>(), new Set<string>()];
   for (const id of topologicalOrder({ nodes, edges })) {
-    const node = nodes.find((one) => one.id === id);
+    const node = nodes.find((candidate) => candidate.id === id);
     const into = edges
       .filter(({ to }) => to === id)
       .map((edge) => ({ ...edge, isTaken: taken.has(edge) }));
@@ -86,7 +86,7 @@ test('nor after deleting and pasting, which may take its source away', () =>
           bare.edit(portFieldCommands(bare.sketch, to, parameter, undefined));
       for (const draw of draws.slice(-3)) {
         const grey = drawer.sketch.drawing.cards.filter(({ isReached }) => !isReached);
-        for (const one of [bare, drawer]) damage(one, draw);
+        for (const target of [bare, drawer]) damage(target, draw);
         const { sketch } = drawer;
         expect(grey.filter(({ id }) => sketch.card(id)?.isReached)).toEqual([]);
         const ids = sketch.drawing.cards.flatMap(({ id, row }) => [

@@ -41,8 +41,8 @@ function nearestGivers(sketch: Sketch, id: string): ReadonlySet<string> {
     return new Set([before.findLast(({ kind }) => GIVERS.has(kind))?.id ?? 'item']);
   }
   const [seen, found] = [new Set([id]), new Set<string>()];
-  for (const one of seen)
-    for (const { from } of sketch.drawing.lines.filter(({ to }) => to === one))
+  for (const seenId of seen)
+    for (const { from } of sketch.drawing.lines.filter(({ to }) => to === seenId))
       (from === START || GIVERS.has(sketch.card(from)?.kind ?? '') ? found : seen).add(from);
   return found;
 }

@@ -51,7 +51,8 @@ test('an item that the filter cannot test fails alone, if the others go on', asy
   const list = [{ left: 2 }, {}, { left: 'many' }, { left: 9 }];
   const conditions = [{ left: { $item: 'left' }, test: '<', right: 5 }];
   const [drawer, strict] = [boxWith(list, ['buy', POST]), boxWith(list)];
-  for (const one of [drawer, strict]) one.change('all', { ...BLANK_FORMS.each, list, conditions });
+  for (const target of [drawer, strict])
+    target.change('all', { ...BLANK_FORMS.each, list, conditions });
   const played = (play, { sketch }: Drawer, id: string, results = {}) =>
     play(
       storedFormOf(sketch.document.nodes.find((node) => node.id === id)),

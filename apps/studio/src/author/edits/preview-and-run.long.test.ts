@@ -105,18 +105,18 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       const sent = deeds.filter((deed) => deed.kind === 'request');
       expect(
         sorted(
-          ledger.map((one) => [
-            `http://${host}${one.url}`,
-            one.headers['x-n'],
-            one.body.toString(),
+          ledger.map((received) => [
+            `http://${host}${received.url}`,
+            received.headers['x-n'],
+            received.body.toString(),
           ]),
         ),
       ).toEqual(
         sorted(
-          sent.map((one) => [
-            new URL(one.url).href,
-            new Map(one.headers).get('x-n'),
-            one.body ?? '',
+          sent.map((previewed) => [
+            new URL(previewed.url).href,
+            new Map(previewed.headers).get('x-n'),
+            previewed.body ?? '',
           ]),
         ),
       );

@@ -114,9 +114,9 @@ export function exampleWordsOf(
       [];
     return { lead: 'This example is refused, and nothing runs.', rest: refusal, failing: user };
   }
-  const played = [...preview.cards].flatMap(([id, one]) => {
+  const played = [...preview.cards].flatMap(([id, cardPreview]) => {
     const card = id === START ? undefined : sketch.card(id);
-    return card === undefined || card.box !== undefined ? [] : { card, ...one };
+    return card === undefined || card.box !== undefined ? [] : { card, ...cardPreview };
   });
   const running = played.filter(({ way }) => way === 'runs');
   const isHandled = ({ outcomes }: Card, taken: ReadonlySet<string>) =>
@@ -154,10 +154,10 @@ export function exampleWordsOf(
   const puts = dropsPuts(rollbacks, Number(status)) && !waits ? [] : putsText(keys);
   const firstPut = running.find(({ deeds }) => deeds.some(({ kind }) => kind === 'put'));
   const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
-  const all = running.flatMap((one) => [
-    ...(one === code[0] ? [`runs ${called}`] : []),
-    ...clausesOf(sketch, one.card, one),
-    ...(one === firstPut ? puts : []),
+  const all = running.flatMap((playedCard) => [
+    ...(playedCard === code[0] ? [`runs ${called}`] : []),
+    ...clausesOf(sketch, playedCard.card, playedCard),
+    ...(playedCard === firstPut ? puts : []),
   ]);
   const sends = all.filter((clause) => clause.startsWith('sends'));
   const requests = running.flatMap(({ deeds }) => deeds).filter(({ kind }) => kind === 'request');

@@ -145,7 +145,7 @@ export function useExamples() {
     );
     const examples = [...all.keys()].map((name, at): Example => {
       const label = labels[at] ?? name;
-      const before = labels.slice(0, at).filter((one) => one === label).length;
+      const before = labels.slice(0, at).filter((earlier) => earlier === label).length;
       const isNamed = !NUMBERED.test(name);
       return { name, isNamed, label: before === 0 ? label : `${label} (${before + 1})` };
     });

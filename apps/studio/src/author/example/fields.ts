@@ -115,7 +115,7 @@ export function chipFor(
 function* namesIn(value: unknown, names: readonly string[] = []): Generator<readonly string[]> {
   yield names;
   if (isRecord(value) && !(value instanceof Uint8Array) && names.length < DEPTH_MAX)
-    for (const [name, one] of Object.entries(value)) yield* namesIn(one, [...names, name]);
+    for (const [name, member] of Object.entries(value)) yield* namesIn(member, [...names, name]);
 }
 
 /** Cards whose result says nothing new. */
@@ -213,12 +213,12 @@ export function fieldGroupsOf(
     ...(card.box === undefined ? [] : (box?.row.toReversed() ?? [])),
     ...drawing.cards.toSorted((a, b) => nearest.indexOf(a.id) - nearest.indexOf(b.id)),
   ].filter((one) => one !== card && one !== box && !GIVES_NOTHING.has(one.kind));
-  const groups = others.flatMap((one) => [
-    groupOf(one, false),
-    ...[groupOf(one, true)].filter(({ isUsable }) => isUsable && one.box === undefined),
+  const groups = others.flatMap((other) => [
+    groupOf(other, false),
+    ...[groupOf(other, true)].filter(({ isUsable }) => isUsable && other.box === undefined),
   ]);
   const links = drawing.cards
-    .filter((one) => one.kind === 'wait' && drawing.precedence.before(one.id).has(entry))
+    .filter((wait) => wait.kind === 'wait' && drawing.precedence.before(wait.id).has(entry))
     .map((wait) => fieldOf({ $link: wait.id }, 0));
   const run = [
     { $run: 'day', zone },

@@ -46,11 +46,11 @@ export function offeredChip(
   if (!mayLack(...holders, chip)) return offer(false);
   // After a join, the other way may give a field of the same name.
   const [twin, other] = usable.filter(
-    (one) =>
+    (field) =>
       listed !== undefined &&
-      stemOf(one.name) === stemOf(listed.name) &&
-      mayLack(one.chip) &&
-      !mayLack(...holders, chip, one.chip),
+      stemOf(field.name) === stemOf(listed.name) &&
+      mayLack(field.chip) &&
+      !mayLack(...holders, chip, field.chip),
   );
   return twin !== undefined && other === undefined ? { ...chip, else: twin.chip } : offer(true);
 }

@@ -150,16 +150,16 @@ export async function playBox(
     staying.push(item);
     ends.push(played.end);
     // A failed item has sent its requests, and keeps nothing else.
-    const done = [...played.row.values()].flatMap((one) =>
-      one.way === 'skipped' ? [] : one.deeds,
+    const done = [...played.row.values()].flatMap((preview) =>
+      preview.way === 'skipped' ? [] : preview.deeds,
     );
     deeds.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
   }
   filterError ??= errorOfNames(box, items);
   const isRow = box.row.every(({ form: inner }) => inner !== undefined);
   const { standIn: other } = staying.length === 0 ? await standIn() : { standIn: undefined };
-  const failures = items.flatMap((one) =>
-    one.error === undefined ? [] : [{ item: one.item, error: { message: one.error.message } }],
+  const failures = items.flatMap((item) =>
+    item.error === undefined ? [] : [{ item: item.item, error: { message: item.error.message } }],
   );
   const result =
     isSure && (filterError ?? error) === undefined

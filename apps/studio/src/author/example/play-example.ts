@@ -166,12 +166,15 @@ class Play {
     };
     this.cards.set(card.id, preview);
     const item = shownItemOf(this, card.id);
-    for (const [id, one] of (item?.row.size ? item : played.standIn)?.row ?? [])
+    for (const [id, cardPreview] of (item?.row.size ? item : played.standIn)?.row ?? [])
       this.cards.set(
         id,
         way === 'runs' && item?.stays === true
-          ? one
-          : { ...one, way: way === 'skipped' || item?.stays === false ? 'skipped' : 'maybe' },
+          ? cardPreview
+          : {
+              ...cardPreview,
+              way: way === 'skipped' || item?.stays === false ? 'skipped' : 'maybe',
+            },
       );
   }
 
@@ -269,9 +272,12 @@ class Play {
     const { node, form, id } = card;
     const answerOf = (one: string) => this.#example.known(one) ?? { result: UNKNOWN };
     const known = answerOf(id);
-    const nodes = this.#sketch.document.nodes.filter((one) => card.nodes.includes(one.id));
+    const nodes = this.#sketch.document.nodes.filter((candidate) =>
+      card.nodes.includes(candidate.id),
+    );
     const isChanged = nodes.some(
-      (one) => storedFormOf(one) !== undefined && hasOwnCode(one, this.#sketch.program),
+      (candidate) =>
+        storedFormOf(candidate) !== undefined && hasOwnCode(candidate, this.#sketch.program),
     );
     if (card.kind === 'wait' && node.each === undefined)
       return {
@@ -281,7 +287,7 @@ class Play {
     if (form === undefined || isChanged)
       return { ...NOTHING, ...known, ports: this.#portsOf(node, way) };
     if (form.block === 'each') {
-      const list = nodes.find((one) => one.id === card.entry) ?? node;
+      const list = nodes.find((candidate) => candidate.id === card.entry) ?? node;
       const around = [this.#around(list, way), this.#around(node, way)] as const;
       const given = { around, answerOf, ports: this.#portsOf(node, way) };
       if (known.origin !== 'mock') return playBox(card, form, given);

@@ -22,8 +22,8 @@ export const isRefusal = (problem: ExpressionProblem | string | undefined): bool
 const problemsOf = (nodes: readonly DagNode[], edges: readonly DagEdge[]) =>
   [
     ...validateDag({ nodes, edges }, () => undefined),
-    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document).map((one) => ({
-      ...one,
+    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document).map((error) => ({
+      ...error,
       isWarning: true as const,
     })),
   ].filter((problem) => problem.type === 'invalid-condition');

@@ -77,7 +77,7 @@ function portRefusal(
   const joining = entries.find(
     ({ to, parameter }) =>
       parameter !== undefined &&
-      inner.edges.some((one) => one.to === to && one.parameter === parameter),
+      inner.edges.some((edge) => edge.to === to && edge.parameter === parameter),
   );
   if (joining !== undefined)
     return `${joining.parameter} of ${joining.to} gets a value from inside and from ${joining.from}. Select ${joining.from} too.`;

@@ -55,11 +55,11 @@ export async function publishPart(
   part: DagDocument,
 ): Promise<string | undefined> {
   const { drafts } = functionStoreOf(backend).getState();
-  const functions = newFunctionsOf(backend, part).flatMap((one) => {
-    const draft = drafts.get(one);
-    return draft === undefined ? [] : { ...withCode(draft.unpublished, draft), name: one };
+  const functions = newFunctionsOf(backend, part).flatMap((functionName) => {
+    const draft = drafts.get(functionName);
+    return draft === undefined ? [] : { ...withCode(draft.unpublished, draft), name: functionName };
   });
-  const paths = [`dags/${name}`, ...functions.map((one) => `functions/${one.name}`)];
+  const paths = [`dags/${name}`, ...functions.map((fn) => `functions/${fn.name}`)];
   const saved = await importBundle(backend, {
     stormglass: 1,
     onConflict: 'replace',
@@ -75,6 +75,6 @@ export async function publishPart(
     ifMatch: Object.fromEntries(paths.map((path) => [path, null])),
   });
   if (!saved.ok) return saved.problem.detail;
-  await Promise.all([loadDags(backend), ...functions.map((one) => loadSource(backend, one.name))]);
+  await Promise.all([loadDags(backend), ...functions.map((fn) => loadSource(backend, fn.name))]);
   return undefined;
 }

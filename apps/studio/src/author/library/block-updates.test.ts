@@ -64,7 +64,7 @@ const line = (from: string, to: string): Command => ({ type: 'connect', edge: { 
 
 const played = (base: DagDocument, ...commands: Command[]) =>
   commands.reduce(
-    (history, one) => perform(history, { label: '', commands: [one] }),
+    (history, command) => perform(history, { label: '', commands: [command] }),
     startHistory(base),
   );
 

@@ -23,8 +23,8 @@ export function blockUpdateOf(
     }),
   );
   const functions = new Map(
-    [...known].flatMap(([name, one]) =>
-      one?.isCurrent === false ? [[name, one.code] as const] : [],
+    [...known].flatMap(([name, block]) =>
+      block?.isCurrent === false ? [[name, block.code] as const] : [],
     ),
   );
   const isBlock = (node: DagNode): boolean => known.get(node.function ?? '') !== undefined;

@@ -37,16 +37,16 @@ export function foldFunctions(
   functions: readonly FunctionSummary[],
   wanted: readonly (string | undefined)[],
 ) {
-  const byName = new Map(functions.map((one) => [one.name, one]));
+  const byName = new Map(functions.map((fn) => [fn.name, fn]));
   const ranked = new Set([
     ...wanted.flatMap((name) => byName.get(name ?? '') ?? []),
     ...functions.filter(({ example }) => example === undefined),
   ]);
   const fitsWhole = ranked.size === functions.length && ranked.size <= ROWS_MAX;
   const kept = new Set(fitsWhole ? ranked : [...ranked].slice(0, ROWS_MAX - 1));
-  const folded = functions.filter((one) => !kept.has(one));
+  const folded = functions.filter((fn) => !kept.has(fn));
   return {
-    shown: functions.filter((one) => kept.has(one)),
+    shown: functions.filter((fn) => kept.has(fn)),
     folded: folded.toSorted((a, b) => Number(!ranked.has(a)) - Number(!ranked.has(b))),
   };
 }

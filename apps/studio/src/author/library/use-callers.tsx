@@ -20,9 +20,9 @@ function sentenceOf(name: string, callers: readonly string[]): string {
 
 function callersAmong(functions: readonly FunctionSummary[], kind: Kind, name: string) {
   // `cloud.invoke` prefers a function to a DAG of its name.
-  if (kind === 'dag' && functions.some((one) => one.name === name)) return [];
-  return functions.flatMap((one) =>
-    one.name !== name && one.invokes?.includes(name) === true ? one.name : [],
+  if (kind === 'dag' && functions.some((fn) => fn.name === name)) return [];
+  return functions.flatMap((fn) =>
+    fn.name !== name && fn.invokes?.includes(name) === true ? fn.name : [],
   );
 }
 

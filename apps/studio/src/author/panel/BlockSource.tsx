@@ -15,7 +15,7 @@ const CodeEditor = lazy(loadCodeEditor);
 
 export function BlockSource({ card }: { readonly card: Card }) {
   const name = nodeIn(useDocument(), card.entry)?.function;
-  const source = useBlockSources().find((one) => one.name === name)?.source;
+  const source = useBlockSources().find((candidate) => candidate.name === name)?.source;
   const hasPorts = card.form === undefined || card.isReleased;
   return (
     <>

@@ -280,7 +280,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
   // A block has its own outcomes, unless an earlier release has given it conditions.
   const hasOutcomes = isWait || (form !== undefined && !['if', 'each', 'respond'].includes(kind));
   const outcomeRows = hasOutcomes
-    ? ['new-outcome', ...card.outcomes.map((one) => `outcome:${one.id}`)]
+    ? ['new-outcome', ...card.outcomes.map((outcome) => `outcome:${outcome.id}`)]
     : [];
   return (
     <Fold

@@ -67,7 +67,7 @@ function withWhen(output: Output | undefined, when: string | undefined): Output 
 function isTaken(node: NodeId, before: Output | undefined, after: Output): boolean {
   const id = outputId(after);
   const isOwn = before !== undefined && outputId(before) === id;
-  return !isOwn && outputsOf(getDocument(), node).some((one) => outputId(one) === id);
+  return !isOwn && outputsOf(getDocument(), node).some((output) => outputId(output) === id);
 }
 
 function put(node: NodeId, before: Output | undefined, typed: Output): void {
@@ -124,7 +124,7 @@ function Expression({ node, output, field, kind }: ExpressionProps) {
 const linesWith = ({ drawing }: Sketch, edges: readonly DagEdge[]): ReadonlySet<string> =>
   new Set(
     drawing.lines
-      .filter((line) => line.edges.some((one) => edges.includes(one)))
+      .filter((line) => line.edges.some((edge) => edges.includes(edge)))
       .map(({ key }) => key),
   );
 
@@ -228,9 +228,9 @@ interface OutcomesProps {
 
 export function Outcomes({ node, title, children }: OutcomesProps) {
   const document = useDocument();
-  const outputs = outputsOf(document, node).filter((one) => outputId(one) !== RESULT_PORT);
+  const outputs = outputsOf(document, node).filter((output) => outputId(output) !== RESULT_PORT);
   const selected = useStore(selectionStore, ({ output }) => output);
-  const open = outputs.find((one) => outputId(one) === selected);
+  const open = outputs.find((output) => outputId(output) === selected);
   const [isAdding, setAdding] = useState(false);
   // One form follows its outcome while that is typed, and gets a new id with each key.
   const [formKey, setFormKey] = useState(0);
@@ -249,7 +249,7 @@ export function Outcomes({ node, title, children }: OutcomesProps) {
   }
   useAskedRow('new-outcome', add);
   useAskedRow(
-    outputs.map((one) => `outcome:${outputId(one)}`),
+    outputs.map((output) => `outcome:${outputId(output)}`),
     (row) => {
       show(row.slice('outcome:'.length));
       enter();

@@ -69,7 +69,7 @@ function inValue(name: string, typed: string, replace: Replace): FormValue {
 
 function inRows(name: string, value: FormValue, replace: Replace): FormValue {
   const shape = shapeOf(value);
-  if (shape.kind === 'list') return shape.items.map((one) => inRows(name, one, replace));
+  if (shape.kind === 'list') return shape.items.map((item) => inRows(name, item, replace));
   if (shape.kind === 'rows')
     return rowsValue(shape.rows.map(([own, one]) => [own, inRows(own, one, replace)]));
   return typeof value === 'string' ? inValue(name, value, replace) : value;
@@ -129,10 +129,10 @@ function replaced(form: Request, replace: Replace): Request {
 export function tokensIn(form: Request): Token[] {
   const host = hostOf(form.url) ?? '';
   const found = new Map<string, Token>();
-  replaced(form, (one) => {
-    const isLikely = one.isLikely && !host.includes(one.value.toLowerCase());
-    if (found.get(one.value)?.isLikely !== true) found.set(one.value, { ...one, isLikely });
-    return one.value;
+  replaced(form, (token) => {
+    const isLikely = token.isLikely && !host.includes(token.value.toLowerCase());
+    if (found.get(token.value)?.isLikely !== true) found.set(token.value, { ...token, isLikely });
+    return token.value;
   });
   return [...found.values()].toSorted((a, b) => Number(b.isLikely) - Number(a.isLikely));
 }

@@ -51,8 +51,8 @@ export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollb
 
 /** The *Get*s from which a value is made, also through other blocks. */
 function getsBehind(paths: PathAnalysis, value: FormValue): (readonly [NodeId, FormOf<'get'>])[] {
-  const sourcesIn = (one: FormValue) =>
-    chipsOf(one)
+  const sourcesIn = (formValue: FormValue) =>
+    chipsOf(formValue)
       .filter(isFieldChip)
       .flatMap((chip) => originOf(chip).node ?? []);
   const found = new Set(sourcesIn(value));
@@ -75,7 +75,7 @@ export function stalePutMarks(paths: PathAnalysis, node: NodeId): Mark[] {
   const precedence = new Precedence(paths.document);
   return getsBehind(paths, form.value).flatMap(([get, { key }]): Mark | [] => {
     const wait = waits.find(
-      (one) => precedence.before(node).has(one) && !precedence.before(get).has(one),
+      (waitId) => precedence.before(node).has(waitId) && !precedence.before(get).has(waitId),
     );
     if (wait === undefined || JSON.stringify(key) !== JSON.stringify(form.key)) return [];
     return {

@@ -113,7 +113,7 @@ export function mendsOf(document: DagDocument, callees: Callees, mark: Mark): re
     // A port with three lines keeps its mark when one of them goes.
     const isLeft =
       mark.kind !== 'two-values' &&
-      marks.some((one) => intentName(one) === intentName(mark) && one.text === mark.text);
+      marks.some((other) => intentName(other) === intentName(mark) && other.text === mark.text);
     if (isLeft || new PathAnalysis(mended, callees).possible.runs(mark.node) === NEVER) return [];
     const node = [mark.node, ...sentences.keys()].find(
       (id) => sentences.get(id)?.text !== before.get(id)?.text,

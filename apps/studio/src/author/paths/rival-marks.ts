@@ -12,10 +12,10 @@ import { storedFormOf } from '../../base/document/forms.ts';
 /** The first two lines that can bring different values in one run. A handler is meant for any failure. */
 function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
   const runs = paths.possible.runs(node);
-  const clashes = (one: DagEdge, other: DagEdge): boolean =>
-    !(isErrorEdge(one) && isErrorEdge(other)) &&
-    originsOf(paths, one).some((a) =>
-      originsOf(paths, other).some(
+  const clashes = (edgeA: DagEdge, edgeB: DagEdge): boolean =>
+    !(isErrorEdge(edgeA) && isErrorEdge(edgeB)) &&
+    originsOf(paths, edgeA).some((a) =>
+      originsOf(paths, edgeB).some(
         (b) => originKey(a) !== originKey(b) && paths.can(runs, a.runs, b.runs),
       ),
     );
@@ -106,7 +106,11 @@ export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     if (by === undefined) return [];
     const { from, parameter } = line;
     // Among blocks, the panel asks whether a node needs all of its lines.
-    if (parameter === undefined && paths.document.nodes.some((one) => storedFormOf(one))) return [];
+    if (
+      parameter === undefined &&
+      paths.document.nodes.some((candidate) => storedFormOf(candidate))
+    )
+      return [];
     const needed = parameter === undefined ? [line, by].filter(isOnlyAfter) : [line];
     if (needed.length === 0 || (parameter !== undefined && parameter === by.parameter)) return [];
     const situation = situationText(paths, line);

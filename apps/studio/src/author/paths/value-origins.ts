@@ -44,7 +44,7 @@ function findOrigins(paths: PathAnalysis, edge: DagEdge): readonly Origin[] {
   const questions = part === undefined ? [] : questionLinesOf(paths, edge.from);
   if (questions.length === 0) return [{ node: edge.from, value: carriedBy(edge), runs }];
   const origins = new Map<string, Origin>();
-  for (const asked of questions.flatMap((one) => originsOf(paths, one))) {
+  for (const asked of questions.flatMap((question) => originsOf(paths, question))) {
     const key = originKey(asked);
     const more = formulas.or(origins.get(key)?.runs ?? NEVER, formulas.and(runs, asked.runs));
     origins.set(key, { node: asked.node, value: `${asked.value}${part}`, runs: more });

@@ -105,7 +105,9 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
   const backend = useBackend();
   const reached = reachedRows(question, nowOf(backend));
   const { open, changes } = question;
-  const isNew = changes.some((one) => one.kind === 'dag' && one.name === open?.name && one.isNew);
+  const isNew = changes.some(
+    (change) => change.kind === 'dag' && change.name === open?.name && change.isNew,
+  );
   const form = useId();
   const [text, setText] = useState((isNew ? open?.proposed : undefined) ?? open?.name ?? '');
   const [error, setError] = useState<string>();

@@ -42,13 +42,13 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
       line(
         change,
         'node',
-        nodes.flatMap((one) => (one.change === change ? one.node.id : [])),
+        nodes.flatMap((node) => (node.change === change ? node.node.id : [])),
       ),
     ),
     ...(['added', 'removed'] as const).map((change) =>
       line(change, 'line', [
         ...new Set(
-          edges.flatMap((one) => (one.change === change ? `${one.from} → ${one.to}` : [])),
+          edges.flatMap((edge) => (edge.change === change ? `${edge.from} → ${edge.to}` : [])),
         ),
       ]),
     ),

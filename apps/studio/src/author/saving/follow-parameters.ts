@@ -18,7 +18,7 @@ export interface ParameterRenames {
 type Graph = Pick<DagDocument, 'nodes' | 'edges'>;
 
 const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boolean =>
-  nodes.some((one) => one.id === node && one.function === name);
+  nodes.some((candidate) => candidate.id === node && candidate.function === name);
 
 function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge {
   const parameter = edge.parameter === undefined ? undefined : renames.names.get(edge.parameter);
@@ -86,7 +86,7 @@ export function followInOpenDocument(renames: ParameterRenames): void {
       if (command.type === 'set-options' && calls(document, command.id, renames.function))
         return { ...command, options: inOptions(command.options, renames) };
       if (command.type === 'set-required') {
-        const edge = document.edges.find((one) => edgeKey(one) === command.edge);
+        const edge = document.edges.find((candidate) => edgeKey(candidate) === command.edge);
         return edge ? { ...command, edge: edgeKey(inEdge(document, edge, renames)) } : command;
       }
       if (command.type !== 'remove') return command;

@@ -37,7 +37,8 @@ export function openEndpointsOf(
     );
   const others = openPortsOf(document, (name) => callees?.get(name), dagOf)
     .filter(
-      ({ node, hasValue }) => hasValue && !nodes.some((one) => one.id === node && blockOf(one)),
+      ({ node, hasValue }) =>
+        hasValue && !nodes.some((candidate) => candidate.id === node && blockOf(candidate)),
     )
     .map(({ node, name }) => `${node}.${name}`);
   const endpoints: { name: string; dag: DagName; body: TriggerBody; etag: string | undefined }[] = [

@@ -78,7 +78,7 @@ export function reachOf(
     })),
   ];
   const isChanged = (kind: Change['kind'], name: string | undefined): boolean =>
-    changes.some((one) => one.kind === kind && one.name === name);
+    changes.some((change) => change.kind === kind && change.name === name);
   const byName = new Map(dags.map((dag) => [dag.name, dag]));
   const reached = [...byName.keys()].filter((name) =>
     [...withSubDags([name], (one) => byName.get(one)).values()].some(
@@ -92,8 +92,10 @@ export function reachOf(
     dags: reached.filter((name) => !isChanged('dag', name)),
     triggers: triggers
       .filter(({ name }) => !isChanged('trigger', name))
-      .filter((one) =>
-        one.dag === undefined ? isChanged('function', one.function) : reached.includes(one.dag),
+      .filter((trigger) =>
+        trigger.dag === undefined
+          ? isChanged('function', trigger.function)
+          : reached.includes(trigger.dag),
       ),
     breaks,
     warnings,

@@ -135,7 +135,7 @@ async function notePublished(backend: Backend, { functions, dag, followers }: Pa
     for (const follower of followers) followInFields(follower.name, follower, renames);
   }
   const { name, saved } = documentStore.getState();
-  const isFollower = saved !== undefined && followers.some((one) => one.name === name);
+  const isFollower = saved !== undefined && followers.some((follower) => follower.name === name);
   const followed = isFollower ? withRenames(saved.document, functions) : undefined;
   const document = dag?.name === name ? dag.document : followed;
   if (document === undefined) return;
@@ -202,7 +202,7 @@ async function confirmAndSend(
     lines: changeLinesOf(before, after),
     blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
-  const dagOf = (name: DagName) => dags.find((one) => one.name === name);
+  const dagOf = (name: DagName) => dags.find((candidate) => candidate.name === name);
   const endpoints = dag ? openEndpointsOf(dag, reach.triggers, getCallees(backend), dagOf) : [];
   if (endpoints.length > 0) {
     if ((await promptUser({ kind: 'open-ports', endpoints })) !== 'confirm') return 'ended';

@@ -217,7 +217,7 @@ function Secrets({ card, host }: { readonly card: string; readonly host: string 
 function walk(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const entries = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-field]')];
-  const at = entries.findIndex((one) => one === event.target);
+  const at = entries.findIndex((entry) => entry === event.target);
   if (step === undefined || at === -1) return;
   event.preventDefault();
   entries[at + step]?.focus();
@@ -232,7 +232,7 @@ export function FieldColumn({ card: id }: { readonly card: string }) {
   if (card === undefined) return null;
   const listed = (isUsable: boolean) =>
     groups
-      .filter((one) => one.isUsable === isUsable)
+      .filter((group) => group.isUsable === isUsable)
       .map((group) => <Fields key={group.source} card={card} group={group} />);
   return (
     <div role="group" aria-label="Fields" data-testid="field-column" onKeyDown={walk}>

@@ -189,27 +189,28 @@ export function Rows({ label, at, value, isHeaders = false, onEdit }: RowsProps)
   const box = useRef<HTMLDivElement>(null);
   const shape = shapeOf(value ?? EMPTY);
   const isList = shape.kind === 'list';
-  const rows = isList ? shape.items.map((one, index): Row => [`${index}`, one]) : rowsOf(value);
+  const rows = isList ? shape.items.map((item, index): Row => [`${index}`, item]) : rowsOf(value);
   const change = (next: readonly Row[], how?: How) =>
     onEdit(isList ? next.map(([, one]) => one) : rowsValue(next), how);
   const fold = (name: string) => (isHeaders ? name.toLowerCase() : name);
   const width = Math.max(6, ...rows.map(([name]) => name.length || (isHeaders ? 13 : 0)));
   if (rows.length === 0) return null;
 
-  function rowOf([name, one]: Row, index: number) {
+  function rowOf([name, rowValue]: Row, index: number) {
     const own = { at: [...at, name], label: `${label}, ${isList ? index + 1 : name || 'new row'}` };
     const edit: Edit = (next, how) => {
-      const [chip] = name === '' && chipsOf(one).length === 0 && !isHeaders ? chipsOf(next) : [];
+      const [chip] =
+        name === '' && chipsOf(rowValue).length === 0 && !isHeaders ? chipsOf(next) : [];
       change(rows.with(index, [chip ? unusedName(rows, nameOf(chip)) : name, next]), how);
     };
-    const layout = layoutOf(one);
+    const layout = layoutOf(rowValue);
     const others = LAYOUTS.filter(({ id }) => !isHeaders && id !== layout);
     const menu = (
       <Menu
         label={`Choices of ${own.label}`}
         items={[...others, { id: 'remove', title: 'Remove' }]}
         onChoose={(id) => {
-          if (id !== 'remove') return edit(laidOut(one, id, nameOf));
+          if (id !== 'remove') return edit(laidOut(rowValue, id, nameOf));
           const add = box.current
             ?.closest('[data-over]')
             ?.querySelector<HTMLElement>('[aria-label^="Add:"]');
@@ -240,7 +241,7 @@ export function Rows({ label, at, value, isHeaders = false, onEdit }: RowsProps)
               );
               return isTaken ? `Another row is called ${typed || 'nothing'}.` : undefined;
             }}
-            onRename={(next) => change(rows.with(index, [next, one]), 'typed')}
+            onRename={(next) => change(rows.with(index, [next, rowValue]), 'typed')}
           >
             {content}
           </RowName>
@@ -254,13 +255,13 @@ export function Rows({ label, at, value, isHeaders = false, onEdit }: RowsProps)
           {...own}
           mode={isHeaders ? 'text' : 'value'}
           placeholder={isHeaders ? 'A text, a field or a secret' : undefined}
-          value={one}
+          value={rowValue}
           onEdit={edit}
         />,
       );
-    const inner = <Rows {...own} value={one} onEdit={edit} />;
+    const inner = <Rows {...own} value={rowValue} onEdit={edit} />;
     return (
-      <RowTarget {...own} value={one} onEdit={edit}>
+      <RowTarget {...own} value={rowValue} onEdit={edit}>
         {(button) =>
           isList ? (
             named(

@@ -21,7 +21,7 @@ export function putClickedField(chip: Chip): boolean {
   ];
   // A link is for somebody to read, so it goes into a body or a value, and not behind a URL or a key.
   const element = places.find(
-    (one) => !('$link' in chip) || one.closest('[data-takes-rows], [data-multiline]') !== null,
+    (place) => !('$link' in chip) || place.closest('[data-takes-rows], [data-multiline]') !== null,
   );
   const take = element && takers.get(element);
   take?.(chip);

@@ -54,11 +54,11 @@ function fieldsOf(
 ): CardFields {
   const groups = fieldGroupsOf(sketch, preview, id, zone);
   const faults = faultsOf(sketch, documentStore.getState().saved?.document).filter(
-    (one) => one.card === id,
+    (fault) => fault.card === id,
   );
   const faultOf = (chip: Chip): string | undefined =>
     faults
-      .find((one) => isSame(one.chip, chip))
+      .find((fault) => isSame(fault.chip, chip))
       ?.headline.join(' ')
       .replaceAll('`', '');
 
@@ -75,7 +75,7 @@ function fieldsOf(
         tone: look.tone,
         value: valueOfChip(sketch, preview, chip, id),
         fault: faultOf(chip),
-        mayBeMissing: faults.some((one) => one.kind === 'or-else' && isSame(one.chip, chip)),
+        mayBeMissing: faults.some((fault) => fault.kind === 'or-else' && isSame(fault.chip, chip)),
       };
     },
     offer: (chip, holders) => offeredChip(sketch, preview, id, chip, holders),

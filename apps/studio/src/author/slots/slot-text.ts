@@ -104,7 +104,7 @@ export function spanForField(
   isSample: boolean,
 ): Span {
   if (mode === 'field' || text === CHIP || isSample || isOneValue(text)) return [0, text.length];
-  const secret = chips.findIndex((one) => '$token' in one);
+  const secret = chips.findIndex((candidate) => '$token' in candidate);
   if (!('$secret' in chip) || secret === -1 || aimed[0] !== aimed[1]) return aimed;
   return spanOfChip(text, secret);
 }

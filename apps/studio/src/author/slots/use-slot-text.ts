@@ -15,7 +15,7 @@ export function useSlotText(box: RefObject<HTMLElement | null>, value: FormValue
   const [pool, setPool] = useState<readonly HTMLElement[]>([]);
   const owed = useRef<number>(undefined);
   const isComposing = useRef(false);
-  const at = typed?.values.findLastIndex((one) => isSame(one, value)) ?? -1;
+  const at = typed?.values.findLastIndex((candidate) => isSame(candidate, value)) ?? -1;
   if (typed !== undefined && at !== 0)
     setTyped(at === -1 ? undefined : { ...typed, values: typed.values.slice(at) });
   const slot = typed !== undefined && at >= 0 ? typed.slot : textOfValue(value, mode);

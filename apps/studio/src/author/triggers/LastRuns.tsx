@@ -23,9 +23,10 @@ function Refused({ name }: { readonly name: string }) {
     <>
       <h3>Refused requests, {HEALTH_SPAN}</h3>
       <ul className={styles['refused']} aria-label="Refused requests">
-        {refused.map((one) => (
-          <li key={`${one.status} ${refusalText(one)}`}>
-            {countText(one.requests, 'request')} got <b>{one.status}</b>: {refusalText(one)}
+        {refused.map((refusal) => (
+          <li key={`${refusal.status} ${refusalText(refusal)}`}>
+            {countText(refusal.requests, 'request')} got <b>{refusal.status}</b>:{' '}
+            {refusalText(refusal)}
           </li>
         ))}
       </ul>

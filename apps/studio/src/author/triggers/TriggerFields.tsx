@@ -71,7 +71,7 @@ function useTargets() {
     ...functions.map(({ name }) => ({ kind: 'function', name }) as const),
   ];
   const choices = targets.map((target) => ({ id: targetText(target), label: targetText(target) }));
-  return { choices, find: (id: string) => targets.find((one) => targetText(one) === id) };
+  return { choices, find: (id: string) => targets.find((target) => targetText(target) === id) };
 }
 
 export function TargetField({ form, errors, change }: FieldsProps) {
@@ -344,7 +344,7 @@ export function KeyFields(props: FieldsProps) {
   const { on } = form;
   const mayChange = useMayChange();
   const toggle = (cause: ChangeCause, isOn: boolean) =>
-    change({ on: changeCauses.filter((one) => (one === cause ? isOn : on?.includes(one))) });
+    change({ on: changeCauses.filter((other) => (other === cause ? isOn : on?.includes(other))) });
   return (
     <>
       <TextRow

@@ -58,13 +58,17 @@ export function openPortsOf(
 ): readonly OpenPort[] {
   const signatureOf = signaturesOf((name) => {
     const { parameters, optional = [] } = functionOf(name) ?? {};
-    const ports = parameters?.map((one) => ({ name: one, required: !optional.includes(one) }));
+    const ports = parameters?.map((parameter) => ({
+      name: parameter,
+      required: !optional.includes(parameter),
+    }));
     return ports && { parameters: ports };
   }, dagOf);
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
   return openPorts(graph, signatureOf).flatMap(({ node: id, name, required }) => {
     const node = nodes.get(id);
-    const declared = (node && signatureOf(node))?.parameters.map((one) => one.name) ?? [];
+    const declared =
+      (node && signatureOf(node))?.parameters.map((parameter) => parameter.name) ?? [];
     const row = offeredPorts(declared).indexOf(name);
     if (row === -1 || (name === FORM_PORT && checksRequest(node))) return [];
     const isEvent =

@@ -17,7 +17,7 @@ export function useDrawnTriggers() {
   const drawn = [...names].flatMap((name): DrawnTrigger | [] => {
     const [published, change] = [
       all.find((one) => one.name === name),
-      changes.find((one) => one.name === name),
+      changes.find((candidate) => candidate.name === name),
     ];
     if (change?.body === undefined)
       return published

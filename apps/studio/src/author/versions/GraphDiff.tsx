@@ -20,7 +20,7 @@ const lookOf = (change: Change = 'same') => ({
 
 export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: DagChanges }) {
   const dag = useMemo(() => ({ nodes: nodes.map(({ node }) => node), edges }), [nodes, edges]);
-  const byId = new Map(nodes.map((one) => [one.node.id, one]));
+  const byId = new Map(nodes.map((node) => [node.node.id, node]));
   return (
     <div className={styles['graph']} style={{ height: Math.min(420, 140 + 30 * nodes.length) }}>
       <DagGraph

@@ -41,7 +41,7 @@ export function RestoreVersion<T extends Definition>({
       return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
     }
     const warnings = preview?.value.dagWarnings?.map(({ plain, detail }) => plain ?? detail) ?? [];
-    if (warnings.some((one) => !warnedOf.includes(one))) {
+    if (warnings.some((warning) => !warnedOf.includes(warning))) {
       setWarnedOf(warnings);
       return `${warnings.join(' ')} Restore it all the same?`;
     }

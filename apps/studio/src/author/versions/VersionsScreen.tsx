@@ -66,7 +66,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   if (current !== undefined && current.name !== name && deleted === undefined)
     return <Redirect replace to={versionsAddress(of.kind, current.name, query)} />;
 
-  const versions = pages.flatMap((one) => one.versions);
+  const versions = pages.flatMap((loaded) => loaded.versions);
   const isDeleted = pages[0]?.deleted === true;
   const to = Number(query['to']) || (versions[0]?.version ?? 1);
   const from =

@@ -98,7 +98,7 @@ function Effects({ ran, isDry, hasCards }: EffectsProps) {
       </Rows>
       <Rows
         title="Requests"
-        rows={hasCards ? ran.requests.filter((one) => !isUnsafe(one)) : ran.requests}
+        rows={hasCards ? ran.requests.filter((request) => !isUnsafe(request)) : ran.requests}
       >
         {(request) => (
           <li key={request.seq} data-text>

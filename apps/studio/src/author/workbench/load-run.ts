@@ -45,15 +45,15 @@ export async function loadNodeOfRun(
   if (!trace.ok) return trace;
   const { record, program } = run.value;
   const { nodes, events, missing } = trace.value;
-  const code = program.functions.find((one) => (one.current?.name ?? one.name) === name);
+  const code = program.functions.find((fn) => (fn.current?.name ?? fn.name) === name);
   const found =
     nodes.find(({ id }) => id === wanted) ??
-    nodes.find((one) => one.function === (code?.name ?? name));
+    nodes.find((candidate) => candidate.function === (code?.name ?? name));
   const node = found?.id ?? wanted ?? name;
   const ran = nodesAfter(record.status, new RunCursor().seek(events).nodes).get(node);
   const own = events
-    .filter((one) => one.kind === 'fetch.finished')
-    .filter((one) => topNodeOf(one.node ?? '') === node);
+    .filter((event) => event.kind === 'fetch.finished')
+    .filter((event) => topNodeOf(event.node ?? '') === node);
   const requests = own.filter(({ attempt }) => attempt === own.at(-1)?.attempt);
   return { ok: true, value: { record, node, ran, requests, source: code?.source, missing } };
 }

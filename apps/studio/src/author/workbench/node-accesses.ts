@@ -11,7 +11,9 @@ export interface WriteRow {
 
 /** A key's last put or delete counts, and each merge after it. */
 export function writeRowsOf({ reads, writes }: Pick<NodeRun, 'reads' | 'writes'>): WriteRow[] {
-  const firstReads = new Map<string, ReadRecord>(reads.toReversed().map((one) => [one.key, one]));
+  const firstReads = new Map<string, ReadRecord>(
+    reads.toReversed().map((read) => [read.key, read]),
+  );
   return [...Map.groupBy(writes, ({ key }) => key)].flatMap(([key, ofKey]) => {
     const read = firstReads.get(key);
     const isBefore = read !== undefined && ofKey.every(({ seq }) => seq > read.seq);

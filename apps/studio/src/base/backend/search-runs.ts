@@ -33,6 +33,7 @@ export async function findMarkedRun(
   if (!listed.ok) return listed;
   return {
     ok: true,
-    value: listed.value.invocations.find((one) => one.invocation === invocation) ?? null,
+    value:
+      listed.value.invocations.find((candidate) => candidate.invocation === invocation) ?? null,
   };
 }

@@ -119,11 +119,11 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
   const [filter, played] = [storedFormOf(list), storedFormOf(node)];
   if (list === undefined || node === undefined || filter?.block !== 'each') return undefined;
   const inner = { node, entry: node.id, nodes: [], row: [], box: count.id, isReleased: false };
-  const cardOf = ({ id, firstId: _firstId, ...one }: RowForm): Bare => ({
+  const cardOf = ({ id, firstId: _firstId, ...rowForm }: RowForm): Bare => ({
     ...inner,
     id,
-    kind: one.block,
-    form: one,
+    kind: rowForm.block,
+    form: rowForm,
   });
   const row =
     played?.block === 'row'

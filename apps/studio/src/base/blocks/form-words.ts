@@ -23,10 +23,10 @@ export type Got = (chip: Chip) => FieldChip['got'];
 
 /** The form of a node, or of a block in a box. */
 function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
-  const node = nodes.find((one) => one.id === id);
+  const node = nodes.find((candidate) => candidate.id === id);
   if (node !== undefined) return storedFormOf(node);
   return nodes
-    .flatMap((one) => storedFormOf(one) ?? [])
+    .flatMap((member) => storedFormOf(member) ?? [])
     .flatMap((form) => (form.block === 'row' ? form.row : []))
     .find((one) => one.id === id);
 }
@@ -35,7 +35,7 @@ function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
 function keyWordOf(key: FormValue): string | undefined {
   const shape = shapeOf(key);
   if (shape.kind === 'plain') return String(shape.value) || undefined;
-  const typed = shape.kind === 'text' ? shape.parts.filter((one) => typeof one === 'string') : [];
+  const typed = shape.kind === 'text' ? shape.parts.filter((part) => typeof part === 'string') : [];
   return /[\p{L}\d_-]+/u.exec(typed.join(' '))?.[0];
 }
 
@@ -70,7 +70,10 @@ export function chipNameOf(
   }
   const { node: id, isError, names } = originOf(chip);
   if (id === undefined) return { name: names.join('.') || 'item', look: LOOKS.each };
-  const [node, form] = [program.nodes.find((one) => one.id === id), formAt(id, program)];
+  const [node, form] = [
+    program.nodes.find((candidate) => candidate.id === id),
+    formAt(id, program),
+  ];
   const look = node === undefined && form !== undefined ? LOOKS[form.block] : lookOf(node, program);
   if (isError) return { name: ['error', ...names].join('.'), look };
   const path = form?.block === 'parts' && names.length > 1 ? names.slice(1) : names;
@@ -136,8 +139,8 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
         ];
       }
       case 'text': {
-        const parts = shape.parts.flatMap((one) =>
-          typeof one === 'string' ? code(one) : partsOf(one, question, true, isWhole),
+        const parts = shape.parts.flatMap((part) =>
+          typeof part === 'string' ? code(part) : partsOf(part, question, true, isWhole),
         );
         return isText ? parts : [code('"'), ...parts, code('"')];
       }
@@ -240,9 +243,9 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
         );
       }
       case 'row': {
-        const parts = form.row.flatMap((one, at) => [
+        const parts = form.row.flatMap((step, at) => [
           ...(at === 0 ? [] : [words(', ')]),
-          ...say(one).brief,
+          ...say(step).brief,
         ]);
         return {
           parts: saying('For each', [words('item: '), ...parts]).parts,
@@ -260,11 +263,11 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
   function rowsOf(form: StoredForm): Row[] {
     if (form.block === 'count' || form.block === 'parts') return [];
     if (form.block === 'row')
-      return form.row.flatMap((one) =>
-        rowsOf(one).map((row) => ({
+      return form.row.flatMap((step) =>
+        rowsOf(step).map((row) => ({
           ...row,
-          port: `${one.id}.${row.port}`,
-          label: `${one.id}, ${row.label}`,
+          port: `${step.id}.${row.port}`,
+          label: `${step.id}, ${row.label}`,
         })),
       );
     const rowAt = ([port = '', ...path]: readonly string[], parts: readonly Part[]): Row => {
@@ -291,7 +294,7 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
     const rowsIn = (value: FormValue, at: readonly string[]): Row[] => {
       const shape = shapeOf(value);
       const items =
-        shape.kind === 'list' ? shape.items.map((one, index) => [`${index}`, one] as const) : [];
+        shape.kind === 'list' ? shape.items.map((item, index) => [`${index}`, item] as const) : [];
       const inner = shape.kind === 'rows' ? shape.rows : items;
       return inner.length === 0
         ? [rowAt(at, partsOf(value, 'value', TEXT_SLOTS.has(at[0] ?? ''), true))]

@@ -19,7 +19,7 @@ export function hiddenEdgesOf(
   if (hidden.size === implied.length || findCycles(graph).length > 0) return hidden;
   const rest = new Precedence({
     nodes,
-    edges: graph.edges.filter((one) => !implied.includes(one)),
+    edges: graph.edges.filter((edge) => !implied.includes(edge)),
   });
   // A way that begins with a failure brings no result.
   const drawn = implied.filter(

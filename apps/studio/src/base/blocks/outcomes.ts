@@ -112,9 +112,9 @@ export function outcomesOf(
   const { id, kind, node } = card;
   const [added, drawn] = [draft.outputs?.get(id) ?? [], lines.map(({ output }) => output)];
   const [outputs, whens] = [outputsOfCard(card, added, drawn), whensAmong(added, drawn)];
-  const hasFailed = outputs.some((one) => isErrorEdge(one));
+  const hasFailed = outputs.some((output) => isErrorEdge(output));
   const isPlain = ({ when, value }: Output) => (when ?? value) === undefined;
-  const isLateShown = kind === 'wait' && outputs.some((one) => isTimeoutEdge(one));
+  const isLateShown = kind === 'wait' && outputs.some((output) => isTimeoutEdge(output));
   const isForValue = isLateShown && node.wait?.answer === undefined && node.each === undefined;
 
   function labelOf(output: Output): string {
@@ -138,7 +138,7 @@ export function outcomesOf(
     const hasLine = drawn.some((one) => outputId(one) === outputId(output));
     const { kind: meant, subject } = endIntent(id, label);
     const isMeant = draft.intents?.some(
-      (one) => one.kind === meant && one.node === id && one.subject === subject,
+      (intent) => intent.kind === meant && intent.node === id && intent.subject === subject,
     );
     const end = hasLine || label === '' ? undefined : endOf(output);
     // Only an edit adds the output, so the wait of a DAG that is merely opened is not amber.

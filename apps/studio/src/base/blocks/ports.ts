@@ -61,14 +61,15 @@ export function gotOf(json: string | undefined, path: readonly string[]): FieldC
 }
 
 function referredKey(template: Template): string | undefined {
-  const [[name, one] = [], second] = 'members' in template ? template.members : [];
-  const [key] = name === '$ref' && second === undefined && one && 'text' in one ? one.text : [];
+  const [[name, value] = [], second] = 'members' in template ? template.members : [];
+  const [key] =
+    name === '$ref' && second === undefined && value && 'text' in value ? value.text : [];
   return typeof key === 'string' ? key : undefined;
 }
 
 function namedInnerOf(template: Template): (readonly [name: string, inner: Template])[] {
   if ('members' in template) return [...template.members];
-  return 'items' in template ? template.items.map((one, at) => [`${at}`, one]) : [];
+  return 'items' in template ? template.items.map((item, at) => [`${at}`, item]) : [];
 }
 
 /**
@@ -119,8 +120,8 @@ export function portsOf(
     if ('items' in template) return [words(countText(template.items.length, 'item'))];
     const [first = '', second] = template.text;
     if (second === undefined && typeof first !== 'string') return [chipOf(first, isText)];
-    const parts = template.text.map((one) =>
-      typeof one === 'string' ? code(one) : chipOf(one, true),
+    const parts = template.text.map((part) =>
+      typeof part === 'string' ? code(part) : chipOf(part, true),
     );
     return isText ? parts : [code('"'), ...parts, code('"')];
   }

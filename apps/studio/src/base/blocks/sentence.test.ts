@@ -6,7 +6,7 @@ import { sentenceOf } from './sentence.ts';
 import { field, orderDag, TEMPLATE } from './testkit/order-dag.ts';
 
 const order = orderDag();
-const nodeOf = (id: string) => order.nodes.find((one) => one.id === id)!;
+const nodeOf = (id: string) => order.nodes.find((node) => node.id === id)!;
 
 function said(node: DagNode, edges: DagEdge[] = [], values?: Record<string, string>) {
   const program = { nodes: [...order.nodes, node], edges: [...order.edges, ...edges] };

@@ -93,13 +93,15 @@ const KINDS: Readonly<Record<PortKind, Kind>> = {
 /** Among functions, a wait keeps its name as they do. */
 function kindOf(node: DagNode, program: Program): PortKind | undefined {
   if (node.wait === undefined) return hasOwnCode(node, program) ? undefined : blockOf(node);
-  return program.nodes.some((one) => isBlockNode(one) && !hasOwnCode(one, program))
+  return program.nodes.some(
+    (candidate) => isBlockNode(candidate) && !hasOwnCode(candidate, program),
+  )
     ? 'wait'
     : undefined;
 }
 
 function sourceOf(id: NodeId, program: Program) {
-  const node = program.nodes.find((one) => one.id === id);
+  const node = program.nodes.find((candidate) => candidate.id === id);
   const kind = node && kindOf(node, program);
   const plain = node && portsOf(node, [], () => ({ look: LOOKS.function, name: id }), undefined);
   const name = kind && plain && KINDS[kind].gives?.(plain);

@@ -40,6 +40,6 @@ export function isBlockFunction(
   name: FunctionName,
   sources: ReturnType<typeof blockSourcesOf>,
 ): boolean {
-  const source = sources.find((one) => one.name === name)?.source;
+  const source = sources.find((candidate) => candidate.name === name)?.source;
   return hasBlockName(name) && (source === undefined || blockOfSource(source) !== undefined);
 }

@@ -61,7 +61,9 @@ export function rawEntryText(version: VersionVector, writer: WriterId): string {
 /** Sentences on what these versions show beyond workers and their counts. */
 export function legendOf(versions: readonly VersionVector[]): string {
   const tags = new Set(versions.filter(isTagged).map((version) => countIn(version, LWW_WRITER)));
-  const entries = versions.flatMap((one) => (isTagged(one) ? [] : versionEntriesOf(one)));
+  const entries = versions.flatMap((version) =>
+    isTagged(version) ? [] : versionEntriesOf(version),
+  );
   const primed =
     entries.find(({ name }) => name.endsWith('′')) ??
     entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
@@ -94,7 +96,7 @@ const WRITERS_NAMED_MAX = 3;
 export function originText(version: VersionVector, now = new Date()): string {
   const writers = Object.keys(withoutEras(version));
   const workers = [...new Set(writers.flatMap((writer) => writerPartsOf(writer)?.worker ?? []))];
-  const names = [...new Set(workers.map((one) => (/^api\d*$/u.test(one) ? 'API' : one)))];
+  const names = [...new Set(workers.map((worker) => (/^api\d*$/u.test(worker) ? 'API' : worker)))];
   if (names.length > WRITERS_NAMED_MAX) return `by ${names.length} writers`;
   if (names.length > 0) return `by ${new Intl.ListFormat('en').format(names.toSorted())}`;
   const timestamp = version[LWW_WRITER];

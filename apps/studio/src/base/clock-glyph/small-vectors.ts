@@ -68,11 +68,11 @@ function keptColumns(rows: readonly Row[], all: readonly WriterId[]): Set<Writer
   const differs = (writer: WriterId) => new Set(rows.map((row) => countIn(row, writer))).size > 1;
   const owns = new Set(rows.flatMap(({ own }) => own ?? []));
   const kept = new Set([...owns].filter((writer) => rows.length === 1 || differs(writer)));
-  for (const one of rows)
+  for (const row of rows)
     for (const other of rows) {
       if (kept.size > COLUMNS_MAX) return undefined;
-      const isAhead = (writer: WriterId) => countIn(one, writer) > countIn(other, writer);
-      const first = one === other || [...kept].some(isAhead) ? undefined : all.find(isAhead);
+      const isAhead = (writer: WriterId) => countIn(row, writer) > countIn(other, writer);
+      const first = row === other || [...kept].some(isAhead) ? undefined : all.find(isAhead);
       if (first !== undefined) kept.add(first);
     }
   return kept.size > COLUMNS_MAX ? undefined : kept;
@@ -182,7 +182,9 @@ export function pageOf(
   const more = versions.filter(isLeftOut).length;
   if (page === 0 || more === 0) return { vectors, more };
   const staying = new Set([...new Set(selected.map(identityOf))].slice(0, SELECTED_MAX));
-  const rest = versions.filter((one) => isLeftOut(one) || staying.has(identityOf(one.version)));
+  const rest = versions.filter(
+    (version) => isLeftOut(version) || staying.has(identityOf(version.version)),
+  );
   return pageOf(rest, selected, page - 1);
 }
 

@@ -19,9 +19,9 @@ const inReadingOrder = new Intl.Collator('en', { numeric: true });
 const textOf = (seen: Seen, name: string): string => seen.get(name)?.replace('@', 'a') ?? '0';
 
 /** The lesson's rule: go through the entries, where a missing one is 0, and see which side is ever larger. */
-function byTheRule(one: Seen, other: Seen): Ordering {
-  const signs = [...one.keys(), ...other.keys()].map((name) =>
-    inReadingOrder.compare(textOf(one, name), textOf(other, name)),
+function byTheRule(a: Seen, b: Seen): Ordering {
+  const signs = [...a.keys(), ...b.keys()].map((name) =>
+    inReadingOrder.compare(textOf(a, name), textOf(b, name)),
   );
   const [isAhead, isBehind] = [signs.some((sign) => sign > 0), signs.some((sign) => sign < 0)];
   if (isAhead) return isBehind ? 'concurrent' : 'after';
@@ -97,9 +97,9 @@ test('the rule of the lesson orders any two vectors as core does, from whichever
           seen === undefined ? [] : { seen, version: shown.version },
         ),
       );
-      for (const one of drawn) {
-        const orders = drawn.map(({ version }) => compareVersions(one.version, version));
-        expect(drawn.map(({ seen }) => byTheRule(one.seen, seen))).toEqual(orders);
+      for (const row of drawn) {
+        const orders = drawn.map(({ version }) => compareVersions(row.version, version));
+        expect(drawn.map(({ seen }) => byTheRule(row.seen, seen))).toEqual(orders);
         for (const order of orders) found.add(order);
       }
     }),
@@ -127,9 +127,9 @@ test('columns also order versions that include last-writer-wins writes', () => {
   const lww = fc.constantFrom(0, ...[0, 1, 10, 4_096, DAY - 4_096, DAY].map((gap) => NOON + gap));
   const version = fc.record({ lww, 'w1.1': fc.constantFrom(0, 1_000_001, 1_000_002) });
   fc.assert(
-    fc.property(version, version, (one: VersionVector, other: VersionVector) => {
-      const [upper, lower] = inColumns([{ version: one }, { version: other }]);
-      expect(byTheRule(upper!, lower!)).toBe(compareVersions(one, other));
+    fc.property(version, version, (a: VersionVector, b: VersionVector) => {
+      const [upper, lower] = inColumns([{ version: a }, { version: b }]);
+      expect(byTheRule(upper!, lower!)).toBe(compareVersions(a, b));
     }),
     seeded,
   );
@@ -170,12 +170,12 @@ test('small vectors have at most five columns and numbers below 100, and keep ev
         });
         expect(vectors.columns.length).toBeLessThanOrEqual(5);
         expect(selected.map((version) => smallOf(vectors, version))).not.toContain(undefined);
-        for (const one of rows) {
-          const orders = rows.map(({ version }) => compareVersions(one.version, version));
-          expect(rows.map(({ small }) => compareVersions(one.small, small))).toEqual(orders);
-          expect(Math.max(0, ...Object.values(one.small))).toBeLessThanOrEqual(rows.length);
+        for (const row of rows) {
+          const orders = rows.map(({ version }) => compareVersions(row.version, version));
+          expect(rows.map(({ small }) => compareVersions(row.small, small))).toEqual(orders);
+          expect(Math.max(0, ...Object.values(row.small))).toBeLessThanOrEqual(rows.length);
           for (const order of orders) found.add(order);
-          seen.add(one.version);
+          seen.add(row.version);
         }
       }
       expect(seen.size).toBe(new Set(versions.map(({ version }) => version)).size);

@@ -54,8 +54,8 @@ export function versionColumnsOf(shown: readonly ShownVersion[]): VersionColumns
   });
   return {
     columns: columns.map(({ writer }) => ({ writer, name: writerName(writer) })),
-    rows: shown.map((one, at) => {
-      const own = ownEntryOf(one)?.writer;
+    rows: shown.map((write, at) => {
+      const own = ownEntryOf(write)?.writer;
       return columns.map(({ writer, texts }) => ({ text: texts[at] ?? '', isOwn: writer === own }));
     }),
   };

@@ -49,10 +49,10 @@ export function newestIn<Placed extends PlacedWrite>(
 ): readonly Placed[] {
   const newest: Placed[] = [];
   // A write stands after all that it includes, so the later ones are known when it is judged.
-  for (const one of placed.toReversed()) {
-    const { version } = one.write;
+  for (const placement of placed.toReversed()) {
+    const { version } = placement.write;
     if (includes(seen, version) && !newest.some(({ write }) => includes(write.version, version)))
-      newest.unshift(one);
+      newest.unshift(placement);
   }
   return newest;
 }

@@ -37,9 +37,9 @@ export function BlockChanges({ changes }: { readonly changes: readonly BlockChan
           <small>
             {id}, <span>{WORDS[change]}</span>
           </small>
-          {rows.map((one, at) => (
+          {rows.map((row, at) => (
             <p key={at}>
-              <RowName row={one.row} /> <Values {...one} isNew={change === 'added'} />
+              <RowName row={row.row} /> <Values {...row} isNew={change === 'added'} />
             </p>
           ))}
         </li>

@@ -37,6 +37,6 @@ test('the text of a version keeps a form whose change no row tells', () => {
     );
   expect(formsIn(orderDag(), orderDag({ value: 900 }))).toEqual([]);
   const rows = ['a', 'b'].map((name) => [name, { value: 1 }]);
-  const [one, reordered] = [rows, rows.toReversed()].map((members) => orderDag({ members }));
-  expect(formsIn(one!, reordered!)).toEqual(['post-charge']);
+  const [original, reordered] = [rows, rows.toReversed()].map((members) => orderDag({ members }));
+  expect(formsIn(original!, reordered!)).toEqual(['post-charge']);
 });

@@ -26,7 +26,7 @@ const contentOf = (row: Row | undefined): string | undefined =>
   row &&
   JSON.stringify([
     partsText(row.parts),
-    row.parts.flatMap((one) => ('source' in one ? one.source : [])),
+    row.parts.flatMap((part) => ('source' in part ? part.source : [])),
   ]);
 
 function rowChangesOf(earlier: readonly Row[], later: readonly Row[]): readonly RowChange[] {

@@ -65,7 +65,9 @@ export interface KnownBlock {
 /** `undefined` for code that a user has written or changed. */
 export function blockOfSource(source: string): KnownBlock | undefined {
   const fingerprint = fingerprintOf(source);
-  const code = BLOCK_CODES.find((one) => VERSIONS[one].fingerprints.includes(fingerprint));
+  const code = BLOCK_CODES.find((candidate) =>
+    VERSIONS[candidate].fingerprints.includes(fingerprint),
+  );
   if (code === undefined) return undefined;
   const { block, fingerprints } = VERSIONS[code];
   return { block, code, isCurrent: fingerprints[0] === fingerprint };

@@ -40,7 +40,7 @@ export class Precedence {
     let found = this.#before.get(node);
     if (found === undefined) {
       const nodes = new Set(this.linesInto(node).map(({ from }) => from));
-      for (const one of nodes) for (const { from } of this.linesInto(one)) nodes.add(from);
+      for (const reached of nodes) for (const { from } of this.linesInto(reached)) nodes.add(from);
       this.#before.set(node, (found = nodes));
     }
     return found;
@@ -108,7 +108,7 @@ export function sourcesOf(form: StoredForm): string[] {
 /** A source keeps its place, so that a run that waits and a diff see no change where there is none. */
 function placed(before: StoredForm['from'] = [], sources: readonly string[]): (string | null)[] {
   const from = before.map((name) => (name !== null && sources.includes(name) ? name : null));
-  for (const name of sources.filter((one) => !from.includes(one))) {
+  for (const name of sources.filter((source) => !from.includes(source))) {
     const free = from.indexOf(null);
     from[free === -1 ? from.length : free] = name;
   }

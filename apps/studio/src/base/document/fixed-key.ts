@@ -12,7 +12,7 @@ export const isKeyMember = ([name, value]: Member): boolean =>
 
 /** The name of the first header, or member at any depth, that has such a key. */
 function fixedKeyIn(...templates: readonly (Template | undefined)[]): string | undefined {
-  for (const template of templates.filter((one) => one !== undefined)) {
+  for (const template of templates.filter((candidate) => candidate !== undefined)) {
     const own = ('members' in template ? template.members : []).find(
       (member) => isKeyMember(member) && chipsIn(member[1]).every((chip) => 'secret' in chip),
     );

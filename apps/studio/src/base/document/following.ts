@@ -24,7 +24,7 @@ export function formCommand(node: DagNode, { from, ofCaller, ...form }: StoredFo
  */
 function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm): Command[] {
   const used = nodes
-    .flatMap((one) => storedFormOf(one) ?? [])
+    .flatMap((member) => storedFormOf(member) ?? [])
     .flatMap((one) => chipsInForm(one).filter(isFieldChip).map(originOf))
     .filter((origin) => origin.node === node.id);
   if (used.length === 0) return [{ type: 'remove', nodes: [node.id], edges: [] }];

@@ -85,8 +85,8 @@ export const isChip = (value: unknown): value is Chip =>
 export const isFieldChip = (chip: Chip): chip is FieldChip =>
   '$field' in chip || '$error' in chip || '$item' in chip;
 
-const partOf = (one: FormValue): TextPart =>
-  isChip(one) || typeof one === 'string' ? one : JSON.stringify(one);
+const partOf = (value: FormValue): TextPart =>
+  isChip(value) || typeof value === 'string' ? value : JSON.stringify(value);
 
 export function shapeOf(value: FormValue): Shape {
   if (typeof value !== 'object' || value === null) return { kind: 'plain', value };
@@ -192,9 +192,9 @@ export function* leavesOf(
   if (shape.kind === 'chip' && isFieldChip(shape.chip) && shape.chip.else !== undefined)
     yield* leavesOf(shape.chip.else, at);
   if (shape.kind === 'list')
-    for (const [index, one] of shape.items.entries()) yield* leavesOf(one, [...at, `${index}`]);
+    for (const [index, item] of shape.items.entries()) yield* leavesOf(item, [...at, `${index}`]);
   if (shape.kind === 'rows')
-    for (const [name, one] of shape.rows) yield* leavesOf(one, [...at, name]);
+    for (const [name, member] of shape.rows) yield* leavesOf(member, [...at, name]);
 }
 
 export const chipsOf = (value: FormValue): Chip[] =>

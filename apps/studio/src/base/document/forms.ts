@@ -186,8 +186,8 @@ function mapSlots<Kind extends StoredForm>(
     ...form,
     ...changed(form, SLOTS[form.block], []),
     ...('conditions' in known && {
-      conditions: known.conditions.map((one, at) =>
-        changed(one, ['left', 'right'], ['conditions', `${at}`]),
+      conditions: known.conditions.map((condition, at) =>
+        changed(condition, ['left', 'right'], ['conditions', `${at}`]),
       ),
     }),
     ...('row' in known && { row: known.row.map((one) => mapSlots(one, change)) }),

@@ -32,7 +32,7 @@ export const edgeBetween = (
 export function linesOf(document: WithOutputs, source: LinkSource, target: LinkTarget): DagEdge[] {
   const isBoth = source.when !== undefined && target.parameter !== undefined;
   const targets = isBoth ? [{ ...target, parameter: undefined }, target] : [target];
-  return targets.map((one) => edgeBetween(document, source, one));
+  return targets.map((to) => edgeBetween(document, source, to));
 }
 
 /** The order in which these commands are applied changes nothing. */

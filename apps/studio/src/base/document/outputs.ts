@@ -142,7 +142,7 @@ export function edgesToSave(document: WithOutputs): readonly DagEdge[] {
     if (outputs?.has(edge.from) !== true || outputKindOf(edge) !== 'else') return edge;
     const conditions = whensOf(document, edge.from).filter((when) => isCondition({ when }));
     const hasEdge = (when: string) =>
-      edges.some((one) => one.from === edge.from && one.when === when);
+      edges.some((other) => other.from === edge.from && other.when === when);
     return conditions.every(hasEdge) ? edge : { ...edge, when: `!(${conditions.join(' || ')})` };
   });
 }

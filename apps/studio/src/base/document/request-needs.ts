@@ -40,8 +40,8 @@ const REFUSING_NULL = new Set(['key', 'url', 'number', 'amount', 'list', 'condit
 /** The fields without which the value cannot be made. A stand-in is needed only sometimes. */
 function neededIn(value: FormValue | undefined, refusesNull = false): Need[] {
   const shape = shapeOf(value ?? null);
-  if (shape.kind === 'text') return shape.parts.flatMap((one) => neededIn(one, true));
-  if (shape.kind === 'list') return shape.items.flatMap((one) => neededIn(one));
+  if (shape.kind === 'text') return shape.parts.flatMap((part) => neededIn(part, true));
+  if (shape.kind === 'list') return shape.items.flatMap((item) => neededIn(item));
   if (shape.kind === 'rows') return shape.rows.flatMap(([, one]) => neededIn(one));
   if (shape.kind !== 'chip' || !isFieldChip(shape.chip)) return [];
   if (shape.chip.else !== undefined || shape.chip.leaveOut) return [];

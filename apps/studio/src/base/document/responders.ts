@@ -37,14 +37,15 @@ export function responderCommands(
   const { respondWith: listed } = after;
   if (respondsOf(before).length + respondsOf(after).length > 0)
     return [{ type: 'configure', respondWith: respondersOf(after) ?? null }];
-  if (commands.some((one) => one.type === 'configure' && one.respondWith !== undefined)) return [];
+  if (commands.some((command) => command.type === 'configure' && command.respondWith !== undefined))
+    return [];
   if (listed === undefined) {
     const respondWith = before.nodes.some(isBlockNode) ? undefined : respondersOf(after);
     return respondWith === undefined ? [] : [{ type: 'configure', respondWith }];
   }
   const renamed = (id: NodeId): NodeId =>
     commands.reduce(
-      (now, one) => (one.type === 'rename-node' && one.from === now ? one.to : now),
+      (now, command) => (command.type === 'rename-node' && command.from === now ? command.to : now),
       id,
     );
   const [earlier, kept] = [new Set(sinksOf(before).map(renamed)), new Set(listed.map(renamed))];

@@ -59,10 +59,10 @@ const isEdge = (edge: unknown): boolean =>
 const areUnfilled = (ports: unknown): ports is UnfilledPort[] =>
   Array.isArray(ports) &&
   ports.every(
-    (one) =>
-      isRecord(one) &&
-      isTexts([one['node'], one['port']]) &&
-      (one['chip'] === undefined || isEdge(one['chip'])),
+    (port) =>
+      isRecord(port) &&
+      isTexts([port['node'], port['port']]) &&
+      (port['chip'] === undefined || isEdge(port['chip'])),
   );
 
 const commandChecks: {

@@ -55,7 +55,7 @@ export const takesTemplates = (parameters: readonly string[] = []): boolean =>
   parameters.includes(TEMPLATES_PORT) && parameters.includes(FIELD_PORTS[3]);
 
 export const isFieldPort = (port: string | undefined): boolean =>
-  FIELD_PORTS.some((one) => one === port);
+  FIELD_PORTS.some((candidate) => candidate === port);
 
 /** The ports that a user fills. The studio fills those of forms and templates. */
 export const offeredPorts = (parameters: readonly string[]): readonly string[] =>
@@ -130,7 +130,8 @@ export function templateOf(value: unknown): Template {
 /** Such as `order:‹id›`. */
 export function templateText(template: Template): string {
   if ('value' in template) return JSON.stringify(template.value);
-  if ('items' in template) return `[${template.items.map((one) => templateText(one)).join(', ')}]`;
+  if ('items' in template)
+    return `[${template.items.map((item) => templateText(item)).join(', ')}]`;
   if ('members' in template)
     return `{ ${template.members.map(([name, one]) => `${name}: ${templateText(one)}`).join(', ')} }`;
   return template.text

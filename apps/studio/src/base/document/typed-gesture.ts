@@ -28,7 +28,8 @@ export function typeGesture(label: string, ...added: readonly Command[]): void {
   const { history } = documentStore.getState();
   const last = typing?.label === label && typing.history === history ? typing : undefined;
   const before = last?.before ?? getDocument();
-  const kept = last?.commands.filter((one) => !added.some((later) => replaces(later, one))) ?? [];
+  const kept =
+    last?.commands.filter((command) => !added.some((later) => replaces(later, command))) ?? [];
   const commands = [...kept, ...added];
   (last === undefined ? performGesture : amendGesture)(label, ...commands);
   typing =

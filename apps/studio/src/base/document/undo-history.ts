@@ -72,7 +72,9 @@ export function withoutTriggerChanges(
     some
       .map(({ label, commands }) => ({
         label,
-        commands: commands.filter((one) => one.type !== 'set-trigger' || isPending(one.name)),
+        commands: commands.filter(
+          (command) => command.type !== 'set-trigger' || isPending(command.name),
+        ),
       }))
       .filter(({ commands }) => commands.length > 0);
   return restoreHistory(

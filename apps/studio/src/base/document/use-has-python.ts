@@ -6,7 +6,7 @@ import { useDags } from './callee-store.ts';
 import { type Language, loadFunctionList, useFunctions } from './function-store.ts';
 
 export const hasPython = (functions: readonly ({ readonly language: Language } | undefined)[]) =>
-  functions.some((one) => one?.language === 'python');
+  functions.some((fn) => fn?.language === 'python');
 
 /** Whether the nodes call Python, by this browser's drafts too. False until the functions have loaded. */
 export function useHasPython(nodes: readonly Pick<DagNode, 'function' | 'dag'>[]): boolean {

@@ -59,7 +59,8 @@ function rowsOf({ cards, lines, isOrdered }: StackRequest): Row[] {
     cards.filter((card) => leaving.get(id)?.some(({ to }) => to === card.id));
   const reachOf = (id: string): number => {
     const reached = new Set([id]);
-    for (const one of reached) for (const { to } of leaving.get(one) ?? []) reached.add(to);
+    for (const reachedId of reached)
+      for (const { to } of leaving.get(reachedId) ?? []) reached.add(to);
     return reached.size;
   };
   const rows = new Map<string, Row>();
@@ -72,11 +73,11 @@ function rowsOf({ cards, lines, isOrdered }: StackRequest): Row[] {
     const ready = next
       .filter(isReady)
       .toSorted((a, b) => (isOrdered === true ? 0 : reachOf(a.id) - reachOf(b.id)));
-    for (const one of ready) {
-      const isPassed = next.some((other) => other !== one && !rows.has(other.id));
-      const least = Math.min(...before(one).map((row) => row?.depth ?? 0));
-      const isAside = arriving.get(one.id)?.every((line) => line.isAside === true) === true;
-      place(one, least + Number(isPassed || isAside));
+    for (const node of ready) {
+      const isPassed = next.some((other) => other !== node && !rows.has(other.id));
+      const least = Math.min(...before(node).map((row) => row?.depth ?? 0));
+      const isAside = arriving.get(node.id)?.every((line) => line.isAside === true) === true;
+      place(node, least + Number(isPassed || isAside));
     }
   }
   for (const card of cards) if (isReady(card)) place(card, 0);

@@ -153,7 +153,7 @@ function sizeOf(
     const lines = text.split('\n').map(({ length }) => Math.ceil((length || 1) / NOTE.length));
     return {
       width: NOTE.width,
-      height: lines.reduce((sum, one) => sum + one * NOTE.line, NOTE.padding),
+      height: lines.reduce((sum, count) => sum + count * NOTE.line, NOTE.padding),
     };
   }
   const measures = sentence ? { ...given, ...SENTENCES[form], line: SENTENCE_LINE } : given;
@@ -298,7 +298,8 @@ export function heightWanted(drawing: Drawing, width: number): number {
   const tries = FORMS.slice(1).map(([form, measures]) =>
     arrangeAs(form, measures, drawing, { width, height: 0 }),
   );
-  return must(tries.find((one) => one.width <= width) ?? tries.at(-1), 'a form of nodes').height;
+  return must(tries.find((layout) => layout.width <= width) ?? tries.at(-1), 'a form of nodes')
+    .height;
 }
 
 /**

@@ -55,7 +55,7 @@ export function labelPlacesOf(
     const text = texts[at] ?? '';
     if (text === '') continue;
     const { middle, points } = wire;
-    const others = wires.flatMap((one) => (one === wire ? [] : one.points));
+    const others = wires.flatMap((other) => (other === wire ? [] : other.points));
     const candidates = [middle, ...points]
       .flatMap(({ x, y }) =>
         SHIFTS.map((shift) => ({
@@ -71,7 +71,7 @@ export function labelPlacesOf(
       const cost =
         least +
         COSTS.coveredPixel * covered.reduce((sum, one) => sum + overlapOf(box, one), 0) +
-        COSTS.badgePixel * badges.reduce((sum, one) => sum + overlapOf(box, one), 0) +
+        COSTS.badgePixel * badges.reduce((sum, badge) => sum + overlapOf(box, badge), 0) +
         COSTS.pointOfOtherLine * others.filter((point) => holds(box, point)).length;
       if (cost < best.cost) best = { place, cost };
     }

@@ -145,8 +145,8 @@ export class MarkPlayer {
       top: Math.round(top - frame.top),
       bottom: Math.round(bottom - frame.top),
     });
-    const nodes = Array.from(this.#picture.querySelectorAll('[data-node]'), (one) =>
-      inFrame(one.getBoundingClientRect()),
+    const nodes = Array.from(this.#picture.querySelectorAll('[data-node]'), (element) =>
+      inFrame(element.getBoundingClientRect()),
     );
     return wayDown(inFrame(node), nodes, { x: to, y: inFrame(cache).top });
   }

@@ -36,11 +36,11 @@ test('in any room no node covers another, and the nodes keep their order on both
       const apart = keepApart(drawn);
       const items = drawn.map((item) => ({ ...item, ...apart.get(item.id) }));
       const { boxes } = arrange(drawingOf(items), box, 1.6);
-      for (const [a, one] of boxes.entries())
+      for (const [a, rect] of boxes.entries())
         for (const [b, other] of boxes.entries()) {
-          expect(a !== b && overlap(one, other)).toBe(false);
-          const isLeft = one.x + one.width / 2 <= other.x + other.width / 2 + 1;
-          const isAbove = one.y + one.height / 2 <= other.y + other.height / 2 + 1;
+          expect(a !== b && overlap(rect, other)).toBe(false);
+          const isLeft = rect.x + rect.width / 2 <= other.x + other.width / 2 + 1;
+          const isAbove = rect.y + rect.height / 2 <= other.y + other.height / 2 + 1;
           expect([
             isLeft || items[a]!.x > items[b]!.x,
             isAbove || items[a]!.y > items[b]!.y,

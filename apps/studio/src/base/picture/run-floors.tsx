@@ -50,12 +50,12 @@ const WORDS = [
 ] as const;
 
 function summaryOf(accesses: readonly Access[]) {
-  const reads = accesses.filter((one) => one.kind === 'cache.read');
-  const writes = accesses.filter((one) => one.kind === 'cache.write');
+  const reads = accesses.filter((access) => access.kind === 'cache.read');
+  const writes = accesses.filter((access) => access.kind === 'cache.write');
   const counts = outcomeCountsOf([{ reads, writes }]);
-  return WORDS.filter(([kind]) => counts[kind] > 0).map(([kind, one, many]) => (
+  return WORDS.filter(([kind]) => counts[kind] > 0).map(([kind, singular, plural]) => (
     <Fragment key={kind}>
-      <Mark kind={kind} size={13} /> {countText(counts[kind], one, many)}{' '}
+      <Mark kind={kind} size={13} /> {countText(counts[kind], singular, plural)}{' '}
     </Fragment>
   ));
 }
@@ -110,7 +110,7 @@ export function floorsOfRun(
       held: lastOfKeys(own).slice(0, 3).map(rowOf),
     }),
   );
-  const reached = accesses.filter((one) => ['write', 'merge', 'miss'].includes(markOf(one)));
+  const reached = accesses.filter((access) => ['write', 'merge', 'miss'].includes(markOf(access)));
   const store = lastOfKeys(reached).map((access): StoreTile => {
     const { value, vector, ...row } = rowOf(access);
     return { ...row, href: keyAddress(row.key), values: [{ value, vector }] };

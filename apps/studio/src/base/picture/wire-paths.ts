@@ -46,10 +46,10 @@ interface Stretch {
 type Way = Pick<WirePath, 'path' | 'middle' | 'points'> & { readonly stretch?: Stretch };
 
 /** Two stretches would look like one line. Lines that fork from one port, or meet in it, may. */
-const merges = (one: Stretch, other: Stretch): boolean =>
-  Math.abs(one.y - other.y) < LANE_DISTANCE - 1 &&
-  Math.min(one.right, other.right) - Math.max(one.left, other.left) > BEND.min &&
-  !one.ends.some(({ x, y }) => y === one.y && other.ends.some((end) => end.x === x && end.y === y));
+const merges = (a: Stretch, b: Stretch): boolean =>
+  Math.abs(a.y - b.y) < LANE_DISTANCE - 1 &&
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > BEND.min &&
+  !a.ends.some(({ x, y }) => y === a.y && b.ends.some((end) => end.x === x && end.y === y));
 
 /** The lanes beside the boxes and beside other lines at which no box stands, nearest to both ends first. */
 const lanesOf = (boxes: readonly Placed[], taken: readonly Stretch[], start: number, end: number) =>

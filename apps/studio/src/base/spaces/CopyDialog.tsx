@@ -75,7 +75,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
       {(targets.length > 1 || target !== person?.space) && (
         <Select
           label="Into"
-          choices={targets.map((one) => ({ id: one.space, label: spaceTitle(one, person) }))}
+          choices={targets.map((space) => ({ id: space.space, label: spaceTitle(space, person) }))}
           value={target}
           onChange={setTarget}
         />
@@ -112,7 +112,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
 
 export function CopyDialog({ dag, onClose }: CopyDialogProps) {
   const { person, spaces, current, problem } = useSpaces();
-  const [first, ...others] = spaces.filter((one) => one.mayChange && one !== current);
+  const [first, ...others] = spaces.filter((space) => space.mayChange && space !== current);
   if (current !== undefined && first !== undefined) {
     return (
       <CopyForm

@@ -65,7 +65,7 @@ interface OtherSpacesProps {
 function OtherSpaces({ spaces, person }: OtherSpacesProps) {
   const [sought, setSought] = useState('');
   const isSought = containing(sought);
-  const found = spaces.filter((one) => isSought(spaceTitle(one, person)));
+  const found = spaces.filter((space) => isSought(spaceTitle(space, person)));
   return (
     <>
       <h3 className={styles['heading']}>Go to another space</h3>
@@ -79,13 +79,13 @@ function OtherSpaces({ spaces, person }: OtherSpacesProps) {
         />
       )}
       <ul className={styles['list']} data-long={spaces.length > UNFILTERED_MAX}>
-        {found.map((one) => (
-          <li key={one.space}>
-            <a href={addressIn(one.space, person, '/')}>
-              <strong>{spaceTitle(one, person)}</strong>
+        {found.map((space) => (
+          <li key={space.space}>
+            <a href={addressIn(space.space, person, '/')}>
+              <strong>{spaceTitle(space, person)}</strong>
               <small>
-                {contentsText(one)}
-                {!one.mayChange && ' · read-only'}
+                {contentsText(space)}
+                {!space.mayChange && ' · read-only'}
               </small>
             </a>
           </li>
@@ -106,7 +106,7 @@ function SpacesDialog({
   const { person, spaces, current, problem } = useSpaces();
   const [isSharing, setSharing] = useState(false);
   if (current === undefined && problem === undefined) return null;
-  const others = spaces.filter((one) => one !== current);
+  const others = spaces.filter((space) => space !== current);
   return (
     <Dialog
       title={title}

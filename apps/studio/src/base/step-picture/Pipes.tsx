@@ -37,9 +37,9 @@ export function edgesOf(picture: HTMLElement, anchor: string): Edges | undefined
 const CORNER = 22;
 
 /** Straight where the two face each other, and else a curve between their nearest parts. */
-function wayBetween(one: Edges, other: Edges) {
-  const [high, low] = one.top <= other.top ? [one, other] : [other, one];
-  const [from, to] = [Math.max(one.left, other.left), Math.min(one.right, other.right)];
+function wayBetween(first: Edges, second: Edges) {
+  const [high, low] = first.top <= second.top ? [first, second] : [second, first];
+  const [from, to] = [Math.max(first.left, second.left), Math.min(first.right, second.right)];
   if (low.top < high.bottom) {
     const y = (low.top + Math.min(high.bottom, low.bottom)) / 2;
     return { path: `M${from} ${y}H${to}`, x: (from + to) / 2, y };

@@ -30,7 +30,7 @@ const writeOf = ({ version, readVersion }: Update) => ({
 /** The numbers of these updates' versions, and their chips. */
 export function chipsOf(updates: readonly Update[]) {
   const vectors = smallVectorsOf(
-    updates.flatMap((one) => [{ version: one.readVersion }, writeOf(one)]),
+    updates.flatMap((update) => [{ version: update.readVersion }, writeOf(update)]),
   );
   return {
     vectors,
@@ -39,16 +39,12 @@ export function chipsOf(updates: readonly Update[]) {
   };
 }
 
-function verdictOn(
-  one: Update,
-  other: Update,
-  vectors: ReturnType<typeof smallVectorsOf>,
-): VerdictWords {
+function verdictOn(a: Update, b: Update, vectors: ReturnType<typeof smallVectorsOf>): VerdictWords {
   const hasSeen = (reader: Update, writer: Update) =>
     ['before', 'same'].includes(
       compareClocks(clockOf(writer.version), clockOf(reader.readVersion)),
     );
-  const [first, second] = hasSeen(one, other) ? [other, one] : [one, other];
+  const [first, second] = hasSeen(a, b) ? [b, a] : [a, b];
   if (hasSeen(second, first))
     return {
       kind: 'in-order',
@@ -56,12 +52,10 @@ function verdictOn(
       title: 'In order',
       sentences: [`${second.name} saw the put of ${first.name}.`],
     };
-  if (isTagged(one.version)) return verdictOf({ kind: 'timestamps', pair: [one, other] }, vectors);
-  const order = compareClocks(clockOf(one.version), clockOf(other.version));
-  if (order === 'concurrent') return verdictOf({ kind: order, pair: [one, other] }, vectors);
-  return order === 'before'
-    ? staleVerdict(other.name, one.name)
-    : staleVerdict(one.name, other.name);
+  if (isTagged(a.version)) return verdictOf({ kind: 'timestamps', pair: [a, b] }, vectors);
+  const order = compareClocks(clockOf(a.version), clockOf(b.version));
+  if (order === 'concurrent') return verdictOf({ kind: order, pair: [a, b] }, vectors);
+  return order === 'before' ? staleVerdict(b.name, a.name) : staleVerdict(a.name, b.name);
 }
 
 interface UpdateCardsProps {
@@ -74,18 +68,18 @@ interface UpdateCardsProps {
 /** For the caches' floor. The cards' anchors are `cache-0` and `cache-1`. */
 export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps) {
   const { vectors, ofRead, ofWrite } = chipsOf(updates);
-  return updates.map((one, at) => (
+  return updates.map((update, at) => (
     <Fragment key={at}>
-      {at === 1 && <Verdict words={verdictOn(updates[0] ?? one, one, vectors)} />}
+      {at === 1 && <Verdict words={verdictOn(updates[0] ?? update, update, vectors)} />}
       <CacheCard
-        worker={one.worker ?? 'a worker'}
+        worker={update.worker ?? 'a worker'}
         anchor={`${at}`}
         rows={[
-          { label: 'put', value: one.wrote, vector: ofWrite(one) },
-          ...(hidesReads ? [] : [{ label: 'got', value: one.read, vector: ofRead(one) }]),
+          { label: 'put', value: update.wrote, vector: ofWrite(update) },
+          ...(hidesReads ? [] : [{ label: 'got', value: update.read, vector: ofRead(update) }]),
         ]}
       >
-        {hasBadges && <RunBadge index={at} name={one.name} />}
+        {hasBadges && <RunBadge index={at} name={update.name} />}
       </CacheCard>
     </Fragment>
   ));

@@ -48,7 +48,7 @@ export function SessionCard({
       <ul tabIndex={isWhole ? 0 : undefined}>
         {parts.flatMap((rows) =>
           rows
-            .filter((one) => kept.includes(one))
+            .filter((row) => kept.includes(row))
             .map((entry, at) => (
               <li
                 key={`${entry.part} ${entry.key}`}

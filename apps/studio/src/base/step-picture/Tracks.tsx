@@ -77,7 +77,8 @@ export function Tracks(props: TracksProps) {
     centreCurrent(frame);
     // The step stays in view when a phone is turned, or when an earlier stop gets more words.
     const observer = new ResizeObserver(() => centreCurrent(frame));
-    for (const one of [frame, frame.firstElementChild]) if (one !== null) observer.observe(one);
+    for (const element of [frame, frame.firstElementChild])
+      if (element !== null) observer.observe(element);
     return () => observer.disconnect();
   }, [current, count, tracks.length]);
   return (

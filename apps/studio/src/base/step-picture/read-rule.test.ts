@@ -6,7 +6,7 @@ test('every rule has a line, which the levels of its name have', () => {
   for (const rule of readRules) {
     const line = decidingLineOf({ rule, held: [{ source: 'local', verdict: 'served' }] });
     expect([1, 3, 4, 5, 6], rule).toContain(line);
-    for (const level of allLevels.filter((one) => rule.startsWith(`${one}/`)))
+    for (const level of allLevels.filter((candidate) => rule.startsWith(`${candidate}/`)))
       expect(
         ruleLinesOf(level, undefined).map(({ number }) => number),
         rule,

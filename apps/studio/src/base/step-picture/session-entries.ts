@@ -34,7 +34,7 @@ export const clockOf = (version: VersionVector = {}): VectorClock =>
 /** A version also depends on itself. Beside the read of it, that says nothing. */
 export function withoutImplied(entries: readonly SessionEntry[]): SessionEntry[] {
   const read = new Map(
-    entries.filter(({ part }) => part === 'Read set').map((one) => [one.key, one.version]),
+    entries.filter(({ part }) => part === 'Read set').map((entry) => [entry.key, entry.version]),
   );
   return entries.filter(
     ({ part, key, version }) =>

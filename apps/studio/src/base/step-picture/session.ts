@@ -72,7 +72,7 @@ export function withNeed(
   const isRepeat = asksForSame(level) || rule === 'causal-cut/same' || rule === 'causal-cut/lost';
   const part = isRepeat ? 'Read set' : 'Dependencies';
   return [
-    ...entries.filter((one) => one.key !== key || one.part !== part),
+    ...entries.filter((entry) => entry.key !== key || entry.part !== part),
     { part, key, version: required },
   ];
 }

@@ -36,23 +36,23 @@ export const staleVerdict = (behind: string, ahead: string): VerdictWords => ({
 const timeOf = ({ version }: NamedVersion): number => version[LWW_WRITER] ?? 0;
 
 export function verdictOf(
-  { kind, pair: [one, other] }: Contrast,
+  { kind, pair: [left, right] }: Contrast,
   { columns, countsOf }: SmallVectors,
 ): VerdictWords {
-  if (kind === 'stale') return staleVerdict(one.name, other.name);
+  if (kind === 'stale') return staleVerdict(left.name, right.name);
   const unseen = 'Neither saw the other.';
   if (kind === 'timestamps') {
-    const { name } = timeOf(one) > timeOf(other) ? one : other;
+    const { name } = timeOf(left) > timeOf(right) ? left : right;
     const winner =
-      timeOf(one) === timeOf(other)
+      timeOf(left) === timeOf(right)
         ? 'Their times are equal, and one wins.'
         : `The later time, ${name === 'You' ? 'yours' : `${name}’s`}, wins.`;
     return { kind, tone: 'bad', title: 'Last writer wins', sentences: [unseen, winner] };
   }
-  const [own = [], others = []] = [countsOf(one.version), countsOf(other.version)];
+  const [own = [], others = []] = [countsOf(left.version), countsOf(right.version)];
   const aheadIn = (a: readonly number[], b: readonly number[]) =>
     namesText(columns.filter((_, at) => (a[at] ?? 0) > (b[at] ?? 0)).map(({ name }) => name));
-  const [first, second] = one.name === other.name ? ['One', 'the other'] : [one.name, other.name];
+  const [first, second] = left.name === right.name ? ['One', 'the other'] : [left.name, right.name];
   const ahead = `${first} ${first === 'You' ? 'are' : 'is'} ahead in ${aheadIn(own, others)}, ${second} in ${aheadIn(others, own)}.`;
   return { kind, tone: 'bad', title: 'Concurrent', sentences: [ahead, unseen] };
 }

@@ -46,9 +46,9 @@ function firstElements(type: string, base64: string): readonly string[] {
   const { buffer, length } = Uint8Array.from(atob(whole ?? ''), (one) => one.codePointAt(0) ?? 0);
   const size = Number(/\d+/u.exec(type)?.[0] ?? 8) / 8;
   const count = Math.min(ELEMENTS_MAX, Math.floor(length / size));
-  return Array.from(new Elements(buffer, 0, count), (one) => {
-    if (type === 'bool') return String(one !== 0);
-    return String(type.startsWith('float') ? Number(Number(one).toPrecision(6)) : one);
+  return Array.from(new Elements(buffer, 0, count), (element) => {
+    if (type === 'bool') return String(element !== 0);
+    return String(type.startsWith('float') ? Number(Number(element).toPrecision(6)) : element);
   });
 }
 

@@ -34,7 +34,7 @@ export function stoppedHeadline({ type, node = 'The run' }: RunFailure): string 
 }
 
 function requestsText(requests: HeadlineFacts['requests']): string {
-  const [method = '', other] = new Set(requests.map((one) => one.method));
+  const [method = '', other] = new Set(requests.map((request) => request.method));
   const { host, pathname = '/' } = URL.parse(requests[0]?.url ?? '') ?? {};
   if (requests.length === 1) return `${method} ${pathname === '/' ? host : pathname}`;
   return countText(requests.length, other === undefined ? `${method} request` : 'request');

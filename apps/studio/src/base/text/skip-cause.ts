@@ -55,7 +55,7 @@ export function skipCause(
   // The event does not tell which of several required edges from one node was not taken.
   if (from !== undefined && lacking.length > 1 && statusOf(from) === 'succeeded') return undefined;
   const causes = lacking.map((edge) => {
-    const whens = edges.flatMap((one) => (one.from === edge.from && one.when) || []);
+    const whens = edges.flatMap((sibling) => (sibling.from === edge.from && sibling.when) || []);
     const outcome = waitOutcomeOf(
       nodes.find(({ id }) => id === edge.from),
       edge.when,

@@ -80,7 +80,8 @@ export function waitOutcomeOf(
 ): WaitOutcome | undefined {
   if (node?.wait === undefined || node.each !== undefined || when === undefined) return undefined;
   const { answer } = node.wait;
-  const ofKind = (kind: string) => whens.filter((one) => outputKindOf({ when: one }) === kind);
+  const ofKind = (kind: string) =>
+    whens.filter((candidate) => outputKindOf({ when: candidate }) === kind);
   const kind = outputKindOf({ when });
   if (kind === 'timeout') return LATE;
   const test = fieldTestOf(when);
@@ -94,7 +95,8 @@ export function waitOutcomeOf(
   const notYes = answer === undefined && ofKind('timeout').length === 0 ? NO_OR_LATE : NO;
   if (kind === 'else') {
     const tests = ofKind('when').map(fieldTestOf);
-    const allAsk = (value: boolean) => tests.length > 0 && tests.every((one) => asksOk(one, value));
+    const allAsk = (value: boolean) =>
+      tests.length > 0 && tests.every((condition) => asksOk(condition, value));
     if (allAsk(true)) return notYes;
     return answer !== undefined && allAsk(false) ? YES : undefined;
   }

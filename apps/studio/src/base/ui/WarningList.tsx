@@ -32,9 +32,10 @@ export function WarningList({ title, warnings }: WarningListProps) {
         data-long={isOfDags || undefined}
         tabIndex={0}
       >
-        {warnings.map((one) => (
-          <li key={`${placeOf(one)} ${one.detail}`}>
-            <span className={styles['place']}>{placeOf(one)}</span> {one.plain ?? one.detail}
+        {warnings.map((warning) => (
+          <li key={`${placeOf(warning)} ${warning.detail}`}>
+            <span className={styles['place']}>{placeOf(warning)}</span>{' '}
+            {warning.plain ?? warning.detail}
           </li>
         ))}
       </ul>

@@ -74,10 +74,10 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
           <Select
             label="Key"
             isLabelHidden
-            choices={traffic.keys.map((one) => ({
-              id: one.key,
-              label: one.key,
-              description: `${tracedRateText(traffic, one.readsPerSecond)} reads a second`,
+            choices={traffic.keys.map((keyTraffic) => ({
+              id: keyTraffic.key,
+              label: keyTraffic.key,
+              description: `${tracedRateText(traffic, keyTraffic.readsPerSecond)} reads a second`,
             }))}
             value={key}
             valueText={key.slice(prefixOf(traffic.keys).length)}
@@ -99,7 +99,7 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
             groups={groups.map((group) => ({
               order: group.order === 'timed' ? undefined : group.order,
               caption: group === told ? captionOf(group) : undefined,
-              rows: group.versions.map((one) => rowOf(key, one)),
+              rows: group.versions.map((version) => rowOf(key, version)),
             }))}
           />
         )}

@@ -54,12 +54,12 @@ const rounded = (value: number): number => Number(value.toPrecision(2));
 export const tracedCountText = (
   traffic: DagTraffic,
   count: number,
-  one: string,
-  many?: string,
+  singular: string,
+  plural?: string,
 ): string =>
   isSampled(traffic)
-    ? `about ${countText(Math.ceil(rounded(count)), one, many)}`
-    : countText(count, one, many);
+    ? `about ${countText(Math.ceil(rounded(count)), singular, plural)}`
+    : countText(count, singular, plural);
 
 /** A rate in at most four characters: `0.4`, `11`, `1.2k`. */
 export function rateText(perSecond: number): string {

@@ -45,7 +45,7 @@ function whereText(traffic: Counted): string {
 
 function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline {
   const doubt = listed?.incomplete === true ? 'At least ' : aboutText(traffic);
-  const others = traffic.keys.filter((one) => one !== listed && one.lostUpdates > 0).length;
+  const others = traffic.keys.filter((other) => other !== listed && other.lostUpdates > 0).length;
   const more = others > 0 ? ` ${countText(others, 'other key')} lost updates too.` : '';
   return {
     tone: 'danger',

@@ -15,8 +15,8 @@ const isBefore = (a: TrafficVersion, b: TrafficVersion): boolean =>
 /** Layers of versions, oldest first. No version of a layer comes after another one of it. */
 function layersOf(versions: readonly TrafficVersion[]): readonly (readonly TrafficVersion[])[] {
   if (versions.length === 0) return [];
-  const newest = versions.filter((one) => !versions.some((other) => isBefore(one, other)));
-  return [...layersOf(versions.filter((one) => !newest.includes(one))), newest];
+  const newest = versions.filter((version) => !versions.some((other) => isBefore(version, other)));
+  return [...layersOf(versions.filter((version) => !newest.includes(version))), newest];
 }
 
 const isTimestamp = ({ version }: TrafficVersion): boolean =>
@@ -45,7 +45,9 @@ export function leadingSiblingsOf(
     siblings.findLast(isReturned) ??
     siblings.findLast(({ write }) => write?.lost !== true) ??
     siblings.at(-1);
-  return first === undefined ? [] : [first, ...siblings.filter((one) => one !== first).slice(-1)];
+  return first === undefined
+    ? []
+    : [first, ...siblings.filter((sibling) => sibling !== first).slice(-1)];
 }
 
 export const storedOf = ({ versions = [] }: TrafficKey): readonly TrafficVersion[] =>

@@ -43,7 +43,7 @@ export type NodeFigures =
 const LONG_COUNT = 1_000;
 
 function lostOf(traffic: DagTraffic, { id, lostUpdates = [] }: TrafficNode): CalledNode['lost'] {
-  const updates = lostUpdates.reduce((sum, one) => sum + one.updates, 0);
+  const updates = lostUpdates.reduce((sum, update) => sum + update.updates, 0);
   if (updates === 0) return undefined;
   return {
     text: `${isSampled(traffic) ? '≈' : ''}${updates.toLocaleString('en')} lost`,
@@ -53,7 +53,7 @@ function lostOf(traffic: DagTraffic, { id, lostUpdates = [] }: TrafficNode): Cal
 }
 
 export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
-  const node = traffic.nodes.find((one) => one.id === id);
+  const node = traffic.nodes.find((candidate) => candidate.id === id);
   if (traffic.runs === 0) return { status: 'idle', text: 'no calls' };
   if (node?.calls === undefined) return { status: 'unknown', text: 'unknown' };
   if (node.calls === 0)
@@ -61,10 +61,10 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
   const runs = (filters?: Query) => runsOf(traffic, { node: id, ...filters });
   const { callsPerSecond = 0, errors = 0, p95Ms } = node;
   const { hits, misses, stale, all } = readsOf([node]);
-  const share = (kind: ReadShare['kind'], count: number, one: string, many?: string) => ({
+  const share = (kind: ReadShare['kind'], count: number, singular: string, plural?: string) => ({
     kind,
     count,
-    text: tracedCountText(traffic, count, one, many),
+    text: tracedCountText(traffic, count, singular, plural),
     href: runs({ nodeHad: kind }),
   });
   const bar = [
@@ -100,7 +100,7 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
 
 /** The runs that wait at the node now. Unlike the other figures, it does not depend on the time shown. */
 export function suspendedOf({ dag, nodes }: DagTraffic, id: string): Figure | undefined {
-  const count = nodes.find((one) => one.id === id)?.suspended;
+  const count = nodes.find((node) => node.id === id)?.suspended;
   if (count === undefined) return undefined;
   const href = runsAddress({ dag, status: 'suspended' });
   return { text: `${count.toLocaleString('en')} waiting`, href };
@@ -110,6 +110,6 @@ export function suspendedOf({ dag, nodes }: DagTraffic, id: string): Figure | un
 export function callsAlong({ edges }: DagTraffic, { from, to }: DagEdge, index: number) {
   const pair = edges.find((edge) => edge.from === from && edge.to === to);
   const { calls, callsPerSecond } =
-    pair?.branches?.find((one) => one.index === index) ?? pair ?? {};
+    pair?.branches?.find((branch) => branch.index === index) ?? pair ?? {};
   return { calls, callsPerSecond };
 }

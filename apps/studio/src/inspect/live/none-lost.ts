@@ -19,7 +19,7 @@ export function newestLossOf(
   key: string | undefined,
   before: NewestLoss | undefined,
 ): NewestLoss | undefined {
-  const run = keys.find((one) => one.key === key)?.lostUpdateRun;
+  const run = keys.find((candidate) => candidate.key === key)?.lostUpdateRun;
   const knownAt = series.at(-1)?.at;
   if (run === undefined || knownAt === undefined) return undefined;
   return run === before?.run ? before : { run, knownAt };

@@ -26,7 +26,7 @@ export function floorsOfTraffic(
   followed: TrafficKey | undefined,
   hasLinks: boolean,
 ) {
-  const others = traffic.keys.filter((one) => one !== followed).slice(0, OTHER_KEYS);
+  const others = traffic.keys.filter((key) => key !== followed).slice(0, OTHER_KEYS);
   const keys = followed === undefined ? [] : [followed, ...others];
   const prefix = prefixOf(traffic.keys);
   const vectors = followed && vectorsOf(followed);

@@ -15,7 +15,7 @@ export function worstLossOf(traffic: DagTraffic | undefined): Loss | undefined {
   const { keys = [], nodes = [] } = traffic ?? {};
   const listed = mostOf(keys, ({ lostUpdates }) => lostUpdates);
   const losses = nodes.flatMap(({ id, lostUpdates = [] }) =>
-    lostUpdates.map((one) => ({ ...one, id })),
+    lostUpdates.map((update) => ({ ...update, id })),
   );
   const totals = Array.from(
     Map.groupBy(losses, ({ key }) => key),

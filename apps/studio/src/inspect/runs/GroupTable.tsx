@@ -114,7 +114,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
   const kind = kindOf(group);
   const [isWait, isConcern] = [kind === 'wait', kind === 'concern'];
   const fields = rows.map(({ run, wait }) => fieldsOf(run, wait));
-  const [first, ...names] = [...new Set(fields.flatMap((one) => [...one.keys()]))].slice(
+  const [first, ...names] = [...new Set(fields.flatMap((field) => [...field.keys()]))].slice(
     0,
     isWait ? 5 : 2,
   );
@@ -183,9 +183,9 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
                 </Link>
                 {wait !== undefined && wait.node !== group.node && <small>{wait.node}</small>}
               </td>
-              {names.map((one) => (
-                <td key={one} data-label={one} title={fields[at]?.get(one)}>
-                  <span className={styles['value']}>{fields[at]?.get(one)}</span>
+              {names.map((field) => (
+                <td key={field} data-label={field} title={fields[at]?.get(field)}>
+                  <span className={styles['value']}>{fields[at]?.get(field)}</span>
                 </td>
               ))}
               {factsOf(row).map((fact, column) => (

@@ -29,7 +29,7 @@ const lastBy = (period: Period, date: Date): Period =>
   occurrences(period, date).findLast(({ start }) => start <= date) ?? period;
 
 const firstFrom = (period: Period, date: Date): Period =>
-  occurrences(period, date).find((one) => lastMomentOf(one) >= date) ?? period;
+  occurrences(period, date).find((occurrence) => lastMomentOf(occurrence) >= date) ?? period;
 
 function between(first: Period, last: Period, now: Date): TimeRange | undefined {
   const isEndKnown = last.every === undefined || (first.every === 'day' && last.every !== 'day');

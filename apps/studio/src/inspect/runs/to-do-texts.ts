@@ -94,8 +94,8 @@ export function sentText(
   { requests, omitted, unknown }: InvocationEffects,
   { host, node }: Pick<RunGroup, 'host' | 'node'> = {},
 ): string {
-  const isMeant = (one: RequestEffect): boolean =>
-    !one.isSafe && URL.parse(one.url)?.host === host && topNodeOf(one.node) === node;
+  const isMeant = (effect: RequestEffect): boolean =>
+    !effect.isSafe && URL.parse(effect.url)?.host === host && topNodeOf(effect.node) === node;
   const first = (host === undefined ? undefined : requests.find(isMeant)) ?? requests[0];
   if (first === undefined) return unknown.requests === undefined ? 'nothing' : 'unknown';
   const others = requests.length - 1 + omitted.requests;

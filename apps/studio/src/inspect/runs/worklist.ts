@@ -67,7 +67,7 @@ async function send(
   if (action.type === 'retry') return retry(client, run);
   if (action.type === 'answer') {
     const { label } = action;
-    const value = answers?.find((one) => one.label === label)?.value;
+    const value = answers?.find((answer) => answer.label === label)?.value;
     const resumed = await resumeInvocation(client, run.invocation, wait?.node ?? '', value);
     if (resumed.ok) return { type: 'answered', label, status: 'running' };
     const isLate = resumed.problem.type === 'already-resumed';

@@ -55,7 +55,7 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const labHref = run === undefined ? ofDag : ofRun;
   const mayRace =
     run?.trace.status === 'succeeded' &&
-    run.trace.events.some((one) => one.kind === 'cache.read' || isScan(one));
+    run.trace.events.some((event) => event.kind === 'cache.read' || isScan(event));
   const findings = useMemo(
     () => mayRace && invocation !== undefined && <Findings {...{ invocation, isPlayable }} />,
     [mayRace, invocation, isPlayable, Findings],

@@ -89,9 +89,9 @@ function storedAt(
   return { stored: named.length > 0 ? named : [whole], siblings: values.length };
 }
 
-function contrastOf(one: Held, other: Held): Contrast {
-  const kind = isTagged(one.version) && isTagged(other.version) ? 'timestamps' : 'concurrent';
-  return { kind, pair: [one, other] };
+function contrastOf(a: Held, b: Held): Contrast {
+  const kind = isTagged(a.version) && isTagged(b.version) ? 'timestamps' : 'concurrent';
+  return { kind, pair: [a, b] };
 }
 
 function conflictAt(timeline: Timeline, head: Moment): Contrast | undefined {
@@ -101,12 +101,12 @@ function conflictAt(timeline: Timeline, head: Moment): Contrast | undefined {
   const stale = stalenessOf(timeline, head);
   if (stale !== undefined)
     return { kind: 'stale', pair: [of(head), heldOf(stale.missed, 'the store', 'the store')] };
-  const [one, other] = shownValuesOf(timeline, head).map((value) => ({
+  const [first, second] = shownValuesOf(timeline, head).map((value) => ({
     ...value,
     name: value.writer,
     label: value.writer,
   }));
-  return one && other && contrastOf(one, other);
+  return first && second && contrastOf(first, second);
 }
 
 /** Each worker of the run has its copy, below the run's last write there until that is committed. */
@@ -123,7 +123,7 @@ export function floorsOfRun(timeline: Timeline, head: Moment, key: string): Floo
   ].reduce((latest, { index }) => Math.max(latest, index), -1);
   const writes = past.filter(({ record, index }) => record.kind === 'cache.write' && index > since);
   const caches = [...new Set(timeline.calls.map(({ worker }) => worker))].map((worker) => {
-    const write = writes.findLast((one) => workerOf(one) === worker);
+    const write = writes.findLast((candidate) => workerOf(candidate) === worker);
     const copy = held.get(worker);
     const isAbsent = copy !== undefined && Object.keys(copy.version).length === 0;
     const rows: Held[] = [

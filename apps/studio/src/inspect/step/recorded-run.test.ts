@@ -67,8 +67,8 @@ test.each([
   [91, 144, 'phone’s posts:ann came before compare’s read', [91, 93, 113, 134, 144]],
   [76, 100, 'dan missed the new posts:ben by 3.0 ms', []],
   [91, 84, 'laptop’s write and phone’s write: neither knows the other', []],
-])('%i and %i: %s', (one, other, sentence, stations) => {
-  const pair = pairOf(timeline, at(one), at(other))!;
+])('%i and %i: %s', (first, second, sentence, stations) => {
+  const pair = pairOf(timeline, at(first), at(second))!;
   expect(sentenceText(pairSentence(pair))).toBe(sentence);
   expect(stationsOf(pair.chain ?? []).map(({ record }) => record.seq)).toEqual(stations);
 });
@@ -132,6 +132,8 @@ test('an early read comes from another run, and not from the cache', () => {
     invocation: 'run',
     events: events.map((event) => ({ ...event, commitsAfter: ['other'] })),
   });
-  const sentences = early.moments.map((one) => sentenceText(stepSentence(early, one, 'posts:ann')));
+  const sentences = early.moments.map((moment) =>
+    sentenceText(stepSentence(early, moment, 'posts:ann')),
+  );
   expect(sentences).toContain('laptop reads posts:ann from another run, before it is stored');
 });

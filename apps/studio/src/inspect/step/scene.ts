@@ -111,11 +111,11 @@ export function rankedKeys(timeline: Timeline): readonly string[] {
 
 export function pairOf(
   timeline: Timeline,
-  one: Moment | undefined,
-  other: Moment | undefined,
+  picked: Moment | undefined,
+  otherPicked: Moment | undefined,
 ): Pair | undefined {
-  if (one === undefined || other === undefined || one === other) return undefined;
-  const [a, b] = one.index < other.index ? [one, other] : [other, one];
+  if (picked === undefined || otherPicked === undefined || picked === otherPicked) return undefined;
+  const [a, b] = picked.index < otherPicked.index ? [picked, otherPicked] : [otherPicked, picked];
   const chain = chainOf(a, b);
   const isMissed =
     chain === undefined && a.key === b.key && !coversVersion(b.version ?? {}, a.version ?? {});

@@ -72,8 +72,10 @@ export function stepSentence(
       return [`${record.node} is skipped: ${reason}`];
     }
     case 'function.finished': {
-      const next = step.flatMap((one) =>
-        one.record.kind === 'function.triggered' && one.record.taken !== false ? one.record.to : [],
+      const next = step.flatMap((moment) =>
+        moment.record.kind === 'function.triggered' && moment.record.taken !== false
+          ? moment.record.to
+          : [],
       );
       if (record.status === 'failed' && next.length > 0)
         return [

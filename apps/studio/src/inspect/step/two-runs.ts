@@ -80,8 +80,10 @@ export function lastOf(
     (one) => isOf('invocation.started')(one) && one.index < (own.at(-1)?.index ?? 0),
   );
   return own.findLast(
-    (one) =>
-      isOf(kind)(one) && (key === undefined || one.key === key) && one.index > (start?.index ?? -1),
+    (moment) =>
+      isOf(kind)(moment) &&
+      (key === undefined || moment.key === key) &&
+      moment.index > (start?.index ?? -1),
   );
 }
 

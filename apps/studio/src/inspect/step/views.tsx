@@ -31,7 +31,7 @@ const RunLetter = ({ side }: { readonly side: Side }) => (
 
 function functionOf({ nodes, functions }: Graph, call: CallView) {
   const name = nodes.find(({ id }) => id === call.node)?.function ?? call.function;
-  return functions.find((one) => one.name === name);
+  return functions.find((fn) => fn.name === name);
 }
 
 const versionText = (ran: FunctionDetail | undefined): string | undefined =>
@@ -94,7 +94,7 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
   const { graph, scene, moves, branches } = props;
   const { timeline, head, followed } = scene;
   const crossingAt = (index: number) =>
-    triggersIn(timeline.steps[index]).find((one) => crosses(timeline, one));
+    triggersIn(timeline.steps[index]).find((trigger) => crosses(timeline, trigger));
   const stopAt = (index: number) => {
     const crossing = crossingAt(index);
     const moment = index === head.step ? head : moves.leadAt(index);

@@ -15,19 +15,21 @@ const keyOf = ({ type }: Warning): string => `stormglass.closed-condition.${type
 export function Conditions({ conditions }: { readonly conditions: readonly Warning[] }) {
   const [closed, setClosed] = useState<readonly string[]>([]);
   const shown = conditions.filter(
-    (one) => !closed.includes(one.detail) && tabStorage.getItem(keyOf(one)) !== one.detail,
+    (condition) =>
+      !closed.includes(condition.detail) &&
+      tabStorage.getItem(keyOf(condition)) !== condition.detail,
   );
-  const close = (one: Warning): void => {
-    tabStorage.setItem(keyOf(one), one.detail);
-    setClosed([...closed, one.detail]);
+  const close = (warning: Warning): void => {
+    tabStorage.setItem(keyOf(warning), warning.detail);
+    setClosed([...closed, warning.detail]);
   };
   if (shown.length === 0) return null;
   return (
     <div role="alert" className={styles['conditions']} data-testid="cluster-conditions">
-      {shown.map((one) => (
-        <div key={one.type}>
-          <p>{one.detail}</p>
-          <IconButton label="Close this warning" onPress={() => close(one)}>
+      {shown.map((warning) => (
+        <div key={warning.type}>
+          <p>{warning.detail}</p>
+          <IconButton label="Close this warning" onPress={() => close(warning)}>
             <X size={14} aria-hidden />
           </IconButton>
         </div>

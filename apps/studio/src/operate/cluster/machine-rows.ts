@@ -66,7 +66,8 @@ export function movesAfter(before: Moves, status: ClusterStatus, nowMs: number):
   });
   const gone = (before.status?.machines ?? [])
     .filter(
-      ({ id, state }) => state !== 'joining' && status.machines?.every((one) => one.id !== id),
+      ({ id, state }) =>
+        state !== 'joining' && status.machines?.every((machine) => machine.id !== id),
     )
     .map(({ id }) => id);
   const known = new Set(before.status?.machines?.map(phaseOf));

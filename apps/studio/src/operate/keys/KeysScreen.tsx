@@ -128,7 +128,9 @@ export function KeysScreen() {
   const total = useCount(contains === undefined ? { prefix } : undefined);
   const matching = useCount(isFiltered(view) && !isBuilding(index) ? selectionOf(view) : undefined);
   const count = isFiltered(view) ? matching : total;
-  const indexed = indexes.filter((one) => one.prefix === prefix).flatMap(({ fields }) => fields);
+  const indexed = indexes
+    .filter((candidate) => candidate.prefix === prefix)
+    .flatMap(({ fields }) => fields);
   // Keys under different prefixes have little in common.
   const columns = columnsOf(prefix === '' && index === undefined ? [] : rows, [
     ...(index?.fields ?? []),

@@ -25,7 +25,7 @@ export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   const writers = useRequest(['writers', name], () =>
     listInvocations(backend, { wrote: name, limit: WRITERS_MAX }),
   ).value?.invocations;
-  const run = writers?.find((one) => one.invocation === invocation) ?? { invocation };
+  const run = writers?.find((writer) => writer.invocation === invocation) ?? { invocation };
   if (dag === undefined && moment.function === undefined)
     return <>run {shortId(invocation)}, which is not kept</>;
   const who =

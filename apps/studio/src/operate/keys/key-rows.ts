@@ -50,8 +50,12 @@ export function groupsOf(
   const groups: KeyRow[][] = [];
   let before: KeyVersion | undefined;
   for (const entry of versions.toReversed()) {
-    const identitiesIn = (one: KeyVersion | undefined) =>
-      new Set((one?.values ?? (one ? [one] : [])).map(({ version }) => identityOf(version)));
+    const identitiesIn = (keyVersion: KeyVersion | undefined) =>
+      new Set(
+        (keyVersion?.values ?? (keyVersion ? [keyVersion] : [])).map(({ version }) =>
+          identityOf(version),
+        ),
+      );
     const [had, has] = [identitiesIn(before), identitiesIn(entry)];
     const added = entry.values?.filter(({ version }) => !had.has(identityOf(version))) ?? [];
     const isShown = isComparable(entry.at) && hasVector(entry);
@@ -119,7 +123,7 @@ export function holdersOf({ held, versions }: KeyHistory) {
     if (first === undefined) return [];
     const { place, etag, version } = first;
     const ordering = compareVersions(version, stored?.version ?? version);
-    const entry = versions.find((one) => one.etag === etag);
+    const entry = versions.find((candidate) => candidate.etag === etag);
     const kind = isStorage(place) ? 'Store' : others.length > 0 ? 'Caches' : 'Cache';
     return {
       name: `${kind} ${[place, ...others.map((other) => other.place)].join(', ')}`,

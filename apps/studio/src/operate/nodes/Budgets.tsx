@@ -101,7 +101,7 @@ interface BudgetsProps {
 export function Budgets({ status, nowMs }: BudgetsProps) {
   const { budgets = [], work, machines = [] } = status;
   const fullest = [...new Set(budgets.map(({ name }) => name))].flatMap((name) => {
-    const all = budgets.filter((one) => one.name === name);
+    const all = budgets.filter((budget) => budget.name === name);
     return all.find(({ isNearlyFull }) => isNearlyFull) ?? fullestOf(all) ?? [];
   });
   if (fullest.length === 0) return null;
@@ -120,8 +120,8 @@ export function Budgets({ status, nowMs }: BudgetsProps) {
           <section className={dashboard['panel']} aria-label="Pending work">
             <h4>Pending work</h4>
             <ul className={styles['rows']}>
-              {work.map((one) => (
-                <WorkRow key={one.name} work={one} />
+              {work.map((task) => (
+                <WorkRow key={task.name} work={task} />
               ))}
             </ul>
           </section>

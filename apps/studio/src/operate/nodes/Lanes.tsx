@@ -41,7 +41,7 @@ export function Lanes({ lanes, outages, period, nowMs }: LanesProps) {
   const callersY = TOP + lanes.length * LANE_HEIGHT;
   const callersHeight = outages.length === 0 ? 0 : LINE_Y + rows * BAR_STEP;
   const height = callersY + callersHeight;
-  const costs = outages.map((one) => `${one.machine}: ${costText(one) || NO_COST}.`);
+  const costs = outages.map((outage) => `${outage.machine}: ${costText(outage) || NO_COST}.`);
   return (
     <div ref={ref}>
       <svg

@@ -19,7 +19,7 @@ interface MachineCardProps {
 
 export function MachineCard({ machine, status, isLive, actions, hasDetails }: MachineCardProps) {
   const { id, address, state, isController, busy, workers, nodes } = machine;
-  const { labels = [], release } = status.machines?.find((one) => one.id === id) ?? {};
+  const { labels = [], release } = status.machines?.find((candidate) => candidate.id === id) ?? {};
   return (
     <li
       className={`${dashboard['panel']} ${styles['machine']}`}

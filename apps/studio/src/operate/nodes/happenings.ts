@@ -60,7 +60,7 @@ const isEnd = ({ change }: Happening): boolean =>
 
 /** The latest coming or going with the moves that it caused, or `undefined` if there was none. */
 export function newsOf(happenings: readonly Happening[]): string | undefined {
-  const at = happenings.findLastIndex((one) => isEnd(one) || one.change === 'machine-joined');
+  const at = happenings.findLastIndex((event) => isEnd(event) || event.change === 'machine-joined');
   const cause = happenings[at];
   if (cause === undefined) return undefined;
   const moved = new Set(happenings.slice(at).flatMap(({ nodes }) => nodes)).size;
@@ -107,7 +107,10 @@ function livesOf(own: readonly Happening[], silences: readonly Period[], isMembe
     lives.push({ fromMs, toMs: Infinity });
   return lives.map(({ fromMs: sinceMs, toMs }) => ({
     fromMs: sinceMs,
-    toMs: Math.min(toMs, ...silences.map((one) => one.fromMs).filter((atMs) => atMs >= sinceMs)),
+    toMs: Math.min(
+      toMs,
+      ...silences.map((silence) => silence.fromMs).filter((atMs) => atMs >= sinceMs),
+    ),
   }));
 }
 
@@ -133,7 +136,7 @@ export function lanesOf({ happenings, outages, members, nowMs }: Past, period: P
           toMs: lostAt === undefined ? nowMs : Date.parse(lostAt),
           isOver: lostAt !== undefined,
         }));
-      const own = happenings.filter((one) => one.machine === machine);
+      const own = happenings.filter((event) => event.machine === machine);
       const whole = livesOf(own, silences, members.includes(machine));
       const isThere = ({ atMs, machine: other }: Happening) =>
         other === undefined

@@ -30,7 +30,7 @@ function placed(wishes: readonly Wish[], axis: TimeAxis) {
     const startOf = (text: string) => Math.min(x, end - text.length * CHARACTER_WIDTH);
     // Words that reach back over an earlier mark would be read as that one's, so then fewer have to do.
     const earlier = wishes.findLast((wish) => wish.x < x)?.x ?? axis.left;
-    const text = texts.find((one) => startOf(one) >= earlier) ?? texts.at(-1) ?? '';
+    const text = texts.find((candidate) => startOf(candidate) >= earlier) ?? texts.at(-1) ?? '';
     const start = startOf(text);
     if (start < axis.left || x > end) return [];
     end = start - MARK_WIDTH;

@@ -145,12 +145,12 @@ function Chart({ plot, axis, width, decisions, outages }: ChartProps) {
             </text>
           </g>
         ))}
-        {series.map(withFirstInterval).map((one) => (
+        {series.map(withFirstInterval).map((line) => (
           <path
-            key={one.name}
+            key={line.name}
             className={styles['series']}
-            data-look={one.look}
-            d={pathOf(one, axis, yOf) + floorOf(one)}
+            data-look={line.look}
+            d={pathOf(line, axis, yOf) + floorOf(line)}
           />
         ))}
         {decisions.map(({ number, atMs }) => (

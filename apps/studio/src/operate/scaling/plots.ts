@@ -134,14 +134,14 @@ export function pathOf(
 
 /** The text alternative of a chart. */
 export function plotText({ title, unit, series, missed }: Plot): string {
-  const sentences = series.map((one) => {
-    const values = valuesOf([one]);
+  const sentences = series.map((line) => {
+    const values = valuesOf([line]);
     const last = values.at(-1);
-    if (last === undefined) return `${one.name}: nothing measured.`;
+    if (last === undefined) return `${line.name}: nothing measured.`;
     const [low, high] = [Math.min(...values), Math.max(...values)].map(figureText);
     return low === high
-      ? `${one.name}: ${low}${unit}.`
-      : `${one.name}: from ${low} to ${high}${unit}, last ${figureText(last)}${unit}.`;
+      ? `${line.name}: ${low}${unit}.`
+      : `${line.name}: from ${low} to ${high}${unit}, last ${figureText(last)}${unit}.`;
   });
   return [`${title}.`, ...sentences, ...(missed ? [`${missedText(missed)}.`] : [])].join(' ');
 }

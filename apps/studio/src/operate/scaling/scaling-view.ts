@@ -63,7 +63,8 @@ export function missedPeriodsOf(samples: readonly ScalingSample[], of: string): 
   const periods: Period[] = [];
   const ends = samples.map(({ at }) => Date.parse(at));
   ends.forEach((toMs, index) => {
-    if (samples[index]?.objectives.find((one) => one.of === of)?.isMet !== false) return;
+    if (samples[index]?.objectives.find((objective) => objective.of === of)?.isMet !== false)
+      return;
     const fromMs = ends[index - 1] ?? 2 * toMs - (ends[1] ?? toMs);
     const joined = periods.at(-1)?.toMs === fromMs ? periods.pop() : undefined;
     periods.push({ fromMs: joined?.fromMs ?? fromMs, toMs });
@@ -73,7 +74,9 @@ export function missedPeriodsOf(samples: readonly ScalingSample[], of: string): 
 
 export function missedText(periods: readonly Period[]): string {
   if (periods.length === 0) return 'Met all the time';
-  const seconds = Math.round(periods.reduce((sum, one) => sum + one.toMs - one.fromMs, 0) / 1_000);
+  const seconds = Math.round(
+    periods.reduce((sum, period) => sum + period.toMs - period.fromMs, 0) / 1_000,
+  );
   const length =
     seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
   return `Not met for ${length}${periods.length > 1 ? `, in ${periods.length} stretches` : ''}`;

@@ -52,7 +52,7 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
   const flag = (host: string, isHarmless: boolean) =>
     edit(({ hosts, harmless = [] }) => ({
       hosts,
-      harmless: hosts.filter((one) => (one === host ? isHarmless : harmless.includes(one))),
+      harmless: hosts.filter((other) => (other === host ? isHarmless : harmless.includes(other))),
     }));
   const badge = (list: OutboundHostList | undefined, host: string) =>
     list?.harmless?.includes(host) === true && <span className={page['badge']}>harmless</span>;
@@ -82,7 +82,7 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
         {isOwner && (
           <IconButton
             label={`Remove ${host}`}
-            onPress={() => void editHosts((hosts) => hosts.filter((one) => one !== host))}
+            onPress={() => void editHosts((hosts) => hosts.filter((other) => other !== host))}
           >
             <X size={14} aria-hidden />
           </IconButton>

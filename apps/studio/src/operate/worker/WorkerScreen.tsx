@@ -56,7 +56,7 @@ function Facts({ worker }: { readonly worker: WorkerRow }) {
 
 export function WorkerScreen({ id }: { readonly id: WorkerId }) {
   const { status, problem, isLive, workers } = useWorkers();
-  const worker = workers.find((one) => one.id === id);
+  const worker = workers.find((candidate) => candidate.id === id);
   const state = worker?.isStuck === true && worker.state === 'running' ? 'stuck' : worker?.state;
   return (
     <Page title={`Worker ${id}`} section="Cluster">
@@ -72,13 +72,13 @@ export function WorkerScreen({ id }: { readonly id: WorkerId }) {
           </span>
         )}
         <nav aria-label="Workers" className={styles['workers']}>
-          {workers.map((one) => (
+          {workers.map((listed) => (
             <Link
-              key={one.id}
-              href={workerAddress(one.id)}
-              aria-current={one.id === id ? 'page' : undefined}
+              key={listed.id}
+              href={workerAddress(listed.id)}
+              aria-current={listed.id === id ? 'page' : undefined}
             >
-              {one.id}
+              {listed.id}
             </Link>
           ))}
         </nav>

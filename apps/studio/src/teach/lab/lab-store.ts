@@ -38,10 +38,10 @@ const programOf = ({
   ...program
 }: Experiment): Program => program;
 
-export function hasSameProgram(one: Experiment, other: Experiment): boolean {
+export function hasSameProgram(first: Experiment, second: Experiment): boolean {
   const [a, b] = [
-    new Map(Object.entries(programOf(one))),
-    new Map(Object.entries(programOf(other))),
+    new Map(Object.entries(programOf(first))),
+    new Map(Object.entries(programOf(second))),
   ];
   return [...a.keys(), ...b.keys()].every((field) => a.get(field) === b.get(field));
 }
@@ -228,7 +228,11 @@ export function selectWay(wayIndex: number): void {
       ways:
         program === undefined
           ? ways
-          : ways.map((one) => (one.program === program ? wayOf(one) : { program: own, ...one })),
+          : ways.map((interleaving) =>
+              interleaving.program === program
+                ? wayOf(interleaving)
+                : { program: own, ...interleaving },
+            ),
       experiment: {
         ...(program ?? own),
         ...wayOf(way),

@@ -52,7 +52,7 @@ const MANY_MAX = 40;
 /** Opens the example that the fragment names. Resolves to the reason if it cannot. */
 async function openNamedExample(fields: URLSearchParams): Promise<string | undefined> {
   const [id, many] = [fields.get('example'), fields.get('many')];
-  const example = labExamples.find((one) => idOfExample(one) === id);
+  const example = labExamples.find((candidate) => idOfExample(candidate) === id);
   if (example === undefined)
     return `The Lab has no example "${id}". It has ${labExamples.map(idOfExample).join(', ')}.`;
   const count = many === null ? undefined : Number(many);

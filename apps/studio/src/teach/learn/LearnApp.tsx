@@ -90,7 +90,8 @@ function LessonOrLecture({ id }: { readonly id: string }) {
     if (isLesson) return;
     void Promise.all([refreshList(), refreshLectures()]).then(() => {
       const { list, lectures } = libraryStore.getState();
-      const isLecture = lectures.some((one) => one.id === id) && list.every((one) => one.id !== id);
+      const isLecture =
+        lectures.some((lecture) => lecture.id === id) && list.every((one) => one.id !== id);
       return isLecture && routeStore.getState().id === id
         ? navigate({ id, item: 1 }, { step: 0 })
         : setLesson(true);

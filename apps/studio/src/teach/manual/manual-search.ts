@@ -164,7 +164,7 @@ export class ManualSearch {
       if (results.length === 0) continue;
       const rarity = Math.log(1 + this.#sections.length / Math.max(results.length, RARE_SECTIONS));
       totalWeight += boost * rarity;
-      for (const one of [...synonyms, term]) weights.set(one, boost * rarity);
+      for (const word of [...synonyms, term]) weights.set(word, boost * rarity);
       const pages = new Set<string>();
       for (const [section, score] of results) {
         const gain = (boost * rarity * score) / (score + SATURATION * rarity);
@@ -184,9 +184,9 @@ export class ManualSearch {
   /** The sections with a term or one of its synonyms, the best first. Each counts with its best one. */
   #sectionsWith(term: string, synonyms: readonly string[]): Scored[] {
     const scores = new Map<Section, number>();
-    for (const one of [term, ...synonyms]) {
-      const boost = one === term ? 1 : SYNONYM_BOOST;
-      for (const { id, score } of this.#index.search(one)) {
+    for (const word of [term, ...synonyms]) {
+      const boost = word === term ? 1 : SYNONYM_BOOST;
+      for (const { id, score } of this.#index.search(word)) {
         const section = this.#sections[Number(id)];
         if (section) scores.set(section, Math.max(scores.get(section) ?? 0, boost * score));
       }

@@ -23,7 +23,7 @@ export function WhyScreen({ invocation }: { readonly invocation: InvocationId })
         {problem === undefined && <p role="status">Comparing it with the runs of the same time…</p>}
       </Page>
     );
-  const finding = value.findings.find((one) => one.key === key) ?? value.findings[0];
+  const finding = value.findings.find((candidate) => candidate.key === key) ?? value.findings[0];
   const alone = { t: finding?.seq ?? 'live', key: finding?.key ?? key, why: 1, present };
   const address = finding && sideBySideAddress(finding, { present });
   return <Redirect replace to={address ?? listedRunAddress(value.run, alone)} />;

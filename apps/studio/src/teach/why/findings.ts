@@ -71,7 +71,8 @@ function witnessesOf({ play }: Recording, { trace }: TracedRun, key: Key): Witne
   return [read?.seq, event?.seq].flatMap((seq) =>
     play.accesses
       .filter(
-        (one) => one.run === trace.invocation && play.records[(one.seq ?? 0) - 1]?.seq === seq,
+        (access) =>
+          access.run === trace.invocation && play.records[(access.seq ?? 0) - 1]?.seq === seq,
       )
       .map((access) => ({ label: '', key, value: access.value, access, anomaly: 'writeSkew' })),
   );

@@ -48,7 +48,9 @@ const endOf = (run: InvocationStatus): number => startOf(run) + (run.durationMs 
 
 /** The overlapping runs that wrote a key that this one read, the nearest first. */
 async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<TracedRun[]> {
-  const keys = new Set(trace.events.flatMap((one) => (one.kind === 'cache.read' ? one.key : [])));
+  const keys = new Set(
+    trace.events.flatMap((event) => (event.kind === 'cache.read' ? event.key : [])),
+  );
   const filters: InvocationQuery[] = [...keys]
     .slice(0, SEARCHED_KEYS_MAX)
     .map((wrote) => ({ wrote }));
@@ -70,9 +72,9 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, COMPARED_RUNS_MAX);
   const traced = await Promise.all(
-    nearest.map(async (one) => {
-      const answer = await getTrace(client, one.invocation);
-      return answer.ok && isWhole(answer.value) ? [{ status: one, trace: answer.value }] : [];
+    nearest.map(async (run) => {
+      const answer = await getTrace(client, run.invocation);
+      return answer.ok && isWhole(answer.value) ? [{ status: run, trace: answer.value }] : [];
     }),
   );
   return traced.flat().filter((one) => one.trace.clusterStartedAt === trace.clusterStartedAt);

@@ -37,7 +37,8 @@ let state = newTimersState(0, realNowMs);
 
 connectTimers(
   (slot) =>
-    state.slot === slot && [...state.timers.values()].some((one) => one.isUnreferenced !== true),
+    state.slot === slot &&
+    [...state.timers.values()].some((timer) => timer.isUnreferenced !== true),
 );
 
 /** For a host whose calls take turns in one realm. */

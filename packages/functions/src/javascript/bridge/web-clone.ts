@@ -73,7 +73,7 @@ export function cloneWith(
   moved: readonly object[] = [],
 ): unknown {
   const buffers = [...transfer];
-  if (!buffers.every((one) => one instanceof ArrayBuffer))
+  if (!buffers.every((buffer) => buffer instanceof ArrayBuffer))
     throw refusal('Only an ArrayBuffer can be transferred.');
   if (new Set(buffers).size < buffers.length || buffers.some(({ detached }) => detached))
     throw refusal('An ArrayBuffer can be transferred only once.');

@@ -127,7 +127,7 @@ function asLoader(body: string): string {
 
 function placeOfImport({ plan }: BuildTask, name: string | undefined): AuthorPlace | undefined {
   const { file, line, column = 1 } = importsOfPackage(plan, name)[0]?.place ?? {};
-  const index = plan.modules.findIndex((one) => one.file === file);
+  const index = plan.modules.findIndex((module) => module.file === file);
   return line === undefined ? undefined : [index, line - 1, column - 1];
 }
 

@@ -117,7 +117,7 @@ export class ModuleGraph {
   /** @param hasAsyncContext the artifact has `AsyncLocalStorage` */
   constructor(task: BuildTask, hasAsyncContext: boolean) {
     this.#task = task;
-    this.authorIds = task.plan.modules.map((one, index) => idOf(one, index, task.plan));
+    this.authorIds = task.plan.modules.map((module, index) => idOf(module, index, task.plan));
     const { adapter } = task.plan;
     const entry = adapter ? adaptedEntryOf(adapter) : entryOf(task.plan);
     const { name, code } = withPreludes(entry, task.plan, hasAsyncContext);
@@ -219,7 +219,7 @@ export class ModuleGraph {
     { imports }: PlannedModule,
     resolve: Resolve,
   ): Promise<PartialResolvedId | undefined> {
-    const same = imports.filter((one) => one.specifier === specifier);
+    const same = imports.filter((imported) => imported.specifier === specifier);
     const planned = same.find(({ reached }) => reached === 'always') ?? same[0];
     if (planned === undefined) return undefined;
     const { target } = planned;
@@ -236,7 +236,7 @@ export class ModuleGraph {
     resolve: Resolve,
   ): Promise<PartialResolvedId | undefined> {
     const { reached } = planned;
-    const installed = this.#task.packages.find((one) => one.name === name);
+    const installed = this.#task.packages.find((candidate) => candidate.name === name);
     if (installed === undefined) return undefined;
     const { root, version } = installed;
     const found = await this.#within(root, resolve(specifier, join(root, 'index.js')));

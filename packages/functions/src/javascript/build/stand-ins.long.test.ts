@@ -82,7 +82,7 @@ test('costs beyond the limits and placeholders are refused', async () => {
       () => createHmac('sha1', secret), () => createHash('sha1').update(secret), () => Buffer.from(secret, 'hex'),
     ].map((work) => { try { return work() } catch (error) { return error.message } })`;
   const words = ['memoryMb is 64', 'timeoutMs left', 'secret PAY', 'secret PAY', 'secret PAY'];
-  expect(await inArtifact(body)).toEqual(words.map((one) => expect.stringContaining(one)));
+  expect(await inArtifact(body)).toEqual(words.map((word) => expect.stringContaining(word)));
 });
 
 test('a request of node:https is a fetch, with its text as text', async () => {

@@ -12,7 +12,9 @@ export function isStub(code: string): boolean {
   const { program, module } = parseSync('stub.js', code, { sourceType: 'unambiguous' });
   let works =
     module.staticImports.length > 0 ||
-    module.staticExports.some(({ entries }) => entries.some((one) => one.moduleRequest !== null));
+    module.staticExports.some(({ entries }) =>
+      entries.some((entry) => entry.moduleRequest !== null),
+    );
   let throws = false;
   const doesWork = (): void => void (works = true);
   new Visitor({

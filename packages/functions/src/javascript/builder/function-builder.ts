@@ -41,18 +41,18 @@ export class FunctionBuilder {
   ): Promise<Result<Built>> {
     const provided = await Promise.all(wanted.map((one) => this.#store.provide(one, mayInstall)));
     const packages: InstalledPackage[] = [];
-    for (const [index, one] of provided.entries()) {
-      if (one.ok) {
-        packages.push(one.value);
+    for (const [index, result] of provided.entries()) {
+      if (result.ok) {
+        packages.push(result.value);
         continue;
       }
-      const { type } = one.failure;
+      const { type } = result.failure;
       const imports = importsOfPackage(plan, wanted[index]?.name);
       const needed = imports.find(({ reached }) => reached !== 'tried');
       if (needed === undefined && type === 'package-not-found') continue;
       const { specifier, place } = needed ?? imports[0] ?? {};
       return fail({
-        ...one.failure,
+        ...result.failure,
         ...(type === 'unsupported-module' && { module: specifier }),
         ...place,
       });

@@ -34,7 +34,9 @@ function stackOf(head: string, frames: readonly string[], inner: Partial<ThrownE
 /** `undefined` for a line that is no frame in one of these files. */
 function placeOfFrame(frame: string, files: readonly string[]) {
   const [, before = '', line, column] = /^(.*):(\d+):(\d+)\)?$/u.exec(frame) ?? [];
-  const file = files.find((one) => before.endsWith(` ${one}`) || before.endsWith(`(${one}`));
+  const file = files.find(
+    (candidate) => before.endsWith(` ${candidate}`) || before.endsWith(`(${candidate}`),
+  );
   return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };
 }
 
@@ -56,7 +58,7 @@ export function thrownError(raw: ThrownText, fileName: string, artifact?: Artifa
     ...(cause === undefined ? {} : { cause: thrownError(cause, fileName, artifact) }),
     ...(errors === undefined
       ? {}
-      : { errors: errors.map((one) => thrownError(one, fileName, artifact)) }),
+      : { errors: errors.map((error) => thrownError(error, fileName, artifact)) }),
   };
   return {
     name,

@@ -139,8 +139,10 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
     ...(warnings.length > 0 && { warnings }),
   };
   if (imports === undefined) return succeed({ definition, plan: undefined });
-  const modules = imports.modules.map((one) =>
-    one.file === undefined ? { ...one, code: definition.javascript } : one,
+  const modules = imports.modules.map((sourceModule) =>
+    sourceModule.file === undefined
+      ? { ...sourceModule, code: definition.javascript }
+      : sourceModule,
   );
   const imported = new Set(modules.map(({ file }) => file));
   const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));

@@ -162,9 +162,9 @@ class ThreadReporter {
     return this.#sightings
       .values()
       .find(
-        (one) =>
-          one.lastMs - one.sinceMs >= COMPUTING_IN_TURNS_MS ||
-          one.cpuMs >= COMPUTING_IN_TURNS_CPU_MS,
+        (sighting) =>
+          sighting.lastMs - sighting.sinceMs >= COMPUTING_IN_TURNS_MS ||
+          sighting.cpuMs >= COMPUTING_IN_TURNS_CPU_MS,
       );
   }
 

@@ -12,7 +12,7 @@ function acceptUrlSafe(owner: object, name: string, encodingFrom: number): void 
   Reflect.set(owner, name, function (this: unknown, ...values: readonly unknown[]) {
     return plain.apply(
       this,
-      values.map((one, index) => (index >= encodingFrom && isUrlSafe(one) ? 'base64' : one)),
+      values.map((value, index) => (index >= encodingFrom && isUrlSafe(value) ? 'base64' : value)),
     );
   });
 }

@@ -81,11 +81,14 @@ export function treeOf(name: string, { id, lock }: LockedPackage): Tree | undefi
       else if (placed.get(found) !== wanted) placed.set(folderIn(folder, dependency), wanted);
     }
   }
-  const entryOf = (one: string) => ({
-    ...parseId(one),
-    integrity: lock[one]?.integrity,
+  const entryOf = (packageId: string) => ({
+    ...parseId(packageId),
+    integrity: lock[packageId]?.integrity,
     dependencies: Object.fromEntries(
-      edgesOf(lock, one).map(([dependency, wanted]) => [dependency, rangeOf(dependency, wanted)]),
+      edgesOf(lock, packageId).map(([dependency, wanted]) => [
+        dependency,
+        rangeOf(dependency, wanted),
+      ]),
     ),
   });
   return Object.fromEntries(Array.from(placed, ([folder, one]) => [folder, entryOf(one)]));

@@ -157,13 +157,13 @@ export class PackageStore {
     const fitting = isByTag ? null : maxSatisfying(versions, range ?? '*');
     if (fitting !== null || (range !== undefined && !isByTag)) return fitting ?? undefined;
     const tagged = await readFile(join(folder, `${range ?? LATEST}.tag`), 'utf8').catch(() => '');
-    return versions.find((one) => one === tagged);
+    return versions.find((version) => version === tagged);
   }
 
   /** The folder of the newest version that fits, among those that were installed from a lock. */
   async #findLocked(name: string, range = LATEST): Promise<string | undefined> {
     const folders = await readdir(this.#folderOf(name)).catch(() => []);
-    const locked = folders.filter((one) => LOCK_DIGEST.test(one));
+    const locked = folders.filter((folder) => LOCK_DIGEST.test(folder));
     return maxSatisfying(locked, range === LATEST ? '*' : range) ?? undefined;
   }
 

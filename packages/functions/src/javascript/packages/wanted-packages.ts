@@ -32,10 +32,12 @@ export function wantedBy(plan: BuildPlan, sources: Sources): Result<Wanted> {
   const ids = mapOf(sources.project?.packages);
   const lock = sources.project?.lock ?? {};
   const targets = plan.modules.flatMap(({ imports }) => imports.map(({ target }) => target));
-  const names = new Set(targets.flatMap((one) => (one.kind === 'package' ? [one.name] : [])));
-  for (const one of targets)
-    if (one.kind === 'package' && one.range !== undefined && !ranges.has(one.name))
-      ranges.set(one.name, one.range);
+  const names = new Set(
+    targets.flatMap((target) => (target.kind === 'package' ? [target.name] : [])),
+  );
+  for (const target of targets)
+    if (target.kind === 'package' && target.range !== undefined && !ranges.has(target.name))
+      ranges.set(target.name, target.range);
   const packages: WantedPackage[] = [];
   for (const name of [...names].toSorted()) {
     const [range, id] = [ranges.get(name), ids.get(name)];

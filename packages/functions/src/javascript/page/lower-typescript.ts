@@ -34,7 +34,8 @@ function endOfLowered(tokens: readonly Token[], at: number): number {
   const hasProperty = tokens
     .slice(at, end)
     .some(
-      (one, index, all) => is(one, 'parenL', 'comma') && is(all[index + 1], ...PROPERTY_MODIFIERS),
+      (current, index, all) =>
+        is(current, 'parenL', 'comma') && is(all[index + 1], ...PROPERTY_MODIFIERS),
     );
   return hasProperty ? end : -1;
 }

@@ -139,7 +139,7 @@ class MemberCheck {
     const callee = this.#names.valueOf(call.callee);
     if (callee === undefined || !('params' in callee)) return;
     if (call.arguments.some(({ type }) => type === 'SpreadElement')) return;
-    const parameter = callee.params[call.arguments.findIndex((one) => one === value)];
+    const parameter = callee.params[call.arguments.findIndex((argument) => argument === value)];
     // A parameter of another name may get other values from other calls.
     if (parameter?.type === 'Identifier' && parameter.name === 'cloud') this.bind(parameter, owner);
   }

@@ -61,9 +61,10 @@ function cookieText({ name, value, expires, ...options }: Fields): string {
     HttpOnly: options['httpOnly'],
     Secure: options['secure'],
     SameSite: options['sameSite'],
-  }).flatMap(([attribute, one]) => {
-    if (typeof one === 'string' || typeof one === 'number') return `${attribute}=${one}`;
-    return one === true ? attribute : [];
+  }).flatMap(([attribute, setting]) => {
+    if (typeof setting === 'string' || typeof setting === 'number')
+      return `${attribute}=${setting}`;
+    return setting === true ? attribute : [];
   });
   return [`${String(name)}=${encodeURIComponent(String(value))}`, ...attributes].join('; ');
 }

@@ -32,8 +32,8 @@ function load(name: string) {
     setProgrammingModel: (model: unknown) => void (found.model = model),
     registerFunction: (metadata: unknown) => void (found.metadata = metadata),
   };
-  const require = (one: string) =>
-    one === '@azure/functions-core' ? core : createRequire(path)(one);
+  const require = (specifier: string) =>
+    specifier === '@azure/functions-core' ? core : createRequire(path)(specifier);
   compileFunction(readFileSync(path, 'utf8'), ['module', 'require'])(found.module, require);
   return found;
 }

@@ -112,8 +112,9 @@ function serveHttp(run: Caller, trigger: Fields): Handler {
 const serveMessages =
   (run: Caller, trigger: Fields): Handler =>
   async (event, context) => {
-    const one = inputOf(event);
-    const input = trigger['cardinality'] === 'many' && !Array.isArray(one) ? [one] : one;
+    const payload = inputOf(event);
+    const input =
+      trigger['cardinality'] === 'many' && !Array.isArray(payload) ? [payload] : payload;
     return run(context.cloud, input, contextOf(context, trigger, metadataOf(input, context)));
   };
 

@@ -11,7 +11,7 @@ const orNull = (entries: readonly (readonly [string, unknown])[]): object | null
 
 /** The values of each header, under the name as its sender wrote it. */
 function sentHeadersOf(event: GatewayEvent): readonly (readonly [string, readonly string[]])[] {
-  const sent = new Map(event.sentHeaders?.map((one) => [one[0].toLowerCase(), one]));
+  const sent = new Map(event.sentHeaders?.map((header) => [header[0].toLowerCase(), header]));
   return Object.entries(headersOf(event)).map(([name, joined]) => {
     const [written = name, values = [joined]] = sent.get(name) ?? [];
     return [written, values];

@@ -96,10 +96,10 @@ export function putsOf({ module, names, calls }: ParsedCode, key?: string): read
     if (put.method !== 'put' || written === undefined) return [];
     if (key !== undefined && !mayBe(key, partsOf(written, names))) return [];
     const get = calls.findLast(
-      (one) =>
-        one.method === 'get' &&
-        one.node.start < put.node.end &&
-        keyTextOf(one, module) === keyTextOf(put, module),
+      (call) =>
+        call.method === 'get' &&
+        call.node.start < put.node.end &&
+        keyTextOf(call, module) === keyTextOf(put, module),
     );
     return [{ put, get }];
   });

@@ -125,9 +125,9 @@ function updateWarningsOf(
   const isAmong = (some: readonly ParsedFunction[], { name }: FunctionDetail): boolean =>
     some.some(({ detail }) => detail.name === name);
   const others = sharers
-    .filter((functions) => functions.some((one) => isAmong(updaters, one)))
-    .flatMap((functions) => functions.filter((one) => !isAmong(all, one)));
-  const distinct = [...new Map(others.map((one) => [one.name, one])).values()];
+    .filter((functions) => functions.some((fn) => isAmong(updaters, fn)))
+    .flatMap((functions) => functions.filter((fn) => !isAmong(all, fn)));
+  const distinct = [...new Map(others.map((other) => [other.name, other])).values()];
   return [...all, ...distinct.map((one) => parseFunction(one))].flatMap((one) => warningsOf(one));
 }
 

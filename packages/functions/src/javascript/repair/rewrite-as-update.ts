@@ -49,7 +49,7 @@ const isIn = (outer: AnyNode, { start, end }: AnyNode): boolean =>
 function isConstant(node: AnyNode, names: Names): boolean {
   if (node.type === 'Identifier') return names.isConstant(node);
   if (node.type === 'TemplateLiteral')
-    return node.expressions.every((one) => isConstant(one, names));
+    return node.expressions.every((expression) => isConstant(expression, names));
   if (node.type === 'BinaryExpression')
     return node.operator === '+' && isConstant(node.left, names) && isConstant(node.right, names);
   return node.type === 'Literal';

@@ -35,9 +35,9 @@ function calleeText({ callee }: CallExpression, names: ReadonlySet<string>): str
 /** The `read` of `{ get: read }`. */
 const aliasesIn = (node: AnyNode): readonly string[] =>
   node.type === 'ObjectPattern'
-    ? node.properties.flatMap((one) =>
-        one.type === 'Property' && METHODS.includes(keyOf(one) ?? '')
-          ? (nameOf(one.value) ?? [])
+    ? node.properties.flatMap((property) =>
+        property.type === 'Property' && METHODS.includes(keyOf(property) ?? '')
+          ? (nameOf(property.value) ?? [])
           : [],
       )
     : [];

@@ -20,13 +20,13 @@ const isModuleExports = (node: AnyNode): boolean =>
 /** A bundle wraps each of its modules in such a function. Their exports are not the script's. */
 const hasOwnExports = (node: AnyNode): boolean =>
   isFunctionNode(node) &&
-  node.params.some((one) => isNamed(one, 'exports') || isNamed(one, 'module'));
+  node.params.some((param) => isNamed(param, 'exports') || isNamed(param, 'module'));
 
 function nodesOfScript(program: Program): readonly AnyNode[] {
   const givenExports = new Set<AnyNode>();
   const goesInto = (node: AnyNode): boolean => {
-    const isGiven = (one: AnyNode): boolean =>
-      isModuleExports(one) || isNamed(one, 'exports') || isNamed(one, 'module');
+    const isGiven = (candidate: AnyNode): boolean =>
+      isModuleExports(candidate) || isNamed(candidate, 'exports') || isNamed(candidate, 'module');
     if (node.type === 'CallExpression' && node.arguments.some(isGiven))
       givenExports.add(node.callee);
     return !hasOwnExports(node) || givenExports.has(node);
@@ -47,9 +47,9 @@ function valueOfGetter(getter: AnyNode): AnyNode {
 
 const propertiesOf = (node: AnyNode | undefined): readonly (readonly [string, AnyNode])[] =>
   node?.type === 'ObjectExpression'
-    ? node.properties.flatMap((one) => {
-        const name = keyOf(one);
-        return name !== undefined && 'value' in one ? [[name, one.value] as const] : [];
+    ? node.properties.flatMap((property) => {
+        const name = keyOf(property);
+        return name !== undefined && 'value' in property ? [[name, property.value] as const] : [];
       })
     : [];
 

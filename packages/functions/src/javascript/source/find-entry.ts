@@ -44,7 +44,7 @@ export const isCloud = (pattern: Pattern): boolean => isNamed(targetOf(pattern),
 
 /** The parameters that a platform fills. */
 export const parametersOf = (node: FunctionNode): readonly Pattern[] =>
-  node.params.filter((one) => !isCloud(one)).map(targetOf);
+  node.params.filter((param) => !isCloud(param)).map(targetOf);
 
 /** Empty for a destructured parameter. */
 export const nameOf = (pattern: Pattern | undefined): string =>
@@ -54,11 +54,11 @@ export const nameOf = (pattern: Pattern | undefined): string =>
 function endsByContext(node: FunctionNode): boolean {
   const isSecond = (one: AnyNode): boolean => isNamed(one, nameOf(parametersOf(node)[1]));
   return nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isSecond)).some(
-    (one) =>
-      one.type === 'CallExpression' &&
-      one.callee.type === 'MemberExpression' &&
-      isSecond(one.callee.object) &&
-      CONTEXT_METHODS.test(keyOf(one.callee) ?? ''),
+    (inner) =>
+      inner.type === 'CallExpression' &&
+      inner.callee.type === 'MemberExpression' &&
+      isSecond(inner.callee.object) &&
+      CONTEXT_METHODS.test(keyOf(inner.callee) ?? ''),
   );
 }
 
@@ -75,8 +75,8 @@ export function functionOf(value: Value, exports: ModuleExports, depth = 0): Val
   if (node.type !== 'CallExpression' || depth > WRAPPERS_MAX) return found;
   const method = keyOf(node.callee) ?? '';
   if (NO_WRAPPER.test(method)) return found;
-  const inner = (one: AnyNode | null | undefined, of = module): Value[] =>
-    one ? [functionOf({ node: one, module: of }, exports, depth + 1)] : [];
+  const inner = (child: AnyNode | null | undefined, of = module): Value[] =>
+    child ? [functionOf({ node: child, module: of }, exports, depth + 1)] : [];
   const { node: wrapper, module: home } = exports.follow({ node: node.callee, module });
   const body = isFunctionNode(wrapper) ? wrapper.body : undefined;
   const last = body?.type === 'BlockStatement' ? body.body.findLast(isReturn)?.argument : body;
@@ -84,8 +84,8 @@ export function functionOf(value: Value, exports: ModuleExports, depth = 0): Val
   // `middy(f).use(…)` has the function in its first call.
   const before = node.callee.type === 'MemberExpression' ? node.callee.object : undefined;
   const first = before?.type === 'CallExpression' ? inner(before) : [];
-  const given = (method === 'use' ? [] : node.arguments.slice(0, WRAPPED_MAX)).flatMap((one) =>
-    inner(one),
+  const given = (method === 'use' ? [] : node.arguments.slice(0, WRAPPED_MAX)).flatMap((argument) =>
+    inner(argument),
   );
   return [...returned, ...first, ...given.toReversed()].find(hasOwnParameters) ?? found;
 }
@@ -101,8 +101,8 @@ const callsBack = (node: Node): boolean =>
 /** No port can bring a function, so one that calls back is a handler whatever its name. */
 export function mustBeHandler(node: FunctionNode): boolean {
   const third = nameOf(parametersOf(node)[2]);
-  const isCalled = (one: AnyNode): boolean =>
-    one.type === 'CallExpression' && isNamed(one.callee, third);
+  const isCalled = (candidate: AnyNode): boolean =>
+    candidate.type === 'CallExpression' && isNamed(candidate.callee, third);
   return nodesOf(node.body).some(isCalled) || endsByContext(node);
 }
 
@@ -125,7 +125,7 @@ export function handlerOf(
   if (own?.generator === true) return refuse(GENERATOR, exported);
   const wrapped =
     node?.type === 'CallExpression' && module !== undefined
-      ? node.arguments.map((one) => exports.follow({ node: one, module }).node)
+      ? node.arguments.map((argument) => exports.follow({ node: argument, module }).node)
       : [];
   const position = own?.params.findIndex(isCloud) ?? -1;
   return succeed({

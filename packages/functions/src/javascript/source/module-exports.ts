@@ -70,14 +70,15 @@ export class ModuleExports {
       if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') {
         if (node.id?.name === name) return { node, module };
       } else if (node.type === 'ImportDeclaration') {
-        const one = node.specifiers.find(({ local }) => local.name === name);
-        if (one?.type === 'ImportNamespaceSpecifier') return { node, module };
-        if (one === undefined) continue;
-        const imported = one.type === 'ImportSpecifier' ? exportedName(one.imported) : 'default';
+        const specifier = node.specifiers.find(({ local }) => local.name === name);
+        if (specifier?.type === 'ImportNamespaceSpecifier') return { node, module };
+        if (specifier === undefined) continue;
+        const imported =
+          specifier.type === 'ImportSpecifier' ? exportedName(specifier.imported) : 'default';
         return this.#imported(node.source, module, imported);
       } else if (node.type === 'VariableDeclaration') {
         const found = node.declarations.find(({ id }) =>
-          namesIn(id).some((one) => one.name === name),
+          namesIn(id).some((candidate) => candidate.name === name),
         );
         if (found?.init) return this.#partOf(found.id, name, { node: found.init, module });
       }
@@ -87,7 +88,9 @@ export class ModuleExports {
 
   #partOf(pattern: Pattern, name: string, whole: Value): Value | undefined {
     if (pattern.type !== 'ObjectPattern') return whole;
-    const part = pattern.properties.find((one) => 'value' in one && isNamed(one.value, name));
+    const part = pattern.properties.find(
+      (property) => 'value' in property && isNamed(property.value, name),
+    );
     return part && this.#membersOf(this.follow(whole)).get(keyOf(part) ?? '');
   }
 
@@ -110,9 +113,10 @@ export class ModuleExports {
     const members = new Map<string, Value>();
     if (node.type !== 'ObjectExpression' || this.#steps >= STEPS_MAX) return members;
     this.#steps += 1;
-    for (const one of node.properties) {
-      if (one.type === 'SpreadElement') this.#copy(members, { node: one.argument, module });
-      else members.set(keyOf(one) ?? '', { node: one.value, module });
+    for (const property of node.properties) {
+      if (property.type === 'SpreadElement')
+        this.#copy(members, { node: property.argument, module });
+      else members.set(keyOf(property) ?? '', { node: property.value, module });
     }
     this.#steps -= 1;
     members.delete('');

@@ -47,7 +47,8 @@ export class Names {
     const { scopes, globalScope } = analyze(tree, options);
     for (const variable of scopes.flatMap(({ variables }) => variables)) {
       const uses = variable.references.map(({ identifier }) => identifier);
-      for (const one of [...variable.identifiers, ...uses]) this.#variables.set(one, variable);
+      for (const identifier of [...variable.identifiers, ...uses])
+        this.#variables.set(identifier, variable);
     }
     this.undeclared = (globalScope?.through ?? []).flatMap(({ identifier: used, from }) => {
       const identifier = this.#nodes.get(used);
@@ -93,7 +94,9 @@ export class Names {
 
   #constantOf(identifier: Node): Variable | undefined {
     const variable = this.#variables.get(identifier);
-    const isAssigned = variable?.references.some((one) => one.isWrite() && one.init !== true);
+    const isAssigned = variable?.references.some(
+      (reference) => reference.isWrite() && reference.init !== true,
+    );
     return isAssigned === false ? variable : undefined;
   }
 }

@@ -36,7 +36,9 @@ function pathOf(node: AnyNode, name: string): string | undefined {
 }
 
 const keysOf = (pattern: AnyNode): readonly string[] =>
-  pattern.type === 'ObjectPattern' ? pattern.properties.flatMap((one) => keyOf(one) ?? []) : [];
+  pattern.type === 'ObjectPattern'
+    ? pattern.properties.flatMap((property) => keyOf(property) ?? [])
+    : [];
 
 /**
  * Each use as text: `log.info` is read, `log.info()` called, `res=` assigned, `()` is a call of the parameter
@@ -69,20 +71,21 @@ export function usesOfParameter(
   };
   const inScope = nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isOwn));
   const logged = new Set<AnyNode>();
-  return [...inScope].flatMap((one) => {
+  return [...inScope].flatMap((inner) => {
     // What a function passes on or logs, as in `log({ event, context })`, is no part of its result.
-    if (one.type === 'CallExpression')
-      for (const given of one.arguments.flatMap((argument) =>
+    if (inner.type === 'CallExpression')
+      for (const given of inner.arguments.flatMap((argument) =>
         childrenOf(argument).concat(argument),
       ))
         logged.add(given);
-    const values = one === node.body ? [one, ...valuesIn(one)] : valuesIn(one);
-    if (!logged.has(one) && values.some((value) => value && isOwn(value))) return VALUE_USE;
-    if (one.type === 'MemberExpression') return use(one, '');
-    if (one.type === 'AssignmentExpression') return use(one.left, '=');
-    if (one.type === 'VariableDeclarator') return one.init && isOwn(one.init) ? keysOf(one.id) : [];
-    if (one.type !== 'CallExpression') return [];
-    const at = one.arguments.findIndex(isOwn);
-    return [...use(one.callee, '()'), ...(at === -1 ? [] : passedTo(one.callee, at))];
+    const values = inner === node.body ? [inner, ...valuesIn(inner)] : valuesIn(inner);
+    if (!logged.has(inner) && values.some((value) => value && isOwn(value))) return VALUE_USE;
+    if (inner.type === 'MemberExpression') return use(inner, '');
+    if (inner.type === 'AssignmentExpression') return use(inner.left, '=');
+    if (inner.type === 'VariableDeclarator')
+      return inner.init && isOwn(inner.init) ? keysOf(inner.id) : [];
+    if (inner.type !== 'CallExpression') return [];
+    const at = inner.arguments.findIndex(isOwn);
+    return [...use(inner.callee, '()'), ...(at === -1 ? [] : passedTo(inner.callee, at))];
   });
 }

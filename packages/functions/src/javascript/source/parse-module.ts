@@ -23,7 +23,7 @@ export function childrenOf(node: Node): readonly AnyNode[] {
   const children: AnyNode[] = [];
   for (const value of Object.values(node)) {
     if (isNode(value)) children.push(value);
-    else if (Array.isArray(value)) for (const one of value) if (isNode(one)) children.push(one);
+    else if (Array.isArray(value)) for (const item of value) if (isNode(item)) children.push(item);
   }
   return children;
 }

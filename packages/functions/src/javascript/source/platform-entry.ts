@@ -68,8 +68,8 @@ function ownOf(value: Value | undefined, exports: ModuleExports): OwnFunction | 
 
 const membersOf = ({ node, module }: Value): ReadonlyMap<string | undefined, Value> =>
   new Map(
-    (node.type === 'ObjectExpression' ? node.properties : []).flatMap((one) =>
-      'value' in one ? [[keyOf(one), { node: one.value, module }]] : [],
+    (node.type === 'ObjectExpression' ? node.properties : []).flatMap((property) =>
+      'value' in property ? [[keyOf(property), { node: property.value, module }]] : [],
     ),
   );
 
@@ -89,15 +89,15 @@ function registeredEntry(
   const meant = all.filter(
     ({ name }) => named.export === undefined || (name ?? named.export) === named.export,
   );
-  const [one, other] = meant;
-  if (one === undefined || (other !== undefined && named.export === undefined)) {
+  const [first, second] = meant;
+  if (first === undefined || (second !== undefined && named.export === undefined)) {
     const names = listed(all.map(({ name = 'one with a computed name' }) => name));
     return refuse(
       `The source registers ${names}. Say which is meant: name it in "export".`,
-      other?.call,
+      second?.call,
     );
   }
-  const { form, method, given, call } = one;
+  const { form, method, given, call } = first;
   const options = membersOf(exports.follow(given));
   if (form === 'azure' && !AZURE_TRIGGERS.test(method))
     return refuse(`app.${method} cannot run here. There are requests, timers and messages.`, call);
@@ -241,7 +241,7 @@ function adaptedExport(
 
 /** Among several exported functions, the only one that has a platform's form. */
 function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | undefined {
-  const [one, other] = Array.from(search.exports.of(module), ([name, value]) => ({
+  const [first, second] = Array.from(search.exports.of(module), ([name, value]) => ({
     name,
     value,
     isUnexported: false,
@@ -251,7 +251,7 @@ function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | un
       (ownOf(chosen.value, search.exports) !== undefined &&
         (isHandler(chosen, search.exports) || formOfExport(chosen, search) !== undefined)),
   );
-  return other === undefined ? one : undefined;
+  return second === undefined ? first : undefined;
 }
 
 /** The entry of an export that stays a function with ports or a handler, whatever its text suggests. */
@@ -322,8 +322,8 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
   const [route] = mayBeRoutes ? routesAmong(all, exports) : [];
   if (route !== undefined) return adaptedExport('fetch', route, search);
   const lenient = { ...search, isLenient: true };
-  const onlyIn = (one: Search) =>
-    named.export === undefined ? onlyOfPlatform(module, one) : undefined;
+  const onlyIn = (attempted: Search) =>
+    named.export === undefined ? onlyOfPlatform(module, attempted) : undefined;
   const evident = usual.ok ? usual.value : onlyIn(search);
   const chosen = evident ?? onlyIn(lenient);
   if (chosen === undefined) {

@@ -59,14 +59,15 @@ export interface Listening {
 
 const usesOfOlderServe = ({ program }: SourceModule) =>
   program.body
-    .flatMap((one) =>
-      one.type === 'ImportDeclaration' && DENO_SERVER.test(String(one.source.value))
-        ? one.specifiers
+    .flatMap((statement) =>
+      statement.type === 'ImportDeclaration' && DENO_SERVER.test(String(statement.source.value))
+        ? statement.specifiers
         : [],
     )
     .filter(
-      (one) =>
-        one.type === 'ImportSpecifier' && DENO_SERVES.some((name) => isNamed(one.imported, name)),
+      (specifier) =>
+        specifier.type === 'ImportSpecifier' &&
+        DENO_SERVES.some((name) => isNamed(specifier.imported, name)),
     )
     .flatMap(({ local }) => namesOf(program).readsOf(local))
     .map((node) => ({ name: 'Deno.serve', node }));

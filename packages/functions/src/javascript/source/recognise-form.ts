@@ -35,8 +35,10 @@ export interface Shape {
 export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports): Shape {
   const { node, module } = own;
   const parameters = parametersOf(node);
-  const [first = '', second = ''] = parameters.map((one) => nameOf(one).replace(/^_+/u, ''));
-  const written = node.params.find((one) => !isCloud(one));
+  const [first = '', second = ''] = parameters.map((parameter) =>
+    nameOf(parameter).replace(/^_+/u, ''),
+  );
+  const written = node.params.find((param) => !isCloud(param));
   const fallback = written?.type === 'AssignmentPattern' ? written.right : undefined;
   return {
     titles: [name, node.id?.name ?? ''],
@@ -235,7 +237,7 @@ export function formOfObject(
 ): AdaptedForm | undefined {
   const { node } = exports.follow(value);
   if (node.type === 'ObjectExpression') {
-    const keys = new Set(node.properties.map((one) => keyOf(one)));
+    const keys = new Set(node.properties.map((property) => keyOf(property)));
     if (keys.has('fetch') || keys.has('scheduled')) return 'fetch';
     return keys.has('handle') ? 'knative' : undefined;
   }
@@ -291,7 +293,7 @@ export function readsFormat1(
     [...nodesOf(program)].flatMap((node) => {
       if (node.type === 'MemberExpression') return keyOf(node) ?? [];
       return node.type === 'ObjectPattern'
-        ? node.properties.flatMap((one) => keyOf(one) ?? [])
+        ? node.properties.flatMap((property) => keyOf(property) ?? [])
         : [];
     }),
   );

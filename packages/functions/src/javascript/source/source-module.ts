@@ -54,8 +54,11 @@ function withoutTypeImports(javascript: string, program: Program): string {
     const isBare = specifiers.length === 0 && !text.slice(start, source.start).includes('{');
     if (isBare) continue;
     if (unused.length === specifiers.length) erase(start, end);
-    for (const one of unused.filter(({ type }) => type === 'ImportSpecifier'))
-      erase(one.start, one.end + (/^\s*,/u.exec(text.slice(one.end, end))?.[0].length ?? 0));
+    for (const specifier of unused.filter(({ type }) => type === 'ImportSpecifier'))
+      erase(
+        specifier.start,
+        specifier.end + (/^\s*,/u.exec(text.slice(specifier.end, end))?.[0].length ?? 0),
+      );
   }
   return text;
 }

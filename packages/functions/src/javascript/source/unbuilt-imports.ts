@@ -13,7 +13,7 @@ export const importedBy = (node: AnyNode): string | undefined =>
 /** Fails with `unsupported-module`. A `require` throws when it is reached. */
 export function refuseImports({ program, javascript }: SourceModule): Result<undefined> {
   const node = /\b(?:import|from)\b/u.test(javascript)
-    ? nodesOf(program).find((one) => importedBy(one) !== undefined)
+    ? nodesOf(program).find((candidate) => importedBy(candidate) !== undefined)
     : undefined;
   if (node === undefined) return succeed(undefined);
   const module = importedBy(node);

@@ -44,17 +44,19 @@ function namesTakenBy(node: AnyNode, names: Names): Import['names'] {
     return name === undefined ? [] : [{ name, node: key }];
   };
   if (node.type === 'ImportDeclaration')
-    return node.specifiers.flatMap((one) =>
-      one.type === 'ImportSpecifier' ? named(one.imported) : [],
+    return node.specifiers.flatMap((specifier) =>
+      specifier.type === 'ImportSpecifier' ? named(specifier.imported) : [],
     );
   if (node.type === 'ExportNamedDeclaration')
     return node.specifiers.flatMap(({ local }) => named(local));
   const parent = names.parentOf(node);
   if (parent?.type !== 'VariableDeclarator' || parent.id.type !== 'ObjectPattern') return [];
   // A name with a default value may be missing.
-  return parent.id.properties.flatMap((one) =>
-    one.type === 'Property' && !one.computed && one.value.type !== 'AssignmentPattern'
-      ? named(one.key)
+  return parent.id.properties.flatMap((property) =>
+    property.type === 'Property' &&
+    !property.computed &&
+    property.value.type !== 'AssignmentPattern'
+      ? named(property.key)
       : [],
   );
 }

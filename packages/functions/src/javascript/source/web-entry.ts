@@ -28,7 +28,7 @@ export const addressHeadersOf = (modules: readonly SourceModule[]): readonly str
 
 export const memberOf = ({ node, module }: Value, key: string): Value | undefined => {
   const found =
-    node.type === 'ObjectExpression' && node.properties.find((one) => keyOf(one) === key);
+    node.type === 'ObjectExpression' && node.properties.find((property) => keyOf(property) === key);
   return found && 'value' in found ? { node: found.value, module } : undefined;
 };
 

@@ -97,7 +97,8 @@ class Modules {
     if (format === 'json') return Object.assign(module, { exports: JSON.parse(code ?? '') });
     const filename = this.#pathOf(file);
     const imported = new Map<string, () => unknown>();
-    for (const one of imports ?? []) imported.set(one.specifier, await this.#import(one, filename));
+    for (const request of imports ?? [])
+      imported.set(request.specifier, await this.#import(request, filename));
     const require = (specifier: string): unknown => {
       const get = imported.get(specifier);
       if (get !== undefined) return get();

@@ -21,11 +21,11 @@ export const secretsOf = (
   isTextReadable: boolean,
 ): ReadonlyMap<string, Secret> =>
   new Map(
-    Object.entries(given ?? {}).map(([name, one]) => [
+    Object.entries(given ?? {}).map(([name, secret]) => [
       name,
-      typeof one === 'object'
-        ? { value: one.value, isReadable: one.readable === true }
-        : { value: one, isReadable: isTextReadable },
+      typeof secret === 'object'
+        ? { value: secret.value, isReadable: secret.readable === true }
+        : { value: secret, isReadable: isTextReadable },
     ]),
   );
 

@@ -29,10 +29,10 @@ interface Build extends KnownModules {
 
 const runsPackage = ({ program }: SourceModule): boolean =>
   program.body.some(
-    (one) =>
-      one.type === 'ImportDeclaration' &&
-      one.specifiers.length === 0 &&
-      !isRelative(String(one.source.value)),
+    (statement) =>
+      statement.type === 'ImportDeclaration' &&
+      statement.specifiers.length === 0 &&
+      !isRelative(String(statement.source.value)),
   );
 
 function lacksOf(
@@ -60,7 +60,7 @@ function lacksOf(
       isServiceWorker,
       mayHaveOthers: modules.some(runsPackage),
     }),
-    ...modules.flatMap((one) => missingModules(one, exports, build)),
+    ...modules.flatMap((imported) => missingModules(imported, exports, build)),
     ...missingMembers({ entry, modules, exports, variables }),
     ...missingVariables(modules, exports, variables),
   ];

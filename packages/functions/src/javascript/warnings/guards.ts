@@ -23,8 +23,9 @@ function* ancestorsOf(node: AnyNode, names: Names): Generator<readonly [AnyNode,
 /** Whether the statement throws, or answers with the status of a server's error. */
 const givesUp = (node: AnyNode): boolean =>
   nodesOf(node).some(
-    (one) =>
-      one.type === 'ThrowStatement' || (one.type === 'Literal' && /^50\d$/u.test(one.raw ?? '')),
+    (inner) =>
+      inner.type === 'ThrowStatement' ||
+      (inner.type === 'Literal' && /^50\d$/u.test(inner.raw ?? '')),
   );
 
 /** Whether the expression only asks if the value is there. */
@@ -82,7 +83,9 @@ function doesWithout({ handler }: TryStatement, names: Names): boolean {
   const isIgnored = !handler.param || names.everyReadOf(handler.param).length === 0;
   return (
     isIgnored &&
-    !nodesOf(handler.body).some((one) => one.type === 'Literal' && /^4\d\d$/u.test(one.raw ?? ''))
+    !nodesOf(handler.body).some(
+      (node) => node.type === 'Literal' && /^4\d\d$/u.test(node.raw ?? ''),
+    )
   );
 }
 

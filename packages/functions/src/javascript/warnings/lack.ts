@@ -46,8 +46,8 @@ export const hasOnly =
 export const hasNot =
   (title: string, advices: Readonly<Record<string, string>>): Check =>
   (path) => {
-    const key = [path.join('.'), [...path.slice(0, -1), '*'].join('.')].find((one) =>
-      Object.hasOwn(advices, one),
+    const key = [path.join('.'), [...path.slice(0, -1), '*'].join('.')].find((pattern) =>
+      Object.hasOwn(advices, pattern),
     );
     return key === undefined || path.length === 0
       ? undefined

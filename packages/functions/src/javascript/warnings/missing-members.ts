@@ -123,9 +123,9 @@ function calledAsFetch(subject: Subject, adapter: AdapterSettings, env: Check): 
   if (variant === 'listener')
     return modules
       .flatMap(listeningIn)
-      .flatMap((one) =>
-        listenersOf(one, exports).map((own): Called =>
-          one.event === undefined
+      .flatMap((listening) =>
+        listenersOf(listening, exports).map((own): Called =>
+          listening.event === undefined
             ? [own, REQUEST, hasOnly('The connection', ['remoteAddr', 'requestIP', 'cloud'])]
             : [own, below('request', REQUEST)],
         ),
@@ -244,12 +244,12 @@ function missingTriggers(subject: Subject): readonly Lack[] {
 
 /** At Netlify, a returned URL asks for a rewrite. */
 const rewritesIn = ({ node, module }: Value): readonly Lack[] =>
-  [...nodesOf(node, (one) => one === node || !isFunctionNode(one))].flatMap((one) =>
-    one.type === 'ReturnStatement' &&
-    one.argument?.type === 'NewExpression' &&
-    isNamed(one.argument.callee, 'URL')
+  [...nodesOf(node, (one) => one === node || !isFunctionNode(one))].flatMap((inner) =>
+    inner.type === 'ReturnStatement' &&
+    inner.argument?.type === 'NewExpression' &&
+    isNamed(inner.argument.callee, 'URL')
       ? {
-          node: one,
+          node: inner,
           module,
           detail: `A function cannot rewrite to a URL. ${NO_ORIGIN} Return a Response.`,
         }

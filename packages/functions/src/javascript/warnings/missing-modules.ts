@@ -57,10 +57,10 @@ function readsOf({ node }: Import, module: SourceModule, exports: ModuleExports)
   const awaited = statement && names.parentOf(statement);
   if (statement?.type === 'CallExpression') reads.use({ node: statement, module, path: [] });
   if (awaited?.type === 'AwaitExpression') reads.use({ node: awaited, module, path: [] });
-  for (const one of statement?.type === 'ImportDeclaration' ? statement.specifiers : []) {
-    const { imported } = one.type === 'ImportSpecifier' ? one : {};
+  for (const specifier of statement?.type === 'ImportDeclaration' ? statement.specifiers : []) {
+    const { imported } = specifier.type === 'ImportSpecifier' ? specifier : {};
     const name = imported?.type === 'Identifier' ? imported.name : textOf(imported);
-    reads.bind(one.local, module, name === undefined || name === 'default' ? [] : [name]);
+    reads.bind(specifier.local, module, name === undefined || name === 'default' ? [] : [name]);
   }
   return reads;
 }
@@ -94,11 +94,14 @@ export function missingModules(
   known: KnownModules,
 ): readonly Lack[] {
   if (!mayNeedBuild(module.javascript)) return [];
-  const lacks = usesOf(module).imports.flatMap((one) => {
-    const [detail, check] = [known.refusalOf(one.specifier, module), checkOf(one.specifier, known)];
+  const lacks = usesOf(module).imports.flatMap((imported) => {
+    const [detail, check] = [
+      known.refusalOf(imported.specifier, module),
+      checkOf(imported.specifier, known),
+    ];
     if (detail === undefined)
-      return check ? lacksAmong(readsOf(one, module, exports).all, check) : [];
-    const first = firstUnguarded([{ node: one.node, module }], () => false);
+      return check ? lacksAmong(readsOf(imported, module, exports).all, check) : [];
+    const first = firstUnguarded([{ node: imported.node, module }], () => false);
     return first ? { ...first, detail } : [];
   });
   return [...lacks, ...computedRequireIn(module)];

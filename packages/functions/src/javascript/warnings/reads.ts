@@ -79,7 +79,7 @@ export class Reads {
     const members =
       own.type === 'ClassDeclaration' || own.type === 'ClassExpression' ? own.body.body : [];
     const method = members.find(
-      (one) => one.type === 'MethodDefinition' && isNamed(one.key, keyOf(node) ?? ''),
+      (member) => member.type === 'MethodDefinition' && isNamed(member.key, keyOf(node) ?? ''),
     );
     return method?.type === 'MethodDefinition' ? { node: method.value, module: home } : undefined;
   }
@@ -95,7 +95,7 @@ export class Reads {
         this.#exports.follow({ node: call.callee, module }));
     if (!isFunctionNode(callee.node) || call.arguments.some(({ type }) => type === 'SpreadElement'))
       return false;
-    const parameter = callee.node.params[call.arguments.findIndex((one) => one === node)];
+    const parameter = callee.node.params[call.arguments.findIndex((argument) => argument === node)];
     if (parameter !== undefined) this.bind(parameter, callee.module, path);
     return parameter !== undefined;
   }

@@ -50,7 +50,7 @@ function responsesOf({ responses }: RaceOptions): Overrides['responses'] {
 
 function overridesOf(options: RaceOptions): Overrides {
   const { data, rule } = options;
-  const level = allLevels.find((one) => one === options.level);
+  const level = allLevels.find((candidate) => candidate === options.level);
   if (level === undefined && options.level !== undefined)
     throw wrongUsage(`--level takes one of ${allLevels.join(', ')}, not '${options.level}'.`);
   if (data.some(({ key }) => !isKey(key))) throw wrongUsage('A key of --key is too long.');
@@ -59,7 +59,7 @@ function overridesOf(options: RaceOptions): Overrides {
 
 const allowedOf = ({ allow }: RaceOptions): BlindSpot[] =>
   allow.map((name) => {
-    const spot = blindSpot.options.find((one) => one === name);
+    const spot = blindSpot.options.find((option) => option === name);
     if (spot !== undefined) return spot;
     throw wrongUsage(`--allow takes some of ${blindSpot.options.join(', ')}, not '${name}'.`);
   });

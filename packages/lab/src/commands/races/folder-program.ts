@@ -36,8 +36,8 @@ export class Folder {
   readonly #built = new Map<string, Promise<Result<BuiltFunction>>>();
 
   constructor(bundle: FolderBundle, entries: Record<string, string>, build: BuildFunction) {
-    this.functions = new Map(bundle.functions?.map((one) => [one.name, one]));
-    this.dags = new Map(bundle.dags?.map((one) => [one.name, one]));
+    this.functions = new Map(bundle.functions?.map((fn) => [fn.name, fn]));
+    this.dags = new Map(bundle.dags?.map((dag) => [dag.name, dag]));
     this.indexes = bundle.indexes ?? [];
     this.keyTriggers = (bundle.triggers ?? []).flatMap(({ name, key, enabled }) =>
       key === undefined || enabled === false ? [] : { name, prefix: key.prefix },
@@ -118,8 +118,8 @@ export class FolderProgram {
     const body = this.#folder.dags.get(name) ?? this.#savedDags.get(name);
     if (body === undefined) throw unreadable(`The folder has no DAG ${name}.`);
     this.dags.set(name, body);
-    for (const one of functionsCalledBy(body)) this.#addFunction(one);
-    for (const one of dagsCalledBy(body)) this.#addDag(one);
+    for (const callee of functionsCalledBy(body)) this.#addFunction(callee);
+    for (const callee of dagsCalledBy(body)) this.#addDag(callee);
     if (body.onFailure !== undefined) this.add(body.onFailure);
     // A call of this name means the function, which the DAG must not hide.
     const namesake = this.#folder.functions.get(name);

@@ -140,9 +140,9 @@ function planOfFile(
   const saved = checkedExperiment(input, file);
   const mainTarget = mainTargetOf(folder, saved);
   const savedDags = new Map(
-    [...saved.dags, ...(mainTarget.dag === undefined ? [] : [saved.dag])].map((one) => [
-      one.name,
-      one,
+    [...saved.dags, ...(mainTarget.dag === undefined ? [] : [saved.dag])].map((dag) => [
+      dag.name,
+      dag,
     ]),
   );
   /** A DAG that has got another level since is tested at that one. */

@@ -221,14 +221,16 @@ async function labExamples() {
     (await load('studio/src/teach/lab/start/missing-question.ts')).experiment,
     ...(await Promise.all(Object.values<() => unknown>(experiments).map((make) => make()))),
   ];
-  return examples.map((one) => experiment.parse(one)).map((one) => [one.dag.name, one] as const);
+  return examples
+    .map((example) => experiment.parse(example))
+    .map((one) => [one.dag.name, one] as const);
 }
 
 /** As *Try to break it* decides: by the experiment's rule, or else by all anomalies. */
 async function exitCodeOfPage(example: Experiment): Promise<number> {
-  const search: RaceTools['search'] = (one, isEnough) =>
+  const search: RaceTools['search'] = (searched, isEnough) =>
     new Promise((resolve, reject) => {
-      searchExperiment(one, code, { isBrief: example.rule === undefined }, (resultOf) => {
+      searchExperiment(searched, code, { isBrief: example.rule === undefined }, (resultOf) => {
         if (!isEnough(resultOf())) return;
         resolve(resultOf());
         throw new Error('enough');
@@ -241,8 +243,10 @@ async function exitCodeOfPage(example: Experiment): Promise<number> {
   const finder: RaceFinder = new RaceFinder(
     {
       play: (one) => playExperiment(one, code),
-      search: (one, isEnough) =>
-        finder.report.races.length > 0 ? Promise.reject(new Error('found')) : search(one, isEnough),
+      search: (searched, isEnough) =>
+        finder.report.races.length > 0
+          ? Promise.reject(new Error('found'))
+          : search(searched, isEnough),
     },
     () => undefined,
   );
@@ -307,7 +311,7 @@ describe('no verdict', () => {
     const [status, output] = await folderOf(files).races(...args, '--json');
     expect([status, JSON.parse(output).verdict]).toEqual([4, 'no-verdict']);
     const causes: { cause: string; text: string }[] = JSON.parse(output).searches[0].causes;
-    expect(causes.find((one) => one.cause === cause)?.text).toContain(part);
+    expect(causes.find((candidate) => candidate.cause === cause)?.text).toContain(part);
   });
 
   test('for a run that sleeps so often that it wakes only last, whereas fewer sleeps show the race', async () => {

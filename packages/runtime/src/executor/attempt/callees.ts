@@ -41,13 +41,17 @@ export function misfitOf(
   { name, values }: Pick<Start, 'name' | 'values'>,
   parameters: readonly Parameter[],
 ): Failure | undefined {
-  const unknown = values.keys().find((given) => parameters.every((one) => one.name !== given));
+  const unknown = values
+    .keys()
+    .find((given) => parameters.every((parameter) => parameter.name !== given));
   if (unknown !== undefined) {
-    const known = parameters.map((one) => one.name).join(', ') || 'none';
+    const known = parameters.map((parameter) => parameter.name).join(', ') || 'none';
     const detail = `${name} has no parameter ${unknown}. It has: ${known}.`;
     return { type: 'unknown-parameter', detail, parameter: unknown };
   }
-  const missing = parameters.find((one) => one.required && !values.has(one.name))?.name;
+  const missing = parameters.find(
+    (parameter) => parameter.required && !values.has(parameter.name),
+  )?.name;
   if (missing === undefined) return undefined;
   return {
     type: 'missing-argument',

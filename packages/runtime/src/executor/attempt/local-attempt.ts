@@ -487,8 +487,8 @@ export class LocalAttempt {
     const withoutCloud = (this.#withoutCloud ??= new Set(this.start.withoutCloud));
     const keysOf = (node: NodeId): readonly Key[] | undefined =>
       withoutCloud.has(node)
-        ? [...(this.argumentsOf(node)?.values() ?? [])].flatMap((one) =>
-            'ref' in one ? [one.ref] : [],
+        ? [...(this.argumentsOf(node)?.values() ?? [])].flatMap((argument) =>
+            'ref' in argument ? [argument.ref] : [],
           )
         : undefined;
     // Where branches join, the reads of each are checked against the requirements of the others.

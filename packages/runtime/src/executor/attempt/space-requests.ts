@@ -69,7 +69,8 @@ export class WriteBudget {
 
 function partsOf(request: CloudRequest): Written['parts'] {
   const operand = request.type === 'merge' ? request.operand : undefined;
-  if (operand?.kind === 'set') return new Map(operand.elements.map((one) => [one, one.length]));
+  if (operand?.kind === 'set')
+    return new Map(operand.elements.map((element) => [element, element.length]));
   if (operand?.kind !== 'map') return new Map();
   return new Map(operand.fields.map(([name, value]) => [name, name.length + value.length]));
 }

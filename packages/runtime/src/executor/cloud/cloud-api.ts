@@ -832,10 +832,10 @@ function* valuesInSteps(
   valuesOf: ValuesOf,
 ): Generator<undefined, Values> {
   const values = [...valuesOf(found.map((one) => (isLargeCollection(one) ? 'absent' : one)))];
-  for (const [index, one] of found.entries()) {
-    if (!isLargeCollection(one)) continue;
-    const first = found.indexOf(one);
-    values[index] = first < index ? values[first] : yield* collectionText(one);
+  for (const [index, value] of found.entries()) {
+    if (!isLargeCollection(value)) continue;
+    const first = found.indexOf(value);
+    values[index] = first < index ? values[first] : yield* collectionText(value);
   }
   return values;
 }

@@ -162,7 +162,7 @@ export class DealtList {
       frame.local.underWay.add(id.node);
     }
     const ends = Array.from({ length: shares }, (_, at) => must(this.#ends.get(at), 'a share'));
-    const sessions = ends.flatMap((one) => one.sessions);
+    const sessions = ends.flatMap((shareEnd) => shareEnd.sessions);
     const { session, outcome } = this.#options.join(frame.local, id, sessions);
     this.#then({ outcome: outcome ?? this.#outcomeOf(ends), session });
   }

@@ -350,7 +350,7 @@ export class NestedRunner {
       node.retry === undefined &&
       ahead.size === 0 &&
       !runLimitsOf(local.space).isLimited &&
-      step.sources.every((one) => one.parameter === port || !('ref' in one)) &&
+      step.sources.every((source) => source.parameter === port || !('ref' in source)) &&
       this.#options.calls.returnsAtOnce(functionOf(callees, node.function));
     const called = node.function === undefined ? undefined : functionOf(callees, node.function);
     const mayUseKeys =
@@ -372,7 +372,7 @@ export class NestedRunner {
     // The key may change while the run is suspended.
     const state = step.id.path + STATE.list;
     const kept = textOf(step.frame.given?.get(state));
-    const isRead = step.sources.some((one) => one.parameter === list.port && 'ref' in one);
+    const isRead = step.sources.some((source) => source.parameter === list.port && 'ref' in source);
     const sources = kept === undefined ? step.sources : withValue(step.sources, list.port, kept);
     const port = { name: list.port, required: true };
     this.#withValueOf({ ...step, sources }, port, outer, outer.before, (text, session) => {
@@ -501,9 +501,9 @@ export class NestedRunner {
       run.stop(timedOut);
     };
     const runnerOf =
-      (one: DagNode): RunStep =>
+      (innerNode: DagNode): RunStep =>
       (innerStep, session, then) =>
-        this.#nestedNode(one)(innerStep, session, (end) => {
+        this.#nestedNode(innerNode)(innerStep, session, (end) => {
           // The host may end a call at the deadline before the timer fires. No error edge must catch that.
           const isLate =
             end.outcome.status === 'failed' && ownDeadlineUs - runningUs(ports) < DEADLINE_SLACK_US;

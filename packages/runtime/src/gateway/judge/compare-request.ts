@@ -63,28 +63,34 @@ const ALLOWED: Comparison = { type: 'allowed' };
  * The response under a reused key may belong to the other request with that key. The response to a request
  * with its key in the URL or the body may name that key. Neither can serve another call.
  */
-const reusableResponse = (request: KeyedRequest, one: EarlierRequest): FetchOutcome | undefined =>
-  one.mismatch?.kind === 'reused-key' || one.exactDigest !== request.exactDigest
+const reusableResponse = (
+  request: KeyedRequest,
+  earlier: EarlierRequest,
+): FetchOutcome | undefined =>
+  earlier.mismatch?.kind === 'reused-key' || earlier.exactDigest !== request.exactDigest
     ? undefined
-    : one.response;
+    : earlier.response;
 
 /**
  * A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help.
  */
-const hasFailedItsTry = (one: EarlierRequest, related: Related): boolean =>
-  !one.hasCallKey && one.outcome !== 'acted' && related.isOfEarlierTry(one);
+const hasFailedItsTry = (earlier: EarlierRequest, related: Related): boolean =>
+  !earlier.hasCallKey && earlier.outcome !== 'acted' && related.isOfEarlierTry(earlier);
 
 /** Two keys that the author has chosen stand for two things, also if their requests are equal. */
-const mayBeSameThing = (request: KeyedRequest, one: EarlierRequest, related: Related): boolean =>
-  one !== related.same && (request.idempotencyKeys !== 'own' || one.hasCallKey);
+const mayBeSameThing = (
+  request: KeyedRequest,
+  earlier: EarlierRequest,
+  related: Related,
+): boolean => earlier !== related.same && (request.idempotencyKeys !== 'own' || earlier.hasCallKey);
 
 /** The request repeats, under another key, one of this attempt on which the service may have acted. */
 function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch | undefined {
   const doubted = related.withContent.findLast(
-    (one) =>
-      mayBeSameThing(request, one, related) &&
-      isInDoubt(one) &&
-      (related.statusOf(one) === 'repeated' || hasFailedItsTry(one, related)),
+    (earlier) =>
+      mayBeSameThing(request, earlier, related) &&
+      isInDoubt(earlier) &&
+      (related.statusOf(earlier) === 'repeated' || hasFailedItsTry(earlier, related)),
   );
   return doubted && { kind: 'after-doubt', earlier: doubted };
 }
@@ -92,30 +98,30 @@ function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch |
 /** The request has the content of an open one, and another key. */
 function asMoved(request: KeyedRequest, related: Related): Comparison | undefined {
   const open = related.withContent.filter(
-    (one) =>
-      mayBeSameThing(request, one, related) &&
-      one.outcome !== 'refused' &&
-      related.statusOf(one) === 'open' &&
-      !hasFailedItsTry(one, related) &&
-      !related.isExpectedAgain(one),
+    (earlier) =>
+      mayBeSameThing(request, earlier, related) &&
+      earlier.outcome !== 'refused' &&
+      related.statusOf(earlier) === 'open' &&
+      !hasFailedItsTry(earlier, related) &&
+      !related.isExpectedAgain(earlier),
   );
   const candidates = open.filter((one) => reusableResponse(request, one) !== undefined);
   // An earlier attempt reused the wrong response. Take the last candidate this time. If that is wrong too,
   // all others are ruled out by then, so two restarts suffice.
   if (related.withContent.some(related.isExpectedAgain)) candidates.reverse();
   const path = pathOfCallName(request.call);
-  const one =
+  const match =
     // A request with this key and content has reused a response already, and this is its repeat.
     related.withContent.find((other) => related.reusedByKey(other) === request.key) ??
     // Equal items whose keys a package draws each get their own response.
     candidates.find(({ call }) => pathOfCallName(call) === path) ??
     candidates[0] ??
     open[0];
-  if (one === undefined) return undefined;
+  if (match === undefined) return undefined;
   return {
     type: 'conflict',
-    mismatch: { kind: 'moved', earlier: one },
-    response: reusableResponse(request, one),
+    mismatch: { kind: 'moved', earlier: match },
+    response: reusableResponse(request, match),
     afterDoubt: asRepeatAfterDoubt(request, related),
   };
 }
@@ -130,12 +136,14 @@ function asReusedKey(
   others: readonly EarlierRequest[],
   { statusOf }: Related,
 ): Comparison | undefined {
-  const one = others.find((other) => other.outcome !== 'refused' && statusOf(other) !== 'repeated');
-  if (one === undefined) return undefined;
-  const isPositional = request.hasCallKey || statusOf(one) !== 'open';
+  const earlier = others.find(
+    (other) => other.outcome !== 'refused' && statusOf(other) !== 'repeated',
+  );
+  if (earlier === undefined) return undefined;
+  const isPositional = request.hasCallKey || statusOf(earlier) !== 'open';
   return {
     type: isPositional ? 'conflict' : 'allowed',
-    mismatch: { kind: 'reused-key', earlier: one },
+    mismatch: { kind: 'reused-key', earlier },
   };
 }
 

@@ -134,7 +134,7 @@ test('a claim is news, and so is saved, only once', () => {
     { ...claim, otherKey: 'x' },
     { ...claim, how: 'asked' },
   ];
-  expect(claims.flatMap((one) => [requests.noteClaim(one), requests.noteClaim(one)])).toEqual(
+  expect(claims.flatMap((noted) => [requests.noteClaim(noted), requests.noteClaim(noted)])).toEqual(
     claims.flatMap(() => [true, false]),
   );
   expect(requests.noteClaim({ ...claim, of: 'none' })).toBe(false);

@@ -181,11 +181,11 @@ export class KeyedRequests {
     this.noteCall(claim.attempt, claim.call);
     const [claims, use] = [this.#claimsOn(entry), useOfStored(how)];
     const isKnown = claims.some(
-      (one) =>
-        one.attempt === claim.attempt &&
-        one.call === claim.call &&
-        one.use === use &&
-        (claim.otherKey === undefined || one.otherKey !== undefined),
+      (other) =>
+        other.attempt === claim.attempt &&
+        other.call === claim.call &&
+        other.use === use &&
+        (claim.otherKey === undefined || other.otherKey !== undefined),
     );
     if (isKnown) return false;
     claims.push({ ...claim, use, reusedByKey: lentTo });
@@ -198,8 +198,8 @@ export class KeyedRequests {
     const ofAttempt = (this.#byKey.get(key) ?? []).filter(
       (one) => this.claimOn(one, attempt) !== undefined,
     );
-    for (const one of ofAttempt.length > 1 ? ofAttempt : [])
-      if (one.outcome === 'refused') one.isCorrected = true;
+    for (const earlier of ofAttempt.length > 1 ? ofAttempt : [])
+      if (earlier.outcome === 'refused') earlier.isCorrected = true;
   }
 
   /** The attempt has come to this call, which may be a later try of another. */
@@ -284,11 +284,11 @@ export class KeyedRequests {
     return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
   }
 
-  #reusedByKey(one: EarlierRequest, attempt: string): string | undefined {
-    const status = this.statusOf(one, attempt);
+  #reusedByKey(earlier: EarlierRequest, attempt: string): string | undefined {
+    const status = this.statusOf(earlier, attempt);
     if (status !== 'response-reused')
-      return status === 'reuse-committed' ? one.reusedByKey : undefined;
-    const entry = this.#entries.get(one.id);
+      return status === 'reuse-committed' ? earlier.reusedByKey : undefined;
+    const entry = this.#entries.get(earlier.id);
     return entry && this.claimOn(entry, attempt)?.reusedByKey;
   }
 

@@ -238,9 +238,9 @@ export class RepeatGuard {
   #restartFor(reused: EarlierRequest, attempt: number): Decision {
     const { withContent, statusOf } = this.requests.relatedTo(reused, this.tagOf(attempt));
     this.#expectedAgain.add(reused.id);
-    for (const one of withContent)
-      if (one.committedUse === undefined && statusOf(one) === 'repeated')
-        this.#expectedAgain.add(one.id);
+    for (const earlier of withContent)
+      if (earlier.committedUse === undefined && statusOf(earlier) === 'repeated')
+        this.#expectedAgain.add(earlier.id);
     return { type: 'restart' };
   }
 

@@ -20,21 +20,21 @@ import type { KeyedRequests } from './keyed-requests.ts';
 import { lookupsIn, receiptOfAnswer } from './receipts.ts';
 import { UnfinishedCalls } from './unfinished-calls.ts';
 
-const findingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
+const findingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
   kind,
-  node: pathOfCallName(one.call),
-  method: one.method,
-  host: one.host,
-  id: `${one.id} ${kind}`,
-  key: one.idempotencyKey,
-  hasCallKey: one.hasCallKey,
+  node: pathOfCallName(request.call),
+  method: request.method,
+  host: request.host,
+  id: `${request.id} ${kind}`,
+  key: request.idempotencyKey,
+  hasCallKey: request.hasCallKey,
 });
 
 /** A mark for a request that is not accounted for has the request's own id, by which it is withdrawn. */
-const openFindingOf = (kind: RequestFinding['kind'], one: EarlierRequest): RequestFinding => ({
-  ...findingOf(kind, one),
-  id: one.id,
-  isTold: one.isTold,
+const openFindingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
+  ...findingOf(kind, request),
+  id: request.id,
+  isTold: request.isTold,
 });
 
 const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
@@ -113,81 +113,86 @@ export class RequestAccount {
   /** Another call can have the key of a committed one only if its author has chosen that. */
   #accountedIds(): string[] | undefined {
     const added = this.#requests.all.filter(
-      (one) =>
-        one.outcome === 'acted' &&
-        !one.hasCallKey &&
-        one.idempotencyKeys !== 'drawn' &&
-        this.#hasCommittedAnswer(one),
+      (request) =>
+        request.outcome === 'acted' &&
+        !request.hasCallKey &&
+        request.idempotencyKeys !== 'drawn' &&
+        this.#hasCommittedAnswer(request),
     );
     const ids = [...new Set([...this.#accountedBefore, ...added.map(({ id }) => id)])];
     return ids.length === 0 ? undefined : ids.slice(-ACCOUNTED_KEPT_MAX);
   }
 
-  #needsPerson(one: EarlierRequest): boolean {
+  #needsPerson(request: EarlierRequest): boolean {
     return (
-      this.#mayHaveActed(one) &&
-      !this.#hasCommittedAnswer(one) &&
-      !this.#wasLookedUp(one) &&
-      !this.#isHarmless(one.host)
+      this.#mayHaveActed(request) &&
+      !this.#hasCommittedAnswer(request) &&
+      !this.#wasLookedUp(request) &&
+      !this.#isHarmless(request.host)
     );
   }
 
-  #mayHaveActed(one: EarlierRequest): boolean {
-    if (one.outcome === 'refused' || one.denial === 'rejected') return false;
-    return one.denial !== 'unavailable' || !this.#hasMet(one);
+  #mayHaveActed(request: EarlierRequest): boolean {
+    if (request.outcome === 'refused' || request.denial === 'rejected') return false;
+    return request.denial !== 'unavailable' || !this.#hasMet(request);
   }
 
   /** Whether a call of the attempt has met the request's outcome, or one that a checkpoint has passed. */
-  #hasMet(one: EarlierRequest): boolean {
-    const claims = this.#requests.claimsIn(one, this.#end.attempt);
-    return claims.length > 0 || one.committedUse !== undefined || one.isAccountedFor === true;
+  #hasMet(request: EarlierRequest): boolean {
+    const claims = this.#requests.claimsIn(request, this.#end.attempt);
+    return (
+      claims.length > 0 || request.committedUse !== undefined || request.isAccountedFor === true
+    );
   }
 
-  #hasCommittedAnswer(one: EarlierRequest): boolean {
-    if (one.isAccountedFor === true || this.#accountedBefore.has(one.id)) return true;
+  #hasCommittedAnswer(request: EarlierRequest): boolean {
+    if (request.isAccountedFor === true || this.#accountedBefore.has(request.id)) return true;
     // A stored answer of 1.2.0 has no receipts, so there every call of a committed attempt counts.
-    if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(one);
+    if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(request);
     // A full disk may have kept a response from the records.
-    const outcomes = [one.outcome, 'acted'] as const;
-    return outcomes.some((outcome) => this.#receipts?.has(receiptOfAnswer({ ...one, outcome })));
+    const outcomes = [request.outcome, 'acted'] as const;
+    return outcomes.some((outcome) =>
+      this.#receipts?.has(receiptOfAnswer({ ...request, outcome })),
+    );
   }
 
   /** Whether a committed call has asked the service anew, and the run has sent nothing in its place. */
-  #wasLookedUp(one: EarlierRequest): boolean {
-    const wasOpen = one.wasLookedUpAgain === true && this.#isOpen(one);
+  #wasLookedUp(request: EarlierRequest): boolean {
+    const wasOpen = request.wasLookedUpAgain === true && this.#isOpen(request);
     const isCommitted =
       this.#receipts === undefined
         ? wasOpen && !this.#end.hasFailed
-        : one.lookup !== undefined && (this.#lookups.get(one.lookup) ?? -1) >= one.lastOrdinal;
-    return isCommitted && (wasOpen ? !this.#isPlaceTaken(one) : this.#hasOwnLookup(one));
+        : request.lookup !== undefined &&
+          (this.#lookups.get(request.lookup) ?? -1) >= request.lastOrdinal;
+    return isCommitted && (wasOpen ? !this.#isPlaceTaken(request) : this.#hasOwnLookup(request));
   }
 
-  #isPlaceTaken(one: EarlierRequest): boolean {
+  #isPlaceTaken(request: EarlierRequest): boolean {
     const { all } = this.#requests;
     this.#usedPlaces ??= new Set(all.filter((other) => !this.#isOpen(other)).map(placeOf));
-    return this.#usedPlaces.has(placeOf(one));
+    return this.#usedPlaces.has(placeOf(request));
   }
 
-  #hasOwnLookup(one: EarlierRequest): boolean {
-    return one.lookup !== undefined && this.#requests.onlyOneAfter(one.lookup) === one;
+  #hasOwnLookup(request: EarlierRequest): boolean {
+    return request.lookup !== undefined && this.#requests.onlyOneAfter(request.lookup) === request;
   }
 
-  #isOpen(one: EarlierRequest): boolean {
-    return this.#requests.statusOf(one, this.#end.attempt) === 'open';
+  #isOpen(request: EarlierRequest): boolean {
+    return this.#requests.statusOf(request, this.#end.attempt) === 'open';
   }
 
-  #causeOf(one: EarlierRequest): RequestFinding['kind'] {
-    if (!this.#end.hasFailed && this.#isOpen(one)) return 'open';
-    return one.outcome === 'acted' ? 'uncommitted' : 'unanswered';
+  #causeOf(request: EarlierRequest): RequestFinding['kind'] {
+    if (!this.#end.hasFailed && this.#isOpen(request)) return 'open';
+    return request.outcome === 'acted' ? 'uncommitted' : 'unanswered';
   }
 
   /** Whether the request's call lies ahead of the checkpoint, or inside a `retry` that is not over. */
-  #mayComeAgain(one: EarlierRequest): boolean {
+  #mayComeAgain(request: EarlierRequest): boolean {
     const calls = this.#calls;
-    if (calls === undefined || one.isTold === true) return false;
-    const { retriedIn } = this.#requests.claimOn(one, this.#end.attempt) ?? one;
+    if (calls === undefined || request.isTold === true) return false;
+    const { retriedIn } = this.#requests.claimOn(request, this.#end.attempt) ?? request;
     if (calls.isUnderWay(retriedIn)) return true;
-    return this.#isOpen(one) && !calls.isPassed(pathOfCallName(one.call));
+    return this.#isOpen(request) && !calls.isPassed(pathOfCallName(request.call));
   }
 
   /**
@@ -198,15 +203,15 @@ export class RequestAccount {
     const { attempt } = this.#end;
     const left: KeptRequest[] = [];
     const doubted = new Map<string, KeptRequest>();
-    for (const one of this.#requests.all) {
-      const status = this.#requests.statusOf(one, attempt);
-      const needsPerson = this.#needsPerson(one);
-      const accounted = { ...one, ...this.#accountOf(one, needsPerson) };
+    for (const request of this.#requests.all) {
+      const status = this.#requests.statusOf(request, attempt);
+      const needsPerson = this.#needsPerson(request);
+      const accounted = { ...request, ...this.#accountOf(request, needsPerson) };
       if (status === 'open') {
         left.push(toStored({ ...accounted, committedUse: undefined }));
         continue;
       }
-      const { call, retriedIn, reusedByKey } = this.#requests.claimOn(one, attempt) ?? one;
+      const { call, retriedIn, reusedByKey } = this.#requests.claimOn(request, attempt) ?? request;
       const committedUse = status === 'repeated' ? 'repeated' : 'response-reused';
       const kept = toStored({
         ...accounted,
@@ -219,47 +224,50 @@ export class RequestAccount {
       const short = { ...kept, body: undefined, response: undefined };
       if (calls.isUnderWay(retriedIn) || committedUse === 'response-reused') left.push(kept);
       else if (needsPerson) left.push(short);
-      else if (isInDoubt({ ...one, isUnderWay: false })) doubted.set(one.digest, short);
+      else if (isInDoubt({ ...request, isUnderWay: false })) doubted.set(request.digest, short);
     }
     return [...left, ...doubted.values()];
   }
 
   /** The fields by which the next segment goes on with the account. */
-  #accountOf(one: EarlierRequest, needsPerson: boolean): Partial<EarlierRequest> {
+  #accountOf(request: EarlierRequest, needsPerson: boolean): Partial<EarlierRequest> {
     // The request that has taken its place is not kept, so a later lookup must not count.
-    const isReplaced = this.#isOpen(one) ? this.#isPlaceTaken(one) : !this.#hasOwnLookup(one);
+    const isReplaced = this.#isOpen(request)
+      ? this.#isPlaceTaken(request)
+      : !this.#hasOwnLookup(request);
     return {
       isAccountedFor: !needsPerson,
-      isTold: (needsPerson && !this.#mayComeAgain(one)) || undefined,
+      isTold: (needsPerson && !this.#mayComeAgain(request)) || undefined,
       ...(needsPerson && isReplaced && { lookup: undefined, wasLookedUpAgain: undefined }),
     };
   }
 
   /** The responses that a call has got for a request with another key, though nobody has said that it may. */
   #reuses(): RequestFinding[] {
-    return this.#requests.all.flatMap((one) => {
-      const otherKey = this.#requests.otherKeyOf(one, this.#end.attempt);
-      return otherKey === undefined ? [] : { ...findingOf('reused-response', one), otherKey };
+    return this.#requests.all.flatMap((request) => {
+      const otherKey = this.#requests.otherKeyOf(request, this.#end.attempt);
+      return otherKey === undefined ? [] : { ...findingOf('reused-response', request), otherKey };
     });
   }
 
   /** The requests of the attempt that were sent despite a mismatch, and that nothing has cleared since. */
   #mismatches(): RequestFinding[] {
     const { attempt } = this.#end;
-    return this.#requests.all.flatMap((one) => {
-      if (one.outcome === 'refused') return [];
+    return this.#requests.all.flatMap((request) => {
+      if (request.outcome === 'refused') return [];
       const hasGoneToOtherKey = this.#requests
-        .claimsIn(one, attempt)
+        .claimsIn(request, attempt)
         .some(({ use, reusedByKey }) => use === 'repeated' && reusedByKey !== undefined);
-      if (hasGoneToOtherKey) return findingOf('reused-key', one);
-      const { mismatch } = one;
-      if (mismatch === undefined || this.#requests.claimOn(one, attempt) === undefined) return [];
-      return this.#stands(one, mismatch) ? findingOf(mismatch.kind, one) : [];
+      if (hasGoneToOtherKey) return findingOf('reused-key', request);
+      const { mismatch } = request;
+      if (mismatch === undefined || this.#requests.claimOn(request, attempt) === undefined)
+        return [];
+      return this.#stands(request, mismatch) ? findingOf(mismatch.kind, request) : [];
     });
   }
 
   #stands(
-    one: EarlierRequest,
+    request: EarlierRequest,
     { kind, of = '' }: NonNullable<EarlierRequest['mismatch']>,
   ): boolean {
     if (kind === 'unknown') return true;
@@ -268,6 +276,6 @@ export class RequestAccount {
     if (kind === 'after-doubt')
       return isInDoubt({ ...other, isUnderWay: false }) && this.#mayHaveActed(other);
     // A committed call has reused the response to this very request.
-    return other === one || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
+    return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }
 }

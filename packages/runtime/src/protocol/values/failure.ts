@@ -18,9 +18,10 @@ const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
 ]);
 
 /** Whether the failure is the platform's, and neither the function's nor its caller's. */
-export const isPlatformFault = (one: Pick<Failure, 'type' | 'limit'> | undefined): boolean =>
-  one !== undefined &&
-  (faultsOfThePlatform.has(one.type) || (one.type === 'space-full' && one.limit === 'runs'));
+export const isPlatformFault = (candidate: Pick<Failure, 'type' | 'limit'> | undefined): boolean =>
+  candidate !== undefined &&
+  (faultsOfThePlatform.has(candidate.type) ||
+    (candidate.type === 'space-full' && candidate.limit === 'runs'));
 
 /** The refusal of a message that got no receipt. */
 export const unansweredMail = (to: string): Failure => ({

@@ -32,25 +32,25 @@ export function joinGiven(
 ): GivenOutcomes | undefined {
   if (a === undefined || b === undefined || a === b) return a ?? b;
   const joined = new Map(a);
-  for (const [path, one] of b)
-    if (!joined.has(path) || textOf(one) !== undefined) joined.set(path, one);
+  for (const [path, outcome] of b)
+    if (!joined.has(path) || textOf(outcome) !== undefined) joined.set(path, outcome);
   return joined;
 }
 
 /** The JSON text of a result or a question. */
-export function textOf(one: Given | undefined): string | undefined {
-  if (one?.status === 'waiting') return one.question;
-  return one?.status === 'returned' ? one.value : undefined;
+export function textOf(outcome: Given | undefined): string | undefined {
+  if (outcome?.status === 'waiting') return outcome.question;
+  return outcome?.status === 'returned' ? outcome.value : undefined;
 }
 
 /** The characters of all paths, values, questions and failures. The outline of a list is not the user's. */
 export function lengthOfGiven(outcomes: GivenOutcomes): number {
   let length = 0;
-  for (const [path, one] of outcomes) {
+  for (const [path, outcome] of outcomes) {
     if (path.endsWith(STATE.outline)) continue;
-    length += path.length + (textOf(one)?.length ?? 0);
-    if (one.status === 'waiting') length += one.prompt?.length ?? 0;
-    if (one.status === 'failed') length += JSON.stringify(one.failure).length;
+    length += path.length + (textOf(outcome)?.length ?? 0);
+    if (outcome.status === 'waiting') length += outcome.prompt?.length ?? 0;
+    if (outcome.status === 'failed') length += JSON.stringify(outcome.failure).length;
   }
   return length;
 }

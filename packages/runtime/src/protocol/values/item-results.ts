@@ -94,12 +94,12 @@ export const resultsIn = (text: string): (readonly [number, string])[] =>
 export function* resultsOfCalls(
   given: GivenOutcomes,
 ): Generator<readonly [string, string | undefined]> {
-  for (const [path, one] of given) {
-    if (one.status !== 'returned' || one.isMock === true) continue;
-    if (!path.includes(':')) yield [path, one.value];
+  for (const [path, outcome] of given) {
+    if (outcome.status !== 'returned' || outcome.isMock === true) continue;
+    if (!path.includes(':')) yield [path, outcome.value];
     else if (path.endsWith(STATE.results)) {
       const list = path.slice(0, -STATE.results.length);
-      for (const [index, text] of resultsIn(one.value ?? '')) yield [`${list}[${index}]`, text];
+      for (const [index, text] of resultsIn(outcome.value ?? '')) yield [`${list}[${index}]`, text];
     }
   }
 }
@@ -140,8 +140,8 @@ export function spillResults(
     const [done, part] = [doneItemsOf(given, list), `${segment}.${parts.size}`];
     if (done === undefined) continue;
     parts.set(part, resultsOf(list));
-    for (const [path, one] of entriesOf(list, { ...done, parts: [...done.parts, part] }, ''))
-      left.set(path, one);
+    for (const [path, outcome] of entriesOf(list, { ...done, parts: [...done.parts, part] }, ''))
+      left.set(path, outcome);
   }
   return { parts, left };
 }

@@ -187,13 +187,15 @@ export const parseKeyedRequests = (text: string | undefined): KeptKeyedRequests 
 /** Drops the largest responses, until so many characters are gone. */
 function withFewerResponses(all: KeptRequest[], excess: number): KeptRequest[] {
   const dropped = new Set<KeptRequest>();
-  const sized = all.flatMap((one) =>
-    one.response === undefined ? [] : { one, length: JSON.stringify(one.response).length },
+  const sized = all.flatMap((request) =>
+    request.response === undefined
+      ? []
+      : { one: request, length: JSON.stringify(request.response).length },
   );
   let left = excess;
-  for (const { one, length } of sized.toSorted((a, b) => b.length - a.length)) {
+  for (const { one: request, length } of sized.toSorted((a, b) => b.length - a.length)) {
     if (left <= 0) break;
-    dropped.add(one);
+    dropped.add(request);
     left -= length;
   }
   return all.map((one) => (dropped.has(one) ? { ...one, response: undefined } : one));
@@ -252,11 +254,11 @@ export function maskKeyedRequests(
   hasBodies: boolean,
 ): string {
   const kept = parseKeyedRequests(text);
-  const shown = <One extends ShownRequest>(one: One): One => ({
-    ...one,
-    url: hide(one.url),
-    idempotencyKey: hide(one.idempotencyKey),
-    body: hasBodies && one.body !== undefined ? hide(one.body) : undefined,
+  const shown = <One extends ShownRequest>(request: One): One => ({
+    ...request,
+    url: hide(request.url),
+    idempotencyKey: hide(request.idempotencyKey),
+    body: hasBodies && request.body !== undefined ? hide(request.body) : undefined,
   });
   const isPlain = (response: KeptRequest['response']): boolean =>
     hasBodies &&
@@ -264,19 +266,19 @@ export function maskKeyedRequests(
     [response.url, response.statusText, response.body, ...response.headers.flat()].every(
       (one) => hide(one) === one,
     );
-  const hidden = (one: RequestFinding): RequestFinding => ({
-    ...one,
-    host: hide(one.host),
-    key: one.key && hide(one.key),
-    otherKey: one.otherKey && hide(one.otherKey),
+  const hidden = (finding: RequestFinding): RequestFinding => ({
+    ...finding,
+    host: hide(finding.host),
+    key: finding.key && hide(finding.key),
+    otherKey: finding.otherKey && hide(finding.otherKey),
   });
   const { stopped } = kept;
   return textOfKeyedRequests({
     ...kept,
-    requests: kept.requests.map((one) => ({
-      ...shown(one),
-      host: hide(one.host),
-      response: isPlain(one.response) ? one.response : undefined,
+    requests: kept.requests.map((request) => ({
+      ...shown(request),
+      host: hide(request.host),
+      response: isPlain(request.response) ? request.response : undefined,
     })),
     findings: kept.findings?.map(hidden),
     reuses: kept.reuses?.map(hidden),

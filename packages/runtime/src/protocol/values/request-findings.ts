@@ -30,26 +30,26 @@ const withKey = ({ key }: RequestFinding): string =>
 const TEXTS: Readonly<
   Record<RequestFinding['kind'], (request: string, one: RequestFinding) => string>
 > = {
-  moved: (request, one) =>
-    `The run has sent ${request} under another idempotency key than before. The service may have acted twice. ${CHECK} ${stableKey(one)}`,
+  moved: (request, finding) =>
+    `The run has sent ${request} under another idempotency key than before. The service may have acted twice. ${CHECK} ${stableKey(finding)}`,
   'reused-key': (request, { hasCallKey }) =>
     `The run has sent ${request} with an idempotency key that has gone with another request before. The ` +
     `service may have taken it for a repeat, and not have acted. ${CHECK} ${hasCallKey === false ? '' : `${OWN_KEY}. `}${SAME_CONTENT}`,
-  'after-doubt': (request, one) =>
-    `The run has repeated ${request} under another idempotency key, after no answer or a server's error. The service may have acted twice. ${CHECK} ${stableKey(one)}`,
+  'after-doubt': (request, finding) =>
+    `The run has repeated ${request} under another idempotency key, after no answer or a server's error. The service may have acted twice. ${CHECK} ${stableKey(finding)}`,
   unknown: (request) =>
     `The requests of the failed run were not kept, so nothing shows that the key of ${request} still stands for the same thing. ${CHECK}`,
-  'reused-response': (request, one) =>
-    `The run has not sent ${request} with the key ${JSON.stringify(one.otherKey)}. Its call has got the response to an equal ` +
-    `request with the key ${JSON.stringify(one.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
+  'reused-response': (request, finding) =>
+    `The run has not sent ${request} with the key ${JSON.stringify(finding.otherKey)}. Its call has got the response to an equal ` +
+    `request with the key ${JSON.stringify(finding.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
     'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
-  open: (request, one) =>
-    `An earlier attempt, try or run has sent ${request} ${withKey(one)}, and this one has gone on without making it again. ` +
+  open: (request, finding) =>
+    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
     `The service may have acted on something that the run has not committed. ${CHECK}`,
-  uncommitted: (request, one) =>
-    `The service has taken ${request} ${withKey(one)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,
-  unanswered: (request, one) =>
-    `The run has sent ${request} ${withKey(one)}, and no committed call has learnt what became of it. The service may have acted. ${CHECK}`,
+  uncommitted: (request, finding) =>
+    `The service has taken ${request} ${withKey(finding)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,
+  unanswered: (request, finding) =>
+    `The run has sent ${request} ${withKey(finding)}, and no committed call has learnt what became of it. The service may have acted. ${CHECK}`,
 };
 
 /** A mark with its line for the log. */

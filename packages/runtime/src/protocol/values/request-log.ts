@@ -64,7 +64,10 @@ export function withSegmentRequests(
     if (fits) length += text.length;
     return fits;
   });
-  const requests = [...before.requests, ...own.requests.map((one) => ({ ...one, ...origin }))];
+  const requests = [
+    ...before.requests,
+    ...own.requests.map((request) => ({ ...request, ...origin })),
+  ];
   return JSON.stringify({ requests, results });
 }
 

@@ -144,9 +144,9 @@ export class Commits {
 
   /** Commits a finished attempt, after the attempts whose writes it has read. */
   take(invocation: Invocation, session: Session): void {
-    const one = { invocation, session };
-    if (session.commitsAfter !== undefined) this.#advance([one]);
-    else this.#commit(one, { key: onlyKeyOf(one), follows: NO_ATTEMPTS });
+    const waiting = { invocation, session };
+    if (session.commitsAfter !== undefined) this.#advance([waiting]);
+    else this.#commit(waiting, { key: onlyKeyOf(waiting), follows: NO_ATTEMPTS });
   }
 
   /**
@@ -205,13 +205,14 @@ export class Commits {
     if (sent !== undefined) this.#options.requests.cancel(sent.request);
     this.#sent.delete(stopped);
     const lost = new Set<Invocation>();
-    for (const one of this.#waitingFor(stopped)) {
-      if (!('run' in one) || this.#options.isAlive(one.attempt)) lost.add(one.invocation);
+    for (const waiting of this.#waitingFor(stopped)) {
+      if (!('run' in waiting) || this.#options.isAlive(waiting.attempt))
+        lost.add(waiting.invocation);
     }
-    for (const one of this.#sent.values()) {
-      if (one.follows.includes(stopped)) lost.add(one.invocation);
+    for (const sentCommit of this.#sent.values()) {
+      if (sentCommit.follows.includes(stopped)) lost.add(sentCommit.invocation);
     }
-    for (const one of lost) this.#options.onLost(one);
+    for (const lostInvocation of lost) this.#options.onLost(lostInvocation);
   }
 
   /** Makes an answer durable without any write. `then` gets the first answer stored for its request. */
@@ -340,23 +341,24 @@ export class Commits {
   }
 
   #advance(ready: readonly Waiting[]): void {
-    for (const one of ready) {
+    for (const waiting of ready) {
       // The invocation may have restarted meanwhile.
-      if ('run' in one && !this.#options.isAlive(one.attempt)) continue;
-      const missing = dependenciesOf(one).filter((id) => !this.#committed.has(id));
-      const key = onlyKeyOf(one);
+      if ('run' in waiting && !this.#options.isAlive(waiting.attempt)) continue;
+      const missing = dependenciesOf(waiting).filter((id) => !this.#committed.has(id));
+      const key = onlyKeyOf(waiting);
       const awaited = missing.find((id) => key === undefined || this.#sent.get(id)?.key !== key);
-      if (missing.some((id) => !this.#options.isAlive(id))) this.#options.onLost(one.invocation);
-      else if (awaited !== undefined) this.#wait(awaited, one);
-      else if ('run' in one) one.run();
-      else this.#commit(one, { key, follows: missing });
+      if (missing.some((id) => !this.#options.isAlive(id)))
+        this.#options.onLost(waiting.invocation);
+      else if (awaited !== undefined) this.#wait(awaited, waiting);
+      else if ('run' in waiting) waiting.run();
+      else this.#commit(waiting, { key, follows: missing });
     }
   }
 
-  #wait(awaited: AttemptId, one: Waiting): void {
+  #wait(awaited: AttemptId, waiting: Waiting): void {
     const others = this.#waiting.get(awaited);
-    if (others === undefined) this.#waiting.set(awaited, [one]);
-    else others.push(one);
+    if (others === undefined) this.#waiting.set(awaited, [waiting]);
+    else others.push(waiting);
   }
 
   #waitingFor(attempt: AttemptId): readonly Waiting[] {
@@ -587,14 +589,14 @@ const attemptOf = ({ id, attempt }: Invocation): AttemptId =>
 const NO_ATTEMPTS: readonly AttemptId[] = [];
 const NO_WAITERS: readonly Waiting[] = [];
 
-const dependenciesOf = (one: Waiting): readonly AttemptId[] =>
-  ('run' in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
+const dependenciesOf = (waiting: Waiting): readonly AttemptId[] =>
+  ('run' in waiting ? waiting.commitsAfter : waiting.session.commitsAfter) ?? NO_ATTEMPTS;
 
 /** The commit's key, if it writes exactly one key, is not validated, and has no idempotency record. */
-const onlyKeyOf = (one: Waiting): Key | undefined => {
-  if ('run' in one || one.invocation.request.identity !== undefined) return undefined;
-  if (isValidating(one.session)) return undefined;
-  const { writes } = one.session;
+const onlyKeyOf = (waiting: Waiting): Key | undefined => {
+  if ('run' in waiting || waiting.invocation.request.identity !== undefined) return undefined;
+  if (isValidating(waiting.session)) return undefined;
+  const { writes } = waiting.session;
   const [key] = writes.keys();
   return writes.size === 1 ? key : undefined;
 };

@@ -250,8 +250,8 @@ export function nodesBefore(dag: Dag, path: string): NodeId[] {
 
 /** Whether the calls at two paths can run side by side. */
 function mayOverlap(dag: Dag, a: string, b: string): boolean {
-  const [one, other] = [topNodeOf(a), topNodeOf(b)];
-  if (one !== other)
-    return !nodesBefore(dag, one).includes(other) && !nodesBefore(dag, other).includes(one);
-  return a !== b && dag.nodes.some(({ id, repeat }) => id === one && repeat === undefined);
+  const [topA, topB] = [topNodeOf(a), topNodeOf(b)];
+  if (topA !== topB)
+    return !nodesBefore(dag, topA).includes(topB) && !nodesBefore(dag, topB).includes(topA);
+  return a !== b && dag.nodes.some(({ id, repeat }) => id === topA && repeat === undefined);
 }

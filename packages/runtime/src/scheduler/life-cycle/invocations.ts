@@ -706,7 +706,9 @@ export class Invocations {
     const key = conflict?.key ?? must(keys[0], 'a key was to be locked');
     const contention = afterLoss(invocation.contention, key, keys, true);
     invocation.contention = contention;
-    const hasAll = [...contention.lost.keys].every((one) => this.locks.holds(invocation.id, one));
+    const hasAll = [...contention.lost.keys].every((lostKey) =>
+      this.locks.holds(invocation.id, lostKey),
+    );
     const cause = `It began again before it sent ${before}: ${reason}.`;
     this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.exits));
   }
@@ -1115,7 +1117,8 @@ export class Invocations {
     this.gate.answer(invocation, answer, isEarlier);
     this.#parts.rendezvous.check();
     this.queue.dispatch();
-    for (const one of next) if (one.attempt.state.status === 'waiting') this.#begin(one);
+    for (const granted of next)
+      if (granted.attempt.state.status === 'waiting') this.#begin(granted);
   }
 }
 

@@ -198,10 +198,10 @@ export class Moves {
     );
     const unsafe = new Set(sliced.flatMap(({ workers }) => workers));
     const moving = this.#movable().filter(
-      (one) =>
-        usesIt(one) &&
-        !isUnsliced(one.invocation, one.placement) &&
-        one.workers.some((worker) => unsafe.has(worker)),
+      (movable) =>
+        usesIt(movable) &&
+        !isUnsliced(movable.invocation, movable.placement) &&
+        movable.workers.some((worker) => unsafe.has(worker)),
     );
     this.#invocations.moveTogether(
       moving.map(({ invocation }) => invocation),

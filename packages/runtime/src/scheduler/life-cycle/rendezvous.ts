@@ -56,10 +56,10 @@ export class Rendezvous {
   /** Call when a run has ended. */
   check(): void {
     if (this.#waiting.size === 0) return;
-    for (const one of this.#waiting) {
+    for (const waiter of this.#waiting) {
       const isAwaited = (id: InvocationId): boolean =>
-        this.#isWorking(id) || (one.awaitsUnknown && !this.#isKnown(id));
-      if (!one.others.some(isAwaited)) this.#release(one);
+        this.#isWorking(id) || (waiter.awaitsUnknown && !this.#isKnown(id));
+      if (!waiter.others.some(isAwaited)) this.#release(waiter);
     }
   }
 

@@ -62,8 +62,8 @@ export class RetiredVersions {
 
   #releaseBrought(brought: readonly FunctionDefinition[]): void {
     if (brought.length === 0) return;
-    for (const one of brought)
-      must(this.#brought.get(functionVersionId(one)), 'it was taken').users -= 1;
+    for (const definition of brought)
+      must(this.#brought.get(functionVersionId(definition)), 'it was taken').users -= 1;
     const idle = [...this.#brought].filter(([, { users }]) => users === 0);
     for (const [id, { definition }] of idle.slice(0, -IDLE_BROUGHT_MAX)) {
       this.#brought.delete(id);

@@ -62,7 +62,7 @@ export class SpaceTurns {
     queue.invocations.splice(index, 1);
     this.#size -= 1;
     if (queue.invocations.length > 0)
-      return holdersOf(queue.invocations).filter((one) => !before.includes(one));
+      return holdersOf(queue.invocations).filter((holder) => !before.includes(holder));
     this.#queues.delete(space);
     for (const then of queue.onEmpty) then();
     return NOBODY;

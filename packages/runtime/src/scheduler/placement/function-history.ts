@@ -153,7 +153,7 @@ export class FunctionHistory {
   wasLong(call: Call): boolean {
     if (this.#predictions.size === 0) return false;
     return this.#predictionsOf(call.plan).some(
-      (one) => one.wasLong.get(signatureOf(call)) === true,
+      (prediction) => prediction.wasLong.get(signatureOf(call)) === true,
     );
   }
 

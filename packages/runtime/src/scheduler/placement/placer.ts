@@ -119,7 +119,7 @@ export class Placer {
   ): Placement | undefined {
     if (isAlone || this.#options.place !== undefined) return undefined;
     const [id] = workersOf(schedule);
-    const worker = this.#fleet.freeWorkers().find((one) => one.id === id);
+    const worker = this.#fleet.freeWorkers().find((candidate) => candidate.id === id);
     if (worker?.window.hasRoom !== true) return undefined;
     const needs = this.#needsOf(invocation, true, undefined);
     if (needs.isAlone || needs.hasEffects || needs.isBulk || needs.limits.isLimited)

@@ -101,9 +101,9 @@ test('Python is placed like a label, which no refusal shows', () => {
   expect(answer('w9')).toBe('m3');
   expect(placed()).toEqual([['w1', 'w9']]);
 
-  const details = [start([M2], python), start([M2, lender], { isPython: true })].map((one) => {
-    one.invoke('i1');
-    return one.failures()[0]?.detail;
+  const details = [start([M2], python), start([M2, lender], { isPython: true })].map((stage) => {
+    stage.invoke('i1');
+    return stage.failures()[0]?.detail;
   });
   expect(details).toEqual([
     'infer needs Python, and no machine has it. Start one with Python.',

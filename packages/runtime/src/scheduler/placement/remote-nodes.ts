@@ -89,7 +89,9 @@ export class RemoteNodes {
   /** The failure of a plan that a call on this worker invokes, if the worker lacks one of its labels. */
   refusalOn({ lender }: WorkerState, { definitions }: Plan): Failure | undefined {
     const labels = lender?.labels ?? this.#labels;
-    const unfit = definitions.values().find((one) => !hasAllLabels(labels, neededLabels(one)));
+    const unfit = definitions
+      .values()
+      .find((definition) => !hasAllLabels(labels, neededLabels(definition)));
     if (unfit === undefined) return undefined;
     const remedy = hasAllLabels(labels, unfit.needs ?? [])
       ? 'Give the caller the needs of a label that only machines with Python have.'

@@ -82,9 +82,9 @@ export class WarmWorkers {
     this.#fleet.warm(executor, definition.name);
     const [asker, nowUs] = [{ request, from }, this.#ports.clock.nowUs()];
     const { askers } = this.#warmthOf(worker);
-    for (const [one, atUs] of askers) {
+    for (const [requester, atUs] of askers) {
       if (nowUs - atUs < WARM_TIMEOUT_MS * 1_000) break;
-      askers.delete(one);
+      askers.delete(requester);
     }
     askers.set(asker, nowUs);
     const message = { type: 'executor.warm', definition, secrets, keeps, asker } as const;
@@ -136,8 +136,8 @@ export class WarmWorkers {
   ): readonly WorkerState[] {
     const [needed, own] = [pythonOf(plan, node), this.#fleet.worker(home)];
     if (own === undefined || !this.#isWarm(own, needed)) return workers;
-    const { warm = [], cold = [] } = Object.groupBy(workers, (one) =>
-      this.#isWarm(one, needed) ? 'warm' : 'cold',
+    const { warm = [], cold = [] } = Object.groupBy(workers, (worker) =>
+      this.#isWarm(worker, needed) ? 'warm' : 'cold',
     );
     for (const worker of cold) this.#ask(worker, needed, secrets);
     return warm;

@@ -97,10 +97,10 @@ export class RunQueue {
 
   /** Every deployment renews all plans, which must not end an overload's refusals. */
   #open(plan: Plan, isAccepted: boolean): Line {
-    const isSame = (one: Line): boolean =>
-      one.isAccepted === isAccepted &&
-      one.plan.space === plan.space &&
-      one.plan.label === plan.label;
+    const isSame = (queue: Line): boolean =>
+      queue.isAccepted === isAccepted &&
+      queue.plan.space === plan.space &&
+      queue.plan.label === plan.label;
     const share = plan.limits.isLimited ? this.#spaces : { usedMs: 0 };
     return this.#lines.values().find(isSame) ?? new Line(plan, isAccepted, share);
   }

@@ -260,7 +260,8 @@ function needsOf(
   order: readonly NodeId[],
   plan: Pick<Plan, 'definitions' | 'start'>,
 ): Plan['needs'] {
-  if (plan.definitions.values().every((one) => neededLabels(one).length === 0)) return undefined;
+  if (plan.definitions.values().every((definition) => neededLabels(definition).length === 0))
+    return undefined;
   const nodes = new Map(plan.start.nodes.map((node) => [node.id, node]));
   const needs = new Map<NodeId, Labels>();
   for (const id of order) {

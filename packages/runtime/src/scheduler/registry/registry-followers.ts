@@ -76,7 +76,12 @@ export class RegistryFollowers {
   set(others: readonly Member[]): void {
     const members = others.filter(({ state }) => state !== 'joining');
     for (const [id, { member, request }] of this.#followers) {
-      if (members.some((one) => one.id === id && one.incarnation === member.incarnation)) continue;
+      if (
+        members.some(
+          (candidate) => candidate.id === id && candidate.incarnation === member.incarnation,
+        )
+      )
+        continue;
       this.#requests.cancel(request);
       this.#followers.delete(id);
     }

@@ -39,8 +39,8 @@ export type RegistryLookup = Pick<Registry, 'revision' | 'function' | 'dag' | 'f
 
 /** The registry as one request sees it: its own definitions hide those of the same names. */
 export function withBrought(registry: Registry, brought: BroughtDefinitions): RegistryLookup {
-  const functions = new Map(brought.functions.map((one) => [one.name, one]));
-  const dags = new Map(brought.dags.map((one) => [one.name, one]));
+  const functions = new Map(brought.functions.map((fn) => [fn.name, fn]));
+  const dags = new Map(brought.dags.map((dag) => [dag.name, dag]));
   return {
     get revision() {
       return registry.revision;

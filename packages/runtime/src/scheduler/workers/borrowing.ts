@@ -108,7 +108,7 @@ export class Borrowing {
     const refusedAtUs = ({ id }: Lender): number => this.#refusedAtUs.get(id) ?? -Infinity;
     const countOf = ({ id }: Lender): number => lent.filter((one) => one.lender?.id === id).length;
     const [lender] = this.lendersOf(needs)
-      .filter((one) => ports.clock.nowUs() - refusedAtUs(one) >= RETRY_MS * 1_000)
+      .filter((candidate) => ports.clock.nowUs() - refusedAtUs(candidate) >= RETRY_MS * 1_000)
       // A machine that has died is a member for some seconds more, and must not be the only one asked.
       .toSorted((a, b) => refusedAtUs(a) - refusedAtUs(b) || countOf(a) - countOf(b));
     if (lender === undefined) return;

@@ -72,8 +72,8 @@ const neededFor = (snapshot: PoolSnapshot): number => {
   return long + Math.max(withFreeOne, forShort, Math.min(cores, withFreeOne + paced));
 };
 
-const countText = (count: number, one: string, many: string): string =>
-  `${count} ${count === 1 ? one : many}`;
+const countText = (count: number, singular: string, plural: string): string =>
+  `${count} ${count === 1 ? singular : plural}`;
 
 /** `2 of 2 workers compute, 3 calls wait`. */
 const describe = ({ workers, waiting }: PoolSnapshot): string => {

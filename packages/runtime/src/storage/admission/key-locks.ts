@@ -149,7 +149,7 @@ export class KeyLocks {
         this.ranges.delete(key);
       } else next.add(first);
     }
-    for (const one of next) this.#grant(one);
+    for (const waiter of next) this.#grant(waiter);
   }
 
   #grant(place: Place): void {

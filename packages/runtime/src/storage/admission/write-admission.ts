@@ -268,8 +268,8 @@ export class WriteAdmission {
     if (bytesMax <= this.#keyBytesMax) return undefined;
     const bytes = this.#bytesOf(after);
     // A prepared write may still be aborted, so it never counts as shrinking the value.
-    const growths = promised.map((one) =>
-      Math.max(0, this.#bytesOf(joinCopies(after, one)) - bytes),
+    const growths = promised.map((prepared) =>
+      Math.max(0, this.#bytesOf(joinCopies(after, prepared)) - bytes),
     );
     return this.#checkBytes(
       key,
@@ -327,7 +327,7 @@ function holdsWrite(held: Capsule | undefined, incoming: Capsule): boolean {
   const part = partOf(held, incoming.kind);
   if (part?.kind !== 'register' || incoming.kind !== 'register') return isApplied(held, incoming);
   return incoming.writes.every(({ writer, timestamp }) =>
-    part.writes.some((one) => one.writer === writer && one.timestamp === timestamp),
+    part.writes.some((write) => write.writer === writer && write.timestamp === timestamp),
   );
 }
 

@@ -76,7 +76,7 @@ export class RollCall {
     if (this.#cancel === undefined) return;
     const { address: from, term, ports, index } = this.#options;
     this.#listed.set(scheduler, caches);
-    for (const cache of caches.filter((one) => !this.#present.has(one))) {
+    for (const cache of caches.filter((candidate) => !this.#present.has(candidate))) {
       const registration = index.open(cache).id;
       ports.transport.send(cache, { type: 'cache.roll-call', from, term, registration });
     }

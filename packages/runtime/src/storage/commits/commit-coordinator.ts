@@ -265,7 +265,8 @@ export class CommitCoordinator {
       commit.parts.length <= 1 &&
       commit.parts.every(({ owner }) => owner === id) &&
       reads?.keys().some((key) => ownerOf(key) !== id) !== true;
-    const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
+    const isVoid =
+      follows && (() => follows.some((predecessor) => this.#refused.of(predecessor) !== undefined));
     const request = { records: beside, noteBytes, isVoid, ...commit.mergeOf() };
     const onDurable = (): void => encoded?.onDurable();
     const done: OnResult = (failure) => {

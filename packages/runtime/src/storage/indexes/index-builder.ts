@@ -145,7 +145,7 @@ export class IndexBuilder {
       });
     const failure = await indexes.change(space, (record) => {
       if (!record.indexes.includes(index)) return undefined;
-      const all = record.indexes.map((one) => (one === index ? { ...index, built } : one));
+      const all = record.indexes.map((other) => (other === index ? { ...index, built } : other));
       return { record: { ...record, indexes: all }, entries };
     });
     this.#changed = undefined;

@@ -196,7 +196,9 @@ export class RangeChanges {
   }
 
   #exists({ space, index: { id } }: Source): boolean {
-    return id === undefined || this.#options.indexes.of(space).indexes.some((one) => one.id === id);
+    return (
+      id === undefined || this.#options.indexes.of(space).indexes.some((index) => index.id === id)
+    );
   }
 
   #forgetDeleted(): void {

@@ -172,15 +172,15 @@ test('[STO48] reads show the saves in their order, whenever checkpoints and cras
   const property = fc.asyncProperty(fc.array(step), range, async (steps, asked) => {
     const models = new Map(IDS.map((id) => [id, memoryStore()]));
     let life = start();
-    for (const one of steps) {
-      if (one === 'checkpoint') await life.checkpoint();
-      else if ('savesBeforeCrash' in one) {
+    for (const action of steps) {
+      if (action === 'checkpoint') await life.checkpoint();
+      else if ('savesBeforeCrash' in action) {
         await life.journal.close();
-        await interruptReplay(life.bases, one.savesBeforeCrash);
+        await interruptReplay(life.bases, action.savesBeforeCrash);
         await replayJournal(life.bases, noDamage);
         life = start(life.bases);
       } else {
-        const saved = one.map((byStore) => {
+        const saved = action.map((byStore) => {
           const parts = Object.entries(byStore).map(([id, sizes]) => {
             const entries = Object.entries(sizes).flatMap(([name, bytes]) =>
               bytes === 0 ? [] : entryOf(name, bytes),

@@ -48,8 +48,8 @@ async function isOvertaken(
   journaled: StoredCapsule,
 ): Promise<boolean> {
   const tombstoneKey = deletedKeyOf(key);
-  const load = (one: string | undefined) =>
-    one === undefined ? undefined : store.load(one).catch(ignoreRefusal);
+  const load = (storeKey: string | undefined) =>
+    storeKey === undefined ? undefined : store.load(storeKey).catch(ignoreRefusal);
   const bytes = (await load(key)) ?? (await load(tombstoneKey));
   const since = journaled.start ?? 0;
   // A start removes the tombstones of the one before, so the key may have been deleted.

@@ -123,16 +123,17 @@ export class Outbox {
       );
     };
     const notes: EncodedNote[] = [];
-    for (const [trigger, own] of Map.groupBy(watches, (one) => one.trigger)) {
+    for (const [trigger, own] of Map.groupBy(watches, (candidate) => candidate.trigger)) {
       // A trigger that puts back what it has tidied must come to an end. Other triggers see every put.
       const isEcho = trigger === watch && keepsValue(change);
       if (!isEcho && own.some(({ on }) => on === undefined)) notes.push(noteOf(trigger, {}));
-      for (const one of changes) {
-        if (!own.some(({ on }) => on?.includes(one.cause) === true)) continue;
+      for (const keyChange of changes) {
+        if (!own.some(({ on }) => on?.includes(keyChange.cause) === true)) continue;
         // The writer that has found a value due is not the cause of its expiry.
-        if (one.cause === 'expiry')
-          notes.push(noteOf(trigger, { ...one, by: undefined, depth: 1 }));
-        else if (!isEcho || one.before !== one.value) notes.push(noteOf(trigger, one));
+        if (keyChange.cause === 'expiry')
+          notes.push(noteOf(trigger, { ...keyChange, by: undefined, depth: 1 }));
+        else if (!isEcho || keyChange.before !== keyChange.value)
+          notes.push(noteOf(trigger, keyChange));
       }
     }
     return notes.length === 0 ? undefined : notes;

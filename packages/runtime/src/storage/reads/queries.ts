@@ -55,7 +55,8 @@ export class Queries {
     const query = parseQueryText(scan.method, scan.options);
     if (!query.ok) return NO_POSITIONS;
     const { index: name, prefix } = query.value;
-    const stored = () => this.#parts.indexes.of(space).indexes.find((one) => one.name === name);
+    const stored = () =>
+      this.#parts.indexes.of(space).indexes.find((candidate) => candidate.name === name);
     const declared =
       prefix === undefined ? stored() : { prefix, fields: [], id: undefined, built: true };
     if (declared === undefined) return NO_POSITIONS;

@@ -38,7 +38,7 @@ export function respreadIndexRecord(all: readonly (IndexRecord | undefined)[]): 
   const [newest] = records.toSorted((a, b) => b.revision - a.revision);
   const { revision = 0, indexes = [] } = newest ?? {};
   const isBuilt = (id: string): boolean =>
-    all.every((record) => record?.indexes.find((one) => one.id === id)?.built === true);
+    all.every((record) => record?.indexes.find((index) => index.id === id)?.built === true);
   const known = records.flatMap((record) => [
     ...record.swept,
     ...record.indexes.map(({ id }) => id),

@@ -176,7 +176,7 @@ export class ReplicatedKey {
     }
     if (this.#count() > 1 && this.#obstacle() === undefined) {
       const whys = values.promised(key).map((write) => whyNotJoinable(values.newest(key), write));
-      const why = whys.find((one) => one !== undefined);
+      const why = whys.find((reason) => reason !== undefined);
       if (why === undefined) {
         this.#promote();
         return;

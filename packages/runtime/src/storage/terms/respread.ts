@@ -125,7 +125,7 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
       const name = { key: entry.key.slice(ANSWER_PREFIX.length), atMs: Math.floor(keptAtMs) };
       const bytes = entry.bytes.length;
       const indexed = { bytes, isBudgeted: isWorthDropping(answer, bytes, ANSWER_BUDGETS) };
-      for (const one of indexEntriesOf(name, indexed)) add(node, one);
+      for (const indexEntry of indexEntriesOf(name, indexed)) add(node, indexEntry);
       addAmounts(tally, amountsOfEntry(name.key, indexed));
     } else if (
       isApart &&
@@ -146,7 +146,7 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
           // Expiries and unfinished commits change keys before the controller has sent its watches.
           const space = entry.key.slice(WATCHES_PREFIX.length);
           const nodes = space === MAIN_SPACE ? to : [after.ownerOf('user', qualify(space, ''))];
-          if (!watched.has(space)) for (const one of nodes) add(one, entry);
+          if (!watched.has(space)) for (const target of nodes) add(target, entry);
           watched.add(space);
         } else if (entry.key.startsWith(REPLICA_PREFIX)) {
           // The new owner joins the values of the replicas at its start, and needs only the owner's list.

@@ -149,14 +149,14 @@ export class DurableValues {
       this.#awaited.set(storeKey, (this.#awaited.get(storeKey) ?? 0) + 1);
     }
     let waiting = missing.length;
-    const one = (): void => {
+    const onLoaded = (): void => {
       waiting -= 1;
       if (waiting > 0) return;
       for (const storeKey of storeKeys) this.#leave(storeKey);
       if (!this.#isClosed) then();
     };
     this.#options.pieces.each(missing.values(), WRITES_PER_TURN_MAX, (storeKey) => {
-      this.#load(storeKey, one);
+      this.#load(storeKey, onLoaded);
     });
   }
 

@@ -199,7 +199,7 @@ export class KeyCounts {
     const { counted = '' } = tally.marks;
     if (counted === true) return undefined;
     const { prefix, end } =
-      RANGES.find((one) => one.end === true || counted < one.end) ?? RANGES[2];
+      RANGES.find((range) => range.end === true || counted < range.end) ?? RANGES[2];
     const damaged: string[] = [];
     const onDamaged = (key: string): void => void damaged.push(key);
     const entries = await store.scan({ prefix, after: counted, ...PAGE, onDamaged });

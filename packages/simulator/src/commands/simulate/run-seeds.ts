@@ -25,9 +25,9 @@ async function sweepLevel(
   const secondsSince = (): number => (performance.now() - startedMs) / 1_000;
   let shown = 0;
   const swept = await threads.run(part, ({ schedules: done, broken }) => {
-    for (const one of broken.slice(shown, SHOWN_SEEDS_MAX)) {
+    for (const result of broken.slice(shown, SHOWN_SEEDS_MAX)) {
       line.clear();
-      process.stdout.write(brokenSeedText(level, one, machines, hasReplicas));
+      process.stdout.write(brokenSeedText(level, result, machines, hasReplicas));
     }
     shown = broken.length;
     const perSecond = done / secondsSince();

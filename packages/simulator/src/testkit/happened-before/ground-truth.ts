@@ -34,9 +34,10 @@ export class GroundTruth {
 
   constructor(observations: readonly Observation[], testimonies: ReadonlyMap<string, Testimony>) {
     this.#testimonies = testimonies;
-    for (const one of observations) {
-      if ('seq' in one) this.pasts.push(this.#happen(one, 1n << BigInt(one.seq)));
-      else this.#deliver(one.to, one.message);
+    for (const observation of observations) {
+      if ('seq' in observation)
+        this.pasts.push(this.#happen(observation, 1n << BigInt(observation.seq)));
+      else this.#deliver(observation.to, observation.message);
     }
   }
 

@@ -90,7 +90,9 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
         const { wait } = handle;
         supervisor.attach(handle);
         await Promise.all(
-          interventions.map((one) => wait(one.atMs).then(() => intervene(one, handle))),
+          interventions.map((intervention) =>
+            wait(intervention.atMs).then(() => intervene(intervention, handle)),
+          ),
         );
         let answered: number;
         do {

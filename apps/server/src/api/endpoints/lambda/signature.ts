@@ -34,7 +34,7 @@ export function parseAuthorization(header: string | undefined): Authorization | 
   if (header?.startsWith(`${ALGORITHM} `) !== true) return undefined;
   const fields = header.slice(ALGORITHM.length).split(/[\s,]+/u);
   const field = (name: string): string =>
-    fields.find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
+    fields.find((candidate) => candidate.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
   const [accessKeyId = '', ...scope] = field('Credential').split('/');
   return {
     accessKeyId,

@@ -78,7 +78,8 @@ function triesOf(records: readonly EventRecord[]): ReadonlyMap<string, readonly 
     const { kind, at } = record;
     if (kind.startsWith('invocation.') && kind !== 'invocation.resumed') {
       const culprit = kind === 'invocation.finished' ? record.error?.node : undefined;
-      for (const [path, one] of open) Object.assign(one, { to: at, hasFailed: path === culprit });
+      for (const [path, openTry] of open)
+        Object.assign(openTry, { to: at, hasFailed: path === culprit });
       open.clear();
       attemptAt = at;
     }
@@ -88,9 +89,9 @@ function triesOf(records: readonly EventRecord[]): ReadonlyMap<string, readonly 
     if (kind === 'function.started' && record.given !== true) {
       const isFirst = record.retry === undefined && outerPathsOf(path).length === 0;
       const readyAt = isFirst ? Math.max(attemptAt, arrivals.get(path) ?? 0) : at;
-      const one = { from: at, readyAt, arguments: record.arguments, requests: [] };
-      open.set(path, one);
-      tries.set(path, [...(tries.get(path) ?? []), one]);
+      const openTry = { from: at, readyAt, arguments: record.arguments, requests: [] };
+      open.set(path, openTry);
+      tries.set(path, [...(tries.get(path) ?? []), openTry]);
     }
     const last = tries.get(path)?.at(-1);
     if (last === undefined) continue;
@@ -182,7 +183,9 @@ function callRows(
   );
   const [tries, waits] = [triesOf(records), waitsOf(records, endAt)];
   const paths = new Set([...tries.keys(), ...waits.keys()]);
-  const byParent = Map.groupBy(paths, (path) => outerPathsOf(path).find((one) => tries.has(one)));
+  const byParent = Map.groupBy(paths, (path) =>
+    outerPathsOf(path).find((outerPath) => tries.has(outerPath)),
+  );
   const rowsBelow = (parent: string | undefined): TimeRow[] =>
     (byParent.get(parent) ?? [])
       .map((id) => {

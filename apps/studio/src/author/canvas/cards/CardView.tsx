@@ -136,8 +136,11 @@ const useHasRoom = (id: string): boolean =>
   useStore(sceneStore, ({ scene: { byId, cards } }) => {
     const { x = 0, y = 0, height = 0 } = byId.get(id) ?? {};
     return cards.every(
-      (one) =>
-        one.y < y + height || one.y > y + height + 64 || one.x > x + 160 || one.x + one.width < x,
+      (card) =>
+        card.y < y + height ||
+        card.y > y + height + 64 ||
+        card.x > x + 160 ||
+        card.x + card.width < x,
     );
   });
 

@@ -88,7 +88,9 @@ interface ExitProps {
 function Pill({ card, exit: { outcome, hasLine, side } }: ExitProps) {
   const { id, label, end, isOpen, output } = outcome;
   const press = usePressLink();
-  const line = useDrawing().lines.find((one) => one.from === card && outputId(one.output) === id);
+  const line = useDrawing().lines.find(
+    (candidate) => candidate.from === card && outputId(candidate.output) === id,
+  );
   const { isTaken } = useIsTaken(line ?? { from: card, output, edges: [] });
   const isSelected = useStore(
     selectionStore,

@@ -45,7 +45,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   });
   const [fit, isAimedAt] = [useLinkFit(target), useIsAimedAt(target)];
   const line = sketch.drawing.lines.findLast(
-    (one) => one.to === card.id && portOfLine(one) === name,
+    (candidate) => candidate.to === card.id && portOfLine(candidate) === name,
   );
   const { print, far } = usePrint();
   // In characters, beside the name, the word "result" and a chip's icon.

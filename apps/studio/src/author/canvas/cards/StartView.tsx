@@ -126,7 +126,7 @@ export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNod
   // The rows stay the example's, so that the card keeps its size from run to run.
   const run = useTriggeredRun();
   const fields = run
-    ? rows.fields.map((one) => ({ ...one, value: run.valueOf(one) }))
+    ? rows.fields.map((field) => ({ ...field, value: run.valueOf(field) }))
     : rows.fields;
   const foot = run && rows.hasAnswer === true ? rows.foot.slice(0, -1) : rows.foot;
   const isLast = useDrawing().lines.every(({ from }) => from !== START);

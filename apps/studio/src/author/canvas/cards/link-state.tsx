@@ -11,7 +11,9 @@ import styles from './Card.module.css';
 
 const pickIndexOf = (interaction: Interaction, { node, parameter }: LinkTarget): number =>
   interaction.kind === 'picking-target'
-    ? interaction.targets.findIndex((one) => one.node === node && one.parameter === parameter)
+    ? interaction.targets.findIndex(
+        (target) => target.node === node && target.parameter === parameter,
+      )
     : -1;
 
 export function useLinkFit(target: LinkTarget): 'fits' | 'refused' | undefined {

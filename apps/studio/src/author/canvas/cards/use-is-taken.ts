@@ -16,7 +16,7 @@ export function useIsTaken(line: Pick<Line, 'from' | 'output' | 'edges'> | undef
   const trigger =
     useRun((run) =>
       runOfNode(run, to)?.triggeredBy.find((one) => one.from === runOfNode(run, from)?.node),
-    ) ?? earlier.get(from)?.triggers.find((one) => one.to === to);
+    ) ?? earlier.get(from)?.triggers.find((candidate) => candidate.to === to);
   const hasRun = useRun(({ nodes }) => nodes.size > 0);
   const [hasEdges, { edges }, source] = [
     useHasEdgesOfRun(),
@@ -33,6 +33,6 @@ export function useIsTaken(line: Pick<Line, 'from' | 'output' | 'edges'> | undef
   // A run names edges by their positions, which an edit shifts.
   const isTaken =
     trigger !== undefined &&
-    (!hasEdges || line.edges.some((one) => takesEdge(trigger, edges.indexOf(one))));
+    (!hasEdges || line.edges.some((candidate) => takesEdge(trigger, edges.indexOf(candidate))));
   return { isTaken, trigger };
 }

@@ -24,7 +24,7 @@ export function useTriggeredRun() {
   const texts = textsOfRun(shown, nodes);
   const ports = inputRowsOf(shown, texts);
   function valueOf({ name, chip }: StartField): string {
-    if (chip === undefined) return ports.find((one) => one.name === name)?.value ?? NOT_KNOWN;
+    if (chip === undefined) return ports.find((port) => port.name === name)?.value ?? NOT_KNOWN;
     return request === false ? NOT_KNOWN : fieldValueText(request.get(name));
   }
   return { trigger, valueOf };

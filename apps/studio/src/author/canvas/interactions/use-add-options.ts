@@ -70,9 +70,15 @@ export function useAddOptions(
   if (block !== undefined) return block === 'new' ? created : dags;
   const blocks = matchBlocks(isCurl(text) ? 'curl' : text)
     .filter(({ id }) => !isLinked || !isTrigger(id))
-    .map((one): AddOption => ({
-      ...{ id: `block-${one.id}`, name: one.title, hint: one.hint, look: one, group: one.group },
-      entry: { block: one.id, curl: isCurl(text) ? text : undefined },
+    .map((definition): AddOption => ({
+      ...{
+        id: `block-${definition.id}`,
+        name: definition.title,
+        hint: definition.hint,
+        look: definition,
+        group: definition.group,
+      },
+      entry: { block: definition.id, curl: isCurl(text) ? text : undefined },
     }));
   const others = dags.slice(0, DAG_MATCHES_MAX);
   if (text === '') return [...blocks, ...found, ...others];

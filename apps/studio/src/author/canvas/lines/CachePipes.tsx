@@ -42,10 +42,10 @@ const PIPES_MAX = 12;
 function Pipes({ scene, floor }: { readonly scene: Scene; readonly floor: Floor }) {
   const { x, y, zoom } = useViewport();
   const run = useRun((state) => state);
-  const cards = outerCards(scene).map((one) => ({
-    ...{ left: x + one.x * zoom, right: x + (one.x + one.width) * zoom },
-    ...{ top: y + one.y * zoom, bottom: y + (one.y + one.height) * zoom },
-    ran: one.card && runOfNode(run, one.card.node.id),
+  const cards = outerCards(scene).map((card) => ({
+    ...{ left: x + card.x * zoom, right: x + (card.x + card.width) * zoom },
+    ...{ top: y + card.y * zoom, bottom: y + (card.y + card.height) * zoom },
+    ran: card.card && runOfNode(run, card.card.node.id),
   }));
   const pipes = cards.flatMap((card) => {
     const { worker = '', reads = [], writes = [] } = card.ran ?? {};
@@ -58,7 +58,7 @@ function Pipes({ scene, floor }: { readonly scene: Scene; readonly floor: Floor 
       Math.min(card.right - 12, cache.right - INSET),
     ];
     const isFree = (at: number) =>
-      cards.every((one) => one.top <= card.top || at < one.left - 8 || at > one.right + 8);
+      cards.every((other) => other.top <= card.top || at < other.left - 8 || at > other.right + 8);
     const straight = left > right ? undefined : [(left + right) / 2, left, right].find(isFree);
     const end = {
       x: Math.min(cache.right - INSET, Math.max(cache.left + INSET, card.left)),

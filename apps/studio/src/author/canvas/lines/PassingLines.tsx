@@ -60,8 +60,11 @@ export function FieldWay({ scene }: { readonly scene: Scene }) {
   const start = { x: from.x + from.width, y: from.y + (row ?? MEASURES.rail) };
   const end = { x: to.x + to.width + 8, y: to.y + MEASURES.rail };
   const between = scene.cards.filter(
-    (one) =>
-      one.y + one.height > from.y && one.y <= to.y && one.x < start.x && one.x + one.width > from.x,
+    (card) =>
+      card.y + card.height > from.y &&
+      card.y <= to.y &&
+      card.x < start.x &&
+      card.x + card.width > from.x,
   );
   const x = Math.max(...between.map((one) => one.x + one.width)) + BESIDE;
   return (

@@ -91,9 +91,9 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
     performGesture(`Unmark ${node}`, { type: 'set-intent', kind, node, subject, isIntended: true });
   }
 
-  const onScreen = (one: Rect): Rect => ({
-    ...{ x: x + one.x * zoom, y: y + one.y * zoom },
-    ...{ width: one.width * zoom, height: one.height * zoom },
+  const onScreen = (rect: Rect): Rect => ({
+    ...{ x: x + rect.x * zoom, y: y + rect.y * zoom },
+    ...{ width: rect.width * zoom, height: rect.height * zoom },
   });
   const at = sizes
     ? cardPlaceOf(onScreen(box), boxes.map(onScreen), sizes.card, sizes.room, ends.map(onScreen))

@@ -101,7 +101,7 @@ export function MarkLayer({ scene, missing }: MarkLayerProps) {
   const { name, isAsked } = useStore(markStore);
   const isIdle = useInteraction(({ interaction }) => interaction.kind === 'idle');
   const reveal = useReveal();
-  const mark = marks.find((one) => intentName(one) === name);
+  const mark = marks.find((candidate) => intentName(candidate) === name);
   const node =
     mark && scene.byId.get(scene.input.sketch.drawing.ownerOf.get(mark.node) ?? mark.node);
   const asked = isAsked ? node?.id : undefined;

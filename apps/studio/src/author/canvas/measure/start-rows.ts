@@ -54,7 +54,8 @@ export const footRowsOf = ({ foot }: StartRows, width: number): number =>
 
 const fieldsTopOf = ({ titles, hasExamples }: StartRows, width: number): number =>
   titles.reduce(
-    (sum, one) => sum + titleHeightOf(one, width) + (one.note === '' ? 0 : START_MEASURES.note),
+    (sum, title) =>
+      sum + titleHeightOf(title, width) + (title.note === '' ? 0 : START_MEASURES.note),
     0,
   ) + (hasExamples && width >= WIDE_MIN ? START_MEASURES.examples : 0);
 
@@ -70,7 +71,7 @@ export function startHeightOf(rows: StartRows, width: number): number {
 /** From the card's top; `undefined` if it does not list the field. */
 export function fieldMiddleOf(rows: StartRows, width: number, chip: Chip): number | undefined {
   const at = rows.fields.findIndex(
-    (one) => one.chip !== undefined && chipId(one.chip) === chipId(chip),
+    (candidate) => candidate.chip !== undefined && chipId(candidate.chip) === chipId(chip),
   );
   const { field, padding } = START_MEASURES;
   return at === -1 ? undefined : fieldsTopOf(rows, width) + padding + (at + 0.5) * field;

@@ -48,11 +48,13 @@ export function startFrame(ids: ReadonlySet<string>): void {
   const places = others.map(
     (card, at) => [card.id, { x: card.x, y: card.y + (steps[at] ?? 0) }] as const,
   );
-  const moved = notes.map((one, at) => movedNote(one, { x: 0, y: steps[others.length + at] ?? 0 }));
+  const moved = notes.map((below, at) =>
+    movedNote(below, { x: 0, y: steps[others.length + at] ?? 0 }),
+  );
   performGesture(
     'Add a frame',
-    ...[...moved.filter((one, at) => one.y !== notes[at]?.y), note].map((one) => ({
-      ...one,
+    ...[...moved.filter((one, at) => one.y !== notes[at]?.y), note].map((changed) => ({
+      ...changed,
       type: 'set-note' as const,
     })),
     moveCommand(scene, new Map(places.filter((_place, at) => steps[at] !== 0))),

@@ -87,9 +87,10 @@ class Lanes {
   constructor({ boxes, wires }: RouteRequest) {
     // A lane through the middle of each box keeps a step from jumping over it.
     const around = (from: number, length: number, distances: readonly number[]) =>
-      [from + length / 2, ...distances.flatMap((one) => [from - one, from + length + one])].map(
-        onGrid,
-      );
+      [
+        from + length / 2,
+        ...distances.flatMap((distance) => [from - distance, from + length + distance]),
+      ].map(onGrid);
     const ends = wires.flatMap(({ start, end, leaves, arrives }) => [
       { ...start, heading: leaves },
       { ...end, heading: arrives },

@@ -62,7 +62,7 @@ function drag(document: DagDocument, text: string): DagDocument {
   const [, from = '', label = 'result', node = '', port] =
     /^(\w+)(?::(.+))? -> (\w+)(?:\.(\w+))?$/u.exec(text) ?? [];
   const output = outputsOf(document, from).find(
-    (one) => outputLabel(document, from, one) === label,
+    (candidate) => outputLabel(document, from, candidate) === label,
   );
   const link = { kind: 'result', node: from, ...(output ?? { value: `result.${label}` }) } as const;
   const sketch = new Sketch(document, CALLEES, []);
@@ -92,7 +92,7 @@ export function runOf(
   const taken = new Map<unknown, string | undefined>();
   const ran = new Map<string, Arguments>();
   for (const id of topologicalOrder(document)) {
-    const node = document.nodes.find((one) => one.id === id);
+    const node = document.nodes.find((candidate) => candidate.id === id);
     const optional = (node && CALLEES.get(calleeKey(node))?.optional) ?? [];
     const decision = decideNode(
       edges

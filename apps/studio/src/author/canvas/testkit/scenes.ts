@@ -79,7 +79,7 @@ export const linesIn = ({ input: { sketch } }: Scene): string[] =>
     .map(({ from, output, to, port }) => {
       const label = sketch
         .card(from)
-        ?.outcomes.find((one) => one.output.when === output.when)?.label;
+        ?.outcomes.find((outcome) => outcome.output.when === output.when)?.label;
       return `${from}${label ? `:${label}` : ''} > ${to}${port === undefined ? '' : `.${port}`}`;
     })
     .toSorted();

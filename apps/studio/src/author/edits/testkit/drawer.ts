@@ -49,7 +49,7 @@ const CALLEES = calleesOf(
       const optional = ports.filter(({ required }) => !required);
       return [
         name,
-        { parameters: ports.map((one) => one.name), optional: optional.map((one) => one.name) },
+        { parameters: ports.map((port) => port.name), optional: optional.map((one) => one.name) },
       ];
     }),
   ),
@@ -84,7 +84,8 @@ export class Drawer {
     const [from = START, ...label] = way.split(' ');
     return {
       from,
-      output: this.sketch.card(from)?.outcomes.find((one) => one.label === label.join(' '))?.output,
+      output: this.sketch.card(from)?.outcomes.find((outcome) => outcome.label === label.join(' '))
+        ?.output,
     };
   }
 

@@ -180,14 +180,14 @@ export async function fillForms(
     });
     // A key has one writer, since nodes side by side commit in any order.
     const writers = order.filter(
-      (one) =>
-        one.kind === 'put' &&
-        drawer.sketch.drawing.precedence.before(drawer.sketch.card(id)?.entry ?? '').has(one.id),
+      (card) =>
+        card.kind === 'put' &&
+        drawer.sketch.drawing.precedence.before(drawer.sketch.card(id)?.entry ?? '').has(card.id),
     );
     const forms: Record<string, () => Form> = {
       get: () => ({
         block: 'get',
-        key: `${prefix}${pick([...writers.map((one) => one.id), 'stored', 'none'])}`,
+        key: `${prefix}${pick([...writers.map((writer) => writer.id), 'stored', 'none'])}`,
       }),
       put: () => ({
         block: 'put',

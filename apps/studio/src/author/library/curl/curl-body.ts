@@ -22,7 +22,7 @@ export const partsOfWord = (word: string): Part[] =>
   });
 
 function withSecrets(template: Template): Template {
-  if ('items' in template) return { items: template.items.map((one) => withSecrets(one)) };
+  if ('items' in template) return { items: template.items.map((item) => withSecrets(item)) };
   if ('members' in template)
     return { members: template.members.map(([name, one]) => [name, withSecrets(one)]) };
   if ('value' in template) return template;

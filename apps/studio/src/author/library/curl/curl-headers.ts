@@ -30,8 +30,8 @@ function impliedBy(
 ): (readonly [string, string | undefined])[] {
   const last = new Map(options);
   const [user, bearer, range] = [last.get('user'), last.get('oauth2-bearer'), last.get('range')];
-  const cookies = valuesOf(options, 'cookie').filter((one) => one !== '');
-  if (cookies.some((one) => !one.includes('=') && !one.includes(VARIABLE)))
+  const cookies = valuesOf(options, 'cookie').filter((value) => value !== '');
+  if (cookies.some((cookie) => !cookie.includes('=') && !cookie.includes(VARIABLE)))
     throw new Refusal(FROM_FILE);
   const json = last.has('json') ? 'application/json' : undefined;
   return [

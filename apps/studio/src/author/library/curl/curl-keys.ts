@@ -26,9 +26,9 @@ export function withRunKeys(body: Template, note: Note): Template {
     return [name, { text: count === 1 ? [RUN_KEY] : [RUN_KEY, `-${count}`] }];
   };
   function replaced(template: Template): Template {
-    if ('items' in template) return { items: template.items.map((one) => replaced(one)) };
+    if ('items' in template) return { items: template.items.map((item) => replaced(item)) };
     return 'members' in template
-      ? { members: template.members.map((one) => memberOf(one)) }
+      ? { members: template.members.map((member) => memberOf(member)) }
       : template;
   }
   return replaced(body);

@@ -101,8 +101,8 @@ function read(command: string, note: Note): Omit<CurlRequest, 'notes' | 'usual'>
   const data = dataOf(options);
   const query = [
     ...(last.has('get') && data ? [data] : []),
-    ...valuesOf(options, 'url-query').map((one) =>
-      one.startsWith('+') ? one.slice(1) : urlEncoded(one),
+    ...valuesOf(options, 'url-query').map((value) =>
+      value.startsWith('+') ? value.slice(1) : urlEncoded(value),
     ),
   ];
   const { url, user } = addressOf(options, query, note);

@@ -221,7 +221,7 @@ export function Examples({ example, route, hasNoCaller = false }: ExamplesProps)
   const [isNaming, setNaming] = useState(false);
   const [values, name] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   // Typed text that is not valid belongs to one example, and its name may change under it.
-  const at = examples.findIndex((one) => one.name === current);
+  const at = examples.findIndex((candidate) => candidate.name === current);
   const isEmpty = own === undefined && ports.length === 0;
   const mayTakeFields = own === undefined && !hasNoCaller && (hasBlocks || cards.length === 0);
   function addOne() {

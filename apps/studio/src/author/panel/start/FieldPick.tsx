@@ -23,7 +23,7 @@ const valueText = ({ value }: ExampleField): string =>
 
 export function FieldPick({ label, fields, path, none, onChange }: FieldPickProps) {
   // The stored path may lead to a field that this example lacks.
-  const own = fields.find((one) => one.path === path);
+  const own = fields.find((field) => field.path === path);
   const chosen = own ?? (path === undefined ? undefined : { path, name: path, value: undefined });
   const all = own === undefined && chosen !== undefined ? [chosen, ...fields] : fields;
   const items = [

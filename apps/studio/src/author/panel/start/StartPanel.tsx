@@ -91,7 +91,8 @@ function Repeats({ form, change, example }: FieldsProps & { readonly example: St
   const fields = fieldsOfRequest(example.request, 'request');
   const path = form.idempotencyKey.trim() || undefined;
   const first = fields.find(({ name }) => name === 'id') ?? fields[0];
-  const name = fields.find((one) => one.path === path)?.name ?? path ?? 'header Idempotency-Key';
+  const name =
+    fields.find((field) => field.path === path)?.name ?? path ?? 'header Idempotency-Key';
   if (path === undefined && !example.hasBody) return null;
   return (
     <Section title="Repeats" row="repeats">
@@ -180,7 +181,7 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
   const ports = useDrawnPorts();
   const others = ports.filter(({ node }) => node !== receiver?.id);
   const lacksRequest = ports.some(
-    (one) => one.node === receiver?.id && sourceOf(one, trigger) === 'none',
+    (port) => port.node === receiver?.id && sourceOf(port, trigger) === 'none',
   );
   const backend = useBackend();
   function follow(route: Route) {
@@ -236,7 +237,7 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
             </PanelNotice>
           )}
           {form.kind !== 'http' &&
-            others.some((one) => one.isRequired || sourceOf(one, trigger) !== 'none') && (
+            others.some((other) => other.isRequired || sourceOf(other, trigger) !== 'none') && (
               <Gives form={form} ports={others} warning={undefined} />
             )}
         </div>

@@ -20,8 +20,8 @@ export function fieldsIn(value: unknown, path: string, name = '', depth = 0): Ex
     return name === '' ? [] : [{ path, name, value }];
   const members = Array.isArray(value) ? value.slice(0, 1) : isRecord(value) ? value : {};
   return Object.entries(depth < DEPTH_MAX ? members : {})
-    .flatMap(([own, one]) =>
-      fieldsIn(one, path + step(own), name === '' ? own : `${name}.${own}`, depth + 1),
+    .flatMap(([own, member]) =>
+      fieldsIn(member, path + step(own), name === '' ? own : `${name}.${own}`, depth + 1),
     )
     .slice(0, FIELDS_MAX);
 }
@@ -43,6 +43,6 @@ export function undroppedNameOf(
   name: ExampleField | undefined,
   idempotencyKey: string,
 ): ExampleField | undefined {
-  const own = fieldsOfRequest(request, 'request').filter((one) => one.name === name?.name);
+  const own = fieldsOfRequest(request, 'request').filter((field) => field.name === name?.name);
   return own.some(({ path }) => path === idempotencyKey.trim()) ? undefined : own[0];
 }

@@ -50,7 +50,7 @@ export function useStartExample(route: Route | undefined) {
     hasBody: takesBody(request.method),
     ports,
     /** Those that have a value without the example. */
-    others: fields.filter((one) => !shown.includes(one)),
+    others: fields.filter((field) => !shown.includes(field)),
     /** With paths into the run's arguments. */
     nameFields: [
       ...(receiver && own ? fieldsOfRequest(own, `${receiver.id}.request`) : []),

@@ -69,8 +69,8 @@ export function useTriggerForm(
   const backend = useBackend();
   const { drawn, taken } = useDrawnTriggers();
   const { hasBlocks } = useDrawing();
-  const textOf = (one: typeof trigger) =>
-    JSON.stringify(bodyOf(formOf(one, nowOf(backend)), one.enabled));
+  const textOf = (source: typeof trigger) =>
+    JSON.stringify(bodyOf(formOf(source, nowOf(backend)), source.enabled));
   const stored = textOf(trigger);
   const [typed, setTyped] = useState<{ readonly form: TriggerForm; readonly beside: string }>();
   // An undo, or somebody else's change, replaces what was typed.

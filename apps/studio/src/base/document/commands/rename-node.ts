@@ -32,10 +32,10 @@ export function renameNode(document: DagDocument, { from, to }: RenameNode): Dag
       outputs: new Map([...document.outputs].map(([id, outputs]) => [named(id), outputs])),
     }),
     ...(document.intents && {
-      intents: document.intents.map((one) => ({
-        ...one,
-        node: named(one.node),
-        subject: named(one.subject),
+      intents: document.intents.map((intent) => ({
+        ...intent,
+        node: named(intent.node),
+        subject: named(intent.subject),
       })),
     }),
     ...(document.loose && { loose: document.loose.map(named) }),

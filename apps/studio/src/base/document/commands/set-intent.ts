@@ -12,7 +12,7 @@ export interface SetIntent extends Intent {
 export function setIntent(document: DagDocument, command: SetIntent): DagDocument {
   const { kind, node, subject, isIntended } = command;
   const { intents = [] } = document;
-  const others = intents.filter((one) => intentName(one) !== intentName(command));
+  const others = intents.filter((intent) => intentName(intent) !== intentName(command));
   if (isIntended === others.length < intents.length || !document.places.has(node)) return document;
   return { ...document, intents: isIntended ? [...others, { kind, node, subject }] : others };
 }

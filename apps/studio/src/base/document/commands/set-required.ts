@@ -11,7 +11,7 @@ export interface SetRequired {
 }
 
 export function setRequired(document: DagDocument, { edge, required }: SetRequired): DagDocument {
-  const at = document.edges.findIndex((one) => edgeKey(one) === edge);
+  const at = document.edges.findIndex((candidate) => edgeKey(candidate) === edge);
   const before = document.edges[at];
   if (before === undefined || before.required === required) return document;
   const { required: _required, ...rest } = before;

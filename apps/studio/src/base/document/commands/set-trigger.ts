@@ -10,7 +10,7 @@ export interface SetTrigger extends TriggerChange {
 
 /** Deleting a trigger that was never published leaves no change. */
 export function setTrigger(document: DagDocument, { name, body, etag }: SetTrigger): DagDocument {
-  const others = document.triggers?.filter((one) => one.name !== name) ?? [];
+  const others = document.triggers?.filter((trigger) => trigger.name !== name) ?? [];
   const isVoid = body === undefined && etag === undefined;
   return { ...document, triggers: isVoid ? others : [...others, { name, body, etag }] };
 }

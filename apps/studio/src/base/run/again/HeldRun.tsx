@@ -27,8 +27,8 @@ export function HeldRun({ run }: { readonly run: InvocationStatus }) {
       <HeldRequests
         invocation={run.invocation}
         requests={records
-          .filter((one) => one.kind === 'fetch.finished')
-          .filter((one) => one.attempt === attempt)}
+          .filter((record) => record.kind === 'fetch.finished')
+          .filter((record) => record.attempt === attempt)}
         isOfRun
         isDisabled={isPending || !mayChange}
         onAgain={(send) => void again(send)}

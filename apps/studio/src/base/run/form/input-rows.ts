@@ -35,7 +35,7 @@ export function inputRowsOf(fields: readonly ArgumentField[], texts: Texts): rea
     !isRequired && (texts.get(id) ?? '').trim() === '';
   const ordered = fields.toSorted((a, b) => Number(isUnset(a)) - Number(isUnset(b)));
   return ordered.flatMap(({ id, node, parameter, isRequired, defaultText }): InputRow[] => {
-    const isShared = fields.some((one) => one.parameter === parameter && one.id !== id);
+    const isShared = fields.some((field) => field.parameter === parameter && field.id !== id);
     const name = isShared ? `${node}.${parameter}` : parameter;
     const typed = readTyped(texts.get(id) ?? '');
     if (typed.kind === 'refused') return [{ name, value: texts.get(id) }];

@@ -36,7 +36,7 @@ interface HeldRequestsProps {
 
 /** As on the server, a whole URL hides a beginning. */
 function mockFor(mocks: readonly MockResponse[], { method, url }: TriedRequest) {
-  const own = mocks.filter((one) => one.method === method);
+  const own = mocks.filter((mock) => mock.method === method);
   return (
     own.find((one) => [one.url, `${one.url}/`].includes(url)) ??
     own.find((one) => one.url.endsWith('*') && url.startsWith(one.url.slice(0, -1)))

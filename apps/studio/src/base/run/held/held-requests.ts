@@ -15,7 +15,7 @@ export const isUnsafe = ({ idempotencyKey }: TriedRequest): boolean => idempoten
 /** The run was told to send a request, and has made another one in its place. */
 export const hasMissed = (invocation: InvocationId, requests: readonly TriedRequest[]): boolean =>
   toldToSend.has(invocation) &&
-  requests.every((one) => !isUnsafe(one) || one.notSent !== undefined);
+  requests.every((request) => !isUnsafe(request) || request.notSent !== undefined);
 
 /** The value of `hold.send`. A request that is never the same twice can only be named by its place. */
 export const sendOf = ({ sendAs, node, notSent }: TriedRequest, isMissed: boolean): string =>

@@ -24,9 +24,9 @@ export function changeMock(
   before: MockResponse | undefined,
   after: MockResponse | undefined,
 ): void {
-  const isReplaced = (one: MockResponse) =>
-    one === before || (one.url === after?.url && one.method === after.method);
-  const others = mocksOf(backend).filter((one) => !isReplaced(one));
+  const isReplaced = (mock: MockResponse) =>
+    mock === before || (mock.url === after?.url && mock.method === after.method);
+  const others = mocksOf(backend).filter((mock) => !isReplaced(mock));
   const mocks = [...others, ...(after ? [after] : [])].slice(-MOCKS_MAX);
   mockStoreOf(backend).setState(mocks, true);
   draftStorage.write(STORAGE_KEY, JSON.stringify(mocks));

@@ -93,7 +93,9 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
   const [first, second, ...more] = siblings
     .toSorted((a, b) => a.writer.localeCompare(b.writer))
     .map(({ version, writer }) => {
-      const write = writes.find((one) => compareVersions(one.version ?? {}, version) === 'same');
+      const write = writes.find(
+        (candidate) => compareVersions(candidate.version ?? {}, version) === 'same',
+      );
       return (
         <Fragment key={writer}>
           <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}

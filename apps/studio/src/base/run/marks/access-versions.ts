@@ -54,7 +54,7 @@ function writesIn(record: EventRecord): readonly ShownVersion[] {
 function versionsIn({ record, version = {} }: Moment): readonly VersionVector[] {
   const weighed =
     'rule' in record ? [record.required, ...record.held.map((candidate) => candidate.version)] : [];
-  const siblings = 'values' in record ? record.values?.map((one) => one.version) : [];
+  const siblings = 'values' in record ? record.values?.map((value) => value.version) : [];
   return [...weighed, version, ...(siblings ?? [])].filter((one) => one !== undefined);
 }
 
@@ -80,8 +80,8 @@ function findVersions(timelines: readonly Timeline[], key: string): KeyVersions 
       .flatMap(({ before }) => before.get(key) ?? [])
       .flatMap(({ place, version }) => (isTwo && place.startsWith('w') ? [] : [version])),
     ...(isTwo
-      ? mattering.flatMap((one) =>
-          one.version && (one.isOwn || isCommit(one)) ? [one.version] : [],
+      ? mattering.flatMap((access) =>
+          access.version && (access.isOwn || isCommit(access)) ? [access.version] : [],
         )
       : mattering.flatMap(versionsIn)),
   ]

@@ -105,15 +105,15 @@ export function Exchanges({ requests, rows }: ExchangesProps) {
   const chosen = useRun(({ selectedSeq }) => selectedSeq);
   const fetch =
     requests.find(({ seq }) => seq === chosen) ??
-    requests.findLast((one) => !isGood(one)) ??
+    requests.findLast((request) => !isGood(request)) ??
     requests.find(({ idempotencyKey }) => idempotencyKey !== undefined) ??
     requests[0];
   if (fetch === undefined) return null;
-  const choices = requests.map((one, at) => {
-    const address = one.url.replaceAll(/^\w+:\/\/|[?#].*$/gsu, '').slice(0, LABEL_LENGTH_MAX);
+  const choices = requests.map((request, at) => {
+    const address = request.url.replaceAll(/^\w+:\/\/|[?#].*$/gsu, '').slice(0, LABEL_LENGTH_MAX);
     return {
-      id: `${one.seq}`,
-      label: `${at + 1}. ${one.method} ${address}: ${fetchOutcomeText(one)}`,
+      id: `${request.seq}`,
+      label: `${at + 1}. ${request.method} ${address}: ${fetchOutcomeText(request)}`,
     };
   });
   return (

@@ -63,7 +63,8 @@ function withSecrets(text: string): ReactNode {
 /** The fields that have made a value: those of its row, or of a row that holds it. */
 function fieldsAt(rows: readonly Row[], port: string, path: readonly string[] | undefined) {
   const row = rows.find(
-    (one) => one.port === port && path && one.path.every((name, at) => name === path[at]),
+    (candidate) =>
+      candidate.port === port && path && candidate.path.every((name, at) => name === path[at]),
   );
   const fields = row?.parts.filter((part): part is FieldChip => part.kind === 'field') ?? [];
   return { fields, isOwnRow: row?.path.length === path?.length };

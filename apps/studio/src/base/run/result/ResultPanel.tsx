@@ -14,7 +14,9 @@ export const isShortResult = ({ result, results }: InvocationStatus): boolean =>
 
 export function ResultPanel({ run }: { readonly run: InvocationStatus }) {
   const nodes = useRun((state) => state.nodes);
-  return sinkResultsOf(run, nodes).map((one) => <Result key={one.node ?? ''} result={one} />);
+  return sinkResultsOf(run, nodes).map((result) => (
+    <Result key={result.node ?? ''} result={result} />
+  ));
 }
 
 function Result({ result }: { readonly result: SinkResult }) {

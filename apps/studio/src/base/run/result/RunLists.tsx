@@ -64,8 +64,9 @@ function keyRow([key, all]: [string, ReturnType<typeof accessesOf>]) {
   const lost = writes.at(-1)?.isDropped === true ? writes.at(-1) : undefined;
   if (first === undefined) return null;
   const { access, isDropped } = first;
-  const values = [access.kind === 'cache.read' ? access : undefined, kept?.access].flatMap((one) =>
-    one === undefined ? [] : (accessPreview(one) ?? (hasNoValue(one) ? 'none' : '?')),
+  const values = [access.kind === 'cache.read' ? access : undefined, kept?.access].flatMap(
+    (source) =>
+      source === undefined ? [] : (accessPreview(source) ?? (hasNoValue(source) ? 'none' : '?')),
   );
   return (
     <li key={key}>

@@ -24,7 +24,7 @@ export function needOnCard({ lines, key, entries, vectors }: ShownRule): Counts 
   const { text } = lines.find(({ number }) => number === 2)!;
   if (!text.includes('readSet[key]')) return undefined;
   const parts = ['Read set', ...(text.includes('dependencies[key]') ? ['Dependencies'] : [])];
-  const own = entries.filter((one) => one.key === key && parts.includes(one.part));
+  const own = entries.filter((entry) => entry.key === key && parts.includes(entry.part));
   return join([{}, ...own.map(({ version }) => version)].map((one) => vectors.countsOf(one)!));
 }
 
@@ -32,7 +32,7 @@ export function needOnCard({ lines, key, entries, vectors }: ShownRule): Counts 
 export function evaluateRule({ lines, key, need, entries, vectors }: ShownRule): number {
   const countsOf = (version: VersionVector) => vectors.countsOf(version)!;
   const test = lines.find(({ number }) => number === 3)!.text;
-  const earlier = entries.find((one) => one.key === key && one.part === 'Read set')?.version;
+  const earlier = entries.find((entry) => entry.key === key && entry.part === 'Read set')?.version;
   const willDo = (copy: Counts): boolean => {
     if (test.includes('exactly')) return need === undefined || equals(copy, countsOf(need));
     if (test.includes('fits') && earlier && !equals(copy, countsOf(earlier))) return false;

@@ -38,7 +38,7 @@ export function DraftChanges({ dag, offer }: { readonly dag: string; readonly of
       {functionsCalledBy(document).map((code) => {
         const draft = drafts.get(code);
         if (draft === undefined) return null;
-        const node = document.nodes.find((one) => one.function === code)?.id;
+        const node = document.nodes.find((candidate) => candidate.function === code)?.id;
         const line = offer.place?.function === code ? offer.place.getLine : undefined;
         return (
           <div key={code}>

@@ -17,13 +17,13 @@ export function sharersOf(dag: Dag, dags: readonly Dag[]): readonly (readonly st
   const own = new Set(functionsOf(dag, dags));
   return dags
     .filter(({ name }) => name !== dag.name)
-    .map((one) => functionsOf(one, dags))
+    .map((otherDag) => functionsOf(otherDag, dags))
     .filter((names) => names.some((name) => own.has(name)));
 }
 
 /** The DAGs whose runs fail once the named one is serializable. */
 export const weakerContainersOf = (name: string, dags: readonly Dag[]): readonly string[] =>
   dags
-    .filter((one) => one.name !== name && !levelTraits[one.consistency ?? 'lww'].validatesAll)
-    .filter((one) => reachedBy(one, dags).has(name))
-    .map((one) => one.name);
+    .filter((dag) => dag.name !== name && !levelTraits[dag.consistency ?? 'lww'].validatesAll)
+    .filter((dag) => reachedBy(dag, dags).has(name))
+    .map((dag) => dag.name);

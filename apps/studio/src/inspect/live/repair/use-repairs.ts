@@ -78,13 +78,13 @@ export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | un
     const rewritten = sourceOf(plain.repairs.find(({ kind }) => kind === 'update'));
     const isRewritten = rewritten !== undefined && drafts.get(name)?.source === rewritten;
     const isRaised = level === 'serializable' && levelOf(dag) !== level;
-    const functions = published.functions.map((one) => {
+    const functions = published.functions.map((fn) => {
       const { source, language } =
-        (isRewritten && one.name === name ? one : drafts.get(one.name)) ?? one;
-      return { ...one, source, language };
+        (isRewritten && fn.name === name ? fn : drafts.get(fn.name)) ?? fn;
+      return { ...fn, source, language };
     });
     const { place, repairs, warnings } = repairsOf({ dag, functions, sharers, key, node });
-    const callers = dag.nodes.filter((one) => one.function === place?.function);
+    const callers = dag.nodes.filter((candidate) => candidate.function === place?.function);
     const caller = callers.find(({ id }) => id === node) ?? callers[0];
     return {
       ...published,
@@ -92,8 +92,8 @@ export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | un
       warnings,
       node: caller?.id,
       // A draft holds no function of a sub-DAG.
-      repairs: repairs.map((one) =>
-        one.kind === 'update' && !caller ? { ...one, draft: undefined } : one,
+      repairs: repairs.map((repair) =>
+        repair.kind === 'update' && !caller ? { ...repair, draft: undefined } : repair,
       ),
       applied: [
         ...(isRewritten ? ['update' as const] : []),

@@ -69,7 +69,7 @@ export function blockLinesOf(
   current: Current,
   tagOf: (deed: Moment, isNow: boolean, isCommitted: boolean) => Deed,
 ): readonly CodeLine[] {
-  const past = timeline?.moments.filter((one) => one.isOwn && isPast(one)) ?? [];
+  const past = timeline?.moments.filter((moment) => moment.isOwn && isPast(moment)) ?? [];
   const lastOf = (id: string, kind: string) =>
     past.findLast(({ record }) => record.kind === kind && 'node' in record && record.node === id)
       ?.record;

@@ -34,7 +34,7 @@ function lineOf({ record }: Moment): number | undefined {
 export function nodeAt({ moments, calls }: Timeline, head: Moment): string | undefined {
   const latest = pathOf(head)
     ? head
-    : moments.findLast((one) => one.step <= head.step && pathOf(one));
+    : moments.findLast((moment) => moment.step <= head.step && pathOf(moment));
   return latest === undefined ? calls[0]?.node : pathOf(latest);
 }
 
@@ -59,11 +59,11 @@ export function callViewOf(
   // A write that nobody awaits can follow the return.
   const last = end && done.at(-1) !== head ? end : done.at(-1);
   const isCommitted = moments.some(
-    (one) =>
-      one.isOwn &&
-      one.record.kind === 'storage.merged' &&
-      one.index > (end?.index ?? Infinity) &&
-      isPast(one),
+    (moment) =>
+      moment.isOwn &&
+      moment.record.kind === 'storage.merged' &&
+      moment.index > (end?.index ?? Infinity) &&
+      isPast(moment),
   );
   const hasFailed = end?.record.kind === 'function.finished' && end.record.status !== 'succeeded';
   const ended = hasFailed ? 'failed' : isCommitted ? 'committed' : 'returned';
@@ -75,14 +75,16 @@ export function callViewOf(
     worker: record && 'worker' in record ? record.worker : undefined,
     status: end ? ended : start && isStart(start) && isPast(start) ? 'running' : 'waiting',
     byLine: new Map(
-      done.flatMap((one) => {
-        const line = lineOf(one);
-        return line ? [[line, one]] : [];
+      done.flatMap((operation) => {
+        const line = lineOf(operation);
+        return line ? [[line, operation]] : [];
       }),
     ),
     last,
     line: last && lineOf(last),
     firstLine: deeds.map(lineOf).find(Boolean),
-    hasLines: deeds.some(lineOf) || deeds.every((one) => one.record.kind === 'function.finished'),
+    hasLines:
+      deeds.some(lineOf) ||
+      deeds.every((operation) => operation.record.kind === 'function.finished'),
   };
 }

@@ -148,7 +148,9 @@ function Break({ moment, layout, scene, view }: Drawing & { readonly moment: Mom
   const { record } = moment;
   const { y, top, height, label } = layout.laneOf(moment);
   if (record.kind === 'invocation.started') {
-    const end = scene.timeline.breaks.find((one) => one.record.kind === 'invocation.finished');
+    const end = scene.timeline.breaks.find(
+      (candidate) => candidate.record.kind === 'invocation.finished',
+    );
     const isNearEnd =
       record.attempt === 1 &&
       end !== undefined &&

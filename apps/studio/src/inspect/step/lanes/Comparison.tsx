@@ -24,8 +24,8 @@ export function Shades({ scene, layout, view, pair }: ComparisonProps) {
       const { moments } = bar.call;
       // A call's events are totally ordered, so a cone contains a prefix, a suffix, or none of them.
       if (!cone.has(moments[0]) && !cone.has(moments.at(-1) ?? moments[0])) return [];
-      const first = moments.find((one) => cone.has(one));
-      const last = moments.findLast((one) => cone.has(one));
+      const first = moments.find((moment) => cone.has(moment));
+      const last = moments.findLast((moment) => cone.has(moment));
       if (first === undefined || last === undefined) return [];
       const edges = view.edgesOf(bar);
       const x = first === moments[0] ? edges.left : view.xOf(first.step) - REACH;

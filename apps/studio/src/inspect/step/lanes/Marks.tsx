@@ -73,14 +73,14 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
       moment.key === followed && moment.record.kind === 'cache.write' && moment.step >= 0,
   );
   // On the lane of other runs a label stands left of its mark, where any other mark is in its way.
-  const labelled = writes.filter((one) => {
-    const width = labelOf(timeline, one.moment).length * CHARACTER_WIDTH + LABEL_GAP;
-    const reach = one.lane.kind === 'outside' ? width - LABEL_GAP / 3 : (width - LABEL_GAP) / 2;
-    const end = one.x + (one.lane.kind === 'outside' ? 0 : reach);
-    if (one.x - reach < GUTTER || end > view.width) return false;
-    return one.lane.kind === 'outside'
-      ? !marks.some(({ lane, x }) => lane === one.lane && x < one.x && x > one.x - width)
-      : !writes.some(({ lane, x }) => lane === one.lane && x > one.x && x < one.x + width);
+  const labelled = writes.filter((write) => {
+    const width = labelOf(timeline, write.moment).length * CHARACTER_WIDTH + LABEL_GAP;
+    const reach = write.lane.kind === 'outside' ? width - LABEL_GAP / 3 : (width - LABEL_GAP) / 2;
+    const end = write.x + (write.lane.kind === 'outside' ? 0 : reach);
+    if (write.x - reach < GUTTER || end > view.width) return false;
+    return write.lane.kind === 'outside'
+      ? !marks.some(({ lane, x }) => lane === write.lane && x < write.x && x > write.x - width)
+      : !writes.some(({ lane, x }) => lane === write.lane && x > write.x && x < write.x + width);
   });
   return marks.map((mark) => (
     <g key={mark.moment.index} transform={`translate(${mark.x} ${mark.lane.y})`}>

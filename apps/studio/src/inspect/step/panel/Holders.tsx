@@ -90,7 +90,9 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
           return {
             key,
             cells,
-            differs: holdings.some((one) => one !== undefined && one.standing !== 'newest'),
+            differs: holdings.some(
+              (holding) => holding !== undefined && holding.standing !== 'newest',
+            ),
           };
         })
         .toSorted((a, b) => Number(b.differs) - Number(a.differs)),

@@ -132,8 +132,8 @@ export function sessionBefore(timeline: Timeline, head: Moment): SessionView {
   const level = levelOf(timeline);
   const { record } = head;
   const past = [...pastOf(head), ...(head.isOwn && !isRuled(record) ? [head] : [])];
-  const nodeOf = (one: Moment) =>
-    'node' in one.record ? topNodeOf(one.record.node ?? '') : undefined;
+  const nodeOf = (moment: Moment) =>
+    'node' in moment.record ? topNodeOf(moment.record.node ?? '') : undefined;
   const node = nodeOf(head);
   // A step outside the functions, such as the commit, has all that they have gathered.
   const triggers = triggersIn(past).filter(({ to }) => node === undefined || to === node);
@@ -168,7 +168,7 @@ export function sessionAt(timeline: Timeline, head: Moment, edge?: Trigger): Ses
   const own = head.isOwn
     ? head
     : timeline.moments.findLast(
-        (one) => one.isOwn && one.index < head.index && 'node' in one.record,
+        (moment) => moment.isOwn && moment.index < head.index && 'node' in moment.record,
       );
   return sessionBefore(timeline, own ?? head);
 }
@@ -180,10 +180,10 @@ export function followsRefusal(
   { binding, past }: SessionView,
 ): boolean {
   const wasRefused = ownRecords.some(
-    (one) =>
-      (one.kind === 'commit.refused' || one.kind === 'cache.refused') &&
-      one.segment === read.segment &&
-      one.attempt < read.attempt,
+    (record) =>
+      (record.kind === 'commit.refused' || record.kind === 'cache.refused') &&
+      record.segment === read.segment &&
+      record.attempt < read.attempt,
   );
   return wasRefused && read.required !== undefined && binding.every((one) => !sourceOf(past, one));
 }
@@ -213,7 +213,7 @@ export function versionsAt(
     read?.required,
     read?.kind === 'cache.read' ? read.version : undefined,
     ...(read?.held ?? []).map(({ version }) => version),
-    ...entries.filter((one) => one.key === key).map(({ version }) => version),
+    ...entries.filter((entry) => entry.key === key).map(({ version }) => version),
   ];
   return {
     vectors: vectorsInRun(

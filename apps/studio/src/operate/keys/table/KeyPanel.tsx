@@ -159,7 +159,7 @@ export function KeyPanel({
       {now !== undefined && (
         <>
           <p className={page['quiet']}>
-            {facts?.filter((one) => one !== '').join(' · ') ?? 'It is absent.'}{' '}
+            {facts?.filter((fact) => fact !== '').join(' · ') ?? 'It is absent.'}{' '}
             <ExpiryBadge expiresAt={detail?.expiresAt} />
           </p>
           <div className={page['line']}>

@@ -37,8 +37,8 @@ export function Prefixes({ prefix: chosen }: { readonly prefix: string }) {
       >
         <span>All keys</span>
       </button>
-      {prefixes.map((one) => (
-        <Prefix key={one.prefix} {...one} isChosen={one.prefix === chosen} />
+      {prefixes.map((prefix) => (
+        <Prefix key={prefix.prefix} {...prefix} isChosen={prefix.prefix === chosen} />
       ))}
       {incomplete ? (
         <p>Type a further prefix above.</p>

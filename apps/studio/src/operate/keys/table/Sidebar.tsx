@@ -20,7 +20,7 @@ interface SidebarProps {
 export function Sidebar({ view, indexes, total, onNewIndex }: SidebarProps) {
   const { prefix, contains } = view;
   const near = indexes.filter(
-    (one) => one.prefix.startsWith(prefix) || prefix.startsWith(one.prefix),
+    (index) => index.prefix.startsWith(prefix) || prefix.startsWith(index.prefix),
   );
   return (
     <div className={styles['sidebar']}>

@@ -94,10 +94,10 @@ export function withCondition(
   condition: Condition | undefined,
 ): AddressChange {
   const conditions: [string, Condition][] = [];
-  for (const one of view.index?.fields ?? []) {
-    const own = one === field ? condition : conditionOf(view, one);
+  for (const indexField of view.index?.fields ?? []) {
+    const own = indexField === field ? condition : conditionOf(view, indexField);
     if (own === undefined) break;
-    conditions.push([one, own]);
+    conditions.push([indexField, own]);
     if (isBounds(own)) break;
   }
   return {
@@ -139,7 +139,7 @@ function scalarIn(text: string): { readonly value: FieldValue } | undefined {
 /** The value of a typed text: JSON if it is that, else the text. Among texts, digits are a text too. */
 export function valueOfTyped(text: string, samples: readonly unknown[]): FieldValue {
   const { value } = scalarIn(text) ?? { value: text };
-  const known = samples.filter((one) => one !== null);
+  const known = samples.filter((sample) => sample !== null);
   const isAmongTexts = known.length > 0 && known.every((one) => typeof one === 'string');
   return isAmongTexts && value !== null && typeof value !== 'string' ? text : value;
 }

@@ -59,7 +59,7 @@ async function loadPage(
     backend,
     rows.map(({ key }) => key),
   );
-  const summaries = new Map(found.ok ? found.value.keys.map((one) => [one.key, one]) : []);
+  const summaries = new Map(found.ok ? found.value.keys.map((key) => [key.key, key]) : []);
   return {
     ok: true,
     value: { ...page.value, at, rows: rows.map((row) => ({ ...summaries.get(row.key), ...row })) },

@@ -35,7 +35,7 @@ export function differenceSentence(comparison: Comparison, step: number): Senten
     return [
       `${steps.length === 1 ? 'The one step gives' : `All ${countText(steps.length, 'step')} give`} the same at both levels.`,
     ];
-  const difference = differences.find((one) => one.step === step);
+  const difference = differences.find((candidate) => candidate.step === step);
   if (difference === undefined) return undefined;
   const title =
     difference === differences[0]

@@ -52,8 +52,10 @@ function returnedIn(
   records: readonly EventRecord[],
   runs: PlayResult['runs'],
 ): StepFacts['returned'] {
-  const end = records.findLast((one) => one.kind === 'function.finished');
-  const run = runs.find((one) => one.name === end?.invocation && isKeptAttempt(one, end));
+  const end = records.findLast((record) => record.kind === 'function.finished');
+  const run = runs.find(
+    (candidate) => candidate.name === end?.invocation && isKeptAttempt(candidate, end),
+  );
   return run === undefined || end?.status !== 'succeeded'
     ? undefined
     : { value: run.results[end.node ?? ''] };
@@ -62,9 +64,11 @@ function returnedIn(
 export function factsOf({ steps, accesses, records, keys, runs }: PlayResult): StepFacts[] {
   const byStep = Map.groupBy(accesses, ({ step }) => step);
   const lastMerges = new Map(
-    records.filter((one) => one.kind === 'storage.merged').map((one) => [one.key, one.seq]),
+    records
+      .filter((record) => record.kind === 'storage.merged')
+      .map((record) => [record.key, record.seq]),
   );
-  const storedBySeq = new Map(keys.map((one) => [lastMerges.get(one.key), one]));
+  const storedBySeq = new Map(keys.map((key) => [lastMerges.get(key.key), key]));
   return steps.map((step, at) => {
     const own = records.slice(step.recordsFrom, step.recordsTo);
     const stored = own.flatMap(({ seq }) => storedBySeq.get(seq) ?? []);
@@ -79,11 +83,13 @@ export function factsOf({ steps, accesses, records, keys, runs }: PlayResult): S
 }
 
 export const restartOf = ({ records }: StepFacts) =>
-  records.filter((one) => one.kind === 'invocation.started').findLast(({ attempt }) => attempt > 1);
+  records
+    .filter((record) => record.kind === 'invocation.started')
+    .findLast(({ attempt }) => attempt > 1);
 
 export const failureOf = ({ records }: StepFacts) =>
   records
-    .filter((one) => one.kind === 'invocation.finished')
+    .filter((record) => record.kind === 'invocation.finished')
     .find(({ error }) => error !== undefined)?.error;
 
 export function readRecordOf({ records }: StepFacts, access: LabAccess | undefined) {
@@ -127,10 +133,10 @@ function* differencesAt(step: number, facts: Both<StepFacts>): Generator<Differe
     differ(facts, ({ returned }) => returned)
   )
     yield { step, kind: 'result' };
-  for (const one of left.stored) {
-    const other = right.stored.find(({ key }) => key === one.key);
-    if (other !== undefined && differ([one, other], ({ siblings }) => siblings))
-      yield { step, kind: 'stored', key: one.key };
+  for (const stored of left.stored) {
+    const other = right.stored.find(({ key }) => key === stored.key);
+    if (other !== undefined && differ([stored, other], ({ siblings }) => siblings))
+      yield { step, kind: 'stored', key: stored.key };
   }
 }
 
@@ -142,7 +148,7 @@ export const isSubstantial = ({ kind }: Difference): boolean => ranks[kind] < ra
 
 /** The key behind a restart. Its event names the key only in a sentence, so the longest match wins. */
 function restartKey(facts: Both<StepFacts>, steps: readonly StepFacts[]): string | undefined {
-  const cause = facts.map((one) => restartOf(one)?.cause).join('');
+  const cause = facts.map((fact) => restartOf(fact)?.cause).join('');
   return steps
     .flatMap(({ accesses }) => accesses.map(({ key }) => key))
     .filter((key) => cause.includes(` ${key} `))
@@ -151,8 +157,8 @@ function restartKey(facts: Both<StepFacts>, steps: readonly StepFacts[]): string
 
 /** The main difference of each step that has one. */
 export const differencesOf = ([left, right]: Both<readonly StepFacts[]>): Difference[] =>
-  left.flatMap((one, at) => {
-    const facts = [one, right[at] ?? one] as const;
+  left.flatMap((leftFacts, at) => {
+    const facts = [leftFacts, right[at] ?? leftFacts] as const;
     const difference = mainDifference([...differencesAt(at + 1, facts)]);
     return difference?.kind === 'restart'
       ? { ...difference, key: restartKey(facts, left) }

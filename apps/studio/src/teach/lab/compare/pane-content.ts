@@ -65,10 +65,10 @@ function accessSentence(
   const isStale = play.records
     .slice(0, read.seq)
     .some(
-      (one) =>
-        one.kind === 'storage.merged' &&
-        one.key === read.key &&
-        isStaleRead(read, { ...one, version: one.after }),
+      (record) =>
+        record.kind === 'storage.merged' &&
+        record.key === read.key &&
+        isStaleRead(read, { ...record, version: record.after }),
     );
   const reason = explainRead(read, (version) => smallText(vectors, version) ?? 'another version');
   return isStale ? `${reason} It is stale: the store already has a newer version.` : reason;
@@ -101,7 +101,7 @@ function valuesAt(
   step: number,
   followed: string | undefined,
 ) {
-  const difference = differences.find((one) => one.step === step);
+  const difference = differences.find((candidate) => candidate.step === step);
   const { accesses = [], stored = [] } = sides[at].steps[step - 1] ?? {};
   if (difference?.kind === 'result') return undefined;
   const isStored = difference?.kind === 'stored';
@@ -144,15 +144,15 @@ function versionsRead(
   key: string | undefined,
 ): ValueCard[] {
   const reads = play.accesses.filter(
-    (one) => one.run === run && one.key === key && one.step <= step && isRead(one),
+    (access) => access.run === run && access.key === key && access.step <= step && isRead(access),
   );
   const ofAttempt = reads.filter(({ attempt }) => attempt === reads.at(-1)?.attempt);
   return [...new Map(ofAttempt.map((one) => [JSON.stringify(one.version), one])).values()].map(
-    (one) => ({
-      writer: `${nodeName(one)} read`,
-      step: one.step,
-      value: one.value,
-      version: one.version,
+    (read) => ({
+      writer: `${nodeName(read)} read`,
+      step: read.step,
+      value: read.value,
+      version: read.version,
     }),
   );
 }
@@ -177,10 +177,10 @@ export function paneContents(
     const version = facts && access && readRecordOf(facts, access)?.required;
     return version ? [{ version }] : [];
   });
-  const shown = [...required, ...values.flatMap((one) => one?.cards ?? [])];
+  const shown = [...required, ...values.flatMap((value) => value?.cards ?? [])];
   const numbered = (cards: readonly ValueCard[], key: string | undefined) => {
     const accesses = sides.flatMap(({ play }) =>
-      play.accesses.filter((one) => one.key === key && one.step <= step),
+      play.accesses.filter((access) => access.key === key && access.step <= step),
     );
     return { cards, key, vectors: vectorsOfPane(cards, [...accesses, ...shown]) };
   };

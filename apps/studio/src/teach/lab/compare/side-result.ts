@@ -10,10 +10,10 @@ function returnedBy(
   { runs }: PlayResult,
   name: string,
 ): unknown[] | undefined {
-  const run = runs.find((one) => one.name === name && one.status === 'succeeded');
+  const run = runs.find((candidate) => candidate.name === name && candidate.status === 'succeeded');
   const { nodes, edges } = dagOfRun(
     experiment,
-    playedRuns(experiment).find((one) => one.name === name),
+    playedRuns(experiment).find((candidate) => candidate.name === name),
   );
   return (
     run &&

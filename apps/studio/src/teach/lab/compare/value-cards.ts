@@ -37,13 +37,13 @@ export function writesOf(
         : [{ writer: 'another run', step, value, version: merge.incoming }];
     }
     return accesses
-      .filter((one) => one.key === key && !isRead(one))
-      .map((one) => ({
-        writer: nameOfCall(experiment, play, one.run, one.node),
+      .filter((access) => access.key === key && !isRead(access))
+      .map((access) => ({
+        writer: nameOfCall(experiment, play, access.run, access.node),
         step,
-        value: one.value,
-        version: one.version,
-        worker: one.worker,
+        value: access.value,
+        version: access.version,
+        worker: access.worker,
       }));
   });
 }
@@ -77,7 +77,7 @@ export function replacedCards(
   const [winner] = own;
   if (winner === undefined || own.length > 1 || other.length < 2) return [];
   return other.flatMap(({ step }) => {
-    const write = writes.findLast((one) => one.step === step);
+    const write = writes.findLast((candidate) => candidate.step === step);
     return write !== undefined && timestampOf(write) < timestampOf(winner)
       ? { ...write, isReplaced: true }
       : [];

@@ -30,9 +30,9 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
     .toSorted((a, b) => a - b)
     .map((one) => ({ id: String(one), label: String(one) }));
   const [numbered, setNumbered] = useState(SAME);
-  const inputs = inputsOf(experiment).map((one) => ({
-    ...one,
-    id: `${one.node}.${one.parameter}`,
+  const inputs = inputsOf(experiment).map((input) => ({
+    ...input,
+    id: `${input.node}.${input.parameter}`,
   }));
   const crowd = { count: Number(count), numbered: inputs.find(({ id }) => id === numbered) };
   const { level, view } = experiment;
@@ -56,14 +56,14 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
             ? `${head}: ${countText(right.value.lostUpdates, 'lost update')}.`
             : `${head}${left && right ? '.' : '…'}`,
         ];
-  const pictures = mapBoth(both, (one, at) => (
+  const pictures = mapBoth(both, (sideLevel, at) => (
     <CrowdPicture
       key={at}
       experiment={experiment}
-      level={one}
-      outcome={outcomes[one]}
+      level={sideLevel}
+      outcome={outcomes[sideLevel]}
       isCompact={hasTwo}
-      title={hasTwo ? <SideLevel both={both} side={at} /> : <b>{levelWords(one)}</b>}
+      title={hasTwo ? <SideLevel both={both} side={at} /> : <b>{levelWords(sideLevel)}</b>}
     />
   ));
   return (
@@ -101,7 +101,10 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
         level={level}
         other={hasTwo ? other : undefined}
         outcomes={Object.fromEntries(
-          allLevels.map((one) => [one, outcomes[one] && crowdOutcome(outcomes[one])]),
+          allLevels.map((sideLevel) => [
+            sideLevel,
+            outcomes[sideLevel] && crowdOutcome(outcomes[sideLevel]),
+          ]),
         )}
         onToggle={() => setTwo(!hasTwo)}
       />

@@ -71,9 +71,9 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
   } = summary ?? {};
   const [chosenId, choose] = useState<string>();
   const name = writer?.function ?? experiment.dag.nodes[0]?.function;
-  const { lines, entry } = useLines(experiment.functions.find((one) => one.name === name));
+  const { lines, entry } = useLines(experiment.functions.find((fn) => fn.name === name));
   const program = { ...experiment.dag, functions: experiment.functions };
-  const node = program.nodes.find((one) => one.function === name)?.id ?? '';
+  const node = program.nodes.find((candidate) => candidate.function === name)?.id ?? '';
   const run = { name: program.name, program, timeline: undefined, isPast: () => false };
   const sentences = isBlockCall(program, node)
     ? blockLinesOf(run, { node: '', head: undefined, isNext: false }, tagOf)
@@ -100,15 +100,15 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
     rest.find(({ put }) => put.worker !== first?.put.worker) ??
     rest[0] ??
     groups[Number(chosen?.id) + 1]?.[0];
-  const pair = [first, second].flatMap((one) =>
-    one
+  const pair = [first, second].flatMap((update) =>
+    update
       ? {
-          name: `#${one.number}`,
-          worker: one.put.worker,
-          read: valueText(one.read.value),
-          wrote: valueText(one.put.value),
-          readVersion: one.read.version,
-          version: one.put.version,
+          name: `#${update.number}`,
+          worker: update.put.worker,
+          read: valueText(update.read.value),
+          wrote: valueText(update.put.value),
+          readVersion: update.read.version,
+          version: update.put.version,
         }
       : [],
   );
@@ -172,7 +172,7 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
               chosen={chosen?.id}
               onChoose={choose}
               rest={allStacks
-                .filter((one) => !stacks.includes(one))
+                .filter((stack) => !stacks.includes(stack))
                 .flatMap(({ members }) => members)}
             />
           )}

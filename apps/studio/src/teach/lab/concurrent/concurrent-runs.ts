@@ -145,7 +145,7 @@ export function summaryOf(
   const lost = new Set(
     [...new Set(clashes.map(([read]) => read?.key))].flatMap((key) => {
       const ofKey = updates.filter(({ read }) => read.key === key);
-      const held = keys.find((one) => one.key === key);
+      const held = keys.find((candidate) => candidate.key === key);
       return Array.from(lostOf(ofKey, held), ({ read }) => read.run);
     }),
   );
@@ -176,14 +176,14 @@ export function summaryOf(
     ),
     keys: shared.flatMap(([one]) => keys.filter(({ key }) => key === one?.key)),
     clash: read && { key: read.key, value: read.value, runs: clashing.length },
-    updates: shown.map((one) => ({
-      ...one,
-      number: runs.findIndex(({ name }) => name === one.put.run) + 1,
-      isLost: lost.has(one.put.run),
+    updates: shown.map((update) => ({
+      ...update,
+      number: runs.findIndex(({ name }) => name === update.put.run) + 1,
+      isLost: lost.has(update.put.run),
     })),
     writer: first && {
       function: records
-        .filter((one) => one.kind === 'function.started')
+        .filter((record) => record.kind === 'function.started')
         .find(({ node }) => node === first.node)?.function,
       line: written?.kind === 'cache.write' ? written.line : undefined,
     },

@@ -26,17 +26,17 @@ export function crowdOutcome(played: Result<CrowdSummary>): LevelOutcome {
 /** Names the first shared key that ends differently, or else counts the lost updates. */
 export function crowdHeadline(count: number, left: Side, right: Side): Sentence {
   const head = `${count} runs at once: `;
-  const [one, other] = [levelWords(left.level), levelWords(right.level)];
+  const [leftWords, rightWords] = [levelWords(left.level), levelWords(right.level)];
   for (const { key, value } of left.summary.keys) {
     const there = right.summary.keys.find((held) => held.key === key);
     if (there === undefined || JSON.stringify(there.value) === JSON.stringify(value)) continue;
-    const values = ` ends as ${valueText(value)} at ${one}, and as ${valueText(there.value)} at ${other}.`;
+    const values = ` ends as ${valueText(value)} at ${leftWords}, and as ${valueText(there.value)} at ${rightWords}.`;
     return [head, { key }, values];
   }
   const [here, there] = [left.summary.lostUpdates, right.summary.lostUpdates];
   return here + there === 0
     ? [`${head}no update is lost at either level.`]
-    : [`${head}${countText(here, 'lost update')} at ${one}, and ${there} at ${other}.`];
+    : [`${head}${countText(here, 'lost update')} at ${leftWords}, and ${there} at ${rightWords}.`];
 }
 
 export function crowdStory({ level, summary }: Side): Sentence {

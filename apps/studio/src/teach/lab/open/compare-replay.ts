@@ -57,10 +57,10 @@ function readDifference(
   const { node, key, version, values = [] } = then;
   const standIns = unknown.get(key) ?? [];
   const isSame = isSameValue(then, now) && then.siblings === now.siblings;
-  const isStandIn = standIns.some((one) =>
+  const isStandIn = standIns.some((standIn) =>
     isSame
-      ? [then, ...values].some((part) => isSameVersion(part.version, one))
-      : coversVersion(version, one),
+      ? [then, ...values].some((part) => isSameVersion(part.version, standIn))
+      : coversVersion(version, standIn),
   );
   if (isStandIn)
     return `the server no longer has the value of ${key} that ${node} read. Today’s value stands in.`;

@@ -66,7 +66,7 @@ export async function dagExperiment(backend: Backend, subject: Subject): Promise
   const fields = argumentFieldsOf(
     { nodes, edges },
     calleesOf(
-      new Map(functions.map((one) => [one.name, one])),
+      new Map(functions.map((fn) => [fn.name, fn])),
       new Map(
         [...subDags].map(([dag, body]) => [dag, { nodes: body.nodes, edges: body.edges ?? [] }]),
       ),

@@ -35,8 +35,8 @@ export async function loadCallees(
     if (functions.has(name)) return;
     const loading = load.function(name);
     functions.set(name, loading);
-    const one = await loading;
-    await Promise.all([...invokedBy(one).map(addInvoked), addHandler(one)]);
+    const callee = await loading;
+    await Promise.all([...invokedBy(callee).map(addInvoked), addHandler(callee)]);
   };
   const addDag = async (name: string): Promise<void> => {
     if (dags.has(name)) return;
@@ -55,11 +55,11 @@ export async function loadCallees(
     const { dag, function: name = '' } = onFailure;
     await (dag === undefined ? addFunction(name) : addDag(dag)).catch(() => undefined);
   };
-  const addGraph = async (one: DagBody): Promise<void> => {
+  const addGraph = async (body: DagBody): Promise<void> => {
     await Promise.all([
-      ...functionsCalledBy(one).map(addFunction),
-      ...dagsCalledBy(one).map(addDag),
-      addHandler(one),
+      ...functionsCalledBy(body).map(addFunction),
+      ...dagsCalledBy(body).map(addDag),
+      addHandler(body),
     ]);
   };
   await addGraph(graph);
@@ -75,8 +75,8 @@ export async function loadCallees(
 
 async function loaded<T>(loading: ReadonlyMap<string, Promise<T>>): Promise<Map<string, T>> {
   const found = new Map<string, T>();
-  for (const [name, one] of loading)
-    await one.then(
+  for (const [name, pending] of loading)
+    await pending.then(
       (value) => found.set(name, value),
       () => undefined,
     );

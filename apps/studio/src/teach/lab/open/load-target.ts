@@ -67,7 +67,7 @@ export function withTarget(
   known: Experiment,
   { target, graph, functions, subDags }: LoadedTarget,
 ): Experiment {
-  const lacking = functions.filter(({ name }) => known.functions.every((one) => one.name !== name));
+  const lacking = functions.filter(({ name }) => known.functions.every((fn) => fn.name !== name));
   const added = checkedExperiment(
     programOf(target.dag ?? known.dag.name, graph, { functions: lacking, subDags }),
   );

@@ -41,7 +41,7 @@ async function firstStatesOf({ client }: Sources, trace: InvocationTrace) {
   const timeline = timelineOf(trace);
   checkKeyCount(timeline.byKey.size);
   const keys = await loadWholeValues(client, keyPastsOf(timeline));
-  const attempt = trace.events.findLast((one) => one.kind === 'invocation.started')?.attempt;
+  const attempt = trace.events.findLast((event) => event.kind === 'invocation.started')?.attempt;
   return new Map(
     keys.map((values): [Key, FirstState] => {
       const { key, visits, initial } = values.past;
@@ -51,7 +51,12 @@ async function firstStatesOf({ client }: Sources, trace: InvocationTrace) {
         .find((access) => access.attempt === attempt);
       const state = read ?? initial ?? { version: {}, siblings: 0 };
       const { kind, value, siblings } = values.entryOf(state);
-      const entry = { key, kind, value, siblings: siblings?.map((one) => ({ value: one.value })) };
+      const entry = {
+        key,
+        kind,
+        value,
+        siblings: siblings?.map((sibling) => ({ value: sibling.value })),
+      };
       const isExact = read === undefined || values.unknown.length === 0;
       return [key, { version: state.version, entry, isRead: read !== undefined, isExact }];
     }),
@@ -65,12 +70,14 @@ function dataOf(first: ReadonlyMap<Key, FirstState>, second: ReadonlyMap<Key, Fi
   const data: LabEntry[] = [];
   const writes: LabEntry[] = [];
   for (const key of new Set([...first.keys(), ...second.keys()])) {
-    const [one, other] = [first.get(key), second.get(key)];
-    const isOlder = one?.isRead === true && !(other && coversVersion(one.version, other.version));
-    const start = isOlder ? one : (other ?? one);
+    const [inFirst, inSecond] = [first.get(key), second.get(key)];
+    const isOlder =
+      inFirst?.isRead === true && !(inSecond && coversVersion(inFirst.version, inSecond.version));
+    const start = isOlder ? inFirst : (inSecond ?? inFirst);
     if (start !== undefined && hasValue(start.entry)) data.push(start.entry);
-    if (!isOlder || other?.isRead !== true || isSameVersion(one.version, other.version)) continue;
-    const { kind = 'register', value, siblings } = other.entry;
+    if (!isOlder || inSecond?.isRead !== true || isSameVersion(inFirst.version, inSecond.version))
+      continue;
+    const { kind = 'register', value, siblings } = inSecond.entry;
     if (kind === 'register') writes.push({ key, value: siblings?.[0]?.value ?? value });
   }
   return { data, writes };
@@ -81,8 +88,8 @@ const placedOn = ({ dag }: Experiment, worker: string) =>
 
 function bothPrograms(first: Experiment, second: Experiment, isDag: boolean): Experiment {
   const { name } = second.dag;
-  const lacking = second.functions.filter((one) =>
-    first.functions.every((known) => known.name !== one.name),
+  const lacking = second.functions.filter((fn) =>
+    first.functions.every((known) => known.name !== fn.name),
   );
   const run = {
     name: SECOND_RUN,
@@ -105,9 +112,11 @@ const isOfRun = ({ move }: LabChoice, run: string): boolean =>
 
 const readOf = (play: PlayResult, key: Key) =>
   accessesAndLists(play).find(
-    (one) =>
-      one.run === MAIN_RUN &&
-      (one.operation === 'list' ? key.startsWith(one.key) : one.key === key && isRead(one)),
+    (access) =>
+      access.run === MAIN_RUN &&
+      (access.operation === 'list'
+        ? key.startsWith(access.key)
+        : access.key === key && isRead(access)),
   );
 
 /** @param seenKeys those of which the first run did read the second's write */
@@ -121,7 +130,7 @@ async function scheduleOf(sources: Sources, start: Experiment, key: Key, seenKey
   const advance = async (run: string, isFar?: (next: LabChoice) => boolean): Promise<void> => {
     while (
       lines.length < STEPS_MAX &&
-      play.runs.some((one) => one.name === run && one.status === 'running')
+      play.runs.some((candidate) => candidate.name === run && candidate.status === 'running')
     ) {
       const next =
         play.choices.find((choice) => isOfRun(choice, run)) ??
@@ -133,7 +142,7 @@ async function scheduleOf(sources: Sources, start: Experiment, key: Key, seenKey
   await advance(MAIN_RUN, ({ move }) =>
     seenKeys.size === 0
       ? readOf(play, key) !== undefined
-      : move.kind === 'node' && move.keys.some((one) => seenKeys.has(one)),
+      : move.kind === 'node' && move.keys.some((candidate) => seenKeys.has(candidate)),
   );
   const outside = play.choices.filter(({ move }) => move.kind === 'write').map(({ line }) => line);
   await take(...outside, `start ${SECOND_RUN}`);
@@ -145,7 +154,7 @@ async function scheduleOf(sources: Sources, start: Experiment, key: Key, seenKey
 function keysSeenBy(reader: ReadonlyMap<Key, FirstState>, { events }: InvocationTrace): Set<Key> {
   const merges = events
     .filter(({ of }) => of === undefined)
-    .filter((one) => one.kind === 'storage.merged');
+    .filter((event) => event.kind === 'storage.merged');
   const seen = merges.filter(({ key, incoming }) => {
     const state = reader.get(key);
     return state?.isRead === true && coversVersion(state.version, incoming);
@@ -167,7 +176,7 @@ async function loadRun(sources: Sources, id: InvocationId) {
 }
 
 const writesOf = ({ accesses }: PlayResult, run: string) =>
-  accesses.filter((one) => one.run === run && !isRead(one));
+  accesses.filter((access) => access.run === run && !isRead(access));
 
 export async function replayPair(
   sources: Sources,
@@ -178,7 +187,7 @@ export async function replayPair(
   const [first, second] = await Promise.all([loadRun(sources, reader), loadRun(sources, writer)]);
   const { data, writes } = dataOf(first.states, second.states);
   const isUpdated = first.trace.events.some(
-    (one) => one.kind === 'cache.write' && one.of === undefined && one.key === key,
+    (event) => event.kind === 'cache.write' && event.of === undefined && event.key === key,
   );
   const seenKeys = isUpdated ? new Set<Key>() : keysSeenBy(first.states, second.trace);
   // The tie of two timestamps can make the missed write look seen.
@@ -194,24 +203,24 @@ export async function replayPair(
     startMs: undefined,
   });
   const listed = [first, second].flatMap(({ trace }) =>
-    trace.events.flatMap((one) => (isScan(one) ? one.keys : [])),
+    trace.events.flatMap((event) => (isScan(event) ? event.keys : [])),
   );
   const settled = [...first.states.keys(), ...second.states.keys()];
   // A count names no keys, so today's stand in for those that it met.
   const hasLists = [first, second].some(({ trace }) =>
-    trace.events.some((one) => isScan(one) && (one.count === 0 || one.keys.length > 0)),
+    trace.events.some((event) => isScan(event) && (event.count === 0 || event.keys.length > 0)),
   );
   const accepts = (state: { readonly key: Key }) => !hasLists || listed.includes(state.key);
   const start = await withServerData(sources, setup, { settled, accepts }).catch(() => setup);
   const { schedule, play } = await scheduleOf(sources, start, key, seenKeys);
   const read = readOf(play, key);
-  const write = writesOf(play, SECOND_RUN).findLast((one) => one.key === key);
+  const write = writesOf(play, SECOND_RUN).findLast((candidate) => candidate.key === key);
   const isReproduced =
     play.runs.every(({ status, handles }) => status === 'succeeded' || handles !== undefined) &&
     read !== undefined &&
     write !== undefined &&
     !coversVersion(read.version, write.version) &&
-    (!isUpdated || writesOf(play, MAIN_RUN).some((one) => one.key === key));
+    (!isUpdated || writesOf(play, MAIN_RUN).some((candidate) => candidate.key === key));
   const isBlind = isUpdated && second.states.get(key)?.isRead !== true;
   const anomaly = seenKeys.size > 0 ? 'readSkew' : isBlind ? 'lostWrite' : 'writeSkew';
   const hasStandIns = [first, second].some(({ states }) =>

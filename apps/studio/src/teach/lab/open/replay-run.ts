@@ -51,13 +51,13 @@ export async function loadProgram(
   };
   const loaders = {
     function: async (wanted: string) => {
-      const ran = functions.find((one) => one.name === wanted);
+      const ran = functions.find((fn) => fn.name === wanted);
       return ran === undefined
         ? withArtifact(client, await answerOf(getFunction(client, wanted)))
         : withArtifact(client, ran, ran.current?.name);
     },
     dag: async (wanted: string) =>
-      subDags.find((one) => one.name === wanted) ?? answerOf(getDag(client, wanted)),
+      subDags.find((subDag) => subDag.name === wanted) ?? answerOf(getDag(client, wanted)),
   };
   const program = checkedExperiment({
     ...programOf(name, graph, await loadCallees(loaders, graph, invoked)),

@@ -76,15 +76,15 @@ export class WholeValues {
     if (partsOf(state).length < count) this.unknown.push(version);
     const siblings = partsOf(state).map((part) => {
       const { writer, timestamp } =
-        this.#siblings.find((one) => isSameVersion(one.version, part.version)) ?? {};
+        this.#siblings.find((sibling) => isSameVersion(sibling.version, part.version)) ?? {};
       return { value: this.#valueOf(part.version, kind), writer, timestamp };
     });
     return { ...head, siblings };
   }
 
   #fetchedFor({ etag, version }: TracedState): KeyState | undefined {
-    return this.#fetched.find((one) =>
-      etag === undefined ? isSameVersion(one.version, version) : one.etag === etag,
+    return this.#fetched.find((fetched) =>
+      etag === undefined ? isSameVersion(fetched.version, version) : fetched.etag === etag,
     );
   }
 

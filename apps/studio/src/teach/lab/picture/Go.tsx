@@ -113,14 +113,14 @@ export function ActorButton({
       <Ask title={`Answer ${node}…`} isNext={isNext}>
         <ResumeForm run={run.name} wait={wait} lines={linesOf(play)} resumes={experiment.resumes} />
         {play.choices.map(
-          (one) =>
-            one.move.kind === 'resume' &&
-            one.move.run === run.name &&
-            one.move.node === node && (
-              <Go key={one.line} controls={controls} choice={one}>
-                {one.move.value === null
+          (offered) =>
+            offered.move.kind === 'resume' &&
+            offered.move.run === run.name &&
+            offered.move.node === node && (
+              <Go key={offered.line} controls={controls} choice={offered}>
+                {offered.move.value === null
                   ? 'Let it time out'
-                  : `Answer ${valueText(one.move.value)}`}
+                  : `Answer ${valueText(offered.move.value)}`}
               </Go>
             ),
         )}

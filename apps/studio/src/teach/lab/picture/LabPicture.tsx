@@ -136,7 +136,7 @@ export function LabPicture(props: LabPictureProps) {
     whole: preview,
     vector: shown && <VectorChips {...shown} vectors={vectors} />,
   });
-  const last = play.accesses.findLast((one) => one.step === step && one.key === followed);
+  const last = play.accesses.findLast((access) => access.step === step && access.key === followed);
   const hasReplicas = tiles.length > 1;
   const pipes: Pipe[] = [
     ...caches.flatMap(({ worker }) =>

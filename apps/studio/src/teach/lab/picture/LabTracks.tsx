@@ -72,7 +72,9 @@ export function LabTracks(props: LabTracksProps) {
   const lanes = way.steps.map(({ move }) => laneOf(move));
   const other = comparison?.sides[0];
   const forks = labels.map((_, lane) => {
-    const step = comparison?.differences.find((one) => lanes[one.step - 1] === lane)?.step;
+    const step = comparison?.differences.find(
+      (difference) => lanes[difference.step - 1] === lane,
+    )?.step;
     return step && step - 1;
   });
   const tracks = labels.flatMap((label, lane): Track[] =>

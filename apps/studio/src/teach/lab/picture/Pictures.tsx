@@ -58,11 +58,11 @@ export function Pictures({
   const dag = useRunGraph(experiment, run);
   const step = play.steps.length;
   const coming = way.steps[step] ?? { line: play.nextLine ?? other?.play.nextLine ?? '' };
-  const controlsOf = (one: PlayResult): Controls => ({
+  const controlsOf = (result: PlayResult): Controls => ({
     experiment,
-    play: one,
-    next: choiceOfStep(one, coming),
-    hasDigits: one === play,
+    play: result,
+    next: choiceOfStep(result, coming),
+    hasDigits: result === play,
     onTake,
   });
   // Two levels show the rule of the chosen one.
@@ -118,7 +118,7 @@ export function Pictures({
   }
   const both = [other.level, experiment.level] as const;
   const contents = paneContents(comparison, step, followed);
-  const isDifferent = comparison.differences.some((one) => one.step === step);
+  const isDifferent = comparison.differences.some((difference) => difference.step === step);
   const pictures = mapBoth<Pick<Played, 'play' | 'way'>, ReactNode>([other, played], (side, at) => {
     const { messages, carriedBytes } = side.play.costs;
     const actor = actingRun(side.play);

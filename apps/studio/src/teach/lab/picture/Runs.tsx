@@ -109,7 +109,9 @@ function Deeds({
   readonly count: number;
 }) {
   return play.accesses
-    .filter((one) => one.run === run.name && one.node === node && isKeptAttempt(run, one))
+    .filter(
+      (access) => access.run === run.name && access.node === node && isKeptAttempt(run, access),
+    )
     .slice(-count)
     .map(({ seq = 0 }) => {
       const moment = timelineOfRun(play, run.name).bySeq.get(seq);
@@ -135,7 +137,7 @@ export function FoldedRuns({ controls, actors, onUnfold }: FoldedRunsProps) {
     if (first === undefined) return null;
     const isAlone = first.dag.nodes.length === 1 && own.length === 1;
     const hasWritten = play.accesses.some(
-      (one) => one.run === run.name && !isRead(one) && isKeptAttempt(run, one),
+      (access) => access.run === run.name && !isRead(access) && isKeptAttempt(run, access),
     );
     return (
       <FoldedRun

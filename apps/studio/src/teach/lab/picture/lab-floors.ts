@@ -50,8 +50,7 @@ const previewOfWrite = ({ operation, value }: LabAccess): string => {
   return `${operation === 'merge' && typeof value === 'number' && value >= 0 ? '+' : ''}${JSON.stringify(value)}`;
 };
 
-const isSame = (one: VersionVector, other: VersionVector): boolean =>
-  compareVersions(one, other) === 'same';
+const isSame = (a: VersionVector, b: VersionVector): boolean => compareVersions(a, b) === 'same';
 
 function writeOf({ records }: PlayResult, { version, seq = 0, worker }: LabAccess): ShownVersion {
   const record = records[seq - 1];
@@ -60,12 +59,12 @@ function writeOf({ records }: PlayResult, { version, seq = 0, worker }: LabAcces
 
 /** The writes of the key that no restart or failure has discarded. */
 const writesOf = ({ accesses, runs }: PlayResult, key: string): LabAccess[] =>
-  accesses.filter((one) => {
-    const run = runs.find(({ name }) => name === one.run);
+  accesses.filter((access) => {
+    const run = runs.find(({ name }) => name === access.run);
     const isKept =
-      one.flushedStep !== undefined ||
-      (run !== undefined && run.status !== 'failed' && isKeptAttempt(run, one));
-    return one.key === key && !isRead(one) && one.isDropped !== true && isKept;
+      access.flushedStep !== undefined ||
+      (run !== undefined && run.status !== 'failed' && isKeptAttempt(run, access));
+    return access.key === key && !isRead(access) && access.isDropped !== true && isKept;
   });
 
 /** The newest put, and another that it knows nothing of. */
@@ -79,20 +78,20 @@ function raceOf(
     const read = accesses
       .slice(0, accesses.indexOf(write))
       .findLast(
-        (one) =>
-          isRead(one) &&
-          one.key === write.key &&
-          one.run === write.run &&
-          one.attempt === write.attempt,
+        (access) =>
+          isRead(access) &&
+          access.key === write.key &&
+          access.run === write.run &&
+          access.attempt === write.attempt,
       );
     return read !== undefined && !coversVersion(read.version, other.version);
   };
-  const rival = writes.findLast((one) =>
+  const rival = writes.findLast((write) =>
     isTagged(last.version)
-      ? (one.run !== last.run || one.node !== last.node) &&
-        hasMissed(one, last) &&
-        hasMissed(last, one)
-      : compareVersions(one.version, last.version) === 'concurrent',
+      ? (write.run !== last.run || write.node !== last.node) &&
+        hasMissed(write, last) &&
+        hasMissed(last, write)
+      : compareVersions(write.version, last.version) === 'concurrent',
   );
   return rival && [rival, last];
 }
@@ -105,14 +104,14 @@ export function floorsOf(
   key: string,
 ): KeyFloors {
   const writes = writesOf(play, key);
-  const stored = play.keys.find((one) => one.key === key);
-  const copies = play.copies.filter((one) => one.key === key);
+  const stored = play.keys.find((candidate) => candidate.key === key);
+  const copies = play.copies.filter((copy) => copy.key === key);
   const isLattice =
     (stored !== undefined && stored.kind !== 'register') ||
     writes.some(({ operation }) => operation === 'merge');
   const nameOf = ({ run, node }: LabAccess) => (play.runs.length > 1 ? letterOf(play, run) : node);
   const writerOf = (version: VersionVector) =>
-    isLattice ? undefined : writes.findLast((one) => isSame(one.version, version));
+    isLattice ? undefined : writes.findLast((write) => isSame(write.version, version));
   const shownOf = (version: VersionVector): ShownVersion | undefined => {
     const write = writerOf(version);
     if (isLattice || Object.keys(version).length === 0) return undefined;
@@ -141,17 +140,17 @@ export function floorsOf(
   };
 
   const caches = workers.map((worker) => {
-    const own = writes.filter((one) => one.worker === worker && isOpen(one));
+    const own = writes.filter((write) => write.worker === worker && isOpen(write));
     const open = [...new Map(own.map((one) => [nameOf(one), one])).values()].toReversed();
     const copy = copies.find(
       ({ place, version }) =>
         place === worker && open.every((one) => !isSame(one.version, version)),
     );
-    const rows = open.map((one): Held => ({
-      label: `${nameOf(one)}’s, not committed`,
+    const rows = open.map((write): Held => ({
+      label: `${nameOf(write)}’s, not committed`,
       mark: 'uncommitted',
-      preview: previewOfWrite(one),
-      shown: shownOf(one.version),
+      preview: previewOfWrite(write),
+      shown: shownOf(write.version),
     }));
     return {
       worker,
@@ -161,7 +160,7 @@ export function floorsOf(
   });
 
   const unclaimed = writes.filter(
-    (one) => !isOpen(one) && !isLattice && coversVersion(stored?.version ?? {}, one.version),
+    (write) => !isOpen(write) && !isLattice && coversVersion(stored?.version ?? {}, write.version),
   );
   const siblings = (stored?.siblings ?? []).map((value) => {
     const preview = JSON.stringify(value);
@@ -199,8 +198,8 @@ export function floorsOf(
     ...tiles.flatMap(({ values }) => values),
   ].flatMap(({ shown }) => shown ?? []);
   const ofWay = way.accesses
-    .filter((one) => one.key === key)
-    .map((one) => (isRead(one) ? { version: one.version } : writeOf(way, one)));
+    .filter((access) => access.key === key)
+    .map((access) => (isRead(access) ? { version: access.version } : writeOf(way, access)));
   const race = raceOf(play, writes);
   const vectors = smallVectorsOf(
     [...ofWay, ...(race ?? []).map((one) => writeOf(play, one)), ...onScreen].filter(

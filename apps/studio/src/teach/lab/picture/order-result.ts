@@ -9,11 +9,11 @@ export const breachSentence = (verdict: Verdict): string =>
   `This order ${breachOf(verdict)[0].replace(/^(?:a key|two reads)/u, 'is one in which $&')}.`;
 
 const storedText = ({ keys }: PlayResult, key: string): string =>
-  valueText(keys.find((one) => one.key === key)?.value);
+  valueText(keys.find((candidate) => candidate.key === key)?.value);
 
 /** Whether each run has put a larger number than it got. */
 function haveAdded({ accesses }: PlayResult, key: string): boolean {
-  const own = accesses.filter((one) => one.key === key);
+  const own = accesses.filter((access) => access.key === key);
   return own
     .filter(({ operation }) => operation === 'put')
     .every(({ run, attempt, value }) => {
@@ -27,7 +27,7 @@ function lossOf(play: PlayResult, key: string, serial: PlayResult | undefined): 
   const who =
     new Set(
       play.accesses
-        .filter((one) => one.key === key && one.operation === 'put')
+        .filter((access) => access.key === key && access.operation === 'put')
         .map(({ run }) => run),
     ).size > 2
       ? 'All'
@@ -54,7 +54,7 @@ export function resultOf(
     return isLoss ? lossOf(play, lost, serial) : [breachSentence(verdict)];
   }
   const isWritten = play.accesses.some(
-    (one) => one.key === key && ['put', 'merge', 'delete'].includes(one.operation),
+    (access) => access.key === key && ['put', 'merge', 'delete'].includes(access.operation),
   );
   return key === undefined || !isWritten
     ? undefined

@@ -26,7 +26,7 @@ function factsOf(
   const run = runOfMove(move);
   const records = play.records
     .slice(recordsFrom, recordsTo)
-    .filter((one) => 'invocation' in one && one.invocation === run);
+    .filter((record) => 'invocation' in record && record.invocation === run);
   const moments =
     run === undefined
       ? []
@@ -37,12 +37,14 @@ function factsOf(
   const isOther = ({ record: { kind } }: Moment) => kind !== 'function.finished';
   return {
     deed:
-      accesses.findLast((one) => one.key === key) ??
+      accesses.findLast((access) => access.key === key) ??
       accesses.at(-1) ??
-      moments.filter(isOther).find((one) => deedOf(one)),
+      moments.filter(isOther).find((moment) => deedOf(moment)),
     isCommit: records.some(({ kind }) => kind === 'storage.merged'),
-    isRestart: records.some((one) => one.kind === 'invocation.started' && one.attempt > 1),
-    hasFailed: records.some((one) => one.kind === 'invocation.finished' && one.error !== undefined),
+    isRestart: records.some((record) => record.kind === 'invocation.started' && record.attempt > 1),
+    hasFailed: records.some(
+      (record) => record.kind === 'invocation.finished' && record.error !== undefined,
+    ),
     isSuspended: records.some(({ kind }) => kind === 'invocation.suspended'),
   };
 }
@@ -143,7 +145,7 @@ function stepHeadline(
   const where = [...play.accesses, ...play.keys].some((one) => one.key !== deed.key)
     ? [isRead ? ' from ' : ' in ', { key: deed.key }]
     : [];
-  const stored = play.keys.find((one) => one.key === deed.key);
+  const stored = play.keys.find((candidate) => candidate.key === deed.key);
   const stale = deed.isStale
     ? `, which is stale. The store has ${valueText(stored?.value)}.`.replace(/…\.$/u, '…')
     : '.';

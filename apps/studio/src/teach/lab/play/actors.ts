@@ -73,9 +73,10 @@ function actorsOfRun(experiment: Experiment, play: PlayResult, run: LabRunState)
     ({ move }) => (move.kind === 'node' || move.kind === 'start') && move.run === run.name,
   );
   const starts = play.records
-    .filter((one) => one.kind === 'function.started')
+    .filter((record) => record.kind === 'function.started')
     .filter(
-      (one) => one.invocation === run.name && one.dag === undefined && isKeptAttempt(run, one),
+      (record) =>
+        record.invocation === run.name && record.dag === undefined && isKeptAttempt(run, record),
     );
   const waits = run.waits ?? [];
   const begun = [
@@ -88,7 +89,7 @@ function actorsOfRun(experiment: Experiment, play: PlayResult, run: LabRunState)
     .filter(({ id }) => isShown && dag.edges.every(({ to }) => to !== id))
     .slice(0, 1);
   return [...new Set(begun.length > 0 ? begun : first.map(({ id }) => id))].map((node) => {
-    const start = starts.findLast((one) => one.node === node);
+    const start = starts.findLast((candidate) => candidate.node === node);
     const choice = choices.find(({ move }) => move.kind !== 'node' || move.node === node);
     const isOpen =
       run.status === 'running' && choice === undefined && !Object.hasOwn(run.results, node);
@@ -105,7 +106,7 @@ function actorsOfRun(experiment: Experiment, play: PlayResult, run: LabRunState)
         .map(([name, value]) => `${name} ${valueText(value)}`)
         .join(', '),
       choice,
-      wait: waits.find((one) => one.node === node),
+      wait: waits.find((wait) => wait.node === node),
       lacks: isStuck ? 'answer' : isAsking ? 'response' : undefined,
       lastStep:
         play.steps.findLastIndex(
@@ -166,11 +167,11 @@ export function choiceOfStep(
   return (
     [...choices, ...held].find(({ line }) => line === step.line) ??
     choices.find(
-      (one) =>
-        one.move.kind === 'node' &&
+      (choice) =>
+        choice.move.kind === 'node' &&
         move?.kind === 'node' &&
-        one.move.run === move.run &&
-        one.move.node === move.node,
+        choice.move.run === move.run &&
+        choice.move.node === move.node,
     )
   );
 }
@@ -186,11 +187,11 @@ function verbOf(play: PlayResult, { run, dag, node, choice }: Actor): string {
       id === node ? dag.edges.every(({ from }) => from !== id) : Object.hasOwn(run.results, id),
     );
   const hasWrites = play.accesses.some(
-    (one) =>
-      one.run === run.name &&
-      !isRead(one) &&
-      isKeptAttempt(run, one) &&
-      one.flushedStep === undefined,
+    (access) =>
+      access.run === run.name &&
+      !isRead(access) &&
+      isKeptAttempt(run, access) &&
+      access.flushedStep === undefined,
   );
   return operation === 'return' && isLast && hasWrites ? 'commit' : (VERBS[operation] ?? operation);
 }

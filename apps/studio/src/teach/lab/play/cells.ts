@@ -44,7 +44,7 @@ export const nodeName = ({ run, node }: Pick<NodeMove, 'run' | 'node'>): string 
 
 function cellValue(access: LabAccess): string {
   const { operation, value, siblings } = access;
-  if (siblings.length > 1) return `→ ${siblings.map((one) => valueText(one)).join(' | ')}`;
+  if (siblings.length > 1) return `→ ${siblings.map((sibling) => valueText(sibling)).join(' | ')}`;
   return `${isRead(access) ? '→' : '←'} ${operation === 'merge' && !(typeof value === 'number' && value < 0) ? '+' : ''}${valueText(value)}`;
 }
 
@@ -152,7 +152,7 @@ function markOfAccess({ records }: PlayResult, access: LabAccess): MarkKind {
 /** The access that represents a step: one of the followed key, or else its last write, or its first read. */
 export const leadAccess = (accesses: readonly LabAccess[], followed: string | undefined) =>
   accesses.findLast(({ key }) => key === followed) ??
-  accesses.findLast((one) => !isRead(one)) ??
+  accesses.findLast((access) => !isRead(access)) ??
   accesses[0];
 
 /** The writes of a whole call, or else its reads. The followed key must not change a step's name. */

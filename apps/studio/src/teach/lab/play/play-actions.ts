@@ -61,7 +61,7 @@ export function takeClicked(
     openWay([...linesOf(drawn.play), line]);
     return;
   }
-  const isOffered = ({ choices }: PlayResult) => choices.some((one) => one.line === line);
+  const isOffered = ({ choices }: PlayResult) => choices.some((choice) => choice.line === line);
   takePicked((play) => {
     const isUsedUp = isOffered(drawn.play) ? !isOffered(play) : linesOf(play).at(-1) === line;
     return isUsedUp ? undefined : line;

@@ -49,7 +49,7 @@ function keyOfLastStep(
     if (move.kind !== 'node') return 'keys' in move ? move.keys : 'key' in move ? [move.key] : [];
     const merged = records
       .slice(recordsFrom, recordsTo)
-      .filter((one) => one.kind === 'storage.merged');
+      .filter((record) => record.kind === 'storage.merged');
     return [...accesses.filter(({ step }) => step === at + 1), ...merged].map(({ key }) => key);
   };
   const at = steps.findLastIndex((step, index) => keysOfStep(step, index).length > 0);

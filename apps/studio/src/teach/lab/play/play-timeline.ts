@@ -114,7 +114,7 @@ export function ruledOfLastStep(
 ): Moment | undefined {
   const from = play.steps.at(-1)?.recordsFrom ?? 0;
   const ruled = timeline.moments.filter(
-    (one) => one.isOwn && one.record.seq > from && hasDecidingLine(timeline, one),
+    (moment) => moment.isOwn && moment.record.seq > from && hasDecidingLine(timeline, moment),
   );
   return (
     ruled.find(({ record }) => record.kind !== 'cache.read') ??

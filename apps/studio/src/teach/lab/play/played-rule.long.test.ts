@@ -62,12 +62,12 @@ const inputOf = ({ edges, nodes, writers, caches, seed }: Draw): ExperimentInput
   functions: [{ name: 'act', source: SOURCE }],
   arguments: Object.fromEntries(nodes.map(({ moves }, at) => [NODES[at], { moves }])),
   placement: Object.fromEntries(nodes.map((node, at) => [NODES[at], node.worker])),
-  runs: writers.map((one, at) => {
+  runs: writers.map((writerPlan, at) => {
     const moves = [
-      [one.first, one.key === 'x' ? 'y' : 'x'],
-      ['put', one.key],
+      [writerPlan.first, writerPlan.key === 'x' ? 'y' : 'x'],
+      ['put', writerPlan.key],
     ];
-    const [name, placement] = [`writer${at}`, { act: one.worker }];
+    const [name, placement] = [`writer${at}`, { act: writerPlan.worker }];
     return { name, function: 'act', arguments: { act: { moves } }, placement };
   }),
   workers: WORKERS,
@@ -91,9 +91,12 @@ function shownAt(timeline: Timeline, head: Moment, read: RuledRecord) {
 /** The keys that the read's own function has read from a cache before, in the same attempt. */
 const keysReadBefore = ({ ownRecords }: Timeline, read: RuledRecord): string[] =>
   ownRecords
-    .filter((one) => one.kind === 'cache.read')
-    .filter((one) => one.seq < read.seq && one.node === read.node && one.attempt === read.attempt)
-    .flatMap((one) => (one.rule === 'session/own-write' ? [] : one.key));
+    .filter((record) => record.kind === 'cache.read')
+    .filter(
+      (record) =>
+        record.seq < read.seq && record.node === read.node && record.attempt === read.attempt,
+    )
+    .flatMap((record) => (record.rule === 'session/own-write' ? [] : record.key));
 
 function linesExpected(level: ConsistencyLevel): number[] {
   const { pinsVersions, readsFormCut } = levelTraits[level];
@@ -120,7 +123,9 @@ test.each(allLevels)('at %s', async (level) => {
         const need = line === 1 ? undefined : needOnCard(shown);
         if (need) expect(need, place).toEqual(shown.vectors.countsOf(read.required ?? {}));
         // The card takes a missing need from the read itself, so the need alone would not show a lost entry.
-        const readSet = shown.entries.flatMap((one) => (one.part === 'Read set' ? one.key : []));
+        const readSet = shown.entries.flatMap((entry) =>
+          entry.part === 'Read set' ? entry.key : [],
+        );
         if (levelTraits[level].recordsReads)
           expect(readSet, place).toEqual(expect.arrayContaining(keysReadBefore(timeline, read)));
         lit.add(line);

@@ -38,7 +38,7 @@ export function OrderMenu({ search, onFind }: OrderMenuProps) {
       label="Orders"
       items={items}
       chosen={`${wayIndex}`}
-      onChoose={(id) => items.find((one) => one.id === id)?.run()}
+      onChoose={(id) => items.find((item) => item.id === id)?.run()}
     >
       <Button variant="plain">
         Order {wayIndex + 1}

@@ -260,7 +260,7 @@ function PlayerView({ played }: { readonly played: Played }) {
               </span>
             )}
             {(!hasLine || rule.isOpen || play.isOver) && link('reason', more)}
-            {comparison?.differences.some((one) => one.step !== step) && (
+            {comparison?.differences.some((difference) => difference.step !== step) && (
               <span>
                 <Button variant="link" preventFocusOnPress onPress={nextDifference}>
                   Next difference

@@ -37,7 +37,7 @@ const WRITERS_MAX = 8;
 const INPUTS_MAX = 3;
 
 const joined = (...remarks: readonly (string | undefined)[]): string | undefined =>
-  remarks.filter((one) => one !== undefined).join(', and ') || undefined;
+  remarks.filter((remark) => remark !== undefined).join(', and ') || undefined;
 
 const inputsRemark = (run: Pick<LabRun, 'arguments'>): string =>
   `with ${inputsText(run.arguments)}`;

@@ -10,7 +10,7 @@ import styles from '../Lab.module.css';
 type Rule = NonNullable<Experiment['rule']>;
 
 export const isOffered = ({ source }: Rule): boolean =>
-  offeredRules.some((one) => one.source === source);
+  offeredRules.some((rule) => rule.source === source);
 
 interface RuleMenuProps {
   readonly experiment: Experiment;
@@ -33,10 +33,10 @@ export function RuleMenu({
     onAgreement(false);
     if (picked?.source !== rule?.source) changeExperiment({ rule: picked });
   };
-  const ofRule = (one: Rule) => ({
-    id: one.source,
-    title: one.title || 'The rule',
-    run: pick(one),
+  const ofRule = (offered: Rule) => ({
+    id: offered.source,
+    title: offered.title || 'The rule',
+    run: pick(offered),
   });
   const option = (title: string, isOn: boolean, change: Partial<Experiment>) => ({
     id: title,
@@ -70,7 +70,7 @@ export function RuleMenu({
       label="Rule"
       items={items}
       chosen={chosen}
-      onChoose={(id) => items.find((one) => one.id === id)?.run()}
+      onChoose={(id) => items.find((item) => item.id === id)?.run()}
     >
       <Button size="large">
         <span className={styles['soft']}>Rule</span>{' '}

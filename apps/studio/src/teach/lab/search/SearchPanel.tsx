@@ -137,7 +137,7 @@ interface SearchPanelProps {
 export function SearchPanel({ search, find, onSearch }: SearchPanelProps) {
   const { experiment, report, kind, status } = search;
   const results = find?.levels ?? search.levels;
-  const result = results[experiment.level] ?? report?.trials.find((one) => one.result)?.result;
+  const result = results[experiment.level] ?? report?.trials.find((trial) => trial.result)?.result;
   const isFruitless =
     find?.experiment.level !== experiment.level &&
     result !== undefined &&

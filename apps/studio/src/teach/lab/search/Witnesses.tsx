@@ -34,11 +34,11 @@ export function Witnesses({ verdict: { witnesses, missing }, experiment }: Witne
     access && indexOfRun(cast, access.run) !== -1
       ? label.replace(/^\S+/u, () => nameOfCall(experiment, cast, access.run, access.node))
       : label;
-  const rows = witnesses.map((one, id) => ({
-    ...one,
+  const rows = witnesses.map((witness, id) => ({
+    ...witness,
     id,
-    label: labelOf(one),
-    lines: linesOf(one.value),
+    label: labelOf(witness),
+    lines: linesOf(witness.value),
   }));
   const keys = [...new Set(witnesses.map(({ key }) => key))];
   return (

@@ -46,7 +46,7 @@ export function useBreaking(experiment: Experiment, onOpened: () => void) {
   const shownId = search?.opened.get(experiment.schedule);
   const find =
     finds.find(({ id }) => id === shownId) ??
-    finds.find((one) => one.experiment.level === search?.experiment.level);
+    finds.find((found) => found.experiment.level === search?.experiment.level);
   const isSearching = search?.status === 'searching';
   const [warning] = search ? warningsOf(search) : [];
   const unfound =

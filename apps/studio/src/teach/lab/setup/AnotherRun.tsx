@@ -47,7 +47,10 @@ function useOffers(experiment: Experiment) {
     );
   }, [experiment, space, offer]);
   const choose = (id: string) =>
-    setOffered(({ offers }) => ({ offers, offer: offers.find((one) => one.id === id) }));
+    setOffered(({ offers }) => ({
+      offers,
+      offer: offers.find((candidate) => candidate.id === id),
+    }));
   return { ...offered, choose, space };
 }
 

@@ -35,8 +35,8 @@ export function inputFormOf(
       : argumentFieldsOf(
           dag,
           calleesOf(
-            new Map(signatures.map((one) => [one.name, one])),
-            new Map(dags.map((one) => [one.name, one])),
+            new Map(signatures.map((signature) => [signature.name, signature])),
+            new Map(dags.map((subDag) => [subDag.name, subDag])),
           ),
         );
   const texts: Texts = new Map([...existing.map(({ id, text }) => [id, text] as const), ...edits]);

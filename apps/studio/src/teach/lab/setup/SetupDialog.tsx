@@ -31,7 +31,7 @@ function CodePart({ experiment, onChange }: PartProps) {
     <Sources
       modules={functions}
       onChange={(index, source) =>
-        edit({ functions: functions.map((one, at) => (at === index ? { ...one, source } : one)) })
+        edit({ functions: functions.map((fn, at) => (at === index ? { ...fn, source } : fn)) })
       }
     />
   );

@@ -71,7 +71,7 @@ export function entryOf(row: EntryRow): LabEntry {
     kind: kind === 'register' ? undefined : kind,
     value,
     siblings: hasSiblings
-      ? values.map((one, at) => ({ ...original?.siblings?.[at], value: one }))
+      ? values.map((siblingValue, at) => ({ ...original?.siblings?.[at], value: siblingValue }))
       : undefined,
     ...clocksOf(row, 'version'),
     ...clocksOf(row, 'dependencies'),

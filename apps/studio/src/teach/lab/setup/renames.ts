@@ -94,7 +94,7 @@ export function replaceDag(experiment: Experiment, dag: LabDag, names: Names): E
       : run,
   );
   if (dag.name !== experiment.dag.name) {
-    const dags = experiment.dags.map((one) => (one.name === dag.name ? placed : one));
+    const dags = experiment.dags.map((other) => (other.name === dag.name ? placed : other));
     return { ...experiment, runs, dags };
   }
   return {

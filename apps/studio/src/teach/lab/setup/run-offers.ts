@@ -80,11 +80,13 @@ async function inputsFor(
   { target, invocation }: RunOffer,
   space: Backend | undefined,
 ) {
-  const run = allRuns(experiment).find((one) => targetTitle(one) === targetTitle(target));
+  const run = allRuns(experiment).find(
+    (candidate) => targetTitle(candidate) === targetTitle(target),
+  );
   if (run !== undefined) return run.arguments;
   if (space && invocation !== undefined)
     return inputsOfRun(await answerOf(getInvocation(space, invocation)));
-  const node = experiment.dag.nodes.find((one) => one.function === target.function);
+  const node = experiment.dag.nodes.find((candidate) => candidate.function === target.function);
   if (node !== undefined) return { [targetName(target)]: experiment.arguments[node.id] ?? {} };
   return space ? lastInputs(space, target) : {};
 }

@@ -13,7 +13,7 @@ export function ExampleMenu({ name }: { readonly name: string }) {
   const [failed, setFailed] = useState<string>();
   const close = () => setFailed(undefined);
   const open = (title: string) => {
-    const example = labExamples.find((one) => one.title === title);
+    const example = labExamples.find((candidate) => candidate.title === title);
     if (example !== undefined) loadExample(example).catch(() => setFailed(title));
   };
   return (

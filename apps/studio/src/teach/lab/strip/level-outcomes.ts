@@ -51,10 +51,10 @@ const hasStaleRead = (play: PlayResult): boolean =>
     (run) =>
       run.status === 'succeeded' &&
       play.accesses.some(
-        (one) =>
-          one.run === run.name &&
-          isKeptAttempt(run, one) &&
-          timelineOfRun(play, run.name).bySeq.get(one.seq ?? 0)?.isStale,
+        (access) =>
+          access.run === run.name &&
+          isKeptAttempt(run, access) &&
+          timelineOfRun(play, run.name).bySeq.get(access.seq ?? 0)?.isStale,
       ),
   );
 

@@ -45,11 +45,8 @@ async function replayAll(
   }
 }
 
-const isSameOrder = (one: Experiment, other: Experiment): boolean =>
-  hasSameProgram(one, other) &&
-  one.rule === other.rule &&
-  one.schedule === other.schedule &&
-  one.setup === other.setup;
+const isSameOrder = (a: Experiment, b: Experiment): boolean =>
+  hasSameProgram(a, b) && a.rule === b.rule && a.schedule === b.schedule && a.setup === b.setup;
 
 /** Empty until the order is finished. It counts as finished at every level once it is at one. */
 export function useReplays({ experiment, way }: Played): Replays {
@@ -97,8 +94,8 @@ export function outcomesOf(
   replays: Replays,
   search: LabSearch | undefined,
 ): Parameters<typeof LevelStrip>[0]['outcomes'] {
-  const broken = Object.values(replays).flatMap((one) =>
-    one.ok && one.value.verdict.status === 'broken' ? [anomalyOf(one.value.verdict)] : [],
+  const broken = Object.values(replays).flatMap((replay) =>
+    replay.ok && replay.value.verdict.status === 'broken' ? [anomalyOf(replay.value.verdict)] : [],
   );
   const race = findsOf(search).find(
     (find) =>
@@ -109,7 +106,7 @@ export function outcomesOf(
     ({ smallest }) => smallest !== undefined,
   );
   const hasOtherFaults = Object.values(replays).some(
-    (one) => one.ok && hasUnsearchedFault(experiment, one.value.play),
+    (replay) => replay.ok && hasUnsearchedFault(experiment, replay.value.play),
   );
   const searched = hasOtherFaults
     ? undefined

@@ -109,9 +109,9 @@ test('a level prevents an anomaly only after a complete search, whose find is pl
 test('the picture has the lines of accesses, the stale copy, and the update that is on its way', async () => {
   const played = depositsIn('start run2', `${A} call`);
   const play = await playOrThrow(played);
-  expect(play.records.flatMap((one) => ('line' in one && 'key' in one ? one.line : []))).toEqual([
-    2, 3,
-  ]);
+  expect(
+    play.records.flatMap((record) => ('line' in record && 'key' in record ? record.line : [])),
+  ).toEqual([2, 3]);
   expect(play.choices).toMatchObject([
     { sourceLine: 2 },
     { cargo: [{ key: 'balance', preview: '110' }] },

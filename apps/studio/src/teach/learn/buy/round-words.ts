@@ -4,8 +4,8 @@ import { levelWords } from '../../../base/text/levels.ts';
 
 export const TITLE = 'Everybody buys a tea';
 
-const some = (count: number, one: string, many: string): string =>
-  `${count} ${count === 1 ? one : many}`;
+const some = (count: number, singular: string, plural: string): string =>
+  `${count} ${count === 1 ? singular : plural}`;
 
 const boughtIn = ({ counts }: RoundState): number => counts.counted + counts.lost + counts.unjudged;
 

@@ -67,29 +67,29 @@ export function LectureNotes({ lecture, number, means, due, onJump, children }: 
         <Aside />
       </div>
       <nav className={styles['outline']} aria-label="Outline" lang={lecture.language}>
-        {items.map((one, at) => (
+        {items.map((entry, at) => (
           <Fragment key={at}>
-            {one.part !== items[at - 1]?.part && (
+            {entry.part !== items[at - 1]?.part && (
               <h2>
-                {parts[one.part]}{' '}
+                {parts[entry.part]}{' '}
                 {minutesOf(items) > 0 && (
                   <small>
                     {startMinuteOf(lecture, at + 1)} to{' '}
-                    {minutesOf(items.filter(({ part }) => part <= one.part))}
+                    {minutesOf(items.filter(({ part }) => part <= entry.part))}
                   </small>
                 )}
               </h2>
             )}
             <button
               type="button"
-              disabled={!isPlayable(one, means)}
+              disabled={!isPlayable(entry, means)}
               aria-current={at + 1 === number ? 'step' : undefined}
               // A click takes no focus, so that Space still means "next".
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => onJump(at + 1)}
             >
-              {at + 1 < number ? <Check size={13} aria-hidden /> : <i />} {one.title}{' '}
-              <small>{kindWordOf(one, means)}</small>
+              {at + 1 < number ? <Check size={13} aria-hidden /> : <i />} {entry.title}{' '}
+              <small>{kindWordOf(entry, means)}</small>
             </button>
           </Fragment>
         ))}

@@ -117,7 +117,12 @@ function Excerpted({
   const isPlaced = steps.includes(step);
   useLayoutEffect(() => {
     if (!isPlaced)
-      goTo(placeIn(excerpt, excerpt.steps.find((one) => one > step) ?? excerpt.steps.at(-1) ?? 1));
+      goTo(
+        placeIn(
+          excerpt,
+          excerpt.steps.find((candidate) => candidate > step) ?? excerpt.steps.at(-1) ?? 1,
+        ),
+      );
   }, [excerpt, isPlaced, step]);
   return isPlaced && <Presenter {...{ lesson, excerpt, isBegun, onLeave }} />;
 }

@@ -133,7 +133,7 @@ function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: Pla
     if (versions?.comparison === undefined || !isAsked) return [];
     const writes = writesOf(story, versions.key, endIndex);
     const groups = versions.comparison.values.map((value) => {
-      const { vector = {}, event } = writes.find((one) => one.value === value) ?? {};
+      const { vector = {}, event } = writes.find((write) => write.value === value) ?? {};
       const writer = event?.kind === 'stage' ? undefined : event?.machine;
       return { label: value, rows: [{ version: vector, writer }] };
     });

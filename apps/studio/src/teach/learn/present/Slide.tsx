@@ -52,7 +52,7 @@ export function Slide({ lesson, place, script, vote, isCounting, excerpt, onPres
     if (isAsking) return voteWords(vote, here);
     if (coming !== undefined) return `Next: ${coming.text}`;
     if (excerpt === undefined) return nextStepWords(lesson, place.step);
-    const next = lesson.steps[(excerpt.steps.find((one) => one > place.step) ?? 0) - 1];
+    const next = lesson.steps[(excerpt.steps.find((candidate) => candidate > place.step) ?? 0) - 1];
     return next === undefined ? '' : `Next: ${plainText(next.title)}`;
   };
   return (

@@ -92,8 +92,8 @@ export class Presentation {
     }
     const beside =
       direction > 0
-        ? excerpt.steps.find((one) => one > step)
-        : excerpt.steps.findLast((one) => one < step);
+        ? excerpt.steps.find((candidate) => candidate > step)
+        : excerpt.steps.findLast((candidate) => candidate < step);
     if (beside !== undefined) return placeIn(excerpt, beside);
     this.#isLeft = true;
     excerpt.go(direction);

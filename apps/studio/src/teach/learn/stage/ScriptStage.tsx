@@ -166,7 +166,7 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
     onChange({
       event: undefined,
       against: level,
-      ...((!isCompared || stories.some((one) => one.level === level)) && { level }),
+      ...((!isCompared || stories.some((story) => story.level === level)) && { level }),
     });
   const isSmall = isNarrow || isCompared;
   const room = { panes: isSmall ? 1 : 2, lines: 4, caches: isSmall ? 2 : 3, keys: 3 };

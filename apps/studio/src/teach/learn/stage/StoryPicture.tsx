@@ -100,7 +100,7 @@ export function StoryPicture(props: StoryPictureProps) {
     rule ? 1 : room.panes,
   );
   // On a slide the open rule takes the room of the other runs.
-  const folded = room.isSlide && rule ? [] : people.filter((one) => !unfolded.includes(one));
+  const folded = room.isSlide && rule ? [] : people.filter((person) => !unfolded.includes(person));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
@@ -119,7 +119,7 @@ export function StoryPicture(props: StoryPictureProps) {
   const reader = rule && factsOf(event) ? now?.machine : undefined;
   const machines = rule
     ? firstOf(
-        story.machines.filter((one) => one !== reader),
+        story.machines.filter((machine) => machine !== reader),
         [reader ? sender?.worker : now?.machine],
         1,
       )
@@ -156,7 +156,7 @@ export function StoryPicture(props: StoryPictureProps) {
     isMasked
       ? maskedKeys.map((key) => ({ machine, key, value: '', siblings: [] }))
       : keysAt(machine).flatMap(
-          (key) => copies.find((one) => one.machine === machine && one.key === key) ?? [],
+          (key) => copies.find((copy) => copy.machine === machine && copy.key === key) ?? [],
         );
   const stale = machines.flatMap(heldAt).find((copy) => copy.key === now?.key && isStale(copy));
   const isTold = !isCompared && !rule;
@@ -171,13 +171,16 @@ export function StoryPicture(props: StoryPictureProps) {
   const verdictAt = ofRace
     ? Math.max(
         0,
-        machines.findIndex((one) => race?.machines.includes(one)),
+        machines.findIndex((machine) => race?.machines.includes(machine)),
       )
     : 0;
   const hasDied = (machine: string) =>
-    events.some((one) => one.kind === 'stage' && one.verb === 'crash' && one.machine === machine);
+    events.some(
+      (candidate) =>
+        candidate.kind === 'stage' && candidate.verb === 'crash' && candidate.machine === machine,
+    );
   const emptyTextOf = (machine: string) => {
-    if (copies.some((one) => one.machine === machine)) return 'other keys';
+    if (copies.some((copy) => copy.machine === machine)) return 'other keys';
     return hasDied(machine) ? 'gone' : 'empty';
   };
   const hasCaches = versions === undefined && !(room.isSlide && cut);

@@ -29,7 +29,7 @@ function viewOf({ story, event }: AtEvent) {
       ...(key === event?.key && facts
         ? [facts.required, facts.version, ...facts.held.map(({ version }) => version)]
         : []),
-      ...(session?.entries ?? []).map((one) => (one.key === key ? one.version : undefined)),
+      ...(session?.entries ?? []).map((entry) => (entry.key === key ? entry.version : undefined)),
     ]);
   return { session, facts, of };
 }
@@ -64,7 +64,7 @@ export function StoryRule({ story, event, caches, onClose }: StoryRuleProps) {
     source === undefined &&
     event?.kind !== 'stage' &&
     (event?.attempt ?? 1) > 1;
-  const own = copies.find((one) => one.machine === worker && one.key === key)?.value;
+  const own = copies.find((copy) => copy.machine === worker && copy.key === key)?.value;
   const isBehind =
     event?.kind === 'read' &&
     event.outcome === 'upstream' &&
@@ -110,7 +110,7 @@ export function StoryRule({ story, event, caches, onClose }: StoryRuleProps) {
               <b>{valueText(own)}</b>.
             </span>
             {copies.some(
-              (one) => one.machine === undefined && one.key === key && one.value !== own,
+              (copy) => copy.machine === undefined && copy.key === key && copy.value !== own,
             ) && <StateTag text="stale" tone="warn" />}
           </>
         )}

@@ -68,7 +68,7 @@ export function StoryTracks({ scene, onEvent, onSession }: StoryTracksProps) {
       const words =
         cell.run === undefined ? cell.text : isRestart ? 'starts again' : deedText(story, cell);
       return {
-        track: tracks.findIndex((one) => one.lane === lane) + side,
+        track: tracks.findIndex((track) => track.lane === lane) + side,
         text: isMinor ? undefined : words,
         title: `${cell.text}${cell.value && `: ${cell.value}`}`,
         mark: isMinor ? undefined : cell.mark,

@@ -149,7 +149,7 @@ export function Timing({ block, script: { maskIndex }, story }: TimingProps) {
     maskIndex !== undefined &&
     kind !== 'no-cache' &&
     story.events.some(
-      (one) => one.kind !== 'stage' && one.run === run && one.lineIndex >= maskIndex,
+      (event) => event.kind !== 'stage' && event.run === run && event.lineIndex >= maskIndex,
     );
   const rows = block.rows.map((row) => ({
     ...row,

@@ -86,7 +86,7 @@ export function peopleOf(
   const beside = isCompared ? pastOf(scene, 1 - side) : [];
   return peopleIn(story).flatMap((name, index) => {
     const runs = story.runs.filter(({ person }) => person === name);
-    const own = past.filter(({ run }) => runs.some((one) => one.name === run));
+    const own = past.filter(({ run }) => runs.some((candidate) => candidate.name === run));
     const isKept = (cell: Cell) =>
       cell.event === undefined ||
       own.every((one) => one.run !== cell.run || attemptOf(one) <= attemptOf(cell));

@@ -42,23 +42,21 @@ function verdictOn(
     writer: write.machine,
     write,
   });
-  const [one, other] = [named(first), named(second)];
-  const vectors = smallVectorsOf([one, other]);
-  if (!isTagged(other.version)) {
+  const [a, b] = [named(first), named(second)];
+  const vectors = smallVectorsOf([a, b]);
+  if (!isTagged(b.version)) {
     const order = compareClocks(
-      new Map(Object.entries(one.version)),
-      new Map(Object.entries(other.version)),
+      new Map(Object.entries(a.version)),
+      new Map(Object.entries(b.version)),
     );
-    return order === 'concurrent'
-      ? verdictOf({ kind: order, pair: [one, other] }, vectors)
-      : undefined;
+    return order === 'concurrent' ? verdictOf({ kind: order, pair: [a, b] }, vectors) : undefined;
   }
   const [earlier, later] = [readBefore(events, first), readBefore(events, second)];
   if (later?.versions.includes(first.versions[0] ?? -1)) return undefined;
   if (earlier === undefined || later === undefined || earlier.value !== later.value)
-    return verdictOf({ kind: 'timestamps', pair: [one, other] }, vectors);
+    return verdictOf({ kind: 'timestamps', pair: [a, b] }, vectors);
   const [loser, winner] =
-    (one.version[LWW_WRITER] ?? 0) > (other.version[LWW_WRITER] ?? 0) ? [other, one] : [one, other];
+    (a.version[LWW_WRITER] ?? 0) > (b.version[LWW_WRITER] ?? 0) ? [b, a] : [a, b];
   return {
     kind: 'lost-update',
     tone: 'bad',
@@ -75,7 +73,7 @@ export function raceIn(story: PlayedStory, past: readonly StoryEvent[]): Race | 
   const events = past.filter((one) => one.kind !== 'stage');
   const writes = events.filter(
     ({ kind, run, attempt }) =>
-      kind === 'write' && events.every((one) => one.run !== run || one.attempt <= attempt),
+      kind === 'write' && events.every((event) => event.run !== run || event.attempt <= attempt),
   );
   const rivalOf = (write: RunEvent) =>
     writes

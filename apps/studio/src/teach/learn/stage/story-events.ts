@@ -15,7 +15,7 @@ export function handOverAfter(
   if (event === undefined || event.kind === 'stage') return undefined;
   const later = events
     .slice(events.indexOf(event) + 1)
-    .filter((one) => one.kind !== 'stage')
+    .filter((other) => other.kind !== 'stage')
     .filter(({ run, attempt }) => run === event.run && attempt === event.attempt);
   if (later.some(({ node }) => node === event.node)) return undefined;
   const carries = (trigger: StoryTrigger) =>

@@ -37,17 +37,17 @@ type Move = typeof move extends fc.Arbitrary<infer One> ? One : never;
 function linesOf(moves: readonly Move[]): string[] {
   let node = 0;
   const cleo = () => `cleo.n${node}@${'ABC'[node % 3]}`;
-  const lines = moves.flatMap((one, at) => {
-    if (one.kind === 'write') return `${cleo()} put ${one.key}=c${at}`;
-    if (one.kind === 'read') {
-      if (one.moves && node < 4) node += 1;
-      return `${cleo()} get ${one.key}`;
+  const lines = moves.flatMap((drawn, at) => {
+    if (drawn.kind === 'write') return `${cleo()} put ${drawn.key}=c${at}`;
+    if (drawn.kind === 'read') {
+      if (drawn.moves && node < 4) node += 1;
+      return `${cleo()} get ${drawn.key}`;
     }
-    if (one.kind !== 'commit') return `${one.kind} ${one.worker}:${one.key}`;
-    const [run, other] = [`ann${at}.w@${one.worker}`, one.key === 'x' ? 'y' : 'x'];
+    if (drawn.kind !== 'commit') return `${drawn.kind} ${drawn.worker}:${drawn.key}`;
+    const [run, other] = [`ann${at}.w@${drawn.worker}`, drawn.key === 'x' ? 'y' : 'x'];
     return [
-      one.isPair ? `${run} put ${other}=a${at}` : `${run} get ${other}`,
-      `${run} put ${one.key}=a${at}`,
+      drawn.isPair ? `${run} put ${other}=a${at}` : `${run} get ${other}`,
+      `${run} put ${drawn.key}=a${at}`,
     ];
   });
   return ['init x=0', 'warm B:x', 'warm C:y', ...lines, `${cleo()} get x`];
@@ -70,7 +70,7 @@ test.each(allLevels)('at %s', async (level) => {
       const facts = factsOf(event);
       if (facts === undefined || event.kind === 'stage') continue;
       const { entries } = sessionAt(story, event);
-      const own = entries.filter((one) => one.key === event.key);
+      const own = entries.filter((entry) => entry.key === event.key);
       const { vectors } = versionsOf(story, event.key!, [
         facts.required,
         facts.version,

@@ -16,7 +16,7 @@ import { factsOf, type RunEvent } from './story-events.ts';
 const earlierOf = ({ events }: PlayedStory, event: RunEvent): RunEvent[] =>
   events
     .slice(0, events.indexOf(event))
-    .filter((one) => one.kind !== 'stage')
+    .filter((other) => other.kind !== 'stage')
     .filter(({ run, attempt }) => run === event.run && attempt === event.attempt);
 
 function accessOf({ versions }: PlayedStory, event: RunEvent): SessionAccess | [] {
@@ -62,11 +62,15 @@ export function versionsOf(
   key: string,
   shown: readonly (VersionVector | undefined)[],
 ): KeyVersions {
-  const written = story.versions.filter((one) => one.key === key && one.eventIndex !== undefined);
+  const written = story.versions.filter(
+    (version) => version.key === key && version.eventIndex !== undefined,
+  );
   const present = shown
     .filter((one) => one !== undefined)
     .filter((one) => Object.keys(one).length > 0);
-  const reads = story.events.filter((one) => one.kind === 'read').filter((one) => one.key === key);
+  const reads = story.events
+    .filter((event) => event.kind === 'read')
+    .filter((event) => event.key === key);
   const vectors = smallVectorsOf(
     [
       ...written.map(({ vector, eventIndex = -1 }) => ({

@@ -68,7 +68,9 @@ function readBefore({ events, versions }: PlayedStory, write: StoryEvent) {
   if (write.kind === 'stage') return undefined;
   const read = events
     .slice(0, events.indexOf(write))
-    .findLast((one) => one.kind === 'read' && one.run === write.run && one.key === write.key);
+    .findLast(
+      (event) => event.kind === 'read' && event.run === write.run && event.key === write.key,
+    );
   return versions[read?.versions[0] ?? -1]?.vector;
 }
 
@@ -114,10 +116,10 @@ export function versionsViewOf(
 const clockOf = ({ version }: PictureWrite) => new Map(Object.entries(version));
 
 /** `south and east are concurrent.` Empty until both are written. */
-export function orderOfPair([one, other]: readonly PictureWrite[]): string {
-  if (one === undefined || other === undefined) return '';
-  const order = compareClocks(clockOf(one), clockOf(other));
+export function orderOfPair([first, second]: readonly PictureWrite[]): string {
+  if (first === undefined || second === undefined) return '';
+  const order = compareClocks(clockOf(first), clockOf(second));
   return order === 'before' || order === 'after'
-    ? `${one.value} comes ${order} ${other.value}.`
-    : `${one.value} and ${other.value} are ${order === 'same' ? 'the same' : order}.`;
+    ? `${first.value} comes ${order} ${second.value}.`
+    : `${first.value} and ${second.value} are ${order === 'same' ? 'the same' : order}.`;
 }

@@ -86,7 +86,7 @@ export const nodeOperations = {
   verify: (_: Allowance, digest: string | null, [data, signature]: Uint8Array[], use: KeyUse) =>
     Reflect.apply(crypto.verify, undefined, [digest, data, withKey(use), signature]) === true,
   rsa(_: Allowance, name: string, use: KeyUse, data: Uint8Array) {
-    const method = RSA_METHODS.find((one) => one === name);
+    const method = RSA_METHODS.find((candidate) => candidate === name);
     return method && crypto[method](withKey(use), data);
   },
   diffieHellman: (_: Allowance, own: PackedKey, other: PackedKey) =>

@@ -118,7 +118,7 @@ export function hashOf(identifier: unknown): string {
       ? textIn({ ...identifier }, 'name')
       : String(identifier);
   return (
-    HASHES.find((one) => one === name.toUpperCase()) ??
+    HASHES.find((hash) => hash === name.toUpperCase()) ??
     refuse('NotSupportedError', `The hashes are ${HASHES.join(', ')}; this is ${name}.`)
   );
 }
