@@ -114,7 +114,7 @@ export {
   PUSH_BACKLOG_BYTES_MAX,
   STORE_TIMEOUT_MS,
   ATTEMPT_TIMEOUT_MS_DEFAULT,
-  STANDSTILL_MS_MIN,
+  PROCESS_PAUSE_MS_MIN,
   LOST_VALIDATIONS_WITH_REQUESTS_MAX,
   WATCH_RENEW_MS,
   MARKED_CASES_MAX,
@@ -296,7 +296,7 @@ export {
 export { joinLayers, layerKeysOf } from './storage/values/value-layers.ts';
 export { parseStoredCapsule, type StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
-export { runningTimers, standstillMeter } from './turns/running-time.ts';
+export { runningTimers, processPauseMeter } from './turns/running-time.ts';
 export { runsOf } from './turns/pieces.ts';
 export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';

@@ -6,7 +6,7 @@
  * Ctrl-C.
  */
 import { MachineEnded } from '@stormglass/control';
-import { openJail, SILENT_LOG, tuneV8, watchStandstills } from '@stormglass/node';
+import { openJail, SILENT_LOG, tuneV8, watchProcessPauses } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
@@ -260,7 +260,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   if (!read.ok) fail(read.message);
   const { config } = read;
   process.umask(OWNER_ONLY_UMASK);
-  watchStandstills();
+  watchProcessPauses();
   const progress: Progress = {};
   const logger = makeLogger(config, progress);
   const end = installShutdownHandlers(logger, progress);

@@ -1,5 +1,5 @@
 /**
- * A running time (docs/internals/scheduling.md#standstills) that does not depend on the machine's speed. In a
+ * A running time (docs/internals/scheduling.md#process-pauses) that does not depend on the machine's speed. In a
  * test cluster the functions share their thread with the server and its clients, whose work would use up
  * their time limits.
  */
@@ -8,7 +8,7 @@ import { onTestFinished } from 'vitest';
 const TICK_MS = 5;
 
 /**
- * Returns a `stoodStillUs` for the current test. Whatever holds a timer up counts as a standstill, so a turn
+ * Returns a `processPauseUs` for the current test. Whatever holds a timer up counts as a process pause, so a turn
  * of the event loop takes at most a few milliseconds of running time.
  */
 export function steadyRunningTime(): () => number {

@@ -53,7 +53,7 @@ interface TestClusterOptions {
   /** Closes this cluster and starts on its stores, like a server after a crash. */
   readonly restarts?: TestCluster;
   /** By default all time is running time. */
-  readonly stoodStillUs?: Ports['stoodStillUs'];
+  readonly processPauseUs?: Ports['processPauseUs'];
   readonly onEvent?: () => void;
   /** Takes the cluster's `close`, for a caller outside a test. */
   readonly atEnd?: (close: () => Promise<void>) => void;
@@ -78,10 +78,10 @@ function distant(role: Role): Role {
 }
 
 /** The workers' functions run in isolates, as on a server. */
-export const inIsolates = ({ stoodStillUs }: Ports, placeholderKey: string) => ({
+export const inIsolates = ({ processPauseUs }: Ports, placeholderKey: string) => ({
   decodeValue: decodeForIsolates,
   createHost: () =>
-    createIsolateHost({ placeholderOf: signedPlaceholders(placeholderKey), stoodStillUs }),
+    createIsolateHost({ placeholderOf: signedPlaceholders(placeholderKey), processPauseUs }),
 });
 
 export const supervisorOf = (
@@ -118,7 +118,7 @@ export async function startTestCluster({
   queueMs = 60_000,
   isDistant = false,
   restarts,
-  stoodStillUs,
+  processPauseUs,
   onEvent,
   tuning,
   atEnd = onTestFinished,
@@ -145,7 +145,7 @@ export async function startTestCluster({
     random: systemRandom(),
     transport,
     events,
-    stoodStillUs,
+    processPauseUs,
   };
   const incarnation = await new Incarnations(ownStore).next('api');
   const eras = await Eras.load(ownStore, incarnation);

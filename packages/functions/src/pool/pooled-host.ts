@@ -62,7 +62,7 @@ export interface PoolOptions {
   /** How long a call waits for a free instance before it fails as `overloaded`. Default 10,000. */
   readonly instanceWaitMs?: number | undefined;
   /** As in `Ports`. */
-  readonly stoodStillUs?: (() => number) | undefined;
+  readonly processPauseUs?: (() => number) | undefined;
   /** Called at the first Python call. Without it, such calls are refused. */
   readonly loadPython?: ((host: PooledHost) => Promise<Runner>) | undefined;
 }
@@ -91,7 +91,7 @@ export class PooledHost implements FunctionHost {
   readonly pool = new InstancePool<PooledCall>();
   /** By slot. */
   readonly calls = new InFlightMap<number, PooledCall>();
-  readonly stoodStillMs: () => number;
+  readonly processPauseMs: () => number;
   readonly timers: Pick<Timers, 'after'>;
   readonly returnsAtOnce: FunctionHost['returnsAtOnce'];
   readonly #instanceWaitMs: number;
@@ -116,13 +116,13 @@ export class PooledHost implements FunctionHost {
   #isClosed = false;
 
   constructor(
-    { instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT, stoodStillUs, loadPython }: PoolOptions,
+    { instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT, processPauseUs, loadPython }: PoolOptions,
     makeIsolates: (host: PooledHost) => Runner,
   ) {
     this.#instanceWaitMs = instanceWaitMs;
     this.#loadPython = loadPython;
-    this.stoodStillMs = () => (stoodStillUs?.() ?? 0) / 1_000;
-    this.timers = runningTimers({ ...SYSTEM_TIME, stoodStillUs });
+    this.processPauseMs = () => (processPauseUs?.() ?? 0) / 1_000;
+    this.timers = runningTimers({ ...SYSTEM_TIME, processPauseUs });
     this.#isolates = makeIsolates(this);
     this.returnsAtOnce = this.#isolates.returnsAtOnce;
   }
@@ -183,7 +183,7 @@ export class PooledHost implements FunctionHost {
   };
 
   runningMs(): number {
-    return performance.now() - this.stoodStillMs();
+    return performance.now() - this.processPauseMs();
   }
 
   /** Turns a call that has returned into the next one, which keeps its instance and its listener. */
@@ -330,7 +330,7 @@ export class PooledHost implements FunctionHost {
   #run(active: PooledCall): void {
     if (active.isOver) return;
     const { instances, call } = active;
-    const nowMs = performance.now() - this.stoodStillMs();
+    const nowMs = performance.now() - this.processPauseMs();
     if (!active.isRerun) active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
     this.pool.trim(instances);
     const instance =

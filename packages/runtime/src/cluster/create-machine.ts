@@ -64,14 +64,14 @@ class ClusterMachine implements Machine {
     this.#options = options;
     const onLapse = (): void => this.#reportOutage();
     this.#lease = new Lease({ timers: ports.timers, monotonicMs, leaseMs, onLapse });
-    const { delayedMs = () => (ports.stoodStillUs?.() ?? 0) / 1_000, onStandstill } = options;
+    const { delayedMs = () => (ports.processPauseUs?.() ?? 0) / 1_000, onProcessPause } = options;
     this.#ownDelays = new OwnDelays({
       timers: ports.timers,
       monotonicMs,
       leaseMs,
       onLapse,
       delayedMs,
-      onStandstill,
+      onProcessPause,
     });
   }
 

@@ -101,8 +101,8 @@ export class MachineRoles {
     this.#stores = new EngineStores({
       engine: machine.engine,
       timers: machine.ports.timers,
-      // A save is not overdue for the time in which this process has stood still.
-      nowMs: () => machine.monotonicMs() - (machine.ports.stoodStillUs?.() ?? 0) / 1_000,
+      // A save is not overdue for the time in which this process has been paused.
+      nowMs: () => machine.monotonicMs() - (machine.ports.processPauseUs?.() ?? 0) / 1_000,
       meter: machine.meter,
       onWritesLost: (detail) => options.onEnd({ reason: 'writes-lost', detail }),
     });

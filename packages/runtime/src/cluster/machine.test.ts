@@ -248,21 +248,21 @@ describe('failures', () => {
   test.each([
     [3_300, undefined, undefined, undefined],
     [3_300, 'unreachable', expect.stringContaining('No primary'), undefined],
-    [6_000, undefined, undefined, expect.stringContaining('stood still for 6000 ms')],
+    [6_000, undefined, undefined, expect.stringContaining('was paused for 6000 ms')],
   ] as const)(
-    '[MEMBER23] a machine that has stood still for %i ms says so; fault of the engine: %s',
+    '[MEMBER23] a machine that has been paused for %i ms says so; fault of the engine: %s',
     async (durationMs, fault, condition, end) => {
       const { stage } = await threeMachines();
       const [said, conditions]: [string[], (string | undefined)[]] = [[], []];
       const paused = await stage.start({
-        onStandstill: (detail) => said.push(detail),
+        onProcessPause: (detail) => said.push(detail),
         onCondition: (type, detail) => type === 'engine-unreachable' && conditions.push(detail),
       });
       paused.isPaused = true;
       await stage.advance(durationMs);
-      Object.assign(paused, { isPaused: false, stoodStillMs: durationMs, engineFault: fault });
+      Object.assign(paused, { isPaused: false, processPauseMs: durationMs, engineFault: fault });
       await stage.advance(4_000);
-      expect([...said, paused.end?.detail].join()).toContain(`stood still for ${durationMs} ms`);
+      expect([...said, paused.end?.detail].join()).toContain(`was paused for ${durationMs} ms`);
       expect(conditions[0]).toEqual(condition);
       expect(paused.end?.detail).toEqual(end);
     },

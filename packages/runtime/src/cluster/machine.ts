@@ -64,7 +64,7 @@ export interface MachineOptions extends Pick<
   readonly leaseMs: number;
   /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
   readonly monotonicMs: () => number;
-  /** The sum of this thread's delays, however short each was. By default only its standstills count. */
+  /** The sum of this thread's delays, however short each was. By default only the pauses of its process count. */
   readonly delayedMs?: (() => number) | undefined;
   /** The machine gets no storage nodes from others until {@link Machine.takeNodes}. */
   readonly takesNodesLater?: boolean | undefined;
@@ -86,8 +86,8 @@ export interface MachineOptions extends Pick<
     condition: 'engine-unreachable' | 'machine-unreachable',
     detail: string | undefined,
   ) => void;
-  /** The lease has lapsed because this process stood still. `detail` names the cause and the remedy. */
-  readonly onStandstill?: ((detail: string) => void) | undefined;
+  /** The lease has lapsed because this process was paused. `detail` names the cause and the remedy. */
+  readonly onProcessPause?: ((detail: string) => void) | undefined;
   /** The machine has closed its roles and must not be used again. Called at most once, after `start`. */
   readonly onEnd: (end: MachineEnd) => void;
 }

@@ -23,7 +23,7 @@ import {
   CALLS_PER_EXECUTOR_MAX,
   DEADLINE_SLACK_US,
   SETTLE_MS_MAX,
-  STANDSTILL_MS_MIN,
+  PROCESS_PAUSE_MS_MIN,
   STARVED_ATTEMPTS_MAX,
 } from '../limits.ts';
 import type {
@@ -376,7 +376,7 @@ export class CallRunner {
     if (isTraced) emitStarted(ports, call, values);
     else if (local.trace) run.untraced = values;
     const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
-    run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
+    run.beganUs = call.startedUs - (ports.processPauseUs?.() ?? 0);
     const leftMs = Math.max(1, (deadlineUs - run.beganUs) / 1_000);
     const onWait = local.start.reportsWait === true ? () => this.#reportWait(local) : undefined;
     this.#cloud.prepareStream(call);
@@ -437,7 +437,7 @@ export class CallRunner {
     messenger.reopen(call, before);
     if (nesting.isTraced) emitStarted(ports, call, values);
     run.untraced = !nesting.isTraced && local.trace ? values : undefined;
-    run.beganUs = call.startedUs - (ports.stoodStillUs?.() ?? 0);
+    run.beganUs = call.startedUs - (ports.processPauseUs?.() ?? 0);
     return { id, arguments: values, leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1_000) };
   }
 
@@ -500,7 +500,7 @@ export class CallRunner {
       run.onEnd({ outcome: STOPPED, session: call.session });
     } else {
       const failure = this.#excuse(call, outcome.failure);
-      if (failure.type === 'timeout') this.#confirmAtEnd(run, call, outcome.stoodStillUs);
+      if (failure.type === 'timeout') this.#confirmAtEnd(run, call, outcome.processPauseUs);
       this.#fail(run, call, failure);
     }
   }
@@ -513,13 +513,13 @@ export class CallRunner {
     const beforeUs = local.start.timeoutMs * 1_000 - (local.deadlineUs - beganUs);
     const isLate =
       spanUs + DEADLINE_SLACK_US < definition.timeoutMs * 1_000 &&
-      beforeUs >= STANDSTILL_MS_MIN * 1_000;
+      beforeUs >= PROCESS_PAUSE_MS_MIN * 1_000;
     const mayHaveWaited = run.hasWaited || isLate;
     // The host notices a time-out late if another call blocks the thread.
     const blockedUs = spanUs - timer.instanceWaitUs() - definition.timeoutMs * 1_000;
     const heldUs = Math.max(
       stallsIn(local),
-      blockedUs >= STANDSTILL_MS_MIN * 1_000 ? blockedUs : 0,
+      blockedUs >= PROCESS_PAUSE_MS_MIN * 1_000 ? blockedUs : 0,
     );
     // A function may compute while its requests wait.
     const stalledUs = Math.max(0, Math.min(heldUs, spanUs - timer.computedMs * 1_000));

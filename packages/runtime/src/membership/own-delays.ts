@@ -9,7 +9,7 @@ import type { MachineEnd } from './machine-end.ts';
 /** `onLapse` is called again a lease after each lapse that was explained. */
 interface OwnDelaysOptions extends LeaseOptions {
   readonly delayedMs: () => number;
-  readonly onStandstill: ((detail: string) => void) | undefined;
+  readonly onProcessPause: ((detail: string) => void) | undefined;
 }
 
 interface Reading {
@@ -37,10 +37,10 @@ export class OwnDelays {
 
   /** Whether the process's own delays explain why it has no lease. The first time, it says so. */
   explainLapse(): boolean {
-    const { timers, monotonicMs, leaseMs, delayedMs, onLapse, onStandstill } = this.#options;
+    const { timers, monotonicMs, leaseMs, delayedMs, onLapse, onProcessPause } = this.#options;
     if (this.#cancelRecheck !== undefined) return true;
     if (!this.#isMostlyDelayed()) return false;
-    if (this.#judged === this.#leased) onStandstill?.(this.#describe());
+    if (this.#judged === this.#leased) onProcessPause?.(this.#describe());
     this.#judged = { atMs: monotonicMs(), delayedMs: delayedMs() };
     this.#cancelRecheck = timers.after(LEASE_SHARE_RELIED_ON * leaseMs, () => {
       this.#cancelRecheck = undefined;
@@ -72,7 +72,7 @@ export class OwnDelays {
   #describe(): string {
     const forMs = Math.round(this.#options.delayedMs() - (this.#leased?.delayedMs ?? 0));
     return (
-      `This machine's own process stood still for ${forMs} ms, and missed its heartbeats. It was stopped, ` +
+      `This machine's own process was paused for ${forMs} ms, and missed its heartbeats. It was stopped, ` +
       'frozen or short of CPU time. If this recurs, give it more CPU, or raise LEASE_MS.'
     );
   }

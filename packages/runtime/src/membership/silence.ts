@@ -1,5 +1,5 @@
 /**
- * Measures how long each member's beat has stood still, on this machine's monotonic clock. The time counts
+ * Measures how long each member's beat has been unchanged, on this machine's monotonic clock. The time counts
  * only while this machine's own writes get through, so an outage of the engine ends nobody.
  */
 import { STARTING_LEASES } from '../limits.ts';

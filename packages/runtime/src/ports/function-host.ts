@@ -152,10 +152,10 @@ export type Outcome =
   /**
    * The type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or that of
    * an uncaught refusal. It is `unavailable` if another call broke the shared isolate; this call may then
-   * run again. `stoodStillUs`: a time-out has come this much too early, because the process stood still while
+   * run again. `processPauseUs`: a time-out has come this much too early, because the process was paused while
    * the call computed.
    */
-  | { readonly status: 'failed'; readonly failure: Failure; readonly stoodStillUs?: number }
+  | { readonly status: 'failed'; readonly failure: Failure; readonly processPauseUs?: number }
   /**
    * The call exceeded its time slice, and may run again without one. `isStarved`: it hardly got the CPU
    * meanwhile, so it may well be short.

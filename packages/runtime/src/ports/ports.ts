@@ -14,10 +14,10 @@ export interface Ports {
   readonly transport: Transport;
   readonly events: EventSink;
   /**
-   * For how many microseconds of `clock.nowUs` this process has stood still so far, as when it is stopped or
+   * For how many microseconds of `clock.nowUs` this process has been paused so far, as when it is stopped or
    * its machine is frozen. Absent if nothing measures that.
    */
-  readonly stoodStillUs?: (() => number) | undefined;
+  readonly processPauseUs?: (() => number) | undefined;
   /** The protocol version that the cluster's machines speak now, for `speaks`. Absent without an engine. */
   readonly clusterProtocol?: (() => number) | undefined;
 }

@@ -256,9 +256,9 @@ const schedulerTimedOut = z.object({
   spanUs: z.number(),
   /** Its long waits for storage, or for a thread that another call has blocked. */
   stalledUs: z.number(),
-  /** The standstill of its worker that the host could not leave out of its time. */
+  /** The pause of its worker that the host could not leave out of its time. */
   cutShortUs: z.number(),
-  /** The worker's standstills during the attempt. Absent if the call cannot have waited for the server. */
+  /** The worker's pauses during the attempt. Absent if the call cannot have waited for the server. */
   workerStillUs: z.number().optional(),
 });
 

@@ -32,8 +32,8 @@ export class StagedMachine {
   areRecordsUnreachable = false;
   /** Nothing has come over its links for a while, and they have not broken yet. */
   areLinksQuiet = false;
-  /** The standstills that its ports report. */
-  stoodStillMs = 0;
+  /** The total pause of the process, as its ports report it. */
+  processPauseMs = 0;
   machine!: Machine;
   started: ReadyMachine | MachineEnd | undefined;
   end: MachineEnd | undefined;
@@ -186,7 +186,7 @@ export class MachineStage {
         inLaterTurn: (step) => void this.#after(staged, 0, step),
         atTurnEnd: (step) => void Promise.resolve().then(step),
       },
-      stoodStillUs: () => staged.stoodStillMs * 1_000,
+      processPauseUs: () => staged.processPauseMs * 1_000,
       random,
       transport: { send: staged.send, isLossless: true },
       events: { emit: () => undefined, isListening: () => false },

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { standstillMeter } from './running-time.ts';
+import { processPauseMeter } from './running-time.ts';
 
-test('[STILL1] a gap between readings is a standstill, unless it is short or the process has run', () => {
+test('[STILL1] a gap between readings is a process pause, unless it is short or the process has run', () => {
   let [nowMs, ranMs] = [0, 0];
-  const meter = standstillMeter(
+  const meter = processPauseMeter(
     () => nowMs,
     () => ranMs,
   );

@@ -45,7 +45,7 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     .filter(({ name }) => requests.some((request) => request.name === name));
   const saves = history.filter((entry) => entry.kind === 'controller-saved');
   const calls = history.filter((entry) => entry.kind === 'service-call');
-  const standstills = history.filter(
+  const processPauses = history.filter(
     (entry) => entry.kind === 'disturbance' && entry.fault.startsWith('standstill'),
   );
   for (const { name, atUs, run } of requests.filter(({ isAccepted }) => isAccepted === true)) {
@@ -53,8 +53,8 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     const calledUs = calls.find((call) => call.name === name)?.atUs ?? Infinity;
     const endedUs = saves.find(({ keys }) => keys.includes(HISTORY_PREFIX + run))?.atUs ?? 0;
     meet(
-      'a 202 outlasts a standstill beyond its time-out',
-      standstills.some(
+      'a 202 outlasts a process pause beyond its time-out',
+      processPauses.some(
         (processPause) => calledUs <= processPause.atUs && processPause.atUs < endedUs,
       ),
     );

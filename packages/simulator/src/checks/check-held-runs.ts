@@ -37,10 +37,11 @@ function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, othe
     return true;
   if (limit.perMs === undefined) return limit.whileSuspended === true && other.isAccepted;
   const beganUs = other.first.at(-1) ?? Infinity;
-  // A look at the very end of a standstill comes before the rate's timer, which was due during it.
+  // A look at the very end of a process pause comes before the rate's timer, which was due during it.
   const { atUs } =
     history.find(
-      (one) => one.kind === 'disturbance' && one.isStandstill === true && one.untilUs === look.atUs,
+      (one) =>
+        one.kind === 'disturbance' && one.isProcessPause === true && one.untilUs === look.atUs,
     ) ?? look;
   // The clock of a controller may be slow.
   return beganUs >= atUs - limit.perMs * 1_010 || !isInOneTerm(history, sinceUs, look.atUs);

@@ -275,20 +275,20 @@ test('[FULL2] a resumed run has to end', () => {
   expect(judged(SLOT, [{ manner: 'synchronous' }], [stuck])).toEqual(['has left x/0 suspended']);
 });
 
-test('[SIM34] a rate that has room may hold a run only in the instant in which a standstill ends', () => {
-  const standstill = { kind: 'disturbance', isStandstill: true, atUs: 200_000, untilUs: 2e6 };
+test('[SIM34] a rate that has room may hold a run only in the instant in which a process pause ends', () => {
+  const processPause = { kind: 'disturbance', isProcessPause: true, atUs: 200_000, untilUs: 2e6 };
   const heldAt = (atUs: number, more = {}) =>
     judged(
       RATE,
       [at(0), at(3_000)],
       [
-        { ...standstill, ...more },
+        { ...processPause, ...more },
         { ...look([held(1, { heldBy: { limit: 0 } })]), atUs },
       ],
     );
   const needless = ['has held x/1, although the limit 0 had a place'];
   expect(heldAt(2e6)).toEqual([]);
-  expect(heldAt(2e6, { isStandstill: false })).toEqual(needless);
+  expect(heldAt(2e6, { isProcessPause: false })).toEqual(needless);
   expect(heldAt(2e6 + 1)).toEqual(needless);
   expect(heldAt(2e6, { atUs: 1e6 })).toEqual(needless);
 });

@@ -12,7 +12,7 @@ export const PROMISES = {
   'a refused save ends the runs that have read early': 'HOT1',
   'a 202 takes effect once': 'SVC1',
   'a 202 outlives its controller': 'SVC1',
-  'a 202 outlasts a standstill beyond its time-out': 'SVC1',
+  'a 202 outlasts a process pause beyond its time-out': 'SVC1',
   'a due time runs once, and not early': 'SVC2',
   'missed times run in order': 'SVC2',
   'an "at" runs once': 'SVC2',

@@ -117,7 +117,7 @@ export class SimEnvironment {
       clock:
         this.keptClock ?? steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
       timers: steering.time?.timersOf(lifetime) ?? simTimers(queue, lifetime),
-      stoodStillUs: lifetime.stoodStillUs,
+      processPauseUs: lifetime.processPauseUs,
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),

@@ -126,7 +126,7 @@ export class SingleServer implements SimServer {
     this.#start(this.#life).catch(this.#options.deps.queue.throwSoon);
   }
 
-  /** A request waits while the process stands still. */
+  /** A request waits while the process is paused. */
   async connect(): Promise<ClientConnection> {
     const { queue } = this.#options.deps;
     for (;;) {

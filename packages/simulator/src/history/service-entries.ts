@@ -14,8 +14,8 @@ export interface DisturbanceEntry {
   readonly fault: string;
   /** The engine refuses writes for lack of room. */
   readonly isFull?: boolean | undefined;
-  /** A process stands still. */
-  readonly isStandstill?: boolean | undefined;
+  /** A process is paused. */
+  readonly isProcessPause?: boolean | undefined;
 }
 
 /** A machine has given up, or the others have ended it. */

@@ -263,7 +263,7 @@ export class SimMachine {
       ports: {
         clock: this.#clock,
         timers: simTimers(queue, lifetime, this.clock),
-        stoodStillUs: lifetime.stoodStillUs,
+        processPauseUs: lifetime.processPauseUs,
         random: random.fork(this.name),
         transport: this.network.transportOf(SERVER, lifetime),
         events: this.#sinkOf(lifetime),

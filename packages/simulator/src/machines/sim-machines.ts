@@ -206,7 +206,7 @@ export class SimMachines {
     const workers = hasWorkers ? (machine.workers?.live ?? []) : [];
     const untilUs = this.#world.queue.nowUs + durationMs * 1000;
     for (const { lifetime } of [machine, ...workers])
-      lifetime.standStill(this.#world.queue.nowUs, untilUs);
+      lifetime.pause(this.#world.queue.nowUs, untilUs);
   }
 
   /** As the server does on SIGTERM. A machine that does not serve yet is left alone. */

@@ -165,7 +165,7 @@ export class FaultDriver {
         const workers = fault.hasWorkers === true ? cluster.liveWorkers() : [];
         this.#count('pause');
         for (const name of [fault.machine, ...workers])
-          cluster.lifetimeOf(name).standStill(queue.nowUs, queue.nowUs + fault.durationMs * 1000);
+          cluster.lifetimeOf(name).pause(queue.nowUs, queue.nowUs + fault.durationMs * 1000);
         break;
       }
       case 'compaction':
@@ -264,7 +264,7 @@ export class FaultDriver {
       untilUs: atUs + durationMs * 1000,
       fault,
       ...((kind === 'tight-disk' || kind === 'full-disk') && { isFull: true }),
-      ...(kind === 'pause' && { isStandstill: true }),
+      ...(kind === 'pause' && { isProcessPause: true }),
     });
   }
 

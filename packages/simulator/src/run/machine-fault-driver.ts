@@ -108,8 +108,8 @@ export class MachineFaultDriver {
     const atUs = queue.nowUs;
     const untilUs = atUs + durationOf(fault) * 1000;
     const isFull = fault.kind === 'engine' && fault.manner === 'full';
-    const isStandstill = fault.kind === 'pause';
-    record({ kind: 'disturbance', atUs, untilUs, fault: id, isFull, isStandstill });
+    const isProcessPause = fault.kind === 'pause';
+    record({ kind: 'disturbance', atUs, untilUs, fault: id, isFull, isProcessPause });
     switch (fault.kind) {
       case 'crash':
         machines.crash(host, fault.restartAfterMs, fault);

@@ -106,7 +106,7 @@ describe('a machine dies', () => {
     expect([played.failures, valueOf(played.counter!)]).toEqual([[], '16']);
   });
 
-  test('C2: one that stood still for 10 s answers nothing old, and ends', async () => {
+  test('C2: one that was paused for 10 s answers nothing old, and ends', async () => {
     const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
     const answered: unknown[] = [];
     const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {

@@ -6,7 +6,7 @@ import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
 
 const FUNCTION_TIMEOUT_MS = 10_000;
 /** A pause that outlasts the time-out of a function. */
-export const STANDSTILL_MS = FUNCTION_TIMEOUT_MS + 2_000;
+export const PROCESS_PAUSE_MS = FUNCTION_TIMEOUT_MS + 2_000;
 const FUNCTION_MEMORY_MB = 64;
 
 export const definitionOf = ({

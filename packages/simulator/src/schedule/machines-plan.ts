@@ -33,7 +33,7 @@ interface Join {
 
 interface Pause {
   readonly kind: 'pause';
-  /** Otherwise only the server stands still. */
+  /** Otherwise only the server is paused. */
   readonly hasWorkers: boolean;
   readonly durationMs: number;
 }

@@ -75,7 +75,7 @@ interface SlowNode {
 interface Pause {
   readonly kind: 'pause';
   readonly machine: string;
-  /** All workers stand still with it, as when a laptop's lid is closed. */
+  /** All workers are paused with it, as when a laptop's lid is closed. */
   readonly hasWorkers?: boolean | undefined;
   readonly atMs: number;
   readonly durationMs: number;

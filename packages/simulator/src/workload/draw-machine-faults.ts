@@ -3,7 +3,7 @@
  * a burst of requests.
  */
 import type { Random } from '@stormglass/runtime';
-import { STANDSTILL_MS } from '../schedule/definitions.ts';
+import { PROCESS_PAUSE_MS } from '../schedule/definitions.ts';
 import {
   type EngineManner,
   type Host,
@@ -62,10 +62,10 @@ const pause: Draw = (random, targets) => ({
   durationMs: durationOf(random, targets),
 });
 
-const standstill: Draw = (random) => ({
+const processPause: Draw = (random) => ({
   kind: 'pause',
   hasWorkers: drawChance(random, 0.6),
-  durationMs: STANDSTILL_MS,
+  durationMs: PROCESS_PAUSE_MS,
 });
 
 const partition: Draw = (random, targets, host) => {
@@ -148,7 +148,7 @@ export function drawAimedFaults(random: Random, targets: MachineTargets): readon
   const others = [
     drain,
     pause,
-    standstill,
+    processPause,
     partition,
     engine('lost answer'),
     engine('late'),
@@ -164,7 +164,7 @@ export function drawAimedFaults(random: Random, targets: MachineTargets): readon
     const at = isOfRun && drawChance(own, 0.5) ? 'runner' : 'controller';
     const draw = drawChance(own, 0.6) ? crash : drawOne(own, others);
     const atMs = drawOne(own, targets.burstsAtMs);
-    const name = draw === standstill ? `standstill ${index + 1}` : id;
+    const name = draw === processPause ? `standstill ${index + 1}` : id;
     return { id: name, host, atMs, aim: { moment, count, at }, ...draw(own, targets, host) };
   });
 }

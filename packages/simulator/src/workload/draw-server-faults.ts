@@ -3,7 +3,7 @@
  * A crash shows a wrong order of two saves only if their disks differ in speed.
  */
 import type { Random } from '@stormglass/runtime';
-import { STANDSTILL_MS } from '../schedule/definitions.ts';
+import { PROCESS_PAUSE_MS } from '../schedule/definitions.ts';
 import type { FaultOf, PlannedFault, ServerMoment } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
@@ -86,12 +86,12 @@ export function drawServiceFaults(
   ] as const;
   const disk = drawOne(random, [CONTROL_MACHINE, CONTROL_MACHINE, drawOne(random, storages)]);
   const slow = drawChance(random, 0.6) ? [drawSlowDisk(random, disk)] : [];
-  const standstill: PlannedFault = {
-    ...{ id: 'standstill', kind: 'pause', machine: CONTROL_MACHINE, durationMs: STANDSTILL_MS },
+  const processPause: PlannedFault = {
+    ...{ id: 'standstill', kind: 'pause', machine: CONTROL_MACHINE, durationMs: PROCESS_PAUSE_MS },
     atMs: drawOne(random, burstsAtMs) + drawOne(random, [5, 20, 100]),
     hasWorkers: drawChance(random, 0.6),
   };
-  const paused = drawChance(random, 0.2) ? [standstill] : [];
+  const paused = drawChance(random, 0.2) ? [processPause] : [];
   const cancelled = drawChance(random, 0.5)
     ? [drawCrash(random, 'crash at a cancellation', 'cancelled', 0)]
     : [];

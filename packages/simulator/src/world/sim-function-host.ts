@@ -81,9 +81,9 @@ export class SimFunctionHost implements FunctionHost {
   constructor(options: SimFunctionHostOptions) {
     const { queue, lifetime } = options;
     const clock = { nowUs: () => queue.nowUs };
-    const { stoodStillUs } = lifetime;
+    const { processPauseUs } = lifetime;
     this.#options = options;
-    this.#timers = runningTimers({ clock, timers: simTimers(queue, lifetime), stoodStillUs });
+    this.#timers = runningTimers({ clock, timers: simTimers(queue, lifetime), processPauseUs });
   }
 
   start(call: FunctionCall, listener: CallListener): void {

@@ -8,7 +8,7 @@ export class SimLifetime {
   readonly machine: string;
   #isAlive = true;
   #pausedUntilUs = 0;
-  #stoodStillUs = 0;
+  #processPauseUs = 0;
 
   constructor(machine: string) {
     this.machine = machine;
@@ -27,16 +27,16 @@ export class SimLifetime {
     this.#isAlive = false;
   }
 
-  /** For `Ports`. It includes the rest of a standstill under way, in which the process cannot ask. */
-  readonly stoodStillUs = (): number => this.#stoodStillUs;
+  /** For `Ports`. It includes the rest of a process pause under way, in which the process cannot ask. */
+  readonly processPauseUs = (): number => this.#processPauseUs;
 
   /** Stops the process, as SIGSTOP does. It learns afterwards for how long. */
-  standStill(nowUs: number, untilUs: number): void {
-    this.#stoodStillUs += Math.max(0, untilUs - Math.max(nowUs, this.#pausedUntilUs));
+  pause(nowUs: number, untilUs: number): void {
+    this.#processPauseUs += Math.max(0, untilUs - Math.max(nowUs, this.#pausedUntilUs));
     this.pauseUntil(untilUs);
   }
 
-  /** Blocks the process's thread, which is no standstill. */
+  /** Blocks the process's thread, which is not a process pause. */
   pauseUntil(untilUs: number): void {
     this.#pausedUntilUs = Math.max(this.#pausedUntilUs, untilUs);
   }

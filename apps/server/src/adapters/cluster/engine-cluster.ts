@@ -154,7 +154,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     },
     onController: parts.onController,
     onCondition: (condition, detail) => conditions.set(condition, detail),
-    onStandstill: (detail) => logger.warn(detail),
+    onProcessPause: (detail) => logger.warn(detail),
     onEnd: options.onEnd,
   });
   host.hub.relayWith(machine);

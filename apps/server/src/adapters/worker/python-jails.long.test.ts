@@ -66,7 +66,7 @@ async function openStage({
   let thawedMs: number | undefined;
   const openHost = () =>
     createWorkerHost(directory.socketPath(PYTHON_SOCKET), {
-      stoodStillUs: () => (thawedMs ?? performance.now()) * 1_000,
+      processPauseUs: () => (thawedMs ?? performance.now()) * 1_000,
     });
   const [host, otherHost] = [openHost(), openHost()];
   onTestFinished(async () => {

@@ -31,7 +31,7 @@ async function draftsIn({ owner }: Room) {
 
 /** A batch of runs has two seconds, and shares its thread with all phones. */
 const startCluster = (options: { restarts?: TestCluster } = {}) =>
-  startTestCluster({ workers: 2, stoodStillUs: steadyRunningTime(), ...options });
+  startTestCluster({ workers: 2, processPauseUs: steadyRunningTime(), ...options });
 
 async function classOf(size: number) {
   const room = await makeTestClass(await startCluster());

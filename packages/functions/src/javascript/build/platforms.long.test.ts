@@ -10,7 +10,7 @@ import { bundle } from './bundle.ts';
 import { CODE_PATHS } from './testkit/code-paths.ts';
 
 // Running time stands still, so that no slow machine misses a deadline.
-const host = createIsolateHost({ stoodStillUs: () => performance.now() * 1_000 });
+const host = createIsolateHost({ processPauseUs: () => performance.now() * 1_000 });
 afterAll(() => host.close());
 let count = 0;
 

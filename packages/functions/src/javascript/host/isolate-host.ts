@@ -13,7 +13,7 @@
  * Calls that return at once may share an entry, one after another (ADR 43). The host hears of each result
  * before the next call begins, so a limit always ends the call that has exceeded it, and none runs twice.
  *
- * Deadlines are in running time. Only V8's limit on an entry cannot be put off after a standstill.
+ * Deadlines are in running time. Only V8's limit on an entry cannot be put off after a process pause.
  */
 import { setFlagsFromString } from 'node:v8';
 import {
@@ -177,7 +177,7 @@ interface EntryTime {
   /** The limit was the call's time slice. */
   readonly isCutOff: boolean;
   readonly isStarved: boolean;
-  readonly stoodStillMs: number;
+  readonly processPauseMs: number;
 }
 
 class IsolateRunner implements Runner {
@@ -404,7 +404,7 @@ class IsolateRunner implements Runner {
     { isLoad = false, spareMs = 0 } = {},
   ): void {
     const { definition, id, cpuBudget, meter, sliceMs = Number.POSITIVE_INFINITY } = active.call;
-    const stoodBeforeMs = this.#host.stoodStillMs();
+    const stoodBeforeMs = this.#host.processPauseMs();
     const enteredMs = performance.now();
     active.requests = 0;
     const leftMs = Math.ceil(
@@ -450,7 +450,7 @@ class IsolateRunner implements Runner {
         timeoutMs,
         isCutOff,
         isStarved,
-        stoodStillMs: this.#host.stoodStillMs() - stoodBeforeMs,
+        processPauseMs: this.#host.processPauseMs() - stoodBeforeMs,
       });
     } finally {
       this.#entered = undefined;
@@ -483,8 +483,8 @@ class IsolateRunner implements Runner {
     }
     if (isBroken) {
       const isTooLong = spent.isCutOff && failure.type === 'timeout';
-      const isEarly = failure.type === 'timeout' && spent.stoodStillMs > 0;
-      const early = isEarly && { stoodStillUs: Math.round(spent.stoodStillMs * 1_000) };
+      const isEarly = failure.type === 'timeout' && spent.processPauseMs > 0;
+      const early = isEarly && { processPauseUs: Math.round(spent.processPauseMs * 1_000) };
       this.#host.decide(
         active,
         isTooLong

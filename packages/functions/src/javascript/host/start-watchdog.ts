@@ -9,7 +9,7 @@
  */
 import { Worker } from 'node:worker_threads';
 import { assert } from '@stormglass/core';
-import { STANDSTILL_MS_MIN, standstillMeter } from '@stormglass/runtime';
+import { PROCESS_PAUSE_MS_MIN, processPauseMeter } from '@stormglass/runtime';
 import {
   createEntryWatch,
   createWatchedMemory,
@@ -42,7 +42,7 @@ export interface WatchdogThreadData {
   readonly reportFd: number;
   readonly graceMs: number;
   readonly rssBytesMax: number;
-  readonly standstillMsMin: number;
+  readonly processPauseMsMin: number;
   /** Taken before the thread starts: by then the parent may be gone. */
   readonly parentPid: number;
 }
@@ -50,8 +50,8 @@ export interface WatchdogThreadData {
 export interface Watchdog {
   /** The watch that all function hosts on this thread share. */
   readonly watch: EntryWatch;
-  /** For `Ports` and the hosts. A blocked main thread is no standstill, and only another thread can tell. */
-  readonly stoodStillUs: () => number;
+  /** For `Ports` and the hosts. A blocked main thread is not a process pause, and only another thread can tell. */
+  readonly processPauseUs: () => number;
   /** Resolves once the watchdog thread is polling. */
   readonly started: Promise<void>;
   readonly close: () => Promise<void>;
@@ -67,7 +67,7 @@ export function startWatchdog(options: WatchdogOptions): Watchdog {
     reportFd,
     graceMs,
     rssBytesMax,
-    standstillMsMin: STANDSTILL_MS_MIN,
+    processPauseMsMin: PROCESS_PAUSE_MS_MIN,
     parentPid: process.ppid,
   };
   const thread = new Worker(new URL('watchdog-main.ts', import.meta.url), { workerData });
@@ -80,7 +80,7 @@ export function startWatchdog(options: WatchdogOptions): Watchdog {
   });
   return {
     watch: createEntryWatch(memory),
-    stoodStillUs: standstillMeter(() => performance.now(), readerOfRunningTime(memory)),
+    processPauseUs: processPauseMeter(() => performance.now(), readerOfRunningTime(memory)),
     started,
     close: async () => {
       await thread.terminate();

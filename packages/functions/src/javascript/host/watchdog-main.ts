@@ -250,7 +250,7 @@ interface Seen {
 }
 
 function watch(data: WatchdogThreadData): never {
-  const { memory, reportFd, graceMs, rssBytesMax, parentPid, standstillMsMin } = data;
+  const { memory, reportFd, graceMs, rssBytesMax, parentPid, processPauseMsMin } = data;
   const thread = { cpuMs: mainThreadCpuMs, showsState: mainThreadState() !== 'unknown' };
   let seen: Seen | undefined;
 
@@ -277,7 +277,7 @@ function watch(data: WatchdogThreadData): never {
   }
 
   const reporter = new ThreadReporter(memory, reportFd);
-  /** An entry is judged by the running time, or every one that a standstill has met would be overdue. */
+  /** An entry is judged by the running time, or every one that a process pause has met would be overdue. */
   function poll(nowMs: number, ranMs: number): void {
     const entry = readEntry(memory);
     reporter.poll(entry, nowMs);
@@ -298,7 +298,7 @@ function watch(data: WatchdogThreadData): never {
   let [polledMs, sleptMs, ranMs] = [performance.now(), 0, 0];
   for (;;) {
     const [number, nowMs] = [entryNumber(memory), performance.now()];
-    ranMs += nowMs - polledMs < standstillMsMin ? nowMs - polledMs : sleptMs;
+    ranMs += nowMs - polledMs < processPauseMsMin ? nowMs - polledMs : sleptMs;
     polledMs = nowMs;
     publishRunningTime(memory, ranMs);
     poll(nowMs, ranMs);

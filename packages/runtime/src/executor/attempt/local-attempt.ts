@@ -282,8 +282,8 @@ export class LocalAttempt {
   isCancelled = false;
   /** When the invocation times out, in the worker's running time. */
   readonly deadlineUs: number;
-  /** How long the worker had stood still when the attempt came. */
-  readonly stoodStillBeforeUs: number;
+  /** How long the worker had been paused when the attempt came. */
+  readonly processPauseBeforeUs: number;
   readonly #nodesHere: number;
   readonly #outgoing: Neighbours['outgoing'];
   readonly #incoming: Neighbours['incoming'];
@@ -301,13 +301,13 @@ export class LocalAttempt {
     {
       strategies,
       deadlineUs,
-      stoodStillBeforeUs = 0,
+      processPauseBeforeUs = 0,
       worker,
     }: {
       readonly worker: WorkerId;
       readonly strategies: ProtocolStrategies;
       readonly deadlineUs: number;
-      readonly stoodStillBeforeUs?: number | undefined;
+      readonly processPauseBeforeUs?: number | undefined;
     },
   ) {
     this.start = start;
@@ -318,7 +318,7 @@ export class LocalAttempt {
     this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
     this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
     this.deadlineUs = deadlineUs;
-    this.stoodStillBeforeUs = stoodStillBeforeUs;
+    this.processPauseBeforeUs = processPauseBeforeUs;
     this.callees = callees;
     this.#nodesHere = nodesHere;
     this.nodesLeft = nodesHere;

@@ -1,6 +1,6 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#standstills). Only
- * the scheduler knows whether the server has stood still, and a retry or an error edge must not catch a
+ * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses). Only
+ * the scheduler knows whether the server has been paused, and a retry or an error edge must not catch a
  * time-out that is the platform's.
  */
 import type { NodeId } from '@stormglass/core';
@@ -46,14 +46,14 @@ export class TimeOuts {
       then(end);
       return undefined;
     }
-    const { invocation, attempt, stoodStillBeforeUs } = local;
+    const { invocation, attempt, processPauseBeforeUs } = local;
     const request = this.#requests.nextNumber();
     const cancel = (): void => this.#requests.cancel(request);
     const finish = (result: CallEnd): void => {
       local.cancels.delete(cancel);
       then(result);
     };
-    const workerStillUs = (this.#ports.stoodStillUs?.() ?? 0) - stoodStillBeforeUs;
+    const workerStillUs = (this.#ports.processPauseUs?.() ?? 0) - processPauseBeforeUs;
     const header = { request, from: this.#from, invocation, attempt };
     local.cancels.add(cancel);
     this.#requests.send(

@@ -7,7 +7,7 @@
  * Silence may only mean that a worker is slow. A run that cannot restart has nothing to gain from giving up,
  * so it keeps its attempt until the worker is reported lost, or until its deadline.
  *
- * An accepted invocation gets a last probe at its deadline, since its worker may have stood still.
+ * An accepted invocation gets a last probe at its deadline, since its worker may have been paused.
  */
 import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';

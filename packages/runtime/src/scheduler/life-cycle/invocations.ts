@@ -50,7 +50,7 @@ import {
   isUnderWay,
   placementUnderWay,
   scheduleOf,
-  stoodStillUsOf,
+  processPauseUsOf,
   WAITING,
 } from '../state/attempt.ts';
 import {
@@ -92,7 +92,7 @@ import {
   afterRestart,
   deadlineUsOf,
 } from '../state/run-time.ts';
-import { Standstills } from '../state/standstills.ts';
+import { ProcessPauses } from '../state/process-pauses.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { type Entrance, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
@@ -338,7 +338,7 @@ export class Invocations {
     this.queue.delete(invocation);
     invocation.time = afterPlaced(invocation.time, placedUs);
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
-    attempt.standstills = new Standstills(this.#ports);
+    attempt.processPauses = new ProcessPauses(this.#ports);
     invocation.isolation = afterPlacement(invocation.isolation, sliceMs !== undefined);
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
@@ -470,7 +470,7 @@ export class Invocations {
     const { executor, stalledUs = 0, leftUs } = message;
     if (leftUs !== undefined && invocation.request.isAccepted === true) {
       const lagUs = this.#ports.clock.nowUs() + leftUs - deadlineUsOf(invocation);
-      if (lagUs >= WAIT_STALL_MS * 1_000) attempt.standstills?.noteLag(lagUs);
+      if (lagUs >= WAIT_STALL_MS * 1_000) attempt.processPauses?.noteLag(lagUs);
     }
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
     if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
@@ -891,7 +891,7 @@ export class Invocations {
     }
     invocation.attempt = attemptAfter(attempt, plan, cause);
     const nowUs = this.#ports.clock.nowUs();
-    invocation.time = afterQueued(invocation.time, nowUs, stoodStillUsOf(attempt));
+    invocation.time = afterQueued(invocation.time, nowUs, processPauseUsOf(attempt));
     return true;
   }
 

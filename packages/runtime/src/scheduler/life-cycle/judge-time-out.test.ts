@@ -15,7 +15,7 @@ const FACTS = {
   mayLoop: false,
   heldUpUs: 0,
   stalledUs: 0,
-  serverStillUs: 0,
+  serverPauseUs: 0,
 };
 const lost = { count: 1, hasHeldRequest: false, key: 'k', keys: new Set(['k']) };
 const isAccepted = true;
@@ -55,9 +55,9 @@ test.each([
   [{}, call({ cutShortUs: 10_000 }), 'run-again'],
   [{}, call({ stalledUs: 90_000 }), 'stands'],
   [{}, { ...call({ stalledUs: 10_000 }), isAccepted }, 'run-again'],
-  [{}, { ...call({ workerStillUs: 40_001 }), serverStillUs: 50_000 }, 'stands'],
-  [{}, { ...call({ workerStillUs: 40_000 }), serverStillUs: 50_000 }, 'run-again'],
-  [{}, { ...call({}), serverStillUs: 50_000 }, 'stands'],
+  [{}, { ...call({ workerStillUs: 40_001 }), serverPauseUs: 50_000 }, 'stands'],
+  [{}, { ...call({ workerStillUs: 40_000 }), serverPauseUs: 50_000 }, 'run-again'],
+  [{}, { ...call({}), serverPauseUs: 50_000 }, 'stands'],
   [{}, { ...call({}), hadOutage: true }, 'stands'],
 ])('a time-out after %j with %j: %s', (time, facts, expected) => {
   const judgement = judgeTimeOut({ ...firstTime(0), ...time }, { ...FACTS, ...facts });

@@ -66,8 +66,8 @@ export interface TimeFacts {
   readonly heldUpUs: number;
   /** The longest that a call of the attempt has waited for storage or for an instance. */
   readonly stalledUs: number;
-  /** How long the server has stood still during the attempt. */
-  readonly serverStillUs: number;
+  /** How long the server has been paused during the attempt. */
+  readonly serverPauseUs: number;
 }
 
 export type Judgement =
@@ -119,14 +119,14 @@ function excuseOf(time: RunTime, facts: TimeFacts): string | undefined {
     cutShortUs = 0,
     workerStillUs = Infinity,
   } = facts.occasion.kind === 'call' ? facts.occasion.report : {};
-  // While the worker stood still too, so did the call's time.
-  const stillUs = cutShortUs + Math.max(0, facts.serverStillUs - workerStillUs);
+  // While the worker was paused too, the call's time did not advance.
+  const pauseUs = cutShortUs + Math.max(0, facts.serverPauseUs - workerStillUs);
   const isRunOver = facts.leftUs <= EARLY_US;
   // A caller would rather have an answer than wait for slow storage again.
   const storageUs = facts.isAccepted ? Math.max(stalledUs, isRunOver ? facts.stalledUs : 0) : 0;
-  const lostUs = Math.max(stillUs, storageUs);
+  const lostUs = Math.max(pauseUs, storageUs);
   if (lostUs === 0 || lostUs < EXCUSED_SHARE * spanUs) return undefined;
   const what =
-    lostUs === stillUs ? 'the platform had stood still' : 'it had waited for storage or its worker';
+    lostUs === pauseUs ? 'the platform had been paused' : 'it had waited for storage or its worker';
   return `Its time ran out after ${what} for ${Math.round(lostUs / 1_000)} ms.`;
 }

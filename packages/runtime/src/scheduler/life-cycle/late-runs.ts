@@ -38,7 +38,7 @@ export function timeFactsOf(
     mayLoop: invocation.isolation.wasCutOff || history.isUntried(invocation.plan),
     heldUpUs: heldUpUs(invocation, fleet, nowUs),
     stalledUs: attempt.stalledUs,
-    serverStillUs: attempt.standstills?.ofServerUs() ?? 0,
+    serverPauseUs: attempt.processPauses?.ofServerUs() ?? 0,
   };
 }
 

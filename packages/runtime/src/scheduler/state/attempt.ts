@@ -13,7 +13,7 @@ import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
 import type { Placement } from './placement.ts';
 import { SinkResults } from './sink-results.ts';
-import type { Standstills } from './standstills.ts';
+import type { ProcessPauses } from './process-pauses.ts';
 
 export type AttemptState =
   /**
@@ -55,7 +55,7 @@ export interface Attempt {
    */
   readonly stalledUs: number;
   /** Absent until it is placed. */
-  readonly standstills: Standstills | undefined;
+  readonly processPauses: ProcessPauses | undefined;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
   readonly results: SinkResults;
@@ -81,7 +81,7 @@ const newAttempt = (
   nodeTimes: undefined,
   watched: undefined,
   stalledUs: 0,
-  standstills: undefined,
+  processPauses: undefined,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,
@@ -110,7 +110,8 @@ export const isUnderWay = (attempt: Attempt): boolean => placementUnderWay(attem
 export const isDecided = ({ state }: Attempt): boolean =>
   state.status === 'committing' || state.status === 'ended';
 
-export const stoodStillUsOf = ({ standstills }: Attempt): number => standstills?.totalUs() ?? 0;
+export const processPauseUsOf = ({ processPauses }: Attempt): number =>
+  processPauses?.totalUs() ?? 0;
 
 /** Empty unless the attempt holds workers. */
 export const scheduleOf = ({ state }: Attempt): Schedule =>

@@ -1,9 +1,9 @@
 /**
  * The account of a run's time, and the deadlines that follow from it
- * (docs/internals/scheduling.md#standstills).
+ * (docs/internals/scheduling.md#process-pauses).
  */
 import type { Plan } from '../registry/plan.ts';
-import { type Attempt, placementUnderWay, stoodStillUsOf } from './attempt.ts';
+import { type Attempt, placementUnderWay, processPauseUsOf } from './attempt.ts';
 import type { RestartRule } from './restarts.ts';
 
 export interface RunTime {
@@ -43,10 +43,10 @@ export const afterPlaced = (time: RunTime, placedUs: number): RunTime =>
     ? time
     : { ...time, waitedUs: time.waitedUs + placedUs - time.waitingSinceUs };
 
-/** @param stoodStillUs the standstills of the attempt before, if the run has just left that */
-export const afterQueued = (time: RunTime, nowUs: number, stoodStillUs = 0): RunTime => ({
+/** @param processPauseUs the pauses of the attempt before, if the run has just left that */
+export const afterQueued = (time: RunTime, nowUs: number, processPauseUs = 0): RunTime => ({
   ...time,
-  pausedUs: time.pausedUs + stoodStillUs,
+  pausedUs: time.pausedUs + processPauseUs,
   waitingSinceUs: nowUs,
 });
 
@@ -57,12 +57,12 @@ export const afterPause = (time: RunTime, sinceUs: number, nowUs: number): RunTi
   waitingSinceUs: Math.min(nowUs, time.waitingSinceUs + nowUs - sinceUs),
 });
 
-/** Books the time since the current attempt was placed, without its standstills. */
+/** Books the time since the current attempt was placed, without its pauses. */
 export function afterRestart(run: Timed, rule: RestartRule, nowUs: number): RunTime {
   const { time, attempt, request } = run;
   if (rule.time === 'spent' || rule.time === 'paused') return time;
   const placedUs = placementUnderWay(attempt)?.placedUs ?? nowUs;
-  const ranUs = Math.max(0, nowUs - placedUs - stoodStillUsOf(attempt));
+  const ranUs = Math.max(0, nowUs - placedUs - processPauseUsOf(attempt));
   if (rule.time === 'excused')
     return { ...time, pausedUs: time.pausedUs + ranUs, excuses: time.excuses + 1 };
   return request.isAccepted === true
@@ -72,7 +72,7 @@ export function afterRestart(run: Timed, rule: RestartRule, nowUs: number): RunT
 
 /** The time of an accepted invocation stands still while it waits. */
 export function requestedDeadlineUs({ request, attempt, time, timeoutMs }: Timed): number {
-  const deadlineUs = time.startedUs + time.pausedUs + stoodStillUsOf(attempt) + timeoutMs * 1_000;
+  const deadlineUs = time.startedUs + time.pausedUs + processPauseUsOf(attempt) + timeoutMs * 1_000;
   if (request.isAccepted !== true) return deadlineUs;
   return attempt.state.status === 'waiting' ? Infinity : deadlineUs + time.waitedUs;
 }
@@ -86,6 +86,6 @@ export function deadlineUsOf(run: Timed): number {
   if (runningMs === Infinity) return requestedUs;
   return Math.min(
     requestedUs,
-    state.placement.placedUs + stoodStillUsOf(run.attempt) + runningMs * 1_000,
+    state.placement.placedUs + processPauseUsOf(run.attempt) + runningMs * 1_000,
   );
 }

@@ -1,4 +1,4 @@
-// Processes stand still for longer than a run may take (docs/internals/scheduling.md#standstills).
+// Processes are paused for longer than a run may take (docs/internals/scheduling.md#process-pauses).
 import { type DagNode, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
@@ -18,7 +18,7 @@ const LIMIT_MS = 3_000;
 interface Case {
   readonly limit: Limit;
   readonly f: Script;
-  /** Who stands still, from when, and for how long. */
+  /** Who is paused, from when, and for how long. */
   readonly pauses: readonly (readonly [readonly string[], number, number])[];
   readonly isAccepted?: boolean;
   readonly hasKey?: boolean;
@@ -105,7 +105,7 @@ const ONCE = { outcome: 'succeeded', count: 1 };
 
 describe.each(LIMITS)('with the time-out of the %s', (limit) => {
   test.each([true, false])(
-    '[STILL1] a run goes on after all have stood still; accepted: %s',
+    '[STILL1] a run goes on after all have been paused; accepted: %s',
     async (isAccepted) => {
       const pauses = [[[...SERVER, ...WORKERS], 1_200, 12_000]] as const;
       expect(await run({ limit, f: counting(2_800), pauses, isAccepted })).toMatchObject({
@@ -115,7 +115,7 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
     },
   );
 
-  test('[STILL2] it takes effect once after the server alone has stood still', async () => {
+  test('[STILL2] it takes effect once after the server alone has been paused', async () => {
     expect(
       await run({ limit, f: counting(2_000), pauses: [[SERVER, 1_200, 12_000]] }),
     ).toMatchObject(ONCE);
@@ -138,9 +138,9 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
     ).toMatchObject(ONCE);
   });
 
-  // While the server alone stands still, the host enforces the run's deadline, and only a real one does.
+  // While the server alone is paused, the host enforces the run's deadline, and only a real one does.
   test.each([[[...SERVER, ...WORKERS]], [WORKERS], ...(limit === 'run' ? [] : [[SERVER]])])(
-    '[STILL4] a function that needs more than its time fails although %j have stood still',
+    '[STILL4] a function that needs more than its time fails although %j have been paused',
     async (machines) => {
       const ended = await run({ limit, f: counting(3_300), pauses: [[machines, 1_200, 5_000]] });
       expect(ended).toMatchObject({ outcome: 'timeout', count: 0 });
