@@ -9,7 +9,7 @@ export type { Steering } from './cluster/sim-environment.ts';
 export { lacksReplicas, replicaSteering, withCollected } from './cluster/steered-replicas.ts';
 export { runSimulation } from './run/run-simulation.ts';
 export {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   FIXED_DELAYS,
   type InvokeStep,

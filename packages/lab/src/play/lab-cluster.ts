@@ -4,7 +4,7 @@
 import { type Capsule, type Key, nextExpiryMs, type WorkerId } from '@stormglass/core';
 import type { EventSink, RegistrationPace, RoleMessage } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type Envelope,
   EXACT_CLOCK,
   FIXED_DELAYS,
@@ -48,7 +48,7 @@ export class LabCluster extends SimCluster {
       log: { sinkOf: () => events },
       steering: { ...options, ...replicaSteering(program.workers), clientName: 'api' },
       scenario: {
-        ...CALM_SCENARIO,
+        ...FAULT_FREE_SCENARIO,
         ...FIXED_DELAYS,
         pace: PACE,
         storages: program.ring.nodes,

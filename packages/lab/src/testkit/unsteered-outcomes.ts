@@ -11,7 +11,7 @@ import {
 } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   placeAsPlanned,
   runSimulation,
@@ -176,9 +176,9 @@ function scenarioOf(
     { do: 'invoke', invocation: runName(index), dag: runName(index), level },
   ]);
   return {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     network: {
-      ...CALM_SCENARIO.network,
+      ...FAULT_FREE_SCENARIO.network,
       slowShare: 0.2,
       slowUs: { min: 500, max: 6_000 },
       // Prompt updates leave a cache stale so briefly that hardly any read meets it.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { checkBudgets } from './check-budgets.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkLiveness } from './check-liveness.ts';
@@ -146,8 +146,10 @@ test('[SVC22] [CAP7] [SIM25] only a limit that an earlier run may have reached r
     failure: { type: 'too-many-runs' },
   };
   const clients = [[{ do: 'limited', name: 'x', runs: [{}] }]];
-  expect(checkLiveness([waited], { ...CALM_SCENARIO, clients })).toEqual([]);
-  expect(checkLiveness([waited], CALM_SCENARIO)).toMatchObject([{ kind: 'needless-failure' }]);
+  expect(checkLiveness([waited], { ...FAULT_FREE_SCENARIO, clients })).toEqual([]);
+  expect(checkLiveness([waited], FAULT_FREE_SCENARIO)).toMatchObject([
+    { kind: 'needless-failure' },
+  ]);
 });
 
 test('[CAP8] no run begins that is cancelled with others', () => {
@@ -253,7 +255,7 @@ test('[CAP13] a hand-over excuses no overlap with a call', () => {
 });
 
 test('[FULL1] [SIM28] only a full queue refuses a 202 without a fault', () => {
-  const scenario = { ...CALM_SCENARIO, budgets: { queue: { waitingMax: 2 } } };
+  const scenario = { ...FAULT_FREE_SCENARIO, budgets: { queue: { waitingMax: 2 } } };
   const kindsAt = (waiting?: number) => {
     const history = [
       { kind: 'waited', atUs: 1, sinceUs: 0, failure: { type: 'overloaded' }, waiting },

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { CALM_SCENARIO, type ClientStep } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep } from '../schedule/scenario.ts';
 import { checkNotes, violationsOfNotes } from './check-notes.ts';
 
 const sentencesOf = (step: ClientStep, values: Record<string, number>): string[] =>
   violationsOfNotes(
-    { ...CALM_SCENARIO, clients: [[step]] },
+    { ...FAULT_FREE_SCENARIO, clients: [[step]] },
     new Map(Object.entries(values).map(([key, value]) => [`~/${key}`, `${value}`])),
   ).map(({ sentence }) => sentence);
 
@@ -84,7 +84,7 @@ test('[SVC12] the runs of a key take turns, know who has changed it, and end the
     const clients = [
       [{ do: 'watch', name: 't', manner }, ...Array.from({ length: touches }, () => touch)],
     ];
-    return checkNotes(history, { ...CALM_SCENARIO, clients }).map(({ sentence }) => sentence);
+    return checkNotes(history, { ...FAULT_FREE_SCENARIO, clients }).map(({ sentence }) => sentence);
   };
   const two = (secondUs) => ({
     touches: 2,
@@ -122,7 +122,7 @@ test.each([
     { kind: 'effects', values: new Map() },
   ];
   const clients = [[{ do: 'watch', name: 't', manner: 'each' }, ...touches]];
-  const violations = checkNotes(history, { ...CALM_SCENARIO, clients });
+  const violations = checkNotes(history, { ...FAULT_FREE_SCENARIO, clients });
   expect(violations.map(({ sentence }) => sentence)).toEqual(found);
 });
 
@@ -130,7 +130,7 @@ test('[SVC14] a note is removed only when its run has a record', () => {
   const saved = { kind: 'controller-saved', keys: ['accepted/n'] };
   const removed = { kind: 'note-removed', run: 'n' };
   const judge = (...entries) =>
-    checkNotes([...entries, { kind: 'effects', values: new Map() }], CALM_SCENARIO).map(
+    checkNotes([...entries, { kind: 'effects', values: new Map() }], FAULT_FREE_SCENARIO).map(
       ({ kind }) => kind,
     );
   expect([judge(saved, removed), judge(removed, saved)]).toEqual([[], ['early-removal']]);

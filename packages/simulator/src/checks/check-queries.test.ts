@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { SimHistory } from '../history/history.ts';
 import type { QueriedEntry } from '../history/service-entries.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
 import { invokeStep } from '../workload/with-features.ts';
 import { CROWD_DAG } from '../workload/workload.ts';
@@ -13,7 +13,7 @@ import { checkQueries } from './check-queries.ts';
 const QUERY = { query: 'query', options: '{"index":"first","limit":100}' };
 
 const scenarioAt = (level: ConsistencyLevel): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [perform],
   dags: [CROWD_DAG],
   clients: [

@@ -1,6 +1,6 @@
 // The rules of runs with waits on histories written by hand: an accepted one beside its rejected neighbours.
 import { expect, test } from 'vitest';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { stageKeysOf, trailKeyOf } from '../schedule/waiting-step.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkWaits } from './check-waits.ts';
@@ -47,7 +47,7 @@ function judge({
     { kind: 'effects', atUs: 1e9, values },
   ];
   const workers = [{ id: 'w1', executors: 1, clock: { skewMs, driftPpm: 0 } }];
-  const scenario = { ...CALM_SCENARIO, workers, clients: [[step]] };
+  const scenario = { ...FAULT_FREE_SCENARIO, workers, clients: [[step]] };
   return [...new Set(checkWaits(history, scenario).map(({ kind }) => kind))];
 }
 

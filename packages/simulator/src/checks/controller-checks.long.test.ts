@@ -1,7 +1,7 @@
 // The checks of the controller's services on histories written by hand: each accepted one beside its
 // rejected neighbours.
 import { expect, test } from 'vitest';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
@@ -81,7 +81,7 @@ function judgeSchedule(entries, { count = 1, healedAtMs = 0, workMs = 1 } = {}) 
     effects(Object.fromEntries(left), WALL_START_MS + healedAtMs),
   ];
   const clients = [[{ do: 'schedule', name: 'x', workMs, due: { everyMs: 1_000 } }]];
-  return kindsOf(checkSchedules(history, { ...CALM_SCENARIO, clients }));
+  return kindsOf(checkSchedules(history, { ...FAULT_FREE_SCENARIO, clients }));
 }
 
 test('[SVC2] a due time runs once with its mark, and the schedule goes on', () => {

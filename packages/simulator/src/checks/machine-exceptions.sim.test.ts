@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
 import { limitedDagOf } from '../schedule/limited-step.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
 import { limitedFunctions } from '../workload/limited-runs.ts';
 
@@ -11,7 +11,13 @@ const ENGINE_FAULT = { id: 'engine', kind: 'engine', host: 'h1', share: 1, lateM
 
 const play = (count, clients, faults, options = {}) => {
   const machines = { count, leaseMs: 4_000, faults };
-  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: [ALONE], clients, machines };
+  const scenario = {
+    ...FAULT_FREE_SCENARIO,
+    functions: [perform],
+    dags: [ALONE],
+    clients,
+    machines,
+  };
   return runSchedule({ seed: '1', scenario }, { isStrict: false, keepsEvents: false, ...options });
 };
 
@@ -73,7 +79,7 @@ async function restAfterFullEngine(options = {}) {
   };
   const full = { ...ENGINE_FAULT, manner: 'full', hitsAll: true, atMs: 1_000, durationMs: 5_000 };
   const scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     functions: limitedFunctions,
     dags: [limitedDagOf(step)],
     clients: [[step, { do: 'put', key: 'k', value: 1 }]],

@@ -3,7 +3,7 @@ import { checkHistory as checkRecorded, type RecordedHistory } from '@stormglass
 import { describe, expect, test } from 'vitest';
 import type { HistoryEntry } from '../history/history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type InvokeStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type InvokeStep, type Scenario } from '../schedule/scenario.ts';
 import { get, merge, put } from '../world/script.ts';
 import { checkHistory } from './check-history.ts';
 import { recordedHistory } from './recorded-history.ts';
@@ -17,7 +17,7 @@ const invoke = (invocation: string, rest: Partial<InvokeStep> = {}): InvokeStep 
 });
 
 const scenario: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'f',

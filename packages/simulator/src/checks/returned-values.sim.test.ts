@@ -4,12 +4,12 @@ import { type ConsistencyLevel, allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { SimHistory } from '../history/history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { callId, get, getAll, merge, put, siblings } from '../world/script.ts';
 import { findViolations } from './check-history.ts';
 
 const scenarioAt = (level: ConsistencyLevel): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'both',

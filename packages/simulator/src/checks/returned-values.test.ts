@@ -2,7 +2,7 @@
 import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { SeenEntry } from '../history/history.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { ReturnedValues, type OpenRead } from './returned-values.ts';
 
 const nameOf = ({ writer, counter }: { writer: string; counter?: number | undefined }): string =>
@@ -35,7 +35,7 @@ const seen = (
 ): SeenEntry => ({ kind: 'seen', atUs: 9, call, operation, keys, values });
 
 test('a read records its returned value: a value, nothing, or all siblings', () => {
-  const reads = new ReturnedValues(CALM_SCENARIO, nameOf);
+  const reads = new ReturnedValues(FAULT_FREE_SCENARIO, nameOf);
   const several = [readOf('k'), readOf('l', true)];
   for (const read of several) reads.onAnswer(session, read);
   expect(reads.onSeen(seen(['"x"', undefined], ['k', 'l']))).toEqual([]);
@@ -48,7 +48,7 @@ test('a read records its returned value: a value, nothing, or all siblings', () 
 
 test('an argument that refers to a key is the returned value of its read', () => {
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     functions: [{ name: 'f', parameters: ['plain', 'known'], *script() {} }],
     clients: [
       [
@@ -78,7 +78,7 @@ test('an argument that refers to a key is the returned value of its read', () =>
 });
 
 test('a returned value is a separate read only if no cache answered it', () => {
-  const reads = new ReturnedValues(CALM_SCENARIO, nameOf);
+  const reads = new ReturnedValues(FAULT_FREE_SCENARIO, nameOf);
   reads.noteNames(capsule);
   reads.onAnswer(session, readOf());
   expect(reads.onSeen(seen(['"x"']))).toEqual([]);

@@ -1,7 +1,7 @@
 // Liveness, lists, `fetch` and limited spaces on histories written by hand: each accepted one beside its
 // nearest neighbour that is refused.
 import { describe, expect, test } from 'vitest';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { checkBills } from './check-bills.ts';
 import { checkFetches } from './check-fetches.ts';
 import { checkLedger } from './check-ledger.ts';
@@ -11,7 +11,7 @@ import { checkOrders } from './check-orders.ts';
 import { checkPayments } from './check-payments.ts';
 import { checkSpace } from './check-space.ts';
 
-const CLUSTER = { ...CALM_SCENARIO, machines: { count: 3, leaseMs: 4_000, faults: [] } };
+const CLUSTER = { ...FAULT_FREE_SCENARIO, machines: { count: 3, leaseMs: 4_000, faults: [] } };
 
 const kindsOf = (violations) => violations.map(({ kind }) => kind);
 const fault = (fromS, untilS, more = {}) => ({
@@ -167,7 +167,7 @@ describe('a limited space', () => {
   const first = run('space-1', 0, 2);
   const both = ['space-1', 'space-2'];
   const sentencesOf = (history, space = {}) =>
-    checkSpace(history, { ...CALM_SCENARIO, space }).map(({ sentence }) => sentence);
+    checkSpace(history, { ...FAULT_FREE_SCENARIO, space }).map(({ sentence }) => sentence);
 
   test('[QUO1] runs in turn, each counted once, pass', () => {
     expect(sentencesOf([...first, ...run('space-2', 2, 3), holds(both)])).toEqual([]);

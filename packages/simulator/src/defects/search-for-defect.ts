@@ -3,7 +3,7 @@
  */
 import { isSameClass, type Violation } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
-import { CALM_SCENARIO, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { drawShapeScenario } from '../workload/draw-shapes.ts';
@@ -42,8 +42,8 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   if (isOfServer(defect)) return drawSweptScenario(seed, level);
   if (defect.hasShapes === true) return drawShapeScenario(seed, level, 0);
   if (defect.hasOrders === true)
-    return withOrders(seed, level, { ...CALM_SCENARIO, sharesMachine: true });
-  if (defect.hasHotQueues === true) return withHotQueues(seed, level, CALM_SCENARIO);
+    return withOrders(seed, level, { ...FAULT_FREE_SCENARIO, sharesMachine: true });
+  if (defect.hasHotQueues === true) return withHotQueues(seed, level, FAULT_FREE_SCENARIO);
   const world =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const plain =

@@ -8,7 +8,7 @@ import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/r
 import { submit, valuesOf } from '../run/service-requests.ts';
 import { definitionOf } from '../schedule/definitions.ts';
 import type { MachineFault } from '../schedule/machines-plan.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { SERVICE_KEYS } from '../schedule/service-steps.ts';
 import { stayHome } from '../workload/home-keys.ts';
 import { leaveEffect } from '../workload/leave-effect.ts';
@@ -29,7 +29,7 @@ async function play(
   options: MachinesOptions = {},
 ) {
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
     functions: [leaveEffect, stayHome, starter],
     clients,

@@ -3,13 +3,13 @@
 import { allLevels, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { get, put, remove } from '../world/script.ts';
 import { playAtEveryLevel } from './play-schedule.ts';
 
 /** Disks take far longer than messages, so an answer that did not wait for one is early. */
 const slowDisks: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   diskUs: { min: 5_000, max: 10_000 },
   functions: [
     {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   type InvokeStep,
   type Scenario,
@@ -13,8 +13,8 @@ import { get, merge, put } from '../world/script.ts';
 const SEEDS = ['1', '2', '3', '4', '5'];
 
 const alone: Scenario = {
-  ...CALM_SCENARIO,
-  workers: CALM_SCENARIO.workers.slice(0, 1),
+  ...FAULT_FREE_SCENARIO,
+  workers: FAULT_FREE_SCENARIO.workers.slice(0, 1),
   functions: [
     {
       name: 'sign',

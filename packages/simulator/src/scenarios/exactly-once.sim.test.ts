@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import type { SimHistory } from '../history/history.ts';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { get, merge, put } from '../world/script.ts';
 
-const ring = new HashRing(CALM_SCENARIO.storages);
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 const keysOn = (storage: string): readonly string[] =>
   Array.from({ length: 100 }, (_, index) => `k${index}`).filter(
     (key) => ring.ownerOf('user', key) === storage,
@@ -17,7 +17,7 @@ const [here = '', shared = '', other = ''] = keysOn('s1');
 const [there = '', elsewhere = ''] = keysOn('s2');
 
 const world: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'transfer',
@@ -73,8 +73,8 @@ const finalOf = (history: SimHistory, key: string): string | undefined =>
 
 /** With slow links, a dead server's messages arrive after its successor is up. */
 const networks = [
-  CALM_SCENARIO.network,
-  { ...CALM_SCENARIO.network, delayUs: { min: 20, max: 20_000 } },
+  FAULT_FREE_SCENARIO.network,
+  { ...FAULT_FREE_SCENARIO.network, delayUs: { min: 20, max: 20_000 } },
 ];
 
 describe('[STO7] the server dies in the middle of a commit in one batch, or in two phases', () => {

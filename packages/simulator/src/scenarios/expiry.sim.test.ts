@@ -3,7 +3,7 @@ import { type ConsistencyLevel, allLevels, isCausal, siblingsOf } from '@stormgl
 import { expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, CONTROL_MACHINE } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
 import { CROWD_DAG } from '../workload/workload.ts';
 
@@ -26,7 +26,13 @@ async function valuesAtRest(
       level,
     },
   ]);
-  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: [CROWD_DAG], clients, ...more };
+  const scenario = {
+    ...FAULT_FREE_SCENARIO,
+    functions: [perform],
+    dags: [CROWD_DAG],
+    clients,
+    ...more,
+  };
   const { history } = await runSimulation('1', scenario);
   expect(violationsIn(history, scenario)).toEqual([]);
   const held = history.filter((entry) => entry.kind === 'held');

@@ -12,7 +12,7 @@ import {
 import { ATTEMPT_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, FIXED_DELAYS } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, FIXED_DELAYS } from '../schedule/scenario.ts';
 import { retryOf } from '../workload/drawn-plan.ts';
 import { callId, flush, get, merge, put, type Script, work } from '../world/script.ts';
 
@@ -37,9 +37,9 @@ async function run({ f, node, handler, level = 'causal', diskMs = 0.05, before }
     { id: 'handler', function: 'handler' },
   ];
   const { history, events } = await runSimulation('1', {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     ...FIXED_DELAYS,
-    workers: CALM_SCENARIO.workers.slice(0, 1),
+    workers: FAULT_FREE_SCENARIO.workers.slice(0, 1),
     diskUs: { min: diskMs * 1_000, max: diskMs * 1_000 },
     functions: Object.entries(scripts).map(([name, script]) => ({
       name,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { perform } from '../workload/drawn-plan.ts';
 import { NARROW } from '../workload/workload-shapes.ts';
 
@@ -36,7 +36,12 @@ test.each([
     { do: 'wait', durationMs: 100 },
     invoke('both', level, [[first], [{ workMs: 5 }, second], [{ get: 'k' }]]),
   ];
-  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: NARROW.dags, clients: [client] };
+  const scenario = {
+    ...FAULT_FREE_SCENARIO,
+    functions: [perform],
+    dags: NARROW.dags,
+    clients: [client],
+  };
   const { history } = await runSimulation('1', scenario, { isStrict: false, keepsEvents: false });
   expect(checkHistory(history, scenario)).toEqual([]);
   const { failure } = history.findLast(({ kind }) => kind === 'answer');

@@ -4,7 +4,7 @@ import { violationsIn } from '../checks/check-workload.ts';
 import { runMachines } from '../run/run-machines.ts';
 import { deployedDagOf, type DeployStep } from '../schedule/deploy-step.ts';
 import type { MachineFault } from '../schedule/machines-plan.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { deployFunctions } from '../workload/deploys.ts';
 
 test('a controller that was followed does not answer the end of a hold that it never had', async () => {
@@ -23,7 +23,7 @@ test('a controller that was followed does not answer the end of a hold that it n
     },
   ];
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     functions: deployFunctions,
     dags: [deployedDagOf(step, 1)],
     clients: [[{ do: 'wait', durationMs: 7_000 }, step]],

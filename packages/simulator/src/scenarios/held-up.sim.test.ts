@@ -4,13 +4,13 @@ import { must, valueOf } from '@stormglass/core';
 import { type InvocationAnswer, SCHEDULER } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import { flush, merge, work } from '../world/script.ts';
 
 const COUNT = { kind: 'counter', add: 1 } as const;
 
 const calls: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'slow',

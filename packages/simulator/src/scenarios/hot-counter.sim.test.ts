@@ -2,12 +2,12 @@
 import { must, versionOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { merge } from '../world/script.ts';
 
 const counting: Scenario = {
-  ...CALM_SCENARIO,
-  workers: CALM_SCENARIO.workers.slice(0, 1),
+  ...FAULT_FREE_SCENARIO,
+  workers: FAULT_FREE_SCENARIO.workers.slice(0, 1),
   functions: [
     {
       name: 'count',

@@ -1,14 +1,14 @@
 // X3: a hot key is copied to further machines because its machine is busy, on the simulated cluster.
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { work } from '../world/script.ts';
 
 const CALLS_PER_CLIENT = 200;
 
 /** Each call names `hot`, which makes it go where `hot` is cached, and takes 50 ms. */
 const clients = (count: number): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'look',

@@ -2,14 +2,14 @@
 import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { list, merge, put, remove } from '../world/script.ts';
 
 const NOTHING = { kind: 'set', elements: [] } as const;
 
 const scenario: Scenario = {
-  ...CALM_SCENARIO,
-  network: { ...CALM_SCENARIO.network, lossShare: 0.03, duplicateShare: 0.1 },
+  ...FAULT_FREE_SCENARIO,
+  network: { ...FAULT_FREE_SCENARIO.network, lossShare: 0.03, duplicateShare: 0.1 },
   functions: [
     {
       name: 'fill',

@@ -7,7 +7,7 @@ import { checkHistory } from '../checks/check-history.ts';
 import type { SimHistory } from '../history/history.ts';
 import { runSimulation, type SimulationHandle, type Simulation } from '../run/run-simulation.ts';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   CONTROL_MACHINE,
   type ClientStep,
   type Scenario,
@@ -16,7 +16,7 @@ import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-k
 import { flush, get, merge, put, work } from '../world/script.ts';
 import type { Envelope } from '../world/sim-network.ts';
 
-const ring = new HashRing(CALM_SCENARIO.storages);
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 const keyOn = (storage: string): string =>
   Array.from({ length: 100 }, (_, index) => `k${index}`).find(
     (key) => ring.ownerOf('user', key) === storage,
@@ -33,7 +33,7 @@ const invoke = (dag: string, level: 'causal' | 'lww' = 'causal'): ClientStep => 
 
 /** f on w1 writes on both storage nodes, g on w2 reads and is the sink. */
 const world: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     stayHome,
     {

@@ -4,18 +4,18 @@ import { describe, expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { put } from '../world/script.ts';
 
 const seeds = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'];
-const ring = new HashRing(CALM_SCENARIO.storages);
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 const keyOn = (storage: string): string =>
   ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].find((key) => ring.ownerOf('user', key) === storage) ??
   'no key of the list';
 const [first, second] = [keyOn('s1'), keyOn('s2')];
 
 const acknowledged: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   clients: [
     [
       { do: 'put', key: first, value: 'kept' },
@@ -28,7 +28,7 @@ const acknowledged: Scenario = {
 
 /** `lost` dies when both keys are written and the commit is about to start; s1 coordinates it. */
 const waiting = (lost: string): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'writeBoth',

@@ -3,7 +3,7 @@ import { assert, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
 import { runSimulation, type SimulationHandle, type Simulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
 import { get, merge, work, type ScriptRun } from '../world/script.ts';
 import { playAtEveryLevel } from './play-schedule.ts';
@@ -12,7 +12,7 @@ const seeds = ['1', '2', '3', '4', '5'];
 
 /** f and g count what they do; g runs when f has. */
 const counting: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     stayHome,
     ...['f', 'g'].map((name) => ({

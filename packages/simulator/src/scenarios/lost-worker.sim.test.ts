@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
 import { get, merge, put, work } from '../world/script.ts';
 
 const lostWorker = (restartAfterMs: number): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     stayHome,
     {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { COUNTER, perform } from '../workload/drawn-plan.ts';
 import { CROWD_DAG } from '../workload/workload.ts';
 
@@ -42,7 +42,7 @@ const scenarioOf = (
   clients: Scenario['clients'],
   faults: readonly MachineFault[] = [],
 ): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
   functions: [perform],
   dags: [CROWD_DAG],

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { RECEIPT_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
 import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
 import { receive, RefusedRequest, send, work } from '../world/script.ts';
 
@@ -35,7 +35,7 @@ const invoke = (invocation: string, dag: string, worker: string, to?: string): C
 
 /** Listeners on w1 collect mail until a second passes without any; speakers on w2 send. */
 const talking = (clients: Scenario['clients']): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     stayHome,
     {
@@ -122,7 +122,7 @@ test('X7 mail arrives once and in order despite duplication, delay and loss', as
   const flapping: Scenario = {
     ...twoSpeakers,
     network: {
-      ...CALM_SCENARIO.network,
+      ...FAULT_FREE_SCENARIO.network,
       slowShare: 0.2,
       slowUs: { min: 100_000, max: 600_000 },
       duplicateShare: 0.5,

@@ -5,7 +5,7 @@ import { violationsIn } from '../checks/check-workload.ts';
 import { runMachines } from '../run/run-machines.ts';
 import { chatKeyOf, type ChatStep } from '../schedule/chat-step.ts';
 import type { MachineFault } from '../schedule/machines-plan.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { withNeedsOf } from '../workload/with-services.ts';
 
 const step: ChatStep = {
@@ -19,7 +19,7 @@ const crash: MachineFault = {
   aim: { moment: 'committed', count: 2, at: 'controller' },
 };
 const scenario = withNeedsOf({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   clients: [[step]],
   machines: { count: 3, leaseMs: 4_000, faults: [crash], hasServices: true },
 });
@@ -50,12 +50,16 @@ test.each(['1', '3'])(
     }));
     const names = ['chatA', 'chatB', 'chatC', 'chatD'];
     const skewed = withNeedsOf({
-      ...CALM_SCENARIO,
+      ...FAULT_FREE_SCENARIO,
       workers: [5_000, 0].map((skewMs, at) => ({
         ...{ id: `w${at + 1}`, executors: 1 },
         clock: { skewMs, driftPpm: 0 },
       })),
-      network: { ...CALM_SCENARIO.network, slowShare: 0.2, slowUs: { min: 5_000, max: 100_000 } },
+      network: {
+        ...FAULT_FREE_SCENARIO.network,
+        slowShare: 0.2,
+        slowUs: { min: 5_000, max: 100_000 },
+      },
       // Several at once, so that the calls of each go to both workers.
       clients: names.map((name) => [{ ...step, name, movesAfter: undefined, turns }]),
       machines: { count: 3, leaseMs: 4_000, faults: [], hasServices: true },

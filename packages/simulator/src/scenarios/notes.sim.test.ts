@@ -9,11 +9,11 @@ import {
 } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, FIXED_DELAYS, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, FIXED_DELAYS, type Scenario } from '../schedule/scenario.ts';
 import { flush, get, invoke, merge, put, type Script, start, work } from '../world/script.ts';
 
-const ring = new HashRing(CALM_SCENARIO.storages);
-const [here = '', there = ''] = CALM_SCENARIO.storages.map((storage) =>
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
+const [here = '', there = ''] = FAULT_FREE_SCENARIO.storages.map((storage) =>
   Array.from({ length: 100 }, (_, index) => `k${index}`).find(
     (key) => ring.ownerOf('user', key) === storage,
   ),
@@ -59,7 +59,7 @@ function play(
     script,
     parameters: name === 'target' || name === 'show' ? ['given'] : [],
   }));
-  const scenario = { ...CALM_SCENARIO, functions, ...more };
+  const scenario = { ...FAULT_FREE_SCENARIO, functions, ...more };
   return runSimulation(seed, scenario, { steer, recordsRest: false });
 }
 
@@ -320,5 +320,5 @@ test.each(allLevels)('[NOTE4] %s: a started run reads past a stale cache', async
     await withoutPush(null);
     expect(await resultOf('show', { depth: 1, arguments: shown })).toEqual({ key: here });
   };
-  await play(scripts, steer, { workers: CALM_SCENARIO.workers.slice(0, 1) });
+  await play(scripts, steer, { workers: FAULT_FREE_SCENARIO.workers.slice(0, 1) });
 });

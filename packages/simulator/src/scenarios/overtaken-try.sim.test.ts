@@ -1,7 +1,7 @@
 // An impatient client repeats its call on another machine. The first try commits while the second still runs.
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { pay } from '../world/payments.ts';
 import { update, work } from '../world/script.ts';
 
@@ -12,7 +12,7 @@ async function play(bodyOf: (ticket: unknown) => unknown) {
     yield* pay(bodyOf(yield* update('tickets', (count = 0) => Number(count) + 1)));
   }
   const scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     functions: [{ name: 'buy', parameters: [], script }],
     dags: [{ name: 'd', nodes: [{ id: 'n', function: 'buy' }], edges: [] }],
     clients: [[{ do: 'invoke', invocation: 'i', dag: 'd', level: 'lww', idempotencyKey: 'i' }]],

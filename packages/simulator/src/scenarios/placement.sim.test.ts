@@ -3,11 +3,11 @@
 import { SCHEDULER, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import { work } from '../world/script.ts';
 
 const calls: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'look',

@@ -3,7 +3,7 @@ import { type DagNode, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import { get, merge, type Script, type ScriptRun, work } from '../world/script.ts';
 
 const STORAGE = ['s1', 's2'];
@@ -59,7 +59,7 @@ async function run({ limit, f, pauses, isAccepted = true, hasKey = false, world 
     })),
   );
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     functions: Object.entries({ f, handler }).map(([name, script]) => ({
       name,
       parameters: ['x'],

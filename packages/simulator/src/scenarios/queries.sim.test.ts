@@ -3,7 +3,7 @@ import { allLevels, parseQuery } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type ScenarioFunction } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ScenarioFunction } from '../schedule/scenario.ts';
 import { put, remove, type ScriptRun } from '../world/script.ts';
 
 type Field = null | boolean | number | string | readonly number[] | undefined;
@@ -133,7 +133,11 @@ test('[QRY2] [QRY4] pages and counts are those of a model, for clients and over 
     level: fc.constantFrom(...allLevels),
   });
   const property = fc.asyncProperty(drawn, async ({ before, after, own, queries, level }) => {
-    const scenario = { ...CALM_SCENARIO, sharesMachine: true, functions: [querying(own, queries)] };
+    const scenario = {
+      ...FAULT_FREE_SCENARIO,
+      sharesMachine: true,
+      functions: [querying(own, queries)],
+    };
     await runSimulation('1', scenario, {
       isStrict: false,
       recordsRest: false,

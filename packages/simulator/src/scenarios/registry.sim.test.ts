@@ -3,7 +3,7 @@
 import type { Failure } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario, type ScenarioDag } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario, type ScenarioDag } from '../schedule/scenario.ts';
 import { put, work } from '../world/script.ts';
 
 const chain = (name: string, functions: readonly string[]): ScenarioDag => ({
@@ -15,7 +15,7 @@ const chain = (name: string, functions: readonly string[]): ScenarioDag => ({
 });
 
 const registered: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: ['f', 'g', 'h'].map((name) => ({
     name,
     parameters: ['before'],

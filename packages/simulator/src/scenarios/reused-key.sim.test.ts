@@ -4,7 +4,7 @@ import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { get, merge, put, remove, work } from '../world/script.ts';
 
 const count = () => merge('k', { kind: 'counter', add: 1 });
@@ -13,7 +13,7 @@ const count = () => merge('k', { kind: 'counter', add: 1 });
 const readByCount: unknown[] = [];
 
 const scenario: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'count',

@@ -4,7 +4,7 @@ import { allLevels } from '@stormglass/core';
 import { runSchedule } from '../run/run-schedule.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
-import { CALM_SCENARIO, type ClientStep, type InvokeStep } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type ClientStep, type InvokeStep } from '../schedule/scenario.ts';
 import {
   ACCOUNTS,
   BEGIN_MS,
@@ -60,7 +60,7 @@ test.each(SEEDS)(
       when: { atDelivery: 25 + ((seed * 7) % 40) + index * 45 },
       restartAfterMs: 5,
     }));
-    const network = { ...CALM_SCENARIO.network, duplicateShare: 0.05 };
+    const network = { ...FAULT_FREE_SCENARIO.network, duplicateShare: 0.05 };
     const played = await expectSerial(seed, { faults, network }, false);
     expect(played.faults['storage crash']).toBeGreaterThan(2);
   },
@@ -153,7 +153,7 @@ test('[SIM22] of two orders that wait for each other, one pays again and is mark
   const clients = dags.map(({ name: dag }): ClientStep[] => [
     { do: 'invoke', invocation: `order-${dag}`, dag, level: 'lww', idempotencyKey: `order-${dag}` },
   ]);
-  const scenario = { ...CALM_SCENARIO, functions: orderFunctions, dags, clients };
+  const scenario = { ...FAULT_FREE_SCENARIO, functions: orderFunctions, dags, clients };
   const { simulation, violations } = await runSchedule({ seed: '1', scenario });
   expect(violations).toEqual([]);
   const count = (kind: string) => simulation!.history.filter((one) => one.kind === kind).length;
@@ -321,7 +321,7 @@ test.each(allLevels)(
     );
     const played = await playPayments({
       scripts,
-      workers: times(12, (at) => ({ ...CALM_SCENARIO.workers[0]!, id: `w${at + 1}` })),
+      workers: times(12, (at) => ({ ...FAULT_FREE_SCENARIO.workers[0]!, id: `w${at + 1}` })),
       withoutCloud: ['charge'],
       dags: [{ name: 'sale', nodes, edges }],
       clients: [[{ do: 'invoke', invocation: 'i', dag: 'sale', level }]],
@@ -356,7 +356,7 @@ test('[FETCH7] items that have both paid keep their order after a restart', asyn
   const played = await playPayments({
     scripts,
     // Two workers would share the list, each with a fixed part.
-    workers: [{ ...CALM_SCENARIO.workers[0]!, executors: 3 }],
+    workers: [{ ...FAULT_FREE_SCENARIO.workers[0]!, executors: 3 }],
     dags: [{ name: 'mails', nodes, edges: [] }],
     clients: [
       [calling('hold', 'h', 'lww')],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
 import { exitDagOf } from '../schedule/exit-step.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { exitFunctions } from '../workload/exit-runs.ts';
 
 /** The run asks the carrier, books a parcel and works. Each save that begins in `span` is slow. */
@@ -19,7 +19,7 @@ async function play({ commits = false, workMs = 6_000, span = [0, 0], saveMs = 0
   const [atMs = 0, durationMs] = span;
   const extraUs = { min: saveMs * 1_000, max: saveMs * 1_000 };
   const scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     hasServices: true,
     functions: exitFunctions,
     dags: [exitDagOf(step)],

@@ -5,7 +5,7 @@ import { findViolations } from '../checks/check-history.ts';
 import type { SimHistory, HistoryEntry, StartEntry } from '../history/history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   SERVER_MACHINE,
   type ClientStep,
   type Scenario,
@@ -22,7 +22,7 @@ const invoke = (invocation: string): ClientStep => ({
 });
 
 const scenario: Scenario = {
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: [
     {
       name: 'f',

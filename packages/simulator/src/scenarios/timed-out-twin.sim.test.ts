@@ -1,7 +1,7 @@
 // A request is sent as a synchronous call, and then for a 202 with the same key. The call times out.
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { leaveEffect } from '../workload/leave-effect.ts';
 import { pay } from '../world/payments.ts';
 
@@ -38,7 +38,7 @@ async function play(world, { step = {}, before = 0, script = leaveEffect.script 
     { ...twins, name: 'x', workMs: 8_000, twinBeforeMs: 100, ...step },
   ];
   const functions = [{ ...leaveEffect, script }];
-  const scenario = { ...CALM_SCENARIO, functions, clients: [client], ...world };
+  const scenario = { ...FAULT_FREE_SCENARIO, functions, clients: [client], ...world };
   const { simulation, violations } = await runSchedule(
     { seed: '1', scenario },
     { isStrict: false },
@@ -118,7 +118,10 @@ test('[SVC1] a call whose time runs out in an outage does not time out', async (
     manner: 'outage',
   };
   const world = onMachines({ ...outage, hitsAll: true, atMs: 4_000, durationMs: 7_000 });
-  const { violations, twin, end } = await play({ ...world, storages: CALM_SCENARIO.storages });
+  const { violations, twin, end } = await play({
+    ...world,
+    storages: FAULT_FREE_SCENARIO.storages,
+  });
   expect([violations, end.status]).toEqual([[], 'succeeded']);
   expect(twin).not.toBe('timeout');
 });

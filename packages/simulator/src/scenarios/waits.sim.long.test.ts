@@ -2,7 +2,7 @@
 import { allLevels, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { playSegments } from '../testkit/play-segments.ts';
 import {
   callbackValue,
@@ -29,8 +29,8 @@ test.each(allLevels)(
   async (level) => {
     const random = seededRandom(level);
     const flows = times(FLOWS, (index) => drawWaitingFlow(random, `flow${index}`));
-    const network = { ...CALM_SCENARIO.network, duplicateShare: 0.05 };
-    const scenario = { ...CALM_SCENARIO, network, functions: [counted], dags: flows.flat() };
+    const network = { ...FAULT_FREE_SCENARIO.network, duplicateShare: 0.05 };
+    const scenario = { ...FAULT_FREE_SCENARIO, network, functions: [counted], dags: flows.flat() };
     let checkpoints = 0;
     await runSimulation(level, scenario, {
       ...OPTIONS,
@@ -85,7 +85,7 @@ test('[WAIT1] 225 state machines of Step Functions take the way that an interpre
   let suspended = 0;
   await runSimulation(
     '1',
-    { ...CALM_SCENARIO, functions: stateFunctions, dags },
+    { ...FAULT_FREE_SCENARIO, functions: stateFunctions, dags },
     {
       ...OPTIONS,
       isStrict: false,

@@ -2,7 +2,7 @@
  * A schedule in words: what each client does, in order, and how the world differs from a calm one.
  */
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   faultsOf,
   type InvokeStep,
@@ -114,7 +114,7 @@ const describeAction = (action: unknown): string =>
 /** Each setting that is not the calm one. */
 function describeSettings(scenario: Scenario): readonly string[] {
   const { network, diskUs, functionStartUs, crashDetectionUs, pace, workers } = scenario;
-  const calm = CALM_SCENARIO;
+  const calm = FAULT_FREE_SCENARIO;
   const args = {
     ...network,
     diskUs,

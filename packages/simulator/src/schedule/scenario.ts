@@ -205,7 +205,7 @@ export const SERVER_MACHINE = 'server';
 /**
  * Two workers with one executor each, two storage nodes, and a world in which nothing goes wrong.
  */
-export const CALM_SCENARIO: Scenario = {
+export const FAULT_FREE_SCENARIO: Scenario = {
   workers: [
     { id: 'w1', executors: 1, clock: EXACT_CLOCK },
     { id: 'w2', executors: 1, clock: EXACT_CLOCK },
@@ -229,7 +229,7 @@ export const CALM_SCENARIO: Scenario = {
 
 /** Delays without chance, so that only the schedule decides what happens. */
 export const FIXED_DELAYS = {
-  network: { ...CALM_SCENARIO.network, delayUs: { min: 100, max: 100 } },
+  network: { ...FAULT_FREE_SCENARIO.network, delayUs: { min: 100, max: 100 } },
   diskUs: { min: 50, max: 50 },
   functionStartUs: { min: 0, max: 0 },
   crashDetectionUs: { min: 100, max: 100 },

@@ -6,7 +6,7 @@ import type { Operation, RunName } from '@stormglass/contract/notation';
 import { compareTexts, type Key, type NodeId, type WorkerId } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type Scenario,
   type ScenarioDag,
   type ScenarioFunction,
@@ -63,7 +63,7 @@ export function scenarioOf(
     ),
   );
   return {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     storages: schedule.storages,
     workers: schedule.workers.map((id) => ({
       id,

@@ -11,7 +11,7 @@ import {
   type StageStep,
 } from '@stormglass/contract/notation';
 import { type Key, must, type NodeId, type StorageId, type WorkerId } from '@stormglass/core';
-import { CALM_SCENARIO, CONTROL_MACHINE } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, CONTROL_MACHINE } from '../schedule/scenario.ts';
 
 const QUOTED_LENGTH_MAX = 80;
 const LINE_LENGTH_MAX = 300;
@@ -86,7 +86,7 @@ export const isStep = (line: Line): line is RunLine | StageLine =>
 
 export const isWorkerName = (name: string): boolean =>
   name !== CONTROL_MACHINE &&
-  !CALM_SCENARIO.storages.includes(name) &&
+  !FAULT_FREE_SCENARIO.storages.includes(name) &&
   !/^store(?:\(.+\))?$/u.test(name);
 
 export function keysOf(line: Line): readonly Key[] {
@@ -102,7 +102,8 @@ export function scheduleOf(lines: readonly Line[]): ScriptedSchedule {
   );
   const machines = lines.flatMap((line) => ('worker' in line ? (line.worker ?? []) : []));
   const replicated = lines.flatMap((line) => (line.kind === 'replicate' ? line.key : []));
-  const storages: readonly StorageId[] = replicated.length > 0 ? REPLICAS : CALM_SCENARIO.storages;
+  const storages: readonly StorageId[] =
+    replicated.length > 0 ? REPLICAS : FAULT_FREE_SCENARIO.storages;
   return {
     steps: lines.filter(isStep),
     replicated: [...new Set(replicated)],

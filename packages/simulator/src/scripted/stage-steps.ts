@@ -6,7 +6,7 @@ import type { Key, WorkerId } from '@stormglass/core';
 import { HashRing, type Ownership } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import { lacksReplicas } from '../cluster/steered-replicas.ts';
-import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import type { SimDisk } from '../world/sim-store.ts';
@@ -16,7 +16,7 @@ import type { ScriptedSchedule } from './scripted-schedule.ts';
 const REPLACEMENT_MS = 100;
 
 /** Shared, because building a ring costs about as much as a play. */
-const hashRing = new HashRing(CALM_SCENARIO.storages);
+const hashRing = new HashRing(FAULT_FREE_SCENARIO.storages);
 
 /** Keys belong where the schedule says, all others where the hash ring puts them. */
 export const ringOf = ({ owners, replicated, storages }: ScriptedSchedule): Ownership => ({

@@ -4,7 +4,7 @@
  * removals.
  */
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   faultsOf,
   type InvokeStep,
@@ -27,13 +27,16 @@ const STORAGE_BUDGET: PartName = 'storage budget';
 
 /** Setting → a function that resets it to the calm value. */
 const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
-  ['disk', (scenario) => ({ ...scenario, diskUs: CALM_SCENARIO.diskUs })],
+  ['disk', (scenario) => ({ ...scenario, diskUs: FAULT_FREE_SCENARIO.diskUs })],
   ['parts', (scenario) => ({ ...scenario, writesPerPartMax: undefined })],
   ['deltas', (scenario) => ({ ...scenario, deltaSizes: undefined })],
   ['answer budgets', (scenario) => ({ ...scenario, answerBudgets: undefined })],
-  ['pace', (scenario) => ({ ...scenario, pace: CALM_SCENARIO.pace })],
-  ['start', (scenario) => ({ ...scenario, functionStartUs: CALM_SCENARIO.functionStartUs })],
-  ['detection', (scenario) => ({ ...scenario, crashDetectionUs: CALM_SCENARIO.crashDetectionUs })],
+  ['pace', (scenario) => ({ ...scenario, pace: FAULT_FREE_SCENARIO.pace })],
+  ['start', (scenario) => ({ ...scenario, functionStartUs: FAULT_FREE_SCENARIO.functionStartUs })],
+  [
+    'detection',
+    (scenario) => ({ ...scenario, crashDetectionUs: FAULT_FREE_SCENARIO.crashDetectionUs }),
+  ],
   ['queue budgets', (scenario) => withBudgets(scenario, { queue: undefined, capacity: undefined })],
   ['history budget', (scenario) => withBudgets(scenario, { historyRuns: undefined })],
   ['duplicates', (scenario) => withNetwork(scenario, { duplicateShare: 0 })],
@@ -42,9 +45,10 @@ const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['cache budgets', (scenario) => withCacheBudgets(scenario)],
   [
     'slow messages',
-    (scenario) => withNetwork(scenario, { slowShare: 0, slowUs: CALM_SCENARIO.network.slowUs }),
+    (scenario) =>
+      withNetwork(scenario, { slowShare: 0, slowUs: FAULT_FREE_SCENARIO.network.slowUs }),
   ],
-  ['delay', (scenario) => withNetwork(scenario, { delayUs: CALM_SCENARIO.network.delayUs })],
+  ['delay', (scenario) => withNetwork(scenario, { delayUs: FAULT_FREE_SCENARIO.network.delayUs })],
   ['refresh', (scenario) => withNetwork(scenario, { refreshMs: undefined })],
   ['local delay', (scenario) => withNetwork(scenario, { isLocalInline: true })],
 ]);

@@ -16,7 +16,7 @@ import {
 } from '@stormglass/core';
 import { violationsIn } from '../checks/check-workload.ts';
 import type { HistoryEntry } from '../history/history.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 
 /** The one key of these histories. */
 const key = 'k';
@@ -200,6 +200,6 @@ const FAN_IN = {
 /** The kinds of the violations that a sweep would report. */
 export function alarmsIn(entries: Entries, scenario: Partial<Scenario> = {}): readonly string[] {
   const history = (entries as readonly unknown[]).flat(Infinity) as HistoryEntry[];
-  const violations = violationsIn(history, { ...CALM_SCENARIO, dags: [FAN_IN], ...scenario });
+  const violations = violationsIn(history, { ...FAULT_FREE_SCENARIO, dags: [FAN_IN], ...scenario });
   return [...new Set(violations.map(({ kind }) => kind))];
 }

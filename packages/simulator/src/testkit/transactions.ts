@@ -5,7 +5,7 @@ import { type Capsule, type ConsistencyLevel, type Key, valueOf } from '@stormgl
 import { runMachines } from '../run/run-machines.ts';
 import { runSimulation, type SimulationOptions } from '../run/run-simulation.ts';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   type InvokeStep,
   type Scenario,
@@ -95,7 +95,7 @@ export async function playTransactions(
   ];
   const begin: ClientStep = { do: 'wait', durationMs: BEGIN_MS, isFromStart: true };
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     storages: ['s1', 's2', 's3'],
     functions,
     dags: [

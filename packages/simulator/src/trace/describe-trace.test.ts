@@ -1,14 +1,14 @@
 // A trace names each message, read, write, fault and answer, in the column of its machine.
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario } from '../schedule/scenario.ts';
 import { get, put } from '../world/script.ts';
 import { describeTrace } from './describe-trace.ts';
 import type { TraceStep } from './trace-step.ts';
 
 const scenario: Scenario = {
-  ...CALM_SCENARIO,
-  workers: CALM_SCENARIO.workers.slice(0, 1),
+  ...FAULT_FREE_SCENARIO,
+  workers: FAULT_FREE_SCENARIO.workers.slice(0, 1),
   storages: ['s1'],
   functions: [
     {

@@ -9,7 +9,7 @@ import { BLIND_PUT } from '../schedule/clock-step.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   CONTROL_MACHINE,
   type Scenario,
   type ScenarioFunction,
@@ -107,7 +107,7 @@ export function drawClockScenario(
   const random = seededRandom(`${seed}/${level}/clocks`);
   const jump = drawJump(random.fork('jump'));
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     storages: ['s1', 's2', 's3', 's4'],
     functions: [blindPut],
     dags: [{ name: BLIND_PUT, nodes: [{ id: 'n', function: BLIND_PUT }], edges: [] }],

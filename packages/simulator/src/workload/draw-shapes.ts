@@ -5,7 +5,7 @@ import { type ConsistencyLevel, NEWEST_EDITION } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
-import { CALM_SCENARIO, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO, type Scenario, SERVER_MACHINE } from '../schedule/scenario.ts';
 import { allShapesIn, type Shape, shapeDagsOf, type ShapeStep } from '../schedule/shape-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
@@ -183,7 +183,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
 
 /** A calm single server on which each step has a client of its own. */
 export const scenarioOfShapes = (steps: readonly ShapeStep[]): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   functions: shapeFunctions,
   dags: steps.flatMap(shapeDagsOf),
   clients: steps.map((step) => [step]),

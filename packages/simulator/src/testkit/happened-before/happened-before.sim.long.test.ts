@@ -12,13 +12,13 @@ import { consistencyLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
 import { runSimulation } from '../../run/run-simulation.ts';
-import { CALM_SCENARIO } from '../../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../../schedule/scenario.ts';
 import { GroundTruth, type Observation } from './ground-truth.ts';
 import { WITNESSED_KEYS, witnessScenario } from './witness-scenario.ts';
 
 /** Seeds per level. Each is a simulation of four runs. */
 const SEEDS = 167;
-const ring = new HashRing(CALM_SCENARIO.storages);
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 
 /** Leaves out the set-up, and the bookkeeping that is no step. */
 function isWitnessed(event: RuntimeEvent): boolean {

@@ -5,7 +5,7 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type InvokeStep,
   type Scenario,
   type ScenarioArgument,
@@ -78,12 +78,16 @@ export function witnessScenario(seed: string, level: ConsistencyLevel) {
   const runs = dags.map((dag) => drawInvocation(random, dag, level));
   const wait = { do: 'wait', durationMs: 200 } as const;
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
-    workers: CALM_SCENARIO.workers.map((worker) => ({ ...worker, executors: 2 })),
+    ...FAULT_FREE_SCENARIO,
+    workers: FAULT_FREE_SCENARIO.workers.map((worker) => ({ ...worker, executors: 2 })),
     functions: [stayHome, { name: 'witness', parameters: ['home', ...NODES], script: witness }],
     dags: [stayHomeDagOn(WORKERS), ...dags],
     clients: [settleHomesOn(WORKERS), [wait, ...runs.slice(0, 2)], [wait, ...runs.slice(2)]],
-    network: { ...CALM_SCENARIO.network, slowShare: 0.1, slowUs: { min: 1_000, max: 10_000 } },
+    network: {
+      ...FAULT_FREE_SCENARIO.network,
+      slowShare: 0.1,
+      slowUs: { min: 1_000, max: 10_000 },
+    },
   };
   return { scenario, testimonies };
 }

@@ -9,7 +9,7 @@ import {
 } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   type ClientStep,
   type InvokeStep,
   type Scenario,
@@ -90,7 +90,7 @@ function drawSettings(random: Random): PoolSettings {
 }
 
 const scenarioOf = ({ workers }: PoolSettings, clients: Scenario['clients']): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   workers,
   clients,
   functions: [

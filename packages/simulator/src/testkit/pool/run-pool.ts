@@ -5,7 +5,7 @@ import type { InvocationId, WorkerId } from '@stormglass/core';
 import { HashRing, INVOCATION_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime';
 import { runSchedule } from '../../run/run-schedule.ts';
 import type { SimulationHandle } from '../../run/run-simulation.ts';
-import { CALM_SCENARIO } from '../../schedule/scenario.ts';
+import { FAULT_FREE_SCENARIO } from '../../schedule/scenario.ts';
 import { drawOne } from '../../world/draws.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
 import { EffectWatch } from './effect-watch.ts';
@@ -37,7 +37,7 @@ const REST_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 1_000;
  * id.
  */
 const OF_PROGRESS = new Set(['timeout', 'hang', 'needless-failure']);
-const ring = new HashRing(CALM_SCENARIO.storages);
+const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 
 export async function runPool(seed: string, workload: PoolWorkload): Promise<PoolRun> {
   const { settings, scenario, interventions } = workload;

@@ -6,7 +6,7 @@
 import { type ConsistencyLevel, type Key, must, type NodeId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import {
-  CALM_SCENARIO,
+  FAULT_FREE_SCENARIO,
   drawInteger,
   drawOne,
   EXACT_CLOCK,
@@ -107,7 +107,7 @@ export function publishedWorkload(
     );
   });
   const scenario: Scenario = {
-    ...CALM_SCENARIO,
+    ...FAULT_FREE_SCENARIO,
     workers: Array.from({ length: options.workers }, (_, index) => ({
       id: `w${index + 1}`,
       executors: options.executorsPerWorker,
@@ -120,7 +120,7 @@ export function publishedWorkload(
       executions.map((execution) => invocationOf(execution, level)),
     ),
     network: {
-      ...CALM_SCENARIO.network,
+      ...FAULT_FREE_SCENARIO.network,
       delayUs: { min: 100, max: 500 },
       refreshMs: options.refreshMs,
     },

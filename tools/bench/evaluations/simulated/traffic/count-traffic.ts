@@ -2,7 +2,7 @@
  * Counts the messages and the engine's statements that calls cause in a calm cluster of machines.
  */
 import { must } from '@stormglass/core';
-import { CALM_SCENARIO, type Scenario } from '@stormglass/simulator';
+import { FAULT_FREE_SCENARIO, type Scenario } from '@stormglass/simulator';
 import { type MachinesHandle, runMachines } from '@stormglass/simulator/machines';
 import { get, merge, put } from '@stormglass/simulator/script';
 
@@ -43,7 +43,7 @@ function* call(load: unknown, own: unknown) {
 }
 
 export const scenarioOf = (count: number): Scenario => ({
-  ...CALM_SCENARIO,
+  ...FAULT_FREE_SCENARIO,
   storages: Array.from({ length: STORAGE_NODES }, (_, index) => `s${index + 1}`),
   functions: [{ name: 'call', parameters: ['load', 'own'], script: call }],
   diskUs: { min: 1_000, max: 1_400 },
