@@ -393,9 +393,10 @@ export class OutboundCalls {
 
   #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
     const { local, path: node, session } = call;
-    const isExit = ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
+    const isExternalEffect =
+      ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
     const basis =
-      isExit && isValidating(session)
+      isExternalEffect && isValidating(session)
         ? (local.requestBases ??= new RequestBases()).next(session)
         : undefined;
     return {

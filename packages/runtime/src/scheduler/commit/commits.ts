@@ -53,7 +53,7 @@ import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { ownRecordOf, withValidation } from './validated-commit.ts';
-import { keepsLocks, mayRestart } from '../state/exits.ts';
+import { keepsLocks, mayRestart } from '../state/external-effects.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -447,8 +447,8 @@ export class Commits {
     if (seen !== undefined) {
       const commit = withValidation({ ...plain, conditions }, session, seen, {
         validatedBy: lockHolderOf(invocation),
-        ...(!mayRestart(invocation.exits) && { isFinal: true }),
-        ...(keepsLocks(invocation.exits) && { keepsLocks: true }),
+        ...(!mayRestart(invocation.externalEffects) && { isFinal: true }),
+        ...(keepsLocks(invocation.externalEffects) && { keepsLocks: true }),
       });
       const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;

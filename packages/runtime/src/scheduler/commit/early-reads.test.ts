@@ -131,7 +131,13 @@ test.each([
 );
 
 describe('an attempt may read early', () => {
-  const PLAIN = { level: 'lww', request: {}, contention: {}, conflictKeys: new Set(), exits: {} };
+  const PLAIN = {
+    level: 'lww',
+    request: {},
+    contention: {},
+    conflictKeys: new Set(),
+    externalEffects: {},
+  };
 
   test.each([
     [{}, true],
@@ -140,7 +146,7 @@ describe('an attempt may read early', () => {
     [{ conflictKeys: new Set(['a']) }, false],
     [{ contention: { lost: { hasHeldRequest: true } } }, false],
     [{ contention: { waitsForSaves: true } }, false],
-    [{ exits: { senders: new Map() } }, false],
+    [{ externalEffects: { senders: new Map() } }, false],
     [{ request: { isDryRun: true } }, false],
   ])('with %j: %s', (change, expected) => {
     expect(mayReadEarly({ ...PLAIN, ...change })).toBe(expected);

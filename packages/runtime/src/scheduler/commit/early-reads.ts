@@ -14,7 +14,7 @@ import {
   versionsToValidate,
 } from '@stormglass/core';
 import { type EarlyValues, versionsOfEarly } from '../../protocol/values/early-values.ts';
-import { keepsLocks } from '../state/exits.ts';
+import { keepsLocks } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 interface EarlyReadsOptions {
@@ -42,13 +42,17 @@ export function mayReadEarly({
   request,
   contention,
   conflictKeys,
-  exits,
+  externalEffects,
 }: Invocation): boolean {
   const { ordersAcrossKeys, bindsLaterReads } = levelTraits[level];
   // Only the cache's causal cut would meet the value's dependencies, and the value is in none.
   if (ordersAcrossKeys && !bindsLaterReads) return false;
   // Pins are taken from the cache, and a request or a chunk would wait for the save anyway.
-  if (conflictKeys.size > 0 || contention.lost?.hasHeldRequest === true || keepsLocks(exits))
+  if (
+    conflictKeys.size > 0 ||
+    contention.lost?.hasHeldRequest === true ||
+    keepsLocks(externalEffects)
+  )
     return false;
   return contention.waitsForSaves !== true && request.isDryRun !== true;
 }

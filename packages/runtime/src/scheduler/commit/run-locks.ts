@@ -342,7 +342,11 @@ export class RunLocks {
     const { invocation } = locking;
     const { identity } = invocation.request;
     // After its own `cloud.commit()` no other try can end.
-    if (identity === undefined || !hasOtherMachines || invocation.exits.commit !== undefined)
+    if (
+      identity === undefined ||
+      !hasOtherMachines ||
+      invocation.externalEffects.commit !== undefined
+    )
       return;
     const { key } = identity;
     if (locking.recall !== undefined) requests.cancel(locking.recall);

@@ -21,7 +21,7 @@ import { keptGiven } from '../../protocol/values/item-results.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
-import { brokenBy, type Exits } from '../state/exits.ts';
+import { brokenBy, type ExternalEffects } from '../state/external-effects.ts';
 import {
   type Invocation,
   isSentAgain,
@@ -85,7 +85,8 @@ export class Answers {
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
     const local = localFailure(invocation.plan.space, failure);
-    const told = invocation.exits.commit === undefined ? local : { ...local, hasCommitted: true };
+    const told =
+      invocation.externalEffects.commit === undefined ? local : { ...local, hasCommitted: true };
     const answer = this.#answerOf(invocation, '', told);
     const lostValidations = isSentAgain(invocation, failure)
       ? lostWithRequests(invocation)
@@ -96,7 +97,7 @@ export class Answers {
   /** The answer that is saved with a `cloud.commit()`. It stands if this machine is lost. */
   ofCommit(
     invocation: Invocation,
-    commit: NonNullable<Exits['commit']>,
+    commit: NonNullable<ExternalEffects['commit']>,
     session: Session,
   ): InvocationAnswer {
     const failure = { ...brokenBy({ commit }, 'Its server was lost.'), hasCommitted: true };
@@ -191,7 +192,7 @@ export class Answers {
     committed?: Session,
   ): InvocationAnswer {
     const { id, level, attempt, time, workers, request } = invocation;
-    const { commit } = invocation.exits;
+    const { commit } = invocation.externalEffects;
     const { only } = request;
     const receipts = this.#receiptsOf(invocation, committed ?? attempt.commits.committedSession);
     const { responders } = invocation.plan;
@@ -238,7 +239,7 @@ const isVoid = (
 ): boolean =>
   (invocation.request.isAccepted === true || failure !== undefined) &&
   invocation.request.on5xx !== undefined &&
-  invocation.exits.hasEffects === undefined &&
+  invocation.externalEffects.hasEffects === undefined &&
   !mayHaveSent(invocation) &&
   (committed === undefined || !hasChanges(committed));
 

@@ -20,7 +20,7 @@ import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { Commits } from '../commit/commits.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import { isSequential } from '../state/contention.ts';
-import { mayRestart, overtakenWriters } from '../state/exits.ts';
+import { mayRestart, overtakenWriters } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
@@ -55,7 +55,7 @@ interface Held {
 export class AttemptGate {
   readonly #options: AttemptGateOptions;
   readonly #invocation: Invocation;
-  /** All versions that the exits so far rest on. */
+  /** All versions that the external effects so far rest on. */
   readonly #seen = new Map<Key, VectorClock>();
   /** Those of their keys that have been validated without a lock, and those that the run has written. */
   #unlocked = new Set<Key>();
@@ -141,7 +141,7 @@ export class AttemptGate {
     this.#isAsking = false;
   }
 
-  /** Call when the run has given up its locks. Its next exit takes them again. */
+  /** Call when the run has given up its locks. Its next external effect takes them again. */
   onUnlocked(): void {
     this.#unlocked = new Set(this.#seen.keys());
     if (this.#isAsking) this.#lose();
@@ -174,11 +174,11 @@ export class AttemptGate {
   }
 
   #sideBySideKeyOf({ written, writtenBy, putSideBySide }: Basis, path: string): Key | undefined {
-    const { attempt, contention, exits, plan } = this.#invocation;
+    const { attempt, contention, externalEffects, plan } = this.#invocation;
     if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
     // A request of an earlier attempt has left for good, so the value that it rests on is taken.
-    for (const [key, writer] of mayRestart(exits) ? (writtenBy ?? []) : []) {
-      const overtaken = overtakenWriters(exits, key, writer, attempt.number);
+    for (const [key, writer] of mayRestart(externalEffects) ? (writtenBy ?? []) : []) {
+      const overtaken = overtakenWriters(externalEffects, key, writer, attempt.number);
       if (overtaken.some((other) => mayOverlap(plan.dag, writer, other))) return key;
     }
     for (const [key, version] of written) {
@@ -230,7 +230,7 @@ export class AttemptGate {
       for (const [key, version] of granted) this.#granted.set(key, version);
       onLocked();
     };
-    const isRestartable = mayRestart(invocation.exits);
+    const isRestartable = mayRestart(invocation.externalEffects);
     if (isRestartable) this.#cancelTimeout = timers.after(LOCK_STALL_MS, () => this.#lose());
     if (keys.size === 0) onLocked();
     else if (isRestartable) locks.takeIfFree(invocation, keys, onLocked);

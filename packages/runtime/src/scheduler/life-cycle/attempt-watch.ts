@@ -17,7 +17,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { type Attempt, isDecided, isUnderWay, scheduleOf } from '../state/attempt.ts';
-import { mayRestart } from '../state/exits.ts';
+import { mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { deadlineUsOf } from '../state/run-time.ts';
 import { executorsOf } from '../state/placement.ts';
@@ -143,7 +143,7 @@ export class AttemptWatch {
     for (const executor of silent) this.#suspect(executor);
     const nowUs = this.#options.ports.clock.nowUs();
     const lost = silent.filter((executor) => !this.#options.fleet.isBusy(executor, nowUs));
-    if (lost.length > 0 && mayRestart(invocation.exits)) {
+    if (lost.length > 0 && mayRestart(invocation.externalEffects)) {
       this.#giveUp(invocation, causeOfSilence(lost));
       return;
     }

@@ -25,7 +25,7 @@ import { type Invocation, mayHaveSent } from '../state/invocation.ts';
 import { deadlineUsOf } from '../state/run-time.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { sendersInOrder } from '../state/exits.ts';
+import { sendersInOrder } from '../state/external-effects.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -133,7 +133,9 @@ export class Dispatcher {
         sliceMs,
         isSequential: isSequential(invocation.contention) ? true : undefined,
         ...(isSequential(invocation.contention) &&
-          invocation.exits.senders && { senders: sendersInOrder(invocation.exits) }),
+          invocation.externalEffects.senders && {
+            senders: sendersInOrder(invocation.externalEffects),
+          }),
         reportsStart: reportsStart ? true : undefined,
         reportsWait: plan.python === 'none' ? undefined : true,
         arrivedUs: plan.hasTimedNodes ? invocation.time.startedUs : undefined,

@@ -73,7 +73,7 @@ export function warnOfCommit(events: EventSink, invocation: Invocation, session:
 
 /** Call when the writes of a run that succeeds are dropped. Nothing else would tell of its requests. */
 export function warnOfDrop(events: EventSink, invocation: Invocation): void {
-  const { senders, commit } = invocation.exits;
+  const { senders, commit } = invocation.externalEffects;
   const hasNoRecord = invocation.request.trace && senders !== undefined && commit === undefined;
   const found = hasNoRecord && responseUnder('roll-back', invocation);
   if (!found) return;

@@ -22,7 +22,7 @@ import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { refusalOfStarts } from '../commit/start-notes.ts';
 import { scheduleOf } from '../state/attempt.ts';
-import { type Exit, keepsLocks, mayRestart } from '../state/exits.ts';
+import { type ExternalEffect, keepsLocks, mayRestart } from '../state/external-effects.ts';
 import {
   type Invocation,
   isSentAgain,
@@ -42,7 +42,7 @@ type Flush = MessageOf<'scheduler.flush'>;
 interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
   readonly ports: Ports;
   readonly answers: Answers;
-  readonly onExit: (invocation: Invocation, exit: Exit) => void;
+  readonly onExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
   /** The run has given up its locks, or its place in their queues, and its attempt goes on. */
   readonly onUnlocked: (invocation: Invocation) => void;
   /** These three end the attempt of a `cloud.commit()`, as they would at its last commit. */
@@ -52,7 +52,7 @@ interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
 }
 
 /** A recorded response is no cover for a move: the next attempt's request may have another time in it. */
-export const isExit = ({ ask }: Outbound): boolean =>
+export const isExternalEffect = ({ ask }: Outbound): boolean =>
   ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
 
 export class Gate {
@@ -86,23 +86,23 @@ export class Gate {
       });
       return;
     }
-    this.#options.onExit(invocation, { kind: 'question' });
+    this.#options.onExternalEffect(invocation, { kind: 'question' });
     if (ask.type === 'shield')
-      this.#options.onExit(invocation, { kind: 'shield', path: message.node });
+      this.#options.onExternalEffect(invocation, { kind: 'shield', path: message.node });
     // A dry run commits nothing, so it must hold up no other run.
     const needsGate = basis !== undefined && invocation.request.isDryRun !== true;
     const gate = needsGate ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
-    if (gate !== undefined && isExit(message))
+    if (gate !== undefined && isExternalEffect(message))
       gate.pass(message, () => this.#send(invocation, message));
     else if (ask.type !== 'abort' || gate?.abort(message) !== true) this.#send(invocation, message);
   }
 
   onFlush(invocation: Invocation, message: Flush): void {
-    const { commits, onExit } = this.#options;
+    const { commits, onExternalEffect } = this.#options;
     if (message.isCommit === true) this.#onCommit(invocation, message);
     else {
       commits.whenCommitted(invocation, message.session, () => {
-        if (message.isForResponse === true) onExit(invocation, { kind: 'response' });
+        if (message.isForResponse === true) onExternalEffect(invocation, { kind: 'response' });
         commits.flush(invocation, message);
       });
     }
@@ -116,7 +116,7 @@ export class Gate {
   ): void {
     const isValidated = (key: Key): boolean =>
       levelTraits[level].validatesAll || validated?.has(key) === true;
-    if (!mayRestart(invocation.exits))
+    if (!mayRestart(invocation.externalEffects))
       this.#gateOf(invocation).lock(writes.keys().filter(isValidated), then);
     else if (!this.defersResult(invocation, then)) then();
   }
@@ -137,26 +137,29 @@ export class Gate {
 
   /** Returns whether a shield holds the cancellation back. The controller carries it out at a checkpoint. */
   defersCancellation(invocation: Invocation): boolean {
-    const { ports, onExit } = this.#options;
-    const { exits, request } = invocation;
-    if (exits.shield === undefined) return false;
-    if (request.trace && exits.shield.isCancelled === undefined)
-      ports.events.emit(shieldWarning(invocation, exits.shield.path));
-    onExit(invocation, { kind: 'cancellation' });
+    const { ports, onExternalEffect } = this.#options;
+    const { externalEffects, request } = invocation;
+    if (externalEffects.shield === undefined) return false;
+    if (request.trace && externalEffects.shield.isCancelled === undefined)
+      ports.events.emit(shieldWarning(invocation, externalEffects.shield.path));
+    onExternalEffect(invocation, { kind: 'cancellation' });
     return true;
   }
 
   /** The attempt makes no progress. One from which something has left keeps its keys, within its time-out. */
   onStalled(invocation: Invocation): void {
-    if (!keepsLocks(invocation.exits) && this.#gates.get(invocation.id)?.isAsking !== true)
+    if (
+      !keepsLocks(invocation.externalEffects) &&
+      this.#gates.get(invocation.id)?.isAsking !== true
+    )
       this.unlock(invocation);
   }
 
   /** Gives the run's locks back, if another attempt could take them again. */
   unlock(invocation: Invocation): void {
-    const { id, exits } = invocation;
+    const { id, externalEffects } = invocation;
     const { locks, onUnlocked } = this.#options;
-    if (!locks.has(id) || !mayRestart(exits) || this.#committing.has(id)) return;
+    if (!locks.has(id) || !mayRestart(externalEffects) || this.#committing.has(id)) return;
     locks.release(id);
     onUnlocked(invocation);
     this.#gates.get(id)?.onUnlocked();
@@ -177,7 +180,7 @@ export class Gate {
    */
   answer(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
     const { ports, answers } = this.#options;
-    const { id, request, attempt, exits, contention } = invocation;
+    const { id, request, attempt, externalEffects, contention } = invocation;
     const { failure } = answer;
     if (contention.sideBySideKey !== undefined && request.trace)
       ports.events.emit(sequenceWarning(invocation, contention.sideBySideKey));
@@ -190,7 +193,7 @@ export class Gate {
       judged !== undefined ||
       mayHaveAbandoned(invocation, failure, isEarlier);
     if (isAsked) this.#ending.set(id, [invocation, answer]);
-    if (isAsked || exits.usesGateway) {
+    if (isAsked || externalEffects.usesGateway) {
       ports.transport.send(request.from, {
         type: 'outbound-end',
         invocation: id,
@@ -225,21 +228,22 @@ export class Gate {
 
   /** Nothing must tell of a write that is lost in the end, so it waits like a flush. */
   #send(invocation: Invocation, message: Outbound): void {
-    const { ports, commits, onExit } = this.#options;
+    const { ports, commits, onExternalEffect } = this.#options;
     const { request, from, attempt, node, ask } = message;
     const { from: gateway, space, trace, hold } = invocation.request;
     commits.whenCommitted(invocation, message, () => {
-      const isUnsafe = ask.type === 'fetch' && isExit(message);
+      const isUnsafe = ask.type === 'fetch' && isExternalEffect(message);
       if (isUnsafe)
-        onExit(invocation, {
+        onExternalEffect(invocation, {
           kind: 'request',
           path: node,
           attempt,
           writtenBy: message.basis?.writtenBy,
         });
-      if (isUnsafe && ask.key !== undefined) onExit(invocation, { kind: 'keyed-request' });
+      if (isUnsafe && ask.key !== undefined)
+        onExternalEffect(invocation, { kind: 'keyed-request' });
       if (ask.type === 'chunk') {
-        onExit(invocation, { kind: 'response' });
+        onExternalEffect(invocation, { kind: 'response' });
         this.#watchLocks(invocation, node);
       }
       const judge = ask.type === 'fetch' ? judgeTermsOf(invocation) : undefined;
@@ -292,12 +296,13 @@ export class Gate {
   }
 
   #commit(invocation: Invocation, message: Flush): void {
-    const { ports, commits, answers, onExit, onEarlier, onRefused, onVerdict } = this.#options;
-    const { id, request, exits } = invocation;
+    const { ports, commits, answers, onExternalEffect, onEarlier, onRefused, onVerdict } =
+      this.#options;
+    const { id, request, externalEffects } = invocation;
     const { session } = message;
     const commit = {
-      id: exits.commit?.id ?? ports.random.next().toString(36),
-      number: (exits.commit?.number ?? 0) + 1,
+      id: externalEffects.commit?.id ?? ports.random.next().toString(36),
+      number: (externalEffects.commit?.number ?? 0) + 1,
     };
     const deferred: (() => void)[] = [];
     this.#committing.set(id, deferred);
@@ -307,7 +312,7 @@ export class Gate {
       // `unavailable` leaves open whether the commit has taken effect.
       if (earlier === undefined && (failure === undefined || failure.type === 'unavailable')) {
         invocation.attempt.commits.endCommit(message, session);
-        onExit(invocation, { kind: 'commit', commit });
+        onExternalEffect(invocation, { kind: 'commit', commit });
       }
       const seen = failure && versionsToValidate(session);
       if (earlier !== undefined) onEarlier(invocation, session, earlier);
@@ -345,11 +350,11 @@ function mayHaveAbandoned(
   failure: Failure | undefined,
   isEarlier: boolean,
 ): boolean {
-  const { request, attempt, exits } = invocation;
+  const { request, attempt, externalEffects } = invocation;
   if (!request.trace) return false;
   // The saved requests are not abandoned if the try that sent them has given the answer.
   const hasLeftSome = request.hasResponses === true && !isEarlier;
-  if (!hasLeftSome && (exits.senders ?? request.earlier?.lostValidations) === undefined)
+  if (!hasLeftSome && (externalEffects.senders ?? request.earlier?.lostValidations) === undefined)
     return false;
   const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
   if (isSentAgain(invocation, failure) && !isGivenUp) return false;
@@ -390,8 +395,8 @@ const mayBeRetried = (invocation: Invocation, failure: Failure | undefined): boo
   !isSentAgain(invocation, failure);
 
 /** A run that cannot restart has no use for intents, unless its handler is to learn of its requests. */
-const needsIntents = ({ exits, request }: Invocation): boolean =>
-  mayRestart(exits) || request.requestLog !== undefined;
+const needsIntents = ({ externalEffects, request }: Invocation): boolean =>
+  mayRestart(externalEffects) || request.requestLog !== undefined;
 
 const needsRequests = (
   invocation: Invocation,

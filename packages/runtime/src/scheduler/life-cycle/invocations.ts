@@ -62,14 +62,14 @@ import {
   withoutLocks,
 } from '../state/contention.ts';
 import {
-  afterExit,
+  afterExternalEffect,
   brokenBy,
-  type Exit,
+  type ExternalEffect,
   failureAfter,
   isTransient,
   keepsLocks,
   mayRestart,
-} from '../state/exits.ts';
+} from '../state/external-effects.ts';
 import {
   hasBegun,
   type Invocation,
@@ -98,7 +98,7 @@ import { type Entrance, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
 import { warnOfCommit, warnOfDrop } from './error-responses.ts';
-import { type Gate, isExit } from './gate.ts';
+import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeOut, type Occasion } from './judge-time-out.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
 import {
@@ -107,7 +107,7 @@ import {
   failureOfLosses,
   isLateForLocks,
   lateForLocks,
-  reasonOfHeldExit,
+  reasonOfHeldEffect,
   refusedEvent,
   stillSideBySide,
 } from './lost-validations.ts';
@@ -181,7 +181,7 @@ export class Invocations {
       begin: this.#begin.bind(this),
       restart: this.#restart.bind(this),
       runInSequence: this.#runInSequence.bind(this),
-      noteExit: this.#noteExit.bind(this),
+      noteExternalEffect: this.#noteExternalEffect.bind(this),
       reject: this.#reject.bind(this),
       onRefused: this.#onRefused.bind(this),
       onLostAtGate: this.#onLostAtGate.bind(this),
@@ -502,7 +502,7 @@ export class Invocations {
         this.gate.onFlush(invocation, message);
         break;
       case 'scheduler.outbound':
-        if (isExit(message)) this.#settlePrediction(invocation, message.basis?.validated);
+        if (isExternalEffect(message)) this.#settlePrediction(invocation, message.basis?.validated);
         this.gate.onOutbound(invocation, message);
         break;
       case 'scheduler.effect': {
@@ -513,9 +513,9 @@ export class Invocations {
     }
   }
 
-  #noteExit(invocation: Owned, exit: Exit): void {
-    invocation.exits = afterExit(invocation.exits, exit);
-    if (exit.kind === 'commit') invocation.contention = withoutLocks(invocation.contention);
+  #noteExternalEffect(invocation: Owned, effect: ExternalEffect): void {
+    invocation.externalEffects = afterExternalEffect(invocation.externalEffects, effect);
+    if (effect.kind === 'commit') invocation.contention = withoutLocks(invocation.contention);
   }
 
   /** A call of the invocation has blocked a worker's thread. */
@@ -532,7 +532,7 @@ export class Invocations {
   /** From now on, a move would repeat something that the attempt has done. */
   noteEffect(invocation: Owned): void {
     invocation.attempt.hasEffects = true;
-    this.#noteExit(invocation, { kind: 'effect' });
+    this.#noteExternalEffect(invocation, { kind: 'effect' });
   }
 
   // From running to committing.
@@ -694,13 +694,20 @@ export class Invocations {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
     const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
     invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
-    this.#onLostValidation(invocation, causeOfConflict(conflict), keepsLocks(invocation.exits));
+    this.#onLostValidation(
+      invocation,
+      causeOfConflict(conflict),
+      keepsLocks(invocation.externalEffects),
+    );
   }
 
   #onLostAtGate(invocation: Owned, { before, keys, conflict }: Loss): void {
-    const reason = reasonOfHeldExit(conflict);
-    if (!mayRestart(invocation.exits)) {
-      this.#fail(invocation, brokenBy(invocation.exits, `It could not send ${before}: ${reason}.`));
+    const reason = reasonOfHeldEffect(conflict);
+    if (!mayRestart(invocation.externalEffects)) {
+      this.#fail(
+        invocation,
+        brokenBy(invocation.externalEffects, `It could not send ${before}: ${reason}.`),
+      );
       return;
     }
     const key = conflict?.key ?? must(keys[0], 'a key was to be locked');
@@ -710,7 +717,7 @@ export class Invocations {
       this.locks.holds(invocation.id, lostKey),
     );
     const cause = `It began again before it sent ${before}: ${reason}.`;
-    this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.exits));
+    this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.externalEffects));
   }
 
   /** @param isLocked the run keeps its locks */
@@ -779,7 +786,7 @@ export class Invocations {
   }
 
   /**
-   * Call before an exit. The run keeps its locks after that, so predicted ones stay only if the exit rests on
+   * Call before an external effect. The run keeps its locks after that, so predicted ones stay only if the external effect rests on
    * them.
    */
   #settlePrediction(invocation: Owned, validated: Dependencies | undefined): void {
@@ -878,8 +885,8 @@ export class Invocations {
     };
     if (this.gate.defersEnd(invocation, restartLater)) return false;
     this.#stop(invocation, participants);
-    if (!mayRestart(invocation.exits)) {
-      this.#answerFailure(invocation, brokenBy(invocation.exits, cause));
+    if (!mayRestart(invocation.externalEffects)) {
+      this.#answerFailure(invocation, brokenBy(invocation.externalEffects, cause));
       return false;
     }
     invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
@@ -933,7 +940,7 @@ export class Invocations {
     warnOfCommit(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#parts.dispatcher.releaseShares(invocation);
-    const isUncertain = invocation.exits.commit !== undefined;
+    const isUncertain = invocation.externalEffects.commit !== undefined;
     const notice = { caches: session.participants, committed, final: true, attempt, isUncertain };
     this.#parts.commits.notifyCaches(invocation, notice, () => {
       const computedUs =
@@ -960,7 +967,7 @@ export class Invocations {
 
   /** A refusal may stem from a stale read, so it is validated like a failure. */
   #drop(invocation: Invocation, session: Session): void {
-    const seen = mayRestart(invocation.exits) ? versionsToValidate(session) : undefined;
+    const seen = mayRestart(invocation.externalEffects) ? versionsToValidate(session) : undefined;
     this.#parts.commits.whenCommitted(invocation, session, () =>
       this.#parts.commits.whenValid(invocation, seen, () => {
         warnOfDrop(this.#ports.events, invocation);
@@ -999,7 +1006,7 @@ export class Invocations {
   /** A failure may stem from a stale read, so it is validated like a result. */
   #failIfValid(invocation: Owned, seen: Dependencies | undefined, failure: Failure): void {
     const { state } = invocation.attempt;
-    const isFinal = isPlatformFault(failure) || invocation.exits.commit !== undefined;
+    const isFinal = isPlatformFault(failure) || invocation.externalEffects.commit !== undefined;
     if (seen === undefined || !('placement' in state) || isFinal) {
       this.#fail(invocation, failure);
       return;
@@ -1055,7 +1062,7 @@ export class Invocations {
     const judged =
       failure.type === 'timeout' ? this.#judge(invocation, { kind: 'failure' }) : undefined;
     const cause = failureAfter(
-      invocation.exits,
+      invocation.externalEffects,
       judged?.type === 'fail' ? judged.failure : failure,
     );
     if (this.#holdsFailure(invocation, cause)) return;

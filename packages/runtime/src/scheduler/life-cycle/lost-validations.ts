@@ -10,7 +10,7 @@ import {
 } from '../../limits.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import type { LostValidations } from '../state/contention.ts';
-import { keepsLocks } from '../state/exits.ts';
+import { keepsLocks } from '../state/external-effects.ts';
 import { type Invocation, lostWithRequests } from '../state/invocation.ts';
 import { deadlineUsOf } from '../state/run-time.ts';
 
@@ -35,7 +35,7 @@ export const causeOfConflict = (conflict: Conflict): string =>
   `Its commit was refused: ${reasonOfConflict(conflict)}.`;
 
 /** @param conflict absent if storage has not answered in time */
-export const reasonOfHeldExit = (conflict: Conflict | undefined): string =>
+export const reasonOfHeldEffect = (conflict: Conflict | undefined): string =>
   conflict === undefined ? 'its keys could not be locked at once' : reasonOfConflict(conflict);
 
 export const causeOfDeadlock = (key: Key): string =>
@@ -81,8 +81,8 @@ export function failureOfLosses(
 
 /** In a long queue each run would send its request just before its time is over, and commit nothing. */
 export function isLateForLocks(invocation: Invocation, nowUs: number): boolean {
-  const { contention, exits, timeoutMs } = invocation;
-  if (contention.lost?.hasHeldRequest !== true || keepsLocks(exits)) return false;
+  const { contention, externalEffects, timeoutMs } = invocation;
+  if (contention.lost?.hasHeldRequest !== true || keepsLocks(externalEffects)) return false;
   return deadlineUsOf(invocation) - nowUs < LOCKED_TIME_SHARE_MIN * timeoutMs * 1_000;
 }
 

@@ -32,7 +32,7 @@ import type { Line } from '../queue/line.ts';
 import { RunQueue } from '../queue/run-queue.ts';
 import type { Registries } from '../registry/registry.ts';
 import { isDecided } from '../state/attempt.ts';
-import { brokenBy, type Exit } from '../state/exits.ts';
+import { brokenBy, type ExternalEffect } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import type { Restart } from '../state/restarts.ts';
 import type { Merging } from '../state/sink-results.ts';
@@ -82,7 +82,7 @@ interface LifeCycle {
   readonly begin: (invocation: Invocation) => void;
   readonly restart: (invocation: Invocation, restart: Restart) => void;
   readonly runInSequence: (invocation: Invocation, key: Key) => void;
-  readonly noteExit: (invocation: Invocation, exit: Exit) => void;
+  readonly noteExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
   readonly reject: (invocation: Invocation, verdict: Verdict, session: Session) => void;
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   readonly onLostAtGate: (invocation: Invocation, loss: Loss) => void;
@@ -199,12 +199,12 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     locks,
     commits,
     answers,
-    onExit: cycle.noteExit,
+    onExternalEffect: cycle.noteExternalEffect,
     onUnlocked,
     onSideBySide: cycle.runInSequence,
     onLost: cycle.onLostAtGate,
     onDeadlock: (invocation, key) =>
-      cycle.fail(invocation, brokenBy(invocation.exits, causeOfDeadlock(key))),
+      cycle.fail(invocation, brokenBy(invocation.externalEffects, causeOfDeadlock(key))),
     onVerdict: cycle.reject,
     onRefused: cycle.onRefused,
     onEarlier,

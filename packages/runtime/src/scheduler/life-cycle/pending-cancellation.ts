@@ -14,7 +14,7 @@ export const cancelsAtFailure = (invocation: Invocation): boolean =>
 /** An accepted run that is sent again has not ended, so the controller decides for that one. */
 export function afterShield(invocation: Invocation, answer: InvocationAnswer): InvocationAnswer {
   const { failure } = answer;
-  const isPending = invocation.exits.shield?.isCancelled === true;
+  const isPending = invocation.externalEffects.shield?.isCancelled === true;
   if (!isPending || failure === undefined || isSentAgain(invocation, failure)) return answer;
   const mayHaveCommitted = failure.type === 'unavailable';
   return {

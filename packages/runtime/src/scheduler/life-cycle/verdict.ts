@@ -14,7 +14,7 @@ import {
 import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { refusalOfStarts } from '../commit/start-notes.ts';
-import { mayRestart } from '../state/exits.ts';
+import { mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
 import { dropsWrites, rollbackOf } from './error-responses.ts';
@@ -85,7 +85,7 @@ export function commitWayOf(invocation: Invocation, hasLocks: boolean): CommitWa
   const { isDryRun, startedWith: others } = invocation.request;
   if (isDryRun === true) return { type: 'dry-run' };
   if (dropsWrites(invocation)) return { type: 'drop' };
-  if (!mayRestart(invocation.exits)) return { type: 'lock' };
+  if (!mayRestart(invocation.externalEffects)) return { type: 'lock' };
   // The others may be waiting for a lock that this run holds.
   return others === undefined || hasLocks ? AT_ONCE : { type: 'together', others };
 }

@@ -19,7 +19,7 @@ import type { JudgeTerms } from '../../protocol/values/keyed-requests.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt } from './attempt.ts';
 import { type Contention, UNCONTENDED } from './contention.ts';
-import { type Exits, NO_EXITS } from './exits.ts';
+import { type ExternalEffects, NO_EXTERNAL_EFFECTS } from './external-effects.ts';
 import { firstIsolation, type Isolation } from './isolation.ts';
 import { firstTime, type RunTime } from './run-time.ts';
 
@@ -38,7 +38,7 @@ export interface Invocation extends InvocationTerms {
   readonly attempt: Attempt;
   readonly isolation: Isolation;
   readonly contention: Contention;
-  readonly exits: Exits;
+  readonly externalEffects: ExternalEffects;
   /** The workers on which any attempt was placed. */
   readonly workers: readonly WorkerId[];
   /** Keys that earlier attempts read in conflicting versions. */
@@ -65,27 +65,37 @@ export const openInvocation = (
   attempt: firstAttempt(terms.plan, request.earlier),
   isolation: firstIsolation(request.earlier?.attempts),
   contention: UNCONTENDED,
-  exits: request.shield === undefined ? NO_EXITS : { shield: { path: request.shield } },
+  externalEffects:
+    request.shield === undefined ? NO_EXTERNAL_EFFECTS : { shield: { path: request.shield } },
   workers: NO_WORKERS,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
 });
 
 /** The validations that an accepted run has lost in all its tries, once it has sent an unsafe request. */
-export function lostWithRequests({ request, exits, contention }: Invocation): number | undefined {
+export function lostWithRequests({
+  request,
+  externalEffects,
+  contention,
+}: Invocation): number | undefined {
   const before = request.earlier?.lostValidations;
-  if (request.isAccepted !== true || (exits.senders ?? before) === undefined) return undefined;
+  if (request.isAccepted !== true || (externalEffects.senders ?? before) === undefined)
+    return undefined;
   return (before ?? 0) + (contention.lost?.count ?? 0);
 }
 
 /** Whether an attempt of the run may have made an unsafe request, on this scheduler or before. */
-export const mayHaveSent = ({ exits, request }: Invocation): boolean =>
-  exits.senders !== undefined || request.hasResponses === true;
+export const mayHaveSent = ({ externalEffects, request }: Invocation): boolean =>
+  externalEffects.senders !== undefined || request.hasResponses === true;
 
 /** `undefined` as long as neither the run nor one before it has made a keyed request. */
-export function judgeTermsOf({ request, exits, plan }: Invocation): JudgeTerms | undefined {
+export function judgeTermsOf({
+  request,
+  externalEffects,
+  plan,
+}: Invocation): JudgeTerms | undefined {
   const { keyedRequests: earlier, tryNumber, onMismatch = plan.onMismatch } = request;
-  if ((exits.hasKeyedRequests ?? earlier ?? tryNumber) === undefined) return undefined;
+  if ((externalEffects.hasKeyedRequests ?? earlier ?? tryNumber) === undefined) return undefined;
   return { onMismatch, earlier, tryNumber };
 }
 
@@ -104,12 +114,12 @@ export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolea
  * same as after a crash before its commit (docs/internals/runs.md#read-only-segments).
  */
 export function isReadOnlySegment(invocation: Invocation, session: Session): boolean {
-  const { attempt, exits } = invocation;
+  const { attempt, externalEffects } = invocation;
   return (
     attempt.results.checkpoint !== undefined &&
     !hasChanges(session) &&
     !attempt.commits.hasCommitted &&
-    exits.hasEffects === undefined &&
+    externalEffects.hasEffects === undefined &&
     !mayHaveSent(invocation) &&
     // The account of keyed requests may add concerns, which are saved ahead of the checkpoint.
     judgeTermsOf(invocation) === undefined

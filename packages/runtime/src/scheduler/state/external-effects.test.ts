@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { afterExit, NO_EXITS, sendersInOrder } from './exits.ts';
+import { afterExternalEffect, NO_EXTERNAL_EFFECTS, sendersInOrder } from './external-effects.ts';
 
 const orderAfter = (...attempts: string[][]) =>
   sendersInOrder(
     attempts
       .flatMap((paths, attempt) => paths.map((path) => [path, attempt] as const))
       .reduce(
-        (exits, [path, attempt]) => afterExit(exits, { kind: 'request', path, attempt }),
-        NO_EXITS,
+        (externalEffects, [path, attempt]) =>
+          afterExternalEffect(externalEffects, { kind: 'request', path, attempt }),
+        NO_EXTERNAL_EFFECTS,
       ),
   );
 

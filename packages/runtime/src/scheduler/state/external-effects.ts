@@ -5,7 +5,7 @@
 import type { Failure, Key } from '@stormglass/core';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
 
-export interface Exits {
+export interface ExternalEffects {
   /** An attempt has been allowed a flush, a commit, a message, a chunk or an unsafe request. */
   readonly hasEffects?: true;
   /** The gateway has had a request of the run, and must hear of its end. */
@@ -30,7 +30,7 @@ export interface Exits {
   readonly shield?: { readonly path: string; readonly isCancelled?: true };
 }
 
-export type Exit =
+export type ExternalEffect =
   | { readonly kind: 'effect' | 'question' | 'keyed-request' | 'response' | 'cancellation' }
   | { readonly kind: 'shield'; readonly path: string }
   | {
@@ -39,12 +39,15 @@ export type Exit =
       readonly attempt: number;
       readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
     }
-  | { readonly kind: 'commit'; readonly commit: NonNullable<Exits['commit']> };
+  | { readonly kind: 'commit'; readonly commit: NonNullable<ExternalEffects['commit']> };
 
-export const NO_EXITS: Exits = {};
+export const NO_EXTERNAL_EFFECTS: ExternalEffects = {};
 
-export function afterExit(before: Exits, exit: Exit): Exits {
-  switch (exit.kind) {
+export function afterExternalEffect(
+  before: ExternalEffects,
+  effect: ExternalEffect,
+): ExternalEffects {
+  switch (effect.kind) {
     case 'effect':
       return before.hasEffects ? before : { ...before, hasEffects: true };
     case 'question':
@@ -54,22 +57,22 @@ export function afterExit(before: Exits, exit: Exit): Exits {
     case 'response':
       return before.hasResponded ? before : { ...before, hasResponded: true };
     case 'shield':
-      return before.shield ? before : { ...before, shield: { path: exit.path } };
+      return before.shield ? before : { ...before, shield: { path: effect.path } };
     case 'cancellation':
       return before.shield
         ? { ...before, shield: { ...before.shield, isCancelled: true } }
         : before;
     case 'commit':
-      return { ...before, commit: exit.commit };
+      return { ...before, commit: effect.commit };
     case 'request': {
       const { senders = new Map<string, number>() } = before;
-      if (senders.get(exit.path) !== exit.attempt) senders.delete(exit.path);
-      senders.set(exit.path, exit.attempt);
+      if (senders.get(effect.path) !== effect.attempt) senders.delete(effect.path);
+      senders.set(effect.path, effect.attempt);
       const { writers = new Map<Key, Map<string, number>>() } = before;
-      for (const [key, writer] of exit.writtenBy ?? []) {
+      for (const [key, writer] of effect.writtenBy ?? []) {
         const ofKey = writers.get(key) ?? new Map<string, number>();
-        if (ofKey.get(writer) !== exit.attempt) ofKey.delete(writer);
-        writers.set(key, ofKey.set(writer, exit.attempt));
+        if (ofKey.get(writer) !== effect.attempt) ofKey.delete(writer);
+        writers.set(key, ofKey.set(writer, effect.attempt));
       }
       return before.senders ? before : { ...before, senders, writers };
     }
@@ -77,18 +80,18 @@ export function afterExit(before: Exits, exit: Exit): Exits {
 }
 
 /** A new attempt finds the recorded responses to requests, but nothing like that for a chunk or a commit. */
-export const mayRestart = ({ hasResponded, commit }: Exits): boolean =>
+export const mayRestart = ({ hasResponded, commit }: ExternalEffects): boolean =>
   hasResponded === undefined && commit === undefined;
 
 /** Whether something has left that rests on the run's updates. It keeps their locks until they commit. */
-export const keepsLocks = (exits: Exits): boolean =>
-  exits.senders !== undefined || !mayRestart(exits);
+export const keepsLocks = (externalEffects: ExternalEffects): boolean =>
+  externalEffects.senders !== undefined || !mayRestart(externalEffects);
 
 /**
  * The order in which a sequential attempt begins. Later attempts come first, since the keys may have changed
  * after an earlier one. The calls of one attempt keep the order in which they have sent.
  */
-export const sendersInOrder = ({ senders }: Exits): string[] | undefined =>
+export const sendersInOrder = ({ senders }: ExternalEffects): string[] | undefined =>
   senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
 
 /**
@@ -96,7 +99,7 @@ export const sendersInOrder = ({ senders }: Exits): string[] | undefined =>
  * attempt, and none has yet in this one. They rank ahead of it as in {@link sendersInOrder}.
  */
 export function* overtakenWriters(
-  { writers }: Exits,
+  { writers }: ExternalEffects,
   key: Key,
   writer: string,
   attempt: number,
@@ -112,7 +115,7 @@ export function* overtakenWriters(
 }
 
 /** The failure of a run in place of a restart that it may not have. */
-export const brokenBy = ({ commit }: Exits, cause: string): Failure => ({
+export const brokenBy = ({ commit }: ExternalEffects, cause: string): Failure => ({
   type: 'stream-broken',
   detail:
     commit === undefined
@@ -125,9 +128,9 @@ export const isTransient = (failure: Failure): boolean =>
   isPlatformFault(failure) || failure.type === 'space-full';
 
 /** No failure may promise more than is true of the run: `overloaded` no effect, or any that it may be repeated. */
-export function failureAfter(exits: Exits, failure: Failure): Failure {
-  if (exits.commit !== undefined && isTransient(failure))
-    return brokenBy(exits, `It met the fault "${failure.type}".`);
-  const isFalse = exits.hasEffects === true && failure.type === 'overloaded';
+export function failureAfter(externalEffects: ExternalEffects, failure: Failure): Failure {
+  if (externalEffects.commit !== undefined && isTransient(failure))
+    return brokenBy(externalEffects, `It met the fault "${failure.type}".`);
+  const isFalse = externalEffects.hasEffects === true && failure.type === 'overloaded';
   return isFalse ? { ...failure, type: 'unavailable' } : failure;
 }
