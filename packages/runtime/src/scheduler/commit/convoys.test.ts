@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { Convoys } from './convoys.ts';
 
-const LINE = { isBrief: true };
+const FUNCTION_QUEUE = { isBrief: true };
 const PLAN = { order: ['f'], lists: [], python: 'none' };
 
 const runOf = (change = {}) => ({
   ...{
     attempt: { state: { status: 'locking' } },
     plan: PLAN,
-    line: LINE,
+    functionQueue: FUNCTION_QUEUE,
     keys: ['a', 'b'],
     readsEarly: true,
   },
@@ -18,7 +18,10 @@ const runOf = (change = {}) => ({
 });
 
 function start(hasOtherMachines = false) {
-  const convoys = new Convoys({ lineOf: ({ line }) => line, hasOtherMachines });
+  const convoys = new Convoys({
+    functionQueueOf: ({ functionQueue }) => functionQueue,
+    hasOtherMachines,
+  });
   return { convoys, enter: (run) => convoys.enter(run, new Set(run.keys), run.readsEarly) };
 }
 
@@ -43,10 +46,10 @@ test.each([
   ['has several nodes', { plan: { ...PLAN, order: ['f', 'g'] } }],
   ['has a list', { plan: { ...PLAN, lists: ['f'] } }],
   ['is of Python', { plan: { ...PLAN, python: 'all' } }],
-  ['takes long', { line: { isBrief: false } }],
+  ['takes long', { functionQueue: { isBrief: false } }],
 ])('a run that %s neither follows nor leads', (_, change) => {
   const [{ convoys, enter }, unfit] = [start(), runOf(change)];
-  expect([runOf(), unfit, runOf({ line: unfit.line })].map(enter)).toEqual([
+  expect([runOf(), unfit, runOf({ functionQueue: unfit.functionQueue })].map(enter)).toEqual([
     undefined,
     undefined,
     undefined,
@@ -59,7 +62,7 @@ test.each([
   ['was not expected to lose', { contention: {} }],
   ['wants fewer keys', { keys: ['a'] }],
   ['wants another key too', { keys: ['a', 'c'] }],
-  ['is of another function', { line: { isBrief: true } }],
+  ['is of another function', { functionQueue: { isBrief: true } }],
 ])('a run that %s does not follow', (_, change) => {
   expect([runOf(), runOf(change)].map(start().enter)).toEqual([undefined, undefined]);
 });

@@ -4,7 +4,7 @@
  * its way to the worker and back.
  */
 import { InFlightMap, type Key } from '@stormglass/core';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import type { Attempt } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 
@@ -19,7 +19,7 @@ interface Place {
 }
 
 interface ConvoysOptions {
-  readonly lineOf: (invocation: Invocation) => Line;
+  readonly functionQueueOf: (invocation: Invocation) => FunctionQueue;
   /** With other machines, a scheduler does not know which runs are neighbours in a lock's queue. */
   readonly hasOtherMachines: boolean;
 }
@@ -43,12 +43,12 @@ export class Convoys {
     keys: ReadonlySet<Key>,
     readsEarly: boolean,
   ): Invocation | undefined {
-    const { lineOf, hasOtherMachines } = this.#options;
+    const { functionQueueOf, hasOtherMachines } = this.#options;
     if (hasOtherMachines) return undefined;
     const { attempt, plan, contention } = invocation;
-    const line = lineOf(invocation);
+    const functionQueue = functionQueueOf(invocation);
     const isOneCall = plan.order.length === 1 && plan.lists.length === 0 && plan.python === 'none';
-    const isFit = readsEarly && isOneCall && line.isBrief;
+    const isFit = readsEarly && isOneCall && functionQueue.isBrief;
     const place = { invocation, attempt, keys, isFit };
     const lasts = Array.from(keys, (key) => this.#last.get(key));
     for (const key of keys) this.#last.set(key, place);
@@ -61,7 +61,7 @@ export class Convoys {
       before?.isFit === true &&
       before.keys.size === keys.size &&
       lasts.every((last) => last === before) &&
-      lineOf(before.invocation) === line;
+      functionQueueOf(before.invocation) === functionQueue;
     if (!follows) return undefined;
     before.next = place;
     return before.invocation;

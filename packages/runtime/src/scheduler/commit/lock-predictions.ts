@@ -13,19 +13,19 @@ import {
 import { LOCK_STALL_MS, PREDICTED_RUNS_MAX, PREDICTION_LOSSES_MIN } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import { isDecided } from '../state/attempt.ts';
 import type { LostValidations } from '../state/contention.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /** A prediction ends after so many runs in a row that had no need of it. */
 const NEEDLESS_RUNS_MAX = 8;
-/** For each line, the losses of so many different arguments are counted. */
+/** For each function queue, the losses of so many different arguments are counted. */
 const ARGUMENT_SETS_MAX = 64;
 /** Longer arguments seldom repeat. */
 const ARGUMENTS_LENGTH_MAX = 512;
 
-/** The recent losses of a line's runs, or of those with the same arguments. */
+/** The recent losses of a function queue's runs, or of those with the same arguments. */
 interface Streak {
   /** The locks that all these runs have needed. */
   lost: LostValidations;
@@ -41,7 +41,7 @@ interface Contended {
   ofAll: Streak | undefined;
   /** The one that has lost longest ago comes first. */
   readonly byArguments: Map<string, Streak>;
-  /** When a run of the line has last lost, and when one has last got its locks. */
+  /** When a run of the function queue has last lost, and when one has last got its locks. */
   lostUs: number;
   lockedUs: number;
 }
@@ -55,7 +55,7 @@ interface Predicted {
 
 interface LockPredictionsOptions {
   readonly ports: Pick<Ports, 'clock' | 'timers'>;
-  readonly lineOf: (invocation: Invocation) => Line;
+  readonly functionQueueOf: (invocation: Invocation) => FunctionQueue;
   /**
    * Has the run go on without its predicted locks. It may not need them, and then must neither wait for them
    * nor hold them for long.
@@ -65,7 +65,7 @@ interface LockPredictionsOptions {
 
 export class LockPredictions {
   readonly #options: LockPredictionsOptions;
-  readonly #byLine = new WeakMap<Line, Contended>();
+  readonly #byFunctionQueue = new WeakMap<FunctionQueue, Contended>();
   readonly #predicted = new InFlightMap<InvocationId, Predicted>();
 
   constructor(options: LockPredictionsOptions) {
@@ -107,7 +107,7 @@ export class LockPredictions {
       predicted.cancelPatience = this.#options.ports.timers.after(LOCK_STALL_MS, () =>
         this.giveUp(invocation),
       );
-    const contended = this.#byLine.get(this.#options.lineOf(invocation));
+    const contended = this.#byFunctionQueue.get(this.#options.functionQueueOf(invocation));
     if (contended !== undefined) contended.lockedUs = this.#options.ports.clock.nowUs();
   }
 
@@ -121,7 +121,7 @@ export class LockPredictions {
   }
 
   onLost(invocation: Invocation, lost: LostValidations): void {
-    const { ports, lineOf } = this.#options;
+    const { ports, functionQueueOf } = this.#options;
     const nowUs = ports.clock.nowUs();
     const contended = this.#contendedOf(invocation) ?? {
       ofAll: undefined,
@@ -129,7 +129,7 @@ export class LockPredictions {
       lostUs: nowUs,
       lockedUs: nowUs,
     };
-    this.#byLine.set(lineOf(invocation), contended);
+    this.#byFunctionQueue.set(functionQueueOf(invocation), contended);
     contended.lostUs = nowUs;
     contended.ofAll = withLoss(contended.ofAll, lost);
     const { byArguments } = contended;
@@ -166,13 +166,13 @@ export class LockPredictions {
     }
   }
 
-  /** A line is forgotten once its runs have neither lost nor queued for a while. */
+  /** A function queue is forgotten once its runs have neither lost nor queued for a while. */
   #contendedOf(invocation: Invocation): Contended | undefined {
-    const line = this.#options.lineOf(invocation);
-    const contended = this.#byLine.get(line);
+    const functionQueue = this.#options.functionQueueOf(invocation);
+    const contended = this.#byFunctionQueue.get(functionQueue);
     if (contended === undefined) return undefined;
     if (!this.#isLongAgo(Math.max(contended.lostUs, contended.lockedUs))) return contended;
-    this.#byLine.delete(line);
+    this.#byFunctionQueue.delete(functionQueue);
     return undefined;
   }
 
@@ -189,7 +189,7 @@ export class LockPredictions {
     );
   }
 
-  /** The run waits for as long as the queues of its line move. */
+  /** The run waits for as long as other runs of its function get their locks. */
   #bePatient(invocation: Invocation): Cancel {
     return this.#options.ports.timers.after(LOCK_STALL_MS, () => {
       const predicted = this.#predicted.get(invocation.id);

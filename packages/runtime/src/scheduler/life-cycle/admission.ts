@@ -14,7 +14,7 @@ import { INVOCATIONS_MAX, INVOCATIONS_RESERVED } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Placer } from '../placement/placer.ts';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import type { RunQueue } from '../queue/run-queue.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Invocation, type InvocationTerms, openInvocation } from '../state/invocation.ts';
@@ -33,8 +33,8 @@ export const overloaded = (
   ...target,
 });
 
-const causeOfBacklog = (line: Line, nowUs: number): string =>
-  line.isHeldByStorage(nowUs / 1_000)
+const causeOfBacklog = (functionQueue: FunctionQueue, nowUs: number): string =>
+  functionQueue.isHeldByStorage(nowUs / 1_000)
     ? 'These calls come faster than their reads and writes can be served.'
     : 'These calls come faster than the workers can run them.';
 
@@ -76,7 +76,7 @@ export interface Entrance {
   readonly fleet: Fleet;
   readonly placer: Placer;
   readonly queue: RunQueue;
-  readonly place: (invocation: Invocation, line: Line) => Placement | undefined;
+  readonly place: (invocation: Invocation, functionQueue: FunctionQueue) => Placement | undefined;
 }
 
 type Entry =
@@ -91,7 +91,7 @@ type Entry =
   | {
       readonly type: 'take';
       readonly invocation: Invocation;
-      readonly line: Line;
+      readonly functionQueue: FunctionQueue;
       readonly placement: Placement | undefined;
     };
 
@@ -103,24 +103,25 @@ export function entryOf(
   { ports, fleet, placer, queue, place }: Entrance,
 ): Entry {
   const nowUs = ports.clock.nowUs();
-  const line = queue.lineOf({ plan: terms.plan, request });
-  if (!isWithinLimit(running, line.underWay)) {
+  const functionQueue = queue.functionQueueOf({ plan: terms.plan, request });
+  if (!isWithinLimit(running, functionQueue.underWay)) {
     const failure = overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`);
     return { type: 'refuse', failure, lack: { refusal: 'limit' }, excess: [] };
   }
   queue.catchUp();
   const invocation = openInvocation(request, terms, nowUs);
   if (request.refusedBefore !== undefined)
-    line.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
-  const isFull = !queue.offer(line, fleet.total);
+    functionQueue.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
+  const isFull = !queue.offer(functionQueue, fleet.total);
   // A short call may find a worker that the long ones in its queue may not take.
-  const placement = isFull ? place(invocation, line) : undefined;
-  if (!isFull || placement !== undefined) return { type: 'take', invocation, line, placement };
-  const failure = overloaded(request, causeOfBacklog(line, nowUs));
+  const placement = isFull ? place(invocation, functionQueue) : undefined;
+  if (!isFull || placement !== undefined)
+    return { type: 'take', invocation, functionQueue, placement };
+  const failure = overloaded(request, causeOfBacklog(functionQueue, nowUs));
   // A short call may pass long ones. A DAG with waits has only its dry runs in this queue.
   const isAlike = request.isDryRun !== true && !placer.wantsOwnWorkers(invocation);
-  const fullForMs = isAlike ? line.backlog?.fullForMs(nowUs / 1_000) : undefined;
-  const excess = line.backlog?.excess(nowUs / 1_000) ?? [];
+  const fullForMs = isAlike ? functionQueue.backlog?.fullForMs(nowUs / 1_000) : undefined;
+  const excess = functionQueue.backlog?.excess(nowUs / 1_000) ?? [];
   return { type: 'refuse', failure, lack: { refusal: 'queue', fullForMs }, excess };
 }
 

@@ -40,7 +40,7 @@ import { lostReason, type RestartReason } from '../../protocol/values/restart-re
 import { mayReadEarly } from '../commit/early-reads.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import type { Placer } from '../placement/placer.ts';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import type { RunQueue } from '../queue/run-queue.ts';
 import {
   type Attempt,
@@ -266,14 +266,14 @@ export class Invocations {
       this.#failWaiting(entry.excess, () => entry.failure);
       return;
     }
-    const { invocation, line, placement } = entry;
+    const { invocation, functionQueue, placement } = entry;
     this.#inFlight.set(invocation.id, invocation);
     this.#parts.retired.onTaken(invocation);
-    line.underWay += 1;
+    functionQueue.underWay += 1;
     this.#parts.watch.begin(invocation);
     if (!this.#turns.enter(invocation)) return;
     if (placement === undefined) this.#begin(invocation);
-    else this.#start(invocation, line, placement);
+    else this.#start(invocation, functionQueue, placement);
   }
 
   /** Fails the waiting invocations that need labels which no machine has any more. */
@@ -308,33 +308,39 @@ export class Invocations {
       this.#beginWithLocks(invocation, predicted);
       return;
     }
-    const line = this.queue.lineOf(invocation);
-    const placement = this.#place(invocation, line);
-    if (placement !== undefined) this.#start(invocation, line, placement);
+    const functionQueue = this.queue.functionQueueOf(invocation);
+    const placement = this.#place(invocation, functionQueue);
+    if (placement !== undefined) this.#start(invocation, functionQueue, placement);
     else if (!this.queue.has(invocation)) this.#wait(invocation);
   }
 
-  #place(invocation: Invocation, line: Line): Placement | undefined {
+  #place(invocation: Invocation, functionQueue: FunctionQueue): Placement | undefined {
     const { plan, attempt, contention } = invocation;
     const nowMs = this.#ports.clock.nowUs() / 1_000;
-    if (line.isHeldByStorage(nowMs)) return undefined;
+    if (functionQueue.isHeldByStorage(nowMs)) return undefined;
     if (this.#parts.predictions.has(invocation)) {
-      line.noteHeldByLocks(nowMs);
+      functionQueue.noteHeldByLocks(nowMs);
       return undefined;
     }
     // A later attempt may hold locks for which those under way wait.
     const isNewPython =
       plan.python !== 'none' && attempt.number === 1 && contention.lost === undefined;
-    if (isNewPython && line.isHeldByPython(Math.max(1, this.#fleet.size))) return undefined;
-    return this.#placer.place(invocation, this.queue.has(invocation), line);
+    if (isNewPython && functionQueue.isHeldByPython(Math.max(1, this.#fleet.size)))
+      return undefined;
+    return this.#placer.place(invocation, this.queue.has(invocation), functionQueue);
   }
 
   /** @param predecessor the attempt that it follows in a convoy */
-  #start(invocation: Owned, line: Line, placement: Placement, predecessor?: AttemptId): void {
+  #start(
+    invocation: Owned,
+    functionQueue: FunctionQueue,
+    placement: Placement,
+    predecessor?: AttemptId,
+  ): void {
     const { attempt, plan, conflictKeys } = invocation;
     const { schedule, sliceMs, placedUs } = placement;
-    line.onBegun(attempt, placement);
-    if (plan.python !== 'none') line.enterPython(attempt);
+    functionQueue.onBegun(attempt, placement);
+    if (plan.python !== 'none') functionQueue.enterPython(attempt);
     this.queue.delete(invocation);
     invocation.time = afterPlaced(invocation.time, placedUs);
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
@@ -345,7 +351,7 @@ export class Invocations {
     const hasLocks = invocation.contention.lost !== undefined && this.locks.has(invocation.id);
     if (hasLocks && predecessor === undefined) this.#parts.watch.begin(invocation, LOCK_PROBE_MS);
     // The running time counts from here, which brings the deadline forward.
-    else if (Number.isFinite(plan.limits.runningMs) || line.isAccepted)
+    else if (Number.isFinite(plan.limits.runningMs) || functionQueue.isAccepted)
       this.#parts.watch.begin(invocation);
     this.#parts.dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#parts.dispatcher.pin(invocation, placement);
@@ -364,14 +370,14 @@ export class Invocations {
     const next: Owned | undefined = this.#parts.convoys.nextOf(before);
     const { state, number: attempt } = before.attempt;
     if (next === undefined || state.status !== 'running') return;
-    const line = this.queue.lineOf(next);
+    const functionQueue = this.queue.functionQueueOf(next);
     const nowUs = this.#ports.clock.nowUs();
-    if (line.isHeldByStorage(nowUs / 1_000)) return;
-    const placement = this.#placer.placeBehind(next, state.placement, line);
+    if (functionQueue.isHeldByStorage(nowUs / 1_000)) return;
+    const placement = this.#placer.placeBehind(next, state.placement, functionQueue);
     if (placement === undefined) return;
     next.time = afterQueued(next.time, placement.placedUs);
     this.#parts.early.beginAhead(next);
-    this.#start(next, line, placement, attemptIdOf({ invocation: before.id, attempt }));
+    this.#start(next, functionQueue, placement, attemptIdOf({ invocation: before.id, attempt }));
   }
 
   #wait(invocation: Invocation): void {
@@ -452,12 +458,12 @@ export class Invocations {
   onStarted(message: MessageOf<'scheduler.started'>): void {
     const invocation = this.current(message);
     if (invocation === undefined) return;
-    const line = this.queue.lineOf(invocation);
+    const functionQueue = this.queue.functionQueueOf(invocation);
     if (message.earlyVersions !== undefined)
       this.#parts.early.onReported(invocation, message.earlyVersions);
-    else if (message.isWaiting === true) line.onWaiting(invocation.attempt);
+    else if (message.isWaiting === true) functionQueue.onWaiting(invocation.attempt);
     else {
-      line.onSuspended();
+      functionQueue.onSuspended();
       this.#fleet.executor(message.executor)?.window.acknowledge(invocation.attempt);
     }
     this.queue.dispatch();
@@ -473,7 +479,8 @@ export class Invocations {
       if (lagUs >= WAIT_STALL_MS * 1_000) attempt.processPauses?.noteLag(lagUs);
     }
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
-    if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
+    if (message.waitsOutside === true)
+      this.queue.functionQueueOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
     this.#parts.watch.onProgress(invocation, message);
@@ -488,7 +495,7 @@ export class Invocations {
     const invocation = this.current(message);
     if (invocation === undefined) return;
     const waitsOutside = message.type === 'scheduler.outbound';
-    if (waitsOutside) this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
+    if (waitsOutside) this.queue.functionQueueOf(invocation).onWaitsOutside(invocation.attempt);
     if (!this.#parts.early.holds(invocation, () => this.onLeaving(message)))
       this.#letOut(invocation, message);
     if (waitsOutside) this.queue.dispatch();
@@ -520,7 +527,7 @@ export class Invocations {
 
   /** A call of the invocation has blocked a worker's thread. */
   noteComputed(invocation: Owned, forMs: number): void {
-    this.queue.lineOf(invocation).onComputing(forMs);
+    this.queue.functionQueueOf(invocation).onComputing(forMs);
     invocation.isolation = afterComputing(invocation.isolation);
   }
 
@@ -602,12 +609,12 @@ export class Invocations {
     const way = commitWayOf(invocation, this.locks.has(invocation.id));
     const isKept = way.type !== 'dry-run' && way.type !== 'drop';
     const saves = isKept && (hasChanges(session) || request.identity !== undefined);
-    const line = this.queue.lineOf(invocation);
+    const functionQueue = this.queue.functionQueueOf(invocation);
     attempt.state = { status: 'committing', placement };
-    line.onResult(attempt.time, saves);
+    functionQueue.onResult(attempt.time, saves);
     if (saves) {
       attempt.committingUs = this.#ports.clock.nowUs();
-      line.enterStorage(attempt);
+      functionQueue.enterStorage(attempt);
     }
     const end = (): void => this.#endBy(way, invocation, session);
     const isValidated = way.type === 'commit' && early.areValidatedBy(invocation, session);
@@ -924,7 +931,9 @@ export class Invocations {
     this.#parts.convoys.leave(invocation);
     this.queue.delete(invocation);
     if (!('placement' in state)) return;
-    this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
+    this.queue
+      .functionQueueOf(invocation)
+      .onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
     this.#placer.release(invocation, state.placement);
   }
 
@@ -991,7 +1000,8 @@ export class Invocations {
     this.#parts.predictions.onResult(invocation, () => message.validated);
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
-    if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
+    if (message.time !== undefined)
+      this.queue.functionQueueOf(invocation).onResult(message.time, false);
     if (message.putSideBySide !== undefined) {
       this.#runInSequence(invocation, message.putSideBySide);
       return;
@@ -1115,7 +1125,7 @@ export class Invocations {
     this.locks.release(id);
     if (this.#inFlight.delete(id)) {
       this.#parts.retired.onEnded(invocation);
-      this.queue.lineOf(invocation).underWay -= 1;
+      this.queue.functionQueueOf(invocation).underWay -= 1;
     }
     this.#ended.add(requestIdOf(invocation.request));
     this.#completed += 1;

@@ -327,7 +327,7 @@ export class Moves {
   /** Whether a move would throw away much waiting or work, or only put the attempt among other long ones. */
   #losesByMove(invocation: Invocation, { placedUs }: Placement, call: ComputingCall): boolean {
     if (call.sinceUs - placedUs > LONG_CALL_MS * 1_000) return true;
-    const { workMs, isPaced, backlog } = this.#invocations.queue.lineOf(invocation);
+    const { workMs, isPaced, backlog } = this.#invocations.queue.functionQueueOf(invocation);
     return workMs >= WINDOW_MS && (isPaced || backlog !== undefined);
   }
 

@@ -141,7 +141,7 @@ function offerHeeding(load, perSecond) {
 }
 
 test.each(loads.filter(({ kind }) => kind === 'short' || kind === 'writing'))(
-  '[QUEUE6] a sender that refuses $kind calls itself while their line stays full loses no goodput',
+  '[QUEUE6] a sender that refuses $kind calls itself while their function queue stays full loses no goodput',
   ({ busy }) => {
     const [heeding, asking] = [new LoadStage({ busy }), new LoadStage({ busy })];
     expect(offerHeeding(heeding, 1_000)).toBeLessThan(0.1);
@@ -164,7 +164,7 @@ test.each([
   expect(failures(ofBurst).length > 0).toBe(isCut);
 });
 
-test('[QUEUE6] a line of calls that may be long is never said to stay full', () => {
+test('[QUEUE6] a function queue of calls that may be long is never said to stay full', () => {
   const load = new LoadStage({ busy: { computeMs: 140 } }, { workers: 8, workersMax: 8 });
   load.run(4_000, { busy: 200 });
   expect(failures(load.answers)).toContain('overloaded');

@@ -28,7 +28,7 @@ import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import { RunLocks } from '../commit/run-locks.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import { RunQueue } from '../queue/run-queue.ts';
 import type { Registries } from '../registry/registry.ts';
 import { isDecided } from '../state/attempt.ts';
@@ -177,9 +177,10 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     onEarlier,
     onLost: (invocation) => cycle.restart(invocation, LOST_EARLY_READ),
   });
-  const lineOf = (invocation: Invocation): Line => queue.lineOf(invocation);
-  const predictions = new LockPredictions({ ports, lineOf, drop: cycle.dropPrediction });
-  const convoys = new Convoys({ lineOf, hasOtherMachines: ordinalBase > 0 });
+  const functionQueueOf = (invocation: Invocation): FunctionQueue =>
+    queue.functionQueueOf(invocation);
+  const predictions = new LockPredictions({ ports, functionQueueOf, drop: cycle.dropPrediction });
+  const convoys = new Convoys({ functionQueueOf, hasOtherMachines: ordinalBase > 0 });
   const early = new EarlyReads({
     validate: (versions, then) => commits.validate(versions, then),
     onDurable: cycle.onEarlyDurable,

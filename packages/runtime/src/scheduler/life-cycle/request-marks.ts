@@ -15,7 +15,7 @@ import {
 } from '../../protocol/values/request-findings.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Invocation } from '../state/invocation.ts';
-import { lineOf, quoted, type Warning } from './run-warnings.ts';
+import { logLineOf, quoted, type Warning } from './run-warnings.ts';
 
 type Ended = MessageOf<'scheduler.outbound-ended'>;
 type Abandoned = Ended['abandoned'][number];
@@ -92,12 +92,12 @@ export function markedAnswer(
     if (!mismatched.has(host)) byHost.set(host, withAbandoned(invocation, all, byHost.get(host)));
   const marked = [...byHost.values()].filter((one) => one !== undefined).slice(0, MARKED_HOSTS_MAX);
   const lines = marked.flatMap(({ line }) =>
-    line ? { ...lineOf(invocation, line.node, line.text), ...line } : [],
+    line ? { ...logLineOf(invocation, line.node, line.text), ...line } : [],
   );
   const { host, node = '' } = marked.find(({ line }) => line?.repeatedRequest)?.mark ?? {};
   const openMarks = marksOfFindings({ mismatches: [], unaccounted: open }, false);
   const withdrawal: Warning = {
-    ...lineOf(invocation, '', withdrawalText(withdrawn)),
+    ...logLineOf(invocation, '', withdrawalText(withdrawn)),
     node: undefined,
     level: 'info',
   };

@@ -11,7 +11,7 @@ export type Warning = Extract<EmittedEvent, { kind: 'log' }>;
 
 export const quoted = (key: Key): string => JSON.stringify(localName(key));
 
-export const lineOf = (
+export const logLineOf = (
   { id, attempt, request, workers }: Invocation,
   node: string,
   text: string,
@@ -32,11 +32,11 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
   const text =
     `Calls of this run wrote ${quoted(key)} side by side, so all its calls ran again, one after another. ` +
     'Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.';
-  return lineOf(invocation, node?.id ?? '', text);
+  return logLineOf(invocation, node?.id ?? '', text);
 }
 
 export const heldLockWarning = (invocation: Invocation, node: string, key: Key): Warning =>
-  lineOf(
+  logLineOf(
     invocation,
     node,
     `This stream has held the lock of ${quoted(key)} for over a second, so other updates of that key wait ` +
@@ -44,7 +44,7 @@ export const heldLockWarning = (invocation: Invocation, node: string, key: Key):
   );
 
 export const shieldWarning = (invocation: Invocation, node: string): Warning =>
-  lineOf(
+  logLineOf(
     invocation,
     node,
     `A cancellation waits, since ${node} has a shield and has begun. It takes effect at the next ` +

@@ -16,7 +16,7 @@ import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '
 import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import type { Line } from '../queue/line.ts';
+import type { FunctionQueue } from '../queue/function-queue.ts';
 import type { Plan } from '../registry/plan.ts';
 import { isUnderWay, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
@@ -66,7 +66,7 @@ interface Needs {
 
 interface Taking {
   readonly needs: Needs;
-  readonly line: Pick<Line, 'workMs'>;
+  readonly functionQueue: Pick<FunctionQueue, 'workMs'>;
   readonly placedUs: number;
 }
 
@@ -102,20 +102,20 @@ export class Placer {
   place(
     invocation: Invocation,
     isWaiting: boolean,
-    line: Pick<Line, 'workMs' | 'paced'>,
+    functionQueue: Pick<FunctionQueue, 'workMs' | 'paced'>,
   ): Placement | undefined {
     if (this.#mustWait(invocation.plan)) return undefined;
     const placedUs = this.#options.ports.clock.nowUs();
-    const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
+    const needs = this.#needsOf(invocation, isWaiting, functionQueue.paced(placedUs / 1_000));
     const placed = this.#choose(invocation, needs);
-    return placed && this.#take(invocation, placed, { needs, line, placedUs });
+    return placed && this.#take(invocation, placed, { needs, functionQueue, placedUs });
   }
 
   /** Like {@link place}, on the executor of the attempt that this one follows in a convoy. */
   placeBehind(
     invocation: Invocation,
     { schedule, isAlone }: Placement,
-    line: Pick<Line, 'workMs'>,
+    functionQueue: Pick<FunctionQueue, 'workMs'>,
   ): Placement | undefined {
     if (isAlone || this.#options.place !== undefined) return undefined;
     const [id] = workersOf(schedule);
@@ -126,17 +126,17 @@ export class Placer {
       return undefined;
     const placed = { schedule, sliceMs: this.#sliceFor(schedule, needs) };
     const placedUs = this.#options.ports.clock.nowUs();
-    return this.#take(invocation, placed, { needs, line, placedUs });
+    return this.#take(invocation, placed, { needs, functionQueue, placedUs });
   }
 
   #take(
     invocation: Invocation,
     { schedule, sliceMs }: Placed,
-    { needs, line, placedUs }: Taking,
+    { needs, functionQueue, placedUs }: Taking,
   ): Placement {
     const { isAlone, isUntried } = needs;
     const { slicedStops } = this.#fleet;
-    const threadMs = invocation.plan.python === 'all' ? PYTHON_THREAD_MS : line.workMs;
+    const threadMs = invocation.plan.python === 'all' ? PYTHON_THREAD_MS : functionQueue.workMs;
     const reportsStart = this.#addToWindows(invocation, schedule, threadMs);
     const placement = {
       schedule,

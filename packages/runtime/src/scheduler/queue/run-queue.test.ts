@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { MAIN_RUN_LIMITS } from '../../limits.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { Backlog } from './backlog.ts';
-import { Line } from './line.ts';
+import { FunctionQueue } from './function-queue.ts';
 import { RunQueue } from './run-queue.ts';
 
 // A real clock goes on between the refusal of a call and the setting of the queue's timer.
@@ -26,13 +26,14 @@ test.each(['arrives', 'is tried again'])(
       hasRoom: () => hasRoom,
       rankOf: () => 0,
       mayOvertake: () => false,
-      begin: () => (line.paced(nowMs()).size > 0 ? stage.advance(100) : queue.delete(call)),
+      begin: () =>
+        functionQueue.paced(nowMs()).size > 0 ? stage.advance(100) : queue.delete(call),
     });
-    const line = queue.lineOf(call);
+    const functionQueue = queue.functionQueueOf(call);
     const pace = () => {
-      line.onResult([45_000, 0, 0, 10_000, 45_000, 'f', 45_000], false);
+      functionQueue.onResult([45_000, 0, 0, 10_000, 45_000, 'f', 45_000], false);
       const schedule = new Map([['f', { worker: 'w1', executor: 'w1/e1' }]]);
-      line.onBegun({}, { schedule, placedUs: stage.ports.clock.nowUs() });
+      functionQueue.onBegun({}, { schedule, placedUs: stage.ports.clock.nowUs() });
     };
     if (moment === 'arrives') {
       pace();
@@ -52,14 +53,15 @@ test.each(['arrives', 'is tried again'])(
 test.each([false, true])(
   '[QUEUE2] one slow start does not refuse a burst of calls that all wait, with earlier results: %s',
   (hasResult) => {
-    const line = new Line({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
-    if (hasResult) line.onResult([0, 0, 0, 1_000_000, 100], false);
-    line.backlog = new Backlog(1_000, 0);
-    for (let count = 0; count < 700; count += 1) line.backlog.add({ workers: [], contention: {} });
-    line.onComputing(60);
-    expect(line.offer(1_500, 2)).toBe(false);
-    for (let count = 0; count < 6; count += 1) line.onSuspended();
-    expect(line.offer(1_500, 2)).toBe(true);
+    const functionQueue = new FunctionQueue({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
+    if (hasResult) functionQueue.onResult([0, 0, 0, 1_000_000, 100], false);
+    functionQueue.backlog = new Backlog(1_000, 0);
+    for (let count = 0; count < 700; count += 1)
+      functionQueue.backlog.add({ workers: [], contention: {} });
+    functionQueue.onComputing(60);
+    expect(functionQueue.offer(1_500, 2)).toBe(false);
+    for (let count = 0; count < 6; count += 1) functionQueue.onSuspended();
+    expect(functionQueue.offer(1_500, 2)).toBe(true);
   },
 );
 
@@ -67,29 +69,32 @@ test('[QUEUE2] while a lost worker is replaced, a few dozen callers wait and are
   const stage = new RoleStage();
   const queue = new RunQueue({ ports: stage.ports, queueMs: 1_000 });
   const plan = { label: 'f', limits: MAIN_RUN_LIMITS };
-  const line = queue.lineOf({ plan, request: {} });
+  const functionQueue = queue.functionQueueOf({ plan, request: {} });
   const add = (calls) => {
     for (let count = 0; count < calls; count += 1)
       queue.add({ plan, request: {}, workers: [], contention: {}, time: { waitingSinceUs: 0 } });
   };
   add(32);
   stage.advance(5_000);
-  expect(queue.offer(line, 2)).toBe(false);
+  expect(queue.offer(functionQueue, 2)).toBe(false);
   queue.noteWorkerLost();
   stage.advance(3_000);
-  expect(queue.offer(line, 2)).toBe(true);
+  expect(queue.offer(functionQueue, 2)).toBe(true);
   stage.advance(2_000);
-  expect(queue.offer(line, 2)).toBe(false);
+  expect(queue.offer(functionQueue, 2)).toBe(false);
   queue.noteWorkerLost();
   add(32);
-  expect(queue.offer(line, 2)).toBe(false);
+  expect(queue.offer(functionQueue, 2)).toBe(false);
 });
 
-test('[POOL6] storage is still the limit of a line just after a group of commits has ended', () => {
-  const line = new Line({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
+test('[POOL6] storage is still the limit of a function queue just after a group of commits has ended', () => {
+  const functionQueue = new FunctionQueue({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
   const attempts = Array.from({ length: 32 }, () => ({}));
-  for (const attempt of attempts) line.enterStorage(attempt);
-  for (const attempt of attempts.slice(16)) line.onEnded(attempt, 1_000);
-  expect(line.isHeldByStorage(1_010)).toBe(false);
-  expect([1_010, 1_300].map((nowMs) => line.isLimitedByStorage(nowMs))).toEqual([true, false]);
+  for (const attempt of attempts) functionQueue.enterStorage(attempt);
+  for (const attempt of attempts.slice(16)) functionQueue.onEnded(attempt, 1_000);
+  expect(functionQueue.isHeldByStorage(1_010)).toBe(false);
+  expect([1_010, 1_300].map((nowMs) => functionQueue.isLimitedByStorage(nowMs))).toEqual([
+    true,
+    false,
+  ]);
 });

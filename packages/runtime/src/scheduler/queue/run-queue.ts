@@ -1,6 +1,6 @@
 /**
  * The one place where invocations wait for a worker (docs/internals/adr/0030-one-run-queue.md). Each function
- * or DAG has a line for its calls, and another for its accepted invocations. The lines take turns by
+ * or DAG has a function queue for its calls, and another for its accepted invocations. The function queues take turns by
  * start-time fair queueing: the one that has been given the least work goes first. All limited spaces have
  * one share together.
  */
@@ -10,9 +10,9 @@ import type { Cancel } from '../../ports/timers.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { Backlog } from './backlog.ts';
-import { Line, type Share } from './line.ts';
+import { FunctionQueue, type Share } from './function-queue.ts';
 
-/** So many calls of a line are searched for a short one that could pass the long ones before it. */
+/** So many calls of a function queue are searched for a short one that could pass the long ones before it. */
 const LOOKAHEAD_MAX = 64;
 /** A lost worker is no overload: for as long as its successor may take to start, more calls may wait. */
 const REPLACING_MS = 4_000;
@@ -24,38 +24,38 @@ export interface RunQueueOptions {
   readonly queueMs: number;
   /** Whether any worker could be sent an attempt. */
   readonly hasRoom: () => boolean;
-  /** Orders the lines of one share. The lower rank goes first. */
+  /** Orders the function queues of one share. The lower rank goes first. */
   readonly rankOf: (invocation: Invocation) => number;
-  /** Whether an invocation might find a worker although the first of its line has found none. */
+  /** Whether an invocation might find a worker although the first of its function queue has found none. */
   readonly mayOvertake: (invocation: Invocation, first: Invocation) => boolean;
   /** Tries to begin a waiting invocation. It has succeeded if the invocation has left the queue. */
   readonly begin: (invocation: Invocation) => void;
 }
 
-/** A line in which calls wait. */
-export interface WaitingLine {
-  readonly line: Line;
+/** A function queue in which calls wait. */
+export interface WaitingQueue {
+  readonly functionQueue: FunctionQueue;
   readonly backlog: Backlog;
   readonly first: Invocation;
 }
 
-export const callsIn = (lines: readonly WaitingLine[]): number =>
-  lines.reduce((sum, { backlog }) => sum + backlog.size, 0);
+export const callsIn = (waitingQueues: readonly WaitingQueue[]): number =>
+  waitingQueues.reduce((sum, { backlog }) => sum + backlog.size, 0);
 
 interface Turn {
-  readonly line: Line;
+  readonly functionQueue: FunctionQueue;
   readonly rank: number;
 }
 
 const byTurn = (a: Turn, b: Turn): number =>
-  a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank;
+  a.functionQueue.share.usedMs - b.functionQueue.share.usedMs || a.rank - b.rank;
 
 export class RunQueue {
   readonly #options: RunQueueOptions;
-  readonly #ofCalls = new WeakMap<Plan, Line>();
-  readonly #ofAccepted = new WeakMap<Plan, Line>();
-  /** The lines in which calls wait. */
-  readonly #lines = new Set<Line>();
+  readonly #ofCalls = new WeakMap<Plan, FunctionQueue>();
+  readonly #ofAccepted = new WeakMap<Plan, FunctionQueue>();
+  /** The function queues in which calls wait. */
+  readonly #waitingQueues = new Set<FunctionQueue>();
   readonly #spaces: Share = { usedMs: 0 };
   /** The work that the share whose turn it was last had been given by then. */
   #virtualMs = 0;
@@ -82,7 +82,7 @@ export class RunQueue {
     this.#wake?.cancel();
   }
 
-  lineOf({ plan: used, request }: Pick<Invocation, 'plan' | 'request'>): Line {
+  functionQueueOf({ plan: used, request }: Pick<Invocation, 'plan' | 'request'>): FunctionQueue {
     const plan = used.registered ?? used;
     const isAccepted = request.isAccepted === true;
     const byPlan = isAccepted ? this.#ofAccepted : this.#ofCalls;
@@ -90,35 +90,35 @@ export class RunQueue {
     if (known !== undefined) return known;
     // The costs of a draft must not count as those of the published code.
     const label = request.definitions === undefined ? plan.label : `draft:${plan.label}`;
-    const line = this.#open(label === plan.label ? plan : { ...plan, label }, isAccepted);
-    byPlan.set(plan, line);
-    return line;
+    const functionQueue = this.#open(label === plan.label ? plan : { ...plan, label }, isAccepted);
+    byPlan.set(plan, functionQueue);
+    return functionQueue;
   }
 
   /** Every deployment renews all plans, which must not end an overload's refusals. */
-  #open(plan: Plan, isAccepted: boolean): Line {
-    const isSame = (queue: Line): boolean =>
+  #open(plan: Plan, isAccepted: boolean): FunctionQueue {
+    const isSame = (queue: FunctionQueue): boolean =>
       queue.isAccepted === isAccepted &&
       queue.plan.space === plan.space &&
       queue.plan.label === plan.label;
     const share = plan.limits.isLimited ? this.#spaces : { usedMs: 0 };
-    return this.#lines.values().find(isSame) ?? new Line(plan, isAccepted, share);
+    return this.#waitingQueues.values().find(isSame) ?? new FunctionQueue(plan, isAccepted, share);
   }
 
-  lines(): WaitingLine[] {
-    return [...this.#lines].flatMap((line) => {
-      const { backlog } = line;
+  waitingQueues(): WaitingQueue[] {
+    return [...this.#waitingQueues].flatMap((functionQueue) => {
+      const { backlog } = functionQueue;
       const first = backlog?.calls().next().value;
-      return backlog === undefined || first === undefined ? [] : { line, backlog, first };
+      return backlog === undefined || first === undefined ? [] : { functionQueue, backlog, first };
     });
   }
 
   calls(): readonly Invocation[] {
-    return this.lines().flatMap(({ backlog }) => [...backlog.calls()]);
+    return this.waitingQueues().flatMap(({ backlog }) => [...backlog.calls()]);
   }
 
   has(invocation: Invocation): boolean {
-    return this.#size > 0 && this.lineOf(invocation).backlog?.has(invocation) === true;
+    return this.#size > 0 && this.functionQueueOf(invocation).backlog?.has(invocation) === true;
   }
 
   /**
@@ -132,36 +132,36 @@ export class RunQueue {
     this.#workerLostMs = this.#nowMs;
   }
 
-  /** Counts a new call of the line. Returns whether it may wait. */
-  offer(line: Line, workers: number): boolean {
+  /** Counts a new call of the function queue. Returns whether it may wait. */
+  offer(functionQueue: FunctionQueue, workers: number): boolean {
     const nowMs = this.#nowMs;
-    if (line.offer(nowMs, workers)) return true;
+    if (functionQueue.offer(nowMs, workers)) return true;
     const isReplacing = nowMs - this.#workerLostMs < REPLACING_MS;
-    return isReplacing && (line.backlog?.size ?? 0) < WAITING_WHILE_REPLACING;
+    return isReplacing && (functionQueue.backlog?.size ?? 0) < WAITING_WHILE_REPLACING;
   }
 
   add(invocation: Invocation): void {
-    const line = this.lineOf(invocation);
-    if (line.backlog === undefined) {
-      line.backlog = new Backlog(this.#options.queueMs, this.#nowMs);
-      this.#lines.add(line);
+    const functionQueue = this.functionQueueOf(invocation);
+    if (functionQueue.backlog === undefined) {
+      functionQueue.backlog = new Backlog(this.#options.queueMs, this.#nowMs);
+      this.#waitingQueues.add(functionQueue);
       // A share saves nothing up while it is idle, and keeps little of an old debt.
-      const { share } = line;
+      const { share } = functionQueue;
       share.usedMs = Math.min(Math.max(share.usedMs, this.#virtualMs), this.#virtualMs + SLICE_MS);
     }
-    line.backlog.add(invocation);
+    functionQueue.backlog.add(invocation);
     this.#size += 1;
-    this.#wakeFor(line, invocation.time.waitingSinceUs / 1_000);
+    this.#wakeFor(functionQueue, invocation.time.waitingSinceUs / 1_000);
   }
 
   delete(invocation: Invocation): void {
     if (this.#size === 0) return;
-    const line = this.lineOf(invocation);
-    if (line.backlog?.delete(invocation) !== true) return;
+    const functionQueue = this.functionQueueOf(invocation);
+    if (functionQueue.backlog?.delete(invocation) !== true) return;
     this.#size -= 1;
-    if (line.backlog.size > 0) return;
-    line.backlog = undefined;
-    this.#lines.delete(line);
+    if (functionQueue.backlog.size > 0) return;
+    functionQueue.backlog = undefined;
+    this.#waitingQueues.delete(functionQueue);
   }
 
   /** Begins waiting invocations until the workers are full. Call whenever one of them may have become due. */
@@ -181,38 +181,41 @@ export class RunQueue {
     const { hasRoom, rankOf } = this.#options;
     this.#isPassDue = false;
     if (!hasRoom()) return;
-    const ranked = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
+    const ranked = this.waitingQueues().map(({ functionQueue, first }) => ({
+      functionQueue,
+      rank: rankOf(first),
+    }));
     let turns = ranked.toSorted(byTurn);
     for (let [turn] = turns; turn !== undefined && hasRoom(); [turn] = turns) {
-      const { line } = turn;
-      if (this.#beginOneOf(line)) {
-        this.#virtualMs = Math.max(this.#virtualMs, line.share.usedMs);
-        line.share.usedMs = this.#virtualMs + line.workMs;
+      const { functionQueue } = turn;
+      if (this.#beginOneOf(functionQueue)) {
+        this.#virtualMs = Math.max(this.#virtualMs, functionQueue.share.usedMs);
+        functionQueue.share.usedMs = this.#virtualMs + functionQueue.workMs;
         turns = turns.toSorted(byTurn);
       } else turns.shift();
     }
   }
 
-  #beginOneOf(line: Line): boolean {
+  #beginOneOf(functionQueue: FunctionQueue): boolean {
     const { begin, mayOvertake } = this.#options;
     const triedMs = this.#nowMs;
     let first: Invocation | undefined;
-    for (const invocation of line.backlog?.calls().take(LOOKAHEAD_MAX) ?? []) {
+    for (const invocation of functionQueue.backlog?.calls().take(LOOKAHEAD_MAX) ?? []) {
       if (first !== undefined && !mayOvertake(invocation, first)) continue;
       first ??= invocation;
       begin(invocation);
       if (!this.has(invocation)) return true;
     }
-    this.#wakeFor(line, triedMs);
+    this.#wakeFor(functionQueue, triedMs);
     return false;
   }
 
   /**
-   * Makes a pass when the line's pace frees a worker.
+   * Makes a pass when the function queue's pace frees a worker.
    * @param triedMs a time before the call found no worker, since its turn may have come meanwhile
    */
-  #wakeFor(line: Line, triedMs: number): void {
-    const atMs = Math.min(...line.paced(triedMs).values());
+  #wakeFor(functionQueue: FunctionQueue, triedMs: number): void {
+    const atMs = Math.min(...functionQueue.paced(triedMs).values());
     if (atMs >= (this.#wake?.atMs ?? Infinity)) return;
     this.#wake?.cancel();
     const delayMs = Math.max(0, Math.ceil(atMs - this.#nowMs));

@@ -41,7 +41,7 @@ export interface Share {
   usedMs: number;
 }
 
-export class Line {
+export class FunctionQueue {
   /** The plan of the first call. Later calls may have newer plans of the same target. */
   readonly plan: Plan;
   readonly isAccepted: boolean;
