@@ -25,7 +25,7 @@ const CONNECTIONS_MAX: Readonly<Record<Lane, number>> = { membership: 2, write: 
 const SEARCH_PAUSE_MS = 100;
 const STATUS_EVERY_MS = 2000;
 const IDLE_MS = 30_000;
-const PATIENCE_MAX = 8;
+const TIMEOUT_FACTOR_MAX = 8;
 
 /** Serialization failure, deadlock, lock timeout, cancelled by an administrator. */
 const WITHOUT_EFFECT = new Set(['40001', '40P01', '55P03', '57014']);
@@ -43,7 +43,7 @@ interface Session {
 
 class LaneState extends Limiter {
   /** Multiplies the deadline. It doubles with each miss, so that a slow server is not given up for ever. */
-  patience = 1;
+  timeoutFactor = 1;
 
   constructor(lane: Lane) {
     super(CONNECTIONS_MAX[lane]);
@@ -90,8 +90,8 @@ export class PostgresPool {
     try {
       connection = await this.#take(session);
       this.#busy.add(connection);
-      const rows = await connection.query<Row>(statement, values, deadlineMs * lane.patience);
-      lane.patience = 1;
+      const rows = await connection.query<Row>(statement, values, deadlineMs * lane.timeoutFactor);
+      lane.timeoutFactor = 1;
       return rows;
     } catch (cause) {
       if (connection === undefined) throw cause;
@@ -101,7 +101,8 @@ export class PostgresPool {
       if (WITHOUT_EFFECT.has(code)) throw new EngineFailure('no-effect', text, { isAnswer });
       // A full disk under the log ends the server instead, perhaps in the middle of the commit.
       if (code === DISK_FULL && (await answers(connection))) throw new EngineFailure('full', text);
-      if (code === 'deadline') lane.patience = Math.min(2 * lane.patience, PATIENCE_MAX);
+      if (code === 'deadline')
+        lane.timeoutFactor = Math.min(2 * lane.timeoutFactor, TIMEOUT_FACTOR_MAX);
       this.#doubt(session, message);
       throw new EngineFailure('unknown', text, { isAnswer });
     } finally {

@@ -177,8 +177,8 @@ function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry):
   if (run.invocation !== invocation) return true;
   // Only the nodes of flows have time-outs that end before the wait for storage does.
   if (isFlowRun(invocation) && failure?.timedOutAfterMs !== undefined) return true;
-  const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
-  return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
+  const timeoutMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
+  return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= timeoutMs * 1000;
 }
 
 const isShortlyAfter = (nowUs: number, { spans, recoveryUs }: Faults): boolean =>

@@ -13,7 +13,7 @@ import type { EventQueue } from '../world/event-queue.ts';
 import { type ClientCluster, type ClientGateway, failureIn, invokeAs } from './client-script.ts';
 
 /** Longer than any request may take. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const NO_ANSWER = 'no answer came';
 
 export interface ProbeOptions {
@@ -35,7 +35,7 @@ export async function probe(options: ProbeOptions): Promise<readonly ProbeEntry[
       const failure = failureIn(answer);
       return failure && `${failure.type}: ${failure.detail}`;
     });
-    const silence = queue.wait(PATIENCE_MS).then(() => NO_ANSWER);
+    const silence = queue.wait(TIMEOUT_MS).then(() => NO_ANSWER);
     const problem = await Promise.race([answered, silence]);
     entries.push({ kind: 'probe', atUs: queue.nowUs, sinceUs, what, problem });
   };

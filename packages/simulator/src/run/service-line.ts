@@ -22,7 +22,7 @@ const POLL_MS = 20;
 export const REST_POLL_MS = 250;
 export const TRIES_MAX = 5;
 /** How long a client waits for a controller, and for its answer. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
 const REST_MS_MAX = 45_000;
 /** Over all tries, twice the time for which a machine refuses writes after its engine was full. */
@@ -209,7 +209,7 @@ export class ServiceLine {
   async ask<Answer>(machine: ServiceHost, send: Send<Answer>): Promise<Result<Answer> | undefined> {
     const { queue } = this.#options;
     const request = new MachineRequest(machine, queue);
-    const cancel = queue.after(PATIENCE_MS * 1000, request.giveUp);
+    const cancel = queue.after(TIMEOUT_MS * 1000, request.giveUp);
     const services = must(machine.services, 'The machines have services');
     const answered = Promise.race([
       request.ask(() =>
@@ -232,13 +232,13 @@ export class ServiceLine {
 
   async #controller(): Promise<ServiceHost> {
     const { hosts, queue } = this.#options;
-    for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
+    for (let waitedMs = 0; waitedMs < TIMEOUT_MS; waitedMs += POLL_MS) {
       const { controller } = hosts;
       if (this.#isAtRest) controller?.services?.history.recallAll();
       if (controller !== undefined) return controller;
       await queue.wait(POLL_MS);
     }
-    throw new Error(`No controller has started its services in ${PATIENCE_MS} ms`);
+    throw new Error(`No controller has started its services in ${TIMEOUT_MS} ms`);
   }
 
   async cancel(

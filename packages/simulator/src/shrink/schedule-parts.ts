@@ -22,7 +22,7 @@ const itemName = (step: PartName, node: string, parameter: string, index: number
   `${step} ${node} ${parameter} ${index}`;
 const faultName = (id: string): PartName => `fault ${id}`;
 const clockName = (worker: string): PartName => `clock of ${worker}`;
-const PATIENCE: PartName = 'patience';
+const CLIENT_TIMEOUT: PartName = 'patience';
 const STORAGE_BUDGET: PartName = 'storage budget';
 
 /** Setting → a function that resets it to the calm value. */
@@ -74,7 +74,7 @@ export const outerPartsOf = (scenario: Scenario): readonly PartName[] => [
   ...faultsOf(scenario).map(({ id }) => faultName(id)),
   ...scenario.workers.map(({ id }) => clockName(id)),
   ...settings.keys(),
-  ...(scenario.machines === undefined ? [] : [PATIENCE, STORAGE_BUDGET]),
+  ...(scenario.machines === undefined ? [] : [CLIENT_TIMEOUT, STORAGE_BUDGET]),
 ];
 
 /** The removable parts inside the remaining steps. */
@@ -115,7 +115,7 @@ export function scenarioOf(scenario: Scenario, isKept: IsKept): Scenario {
       machines: {
         ...machines,
         faults: machines.faults.filter(({ id }) => isKept(faultName(id))),
-        patienceMs: isKept(PATIENCE) ? machines.patienceMs : undefined,
+        patienceMs: isKept(CLIENT_TIMEOUT) ? machines.patienceMs : undefined,
         storageBytesMax: isKept(STORAGE_BUDGET) ? machines.storageBytesMax : undefined,
       },
     }),

@@ -13,7 +13,7 @@ import { askAllMachines, LONGEST_ATTEMPT, PREPARE_COMPACTION } from './machine-c
 const TOMBSTONES_MIN = 1_000_000;
 const CHECK_MS = 10_000;
 /** A compaction that is due waits this long for a moment without long calls. */
-const PATIENCE_MS = 24 * 60 * 60 * 1_000;
+const POSTPONE_MS_MAX = 24 * 60 * 60 * 1_000;
 /** The wait after an automatic compaction has failed, since each try may hold all calls. */
 const RETRY_MS = 60 * 60 * 1_000;
 
@@ -69,7 +69,7 @@ export class Compactions {
     const serving = cluster.machines.view().machines.filter(({ state }) => state !== 'joining');
     const isCalm =
       longest.length >= serving.length && longest.every((ms) => ms < COMPACTION_GRACE_MS);
-    if (this.#isOver || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
+    if (this.#isOver || (!isCalm && nowMs() - this.#dueSinceMs < POSTPONE_MS_MAX)) return;
     if (!(await this.compact()).ok) this.#notBeforeMs = nowMs() + RETRY_MS;
   }
 

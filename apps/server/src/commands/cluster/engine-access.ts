@@ -17,12 +17,12 @@ import {
 } from '@stormglass/runtime';
 import { CommandFailed } from '../command-failed.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const RETRY_MS = 250;
 
 /** The statement must be one that can be repeated. */
 export async function untilAnswered<T>(statement: () => Promise<T>): Promise<T> {
-  const endMs = performance.now() + PATIENCE_MS;
+  const endMs = performance.now() + TIMEOUT_MS;
   for (;;) {
     try {
       return await statement();

@@ -91,9 +91,9 @@ export class ClassSocket {
     const startMs = performance.now();
     if (!(await this.#options.probe(PROBE_TIMEOUT_MS)) || this.#attemptCount === 0) return;
     if (this.#poller !== undefined) return;
-    const patienceMs =
+    const timeoutMs =
       this.#attemptCount * TICK_MS + ATTEMPT_ROUND_TRIPS * (performance.now() - startMs);
-    if (this.#attempt !== undefined && performance.now() - this.#attempt.startMs <= patienceMs)
+    if (this.#attempt !== undefined && performance.now() - this.#attempt.startMs <= timeoutMs)
       return;
     if (this.#attemptCount >= ATTEMPTS_BEFORE_POLLING) this.#startPolling();
     this.#connect();

@@ -22,7 +22,7 @@ type Begin = (values: EarlyValues | undefined) => void;
 
 interface Waiting {
   readonly begin: Begin;
-  readonly cancelPatience: Cancel;
+  readonly cancelTimeout: Cancel;
 }
 
 export class ConvoyTurns {
@@ -40,7 +40,7 @@ export class ConvoyTurns {
 
   close(): void {
     this.#isClosed = true;
-    for (const { cancelPatience } of this.#waiting.values()) cancelPatience();
+    for (const { cancelTimeout } of this.#waiting.values()) cancelTimeout();
   }
 
   /**
@@ -54,11 +54,11 @@ export class ConvoyTurns {
       begin(values);
       return;
     }
-    const cancelPatience = this.#timers.after(LOCK_STALL_MS, () => {
+    const cancelTimeout = this.#timers.after(LOCK_STALL_MS, () => {
       this.#waiting.delete(predecessor);
       begin(undefined);
     });
-    this.#waiting.set(predecessor, { begin, cancelPatience });
+    this.#waiting.set(predecessor, { begin, cancelTimeout });
   }
 
   onEnded({ start, early }: LocalAttempt): void {
@@ -67,7 +67,7 @@ export class ConvoyTurns {
     const next = this.#waiting.get(id);
     if (next !== undefined) {
       this.#waiting.delete(id);
-      next.cancelPatience();
+      next.cancelTimeout();
       // The result leaves first, and other calls get their turn.
       this.#timers.atTurnEnd(() => {
         if (!this.#isClosed) next.begin(early);

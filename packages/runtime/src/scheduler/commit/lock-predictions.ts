@@ -50,7 +50,7 @@ interface Predicted {
   readonly streak: Streak;
   /** No other run of the streak was under way when it came. */
   readonly wasAlone: boolean;
-  cancelPatience: Cancel;
+  cancelTimeout: Cancel;
 }
 
 interface LockPredictionsOptions {
@@ -73,7 +73,7 @@ export class LockPredictions {
   }
 
   close(): void {
-    for (const { cancelPatience } of this.#predicted.values()) cancelPatience();
+    for (const { cancelTimeout } of this.#predicted.values()) cancelTimeout();
   }
 
   /** Whether the run should take locks before its attempt. */
@@ -85,8 +85,8 @@ export class LockPredictions {
   enter(invocation: Invocation): LostValidations | undefined {
     const streak = this.#streakFor(invocation);
     if (streak === undefined || streak.underWay >= PREDICTED_RUNS_MAX) return undefined;
-    const cancelPatience = this.#bePatient(invocation);
-    this.#predicted.set(invocation.id, { streak, wasAlone: streak.underWay === 0, cancelPatience });
+    const cancelTimeout = this.#startStallTimeout(invocation);
+    this.#predicted.set(invocation.id, { streak, wasAlone: streak.underWay === 0, cancelTimeout });
     streak.underWay += 1;
     return { ...streak.lost, count: 0, isPredicted: true };
   }
@@ -96,15 +96,15 @@ export class LockPredictions {
     const predicted = this.#predicted.size === 0 ? undefined : this.#predicted.get(id);
     if (predicted === undefined) return;
     this.#predicted.delete(id);
-    predicted.cancelPatience();
+    predicted.cancelTimeout();
     predicted.streak.underWay -= 1;
   }
 
   onLocked(invocation: Invocation): void {
     const predicted = this.#predicted.get(invocation.id);
-    predicted?.cancelPatience();
+    predicted?.cancelTimeout();
     if (predicted !== undefined)
-      predicted.cancelPatience = this.#options.ports.timers.after(LOCK_STALL_MS, () =>
+      predicted.cancelTimeout = this.#options.ports.timers.after(LOCK_STALL_MS, () =>
         this.giveUp(invocation),
       );
     const contended = this.#byFunctionQueue.get(this.#options.functionQueueOf(invocation));
@@ -190,13 +190,13 @@ export class LockPredictions {
   }
 
   /** The run waits for as long as other runs of its function get their locks. */
-  #bePatient(invocation: Invocation): Cancel {
+  #startStallTimeout(invocation: Invocation): Cancel {
     return this.#options.ports.timers.after(LOCK_STALL_MS, () => {
       const predicted = this.#predicted.get(invocation.id);
       if (predicted === undefined) return;
       if (this.#isLongAgo(this.#contendedOf(invocation)?.lockedUs ?? -Infinity))
         this.giveUp(invocation);
-      else predicted.cancelPatience = this.#bePatient(invocation);
+      else predicted.cancelTimeout = this.#startStallTimeout(invocation);
     });
   }
 }

@@ -72,7 +72,7 @@ interface Locking {
   pending: Ask | undefined;
   wait: Wait | undefined;
   readonly held: Set<Key>;
-  cancelPatience: Cancel | undefined;
+  cancelTimeout: Cancel | undefined;
   cancelRenewal: Cancel | undefined;
   /** The number of the latest look-up of the run's idempotency key. */
   recall: number | undefined;
@@ -128,16 +128,16 @@ export class RunLocks {
     };
     locking.wait = { mayYield: true, onVictim: giveWay };
     const bePatientFor = (delayMs: number): void => {
-      locking.cancelPatience?.();
+      locking.cancelTimeout?.();
       if (again.length === 0) return;
-      locking.cancelPatience = this.#options.ports.timers.after(delayMs, askAnew);
+      locking.cancelTimeout = this.#options.ports.timers.after(delayMs, askAnew);
     };
     bePatientFor(LOCK_EXTENSION_MS);
     this.#askInTurn(locking, added, nothingGranted(), (some) => {
       // A lock that it believes to hold may have lapsed, and gone to another run.
       bePatientFor(LOCK_LIFE_MS);
       this.#askInTurn(locking, again, some, ({ versions, early }) => {
-        locking.cancelPatience?.();
+        locking.cancelTimeout?.();
         this.#endWait(locking);
         then(versions, readsEarly ? early : new Map());
       });
@@ -196,7 +196,7 @@ export class RunLocks {
     const { pending, held, asked } = locking;
     locking.pending = undefined;
     locking.wait = undefined;
-    locking.cancelPatience?.();
+    locking.cancelTimeout?.();
     this.#options.requests.cancel(pending.message.request);
     if (pending.message.keys.every((key) => held.has(key))) return;
     asked.delete(pending);
@@ -211,15 +211,15 @@ export class RunLocks {
     const { requests } = this.#options;
     this.#byRun.delete(invocation);
     locking.cancelRenewal?.();
-    locking.cancelPatience?.();
+    locking.cancelTimeout?.();
     if (locking.recall !== undefined) requests.cancel(locking.recall);
     for (const ask of locking.asked) this.#unlock(ask);
   }
 
   close(): void {
-    for (const { cancelRenewal, cancelPatience } of this.#byRun.values()) {
+    for (const { cancelRenewal, cancelTimeout } of this.#byRun.values()) {
       cancelRenewal?.();
-      cancelPatience?.();
+      cancelTimeout?.();
     }
   }
 
@@ -232,7 +232,7 @@ export class RunLocks {
       pending: undefined,
       wait: undefined,
       held: new Set(),
-      cancelPatience: undefined,
+      cancelTimeout: undefined,
       cancelRenewal: undefined,
       recall: undefined,
     };

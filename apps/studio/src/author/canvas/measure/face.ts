@@ -113,9 +113,9 @@ function portsOf({ card, callee, edges }: FaceInput, top: number): PortFace[] {
 }
 
 function factsOf({ retry, timeoutMs, repeat, wait }: DagNode, isNamed: boolean): string[] {
-  const patience = wait?.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
+  const timeout = wait?.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
   return [
-    wait !== undefined && isNamed && `waits up to ${patience}`,
+    wait !== undefined && isNamed && `waits up to ${timeout}`,
     retry !== undefined && countText(retry.maxRetries + 1, 'try', 'tries'),
     timeoutMs !== undefined && `at most ${timeoutMs / 1000} s`,
     repeat !== undefined && `while ${shortExpression(repeat.while)}`,
