@@ -43,7 +43,7 @@ export interface RunFilter extends Boundaries {
   /** Text to look for, as it was typed. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;
-  /** These two do not look at the signatures of resume links, which the asker must not learn. */
+  /** These two do not look at the signatures of resume links, which the requester must not learn. */
   readonly masksLinks?: boolean | undefined;
   /** `key` or `key@etag`. */
   readonly read?: string | undefined;

@@ -104,8 +104,8 @@ export async function bindHold(
     return invalid('"hold.send" needs a trace, from which the request is counted.');
   if (node !== undefined && (invocation === undefined || onlyNodeOf(request) === undefined))
     return invalid('"hold.node" needs "hold.invocation", and a function or a DAG of one node.');
-  const mocks = mockResponses.map(({ url, method, node: asker, ...response }) => ({
-    ...{ url, method, node: asker },
+  const mocks = mockResponses.map(({ url, method, node: requester, ...response }) => ({
+    ...{ url, method, node: requester },
     outcome: outcomeOfMock(response, url),
   }));
   if (invocation === undefined)

@@ -238,23 +238,26 @@ export const latticeMembers = {
 } as const satisfies Record<string, CloudMember>;
 
 /** All that asks the executor: the methods of `cloud`, and the global `fetch`. */
-const askers = {
+const requestingMembers = {
   ...cloudMembers,
   // The scheduler passes each request on, and so needs no question beforehand about those with an effect.
   fetch: { request: { hasEffect: false, isMail: false, step: 'fetch', verb: 'sends a request' } },
 } as const;
 
-type Askers = typeof askers;
+type RequestingMembers = typeof requestingMembers;
 
 /** The names of the methods whose `request` has these traits. By default, of all that make a request. */
 export type CloudRequestType<Traits = RequestTraits> = {
-  [Name in keyof Askers]: Askers[Name] extends { readonly request: Traits } ? Name : never;
-}[keyof Askers];
+  [Name in keyof RequestingMembers]: RequestingMembers[Name] extends { readonly request: Traits }
+    ? Name
+    : never;
+}[keyof RequestingMembers];
 
-export const traitsOfRequest = (type: CloudRequestType): Askers[CloudRequestType]['request'] =>
-  askers[type].request;
+export const traitsOfRequest = (
+  type: CloudRequestType,
+): RequestingMembers[CloudRequestType]['request'] => requestingMembers[type].request;
 
-export const cloudRequests = Object.values(askers).flatMap((member) =>
+export const cloudRequests = Object.values(requestingMembers).flatMap((member) =>
   'request' in member ? [member.request] : [],
 );
 

@@ -20,7 +20,7 @@ import type { TrafficWatch } from './traffic-feed.ts';
 import type { TrafficSources } from './traffic-sources.ts';
 import { unlessSlow } from './unless-slow.ts';
 
-type Asker = 'request' | 'watch';
+type Requester = 'request' | 'watch';
 
 const NO_HISTORY: Failure = {
   type: 'unavailable',
@@ -62,16 +62,16 @@ export class TrafficReader {
   }
 
   /**
-   * @param asker a `request` gets every run that was answered before it, so its window ends with the running
+   * @param requester a `request` gets every run that was answered before it, so its window ends with the running
    *   second; that of a `watch` ends with the last whole one
    */
-  async read(watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+  async read(watch: TrafficWatch, requester: Requester): Promise<Result<DagTraffic>> {
     const name = watch.dag;
     const { dags } = this.#deps.catalog;
     const dag = dags.find(name);
     if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
     try {
-      return await this.#read(dag, watch, asker);
+      return await this.#read(dag, watch, requester);
     } catch (error) {
       return fail(failureOfRefusal(error));
     }
@@ -129,23 +129,23 @@ export class TrafficReader {
     });
   }
 
-  /** Waits until the history has what the asker may expect, and resolves to the machines' answers. */
-  async #catchUp(asker: Asker) {
+  /** Waits until the history has what the requester may expect, and resolves to the machines' answers. */
+  async #catchUp(requester: Requester) {
     const { cluster, whenReported } = this.#deps;
     const [machines] = await Promise.all([
       this.#askMachines(),
       unlessSlow(cluster.whenLogged()),
-      asker === 'request' && unlessSlow(whenReported()),
+      requester === 'request' && unlessSlow(whenReported()),
     ]);
     return machines;
   }
 
-  async #read(dag: Dag, watch: TrafficWatch, asker: Asker): Promise<Result<DagTraffic>> {
+  async #read(dag: Dag, watch: TrafficWatch, requester: Requester): Promise<Result<DagTraffic>> {
     const { seconds, draft, newest, lastTraffic } = watch;
     const backSeconds = lastTraffic === true ? TRAFFIC_SECONDS_MAX : seconds;
     const { catalog, cluster, history } = this.#deps;
     const [{ workers, silentMachines }, refusedIn] = await Promise.all([
-      this.#catchUp(asker),
+      this.#catchUp(requester),
       cluster.countRefusedCalls(
         { dag: idOf(dag), draft },
         history.nowMs() - (backSeconds + 1) * 1_000,
@@ -154,11 +154,18 @@ export class TrafficReader {
     const reader = history.reader();
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
-    const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
+    const last = Math.floor(nowMs / 1_000) - (requester === 'watch' ? 1 : 0);
     const program = catalog.programOf({ kind: 'dag', dag }).text;
     const selected = { dag: idOf(dag), program, draft, newest, lastTraffic };
     const lastRefused = Math.max(0, ...refusedIn.keys());
-    const query = { ...selected, last, lastRefused, seconds, nowMs, isRepeated: asker === 'watch' };
+    const query = {
+      ...selected,
+      last,
+      lastRefused,
+      seconds,
+      nowMs,
+      isRepeated: requester === 'watch',
+    };
     const figures = await this.#withSettled(await reader.traffic(query, graphOf(dag)));
     const { places, silent } = await placesOfKeys(
       this.#deps,

@@ -23,17 +23,17 @@ export class LabResponses implements FetchService {
   /** Counted by run and node, so that the order of calls changes no response. */
   readonly #counts = new Map<string, number>();
   readonly #unanswered = new Map<Unanswered, string>();
-  readonly #askerOf: (run: string, path: string) => string;
+  readonly #requesterOf: (run: string, path: string) => string;
   readonly #onMissing: ((request: Unanswered) => void) | undefined;
 
-  /** @param askerOf gives one name to the calls of a run that take turns at the responses */
+  /** @param requesterOf gives one name to the calls of a run that take turns at the responses */
   constructor(
     responses: readonly LabResponse[],
-    askerOf = (_run: string, path: string) => path,
+    requesterOf = (_run: string, path: string) => path,
     onMissing?: (request: Unanswered) => void,
   ) {
     this.#onMissing = onMissing;
-    this.#askerOf = askerOf;
+    this.#requesterOf = requesterOf;
     this.#responses = responses;
   }
 
@@ -55,7 +55,7 @@ export class LabResponses implements FetchService {
   send({ invocation, node }: FetchOrigin, { method, url }: FetchRequest): SentRequest {
     const candidates = mocksFor(this.#responses, { node, method, url });
     const { run } = segmentOfId(invocation);
-    const turn = `${run} ${this.#askerOf(run, node)} ${method} ${candidates[0]?.url}`;
+    const turn = `${run} ${this.#requesterOf(run, node)} ${method} ${candidates[0]?.url}`;
     const count = this.#counts.get(turn) ?? 0;
     this.#counts.set(turn, count + 1);
     const response = candidates[count] ?? candidates.at(-1);

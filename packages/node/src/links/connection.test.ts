@@ -140,13 +140,13 @@ test('a frame that is sent in answer from inside a write is not left behind', as
     echo.connection.send(frame);
     echo.connection.flush();
   });
-  const asker = connect(near, ([count]) =>
-    count === 5 ? last.resolve(undefined) : asker.connection.send([count + 1]),
+  const requester = connect(near, ([count]) =>
+    count === 5 ? last.resolve(undefined) : requester.connection.send([count + 1]),
   );
   await nextTurn();
-  asker.connection.send([1]);
+  requester.connection.send([1]);
   await last.promise;
-  expect(asker.seen.received).toEqual([[1], [2], [3], [4], [5]]);
+  expect(requester.seen.received).toEqual([[1], [2], [3], [4], [5]]);
 });
 
 test('the stream takes only a few megabytes for an end that does not read, and the rest later', async () => {

@@ -12,7 +12,7 @@ import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RetainedCall } from './retained-call.ts';
-import { type Asker, RunRequests } from './run-requests.ts';
+import { type Requester, RunRequests } from './run-requests.ts';
 
 const UNCONNECTED = fetchFailed('Nothing is sent from here.', 'not-sent');
 
@@ -182,10 +182,10 @@ export class OutboundRequests {
   }
 
   /** The call may time out before the save ends, so it hears of the wait while that lasts. */
-  #tellOfSave(saved: Promise<unknown>, asker: () => Asker | undefined): void {
+  #tellOfSave(saved: Promise<unknown>, requester: () => Requester | undefined): void {
     const { timers, transport } = this.#ports;
     const tell = (): void => {
-      const waiting = asker();
+      const waiting = requester();
       if (waiting === undefined) return;
       transport.send(waiting.from, { type: 'executor.saving', request: waiting.request });
       cancel = timers.after(WAIT_STALL_MS, tell);
@@ -211,7 +211,7 @@ export class OutboundRequests {
         limits,
         service,
         keeper: keeper && (this.#retained.get(invocation)?.tap(keeper) ?? keeper),
-        tellOfSave: (saved, asker) => this.#tellOfSave(saved, asker),
+        tellOfSave: (saved, requester) => this.#tellOfSave(saved, requester),
         timers: this.#ports.timers,
         tellKeptBack: ({ from, request }, isKeptBack) =>
           this.#ports.transport.send(from, { type: 'executor.kept-back', request, isKeptBack }),

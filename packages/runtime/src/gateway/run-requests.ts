@@ -44,7 +44,7 @@ import type { SegmentRequests } from '../protocol/values/request-log.ts';
 type Asked = MessageOf<'outbound'>;
 type Fetch = Extract<Asked['ask'], { type: 'fetch' }>;
 type Read = Extract<Asked['ask'], { type: 'read' }>;
-export type Asker = Pick<Asked, 'from' | 'request' | 'attempt'>;
+export type Requester = Pick<Asked, 'from' | 'request' | 'attempt'>;
 type Place = Pick<Asked, 'attempt' | 'node'>;
 type Answer = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 
@@ -76,11 +76,11 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly keeper: ResponseKeeper | undefined;
   /** An intent cannot be saved, so the run cannot go on for now. */
   readonly onRefused: (failure: Failure) => void;
-  /** Keeps telling `asker` that it waits for a save. A new attempt may take its place meanwhile. */
-  readonly tellOfSave: (saved: Promise<unknown>, asker: () => Asker | undefined) => void;
+  /** Keeps telling `requester` that it waits for a save. A new attempt may take its place meanwhile. */
+  readonly tellOfSave: (saved: Promise<unknown>, requester: () => Requester | undefined) => void;
   readonly timers: Timers;
   /** Tells a call that its request has not left so far, since it does not fit, or that it goes on. */
-  readonly tellKeptBack: (asker: Asker, isKeptBack: boolean) => void;
+  readonly tellKeptBack: (requester: Requester, isKeptBack: boolean) => void;
   /** The attempt has to restart, since one of its calls has reused the response to another. */
   readonly onWrongReuse: (attempt: number) => void;
 }
@@ -137,7 +137,7 @@ export class RunRequests {
   readonly #unanswered = new Map<string, string>();
   readonly #streamed = new StreamedBodies();
   /** By key, who has made the request in the last attempt that did. */
-  readonly #askers = new Map<string, Asker>();
+  readonly #requesters = new Map<string, Requester>();
   /** Some of the loaded records may have been saved with the headers of an unsafe request. */
   #hasLoaded = false;
   readonly #intents = new Intents();
@@ -191,8 +191,8 @@ export class RunRequests {
       return { outcome: fetchFailed(message, 'not-sent'), isReplayed: false };
     }
     const { from, request, attempt } = asked;
-    if (attempt >= (this.#askers.get(key)?.attempt ?? 0))
-      this.#askers.set(key, { from, request, attempt });
+    if (attempt >= (this.#requesters.get(key)?.attempt ?? 0))
+      this.#requesters.set(key, { from, request, attempt });
     const isUnsafe = !isSafeRequest(fetch.fetch);
     const named = asked.hold !== undefined && isUnsafe && { sendAs: key };
     const inPlace = known === undefined ? this.#answerInPlace(asked, fetch, key) : undefined;
@@ -465,7 +465,7 @@ export class RunRequests {
       this.#judge?.requests.sentAs(ordinal) !== undefined;
     const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
       unsafe === undefined ||
-      this.#askers.get(key)?.attempt === attempt ||
+      this.#requesters.get(key)?.attempt === attempt ||
       this.#intents.isNeedless(ordinal)
         ? []
         : [{ ...unsafe, ...(isKeyed(ordinal) && { isKeyed: true }) }],
@@ -713,7 +713,9 @@ export class RunRequests {
 
   #tellOfSave(key: string, saving: Promise<unknown> | undefined): void {
     if (saving !== undefined)
-      this.#options.tellOfSave(saving, () => (this.#hasEnded ? undefined : this.#askers.get(key)));
+      this.#options.tellOfSave(saving, () =>
+        this.#hasEnded ? undefined : this.#requesters.get(key),
+      );
   }
 
   async #record(

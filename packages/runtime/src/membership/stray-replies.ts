@@ -8,7 +8,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { machineOf } from './routes.ts';
 
-interface Asker {
+interface Requester {
   readonly machine: MachineId;
   readonly address: Address;
   /** This machine's nodes that it has asked. */
@@ -17,7 +17,7 @@ interface Asker {
 
 export class StrayReplies {
   /** At most one for each node and machine. */
-  readonly #askers = new Map<string, Asker>();
+  readonly #requesters = new Map<string, Requester>();
 
   /** Sees each message from another machine to a storage node. */
   note(machine: MachineId, to: Address, message: RoleMessage, state: ClusterState): void {
@@ -25,16 +25,16 @@ export class StrayReplies {
     const address = message.from;
     if (!address.startsWith('storage/') || machineOf(address, state) === machine) return;
     const key = `${machine} ${address}`;
-    const asker = this.#askers.get(key) ?? { machine, address, nodes: new Set() };
-    this.#askers.set(key, asker);
-    asker.nodes.add(parseAddress(to).id);
+    const requester = this.#requesters.get(key) ?? { machine, address, nodes: new Set() };
+    this.#requesters.set(key, requester);
+    requester.nodes.add(parseAddress(to).id);
   }
 
   /** Call with each new state. */
   follow(state: ClusterState, send: (to: Address, message: RoleMessage) => void): void {
-    for (const [key, { machine, address, nodes }] of this.#askers) {
+    for (const [key, { machine, address, nodes }] of this.#requesters) {
       if (machineOf(address, state) !== machine) continue;
-      this.#askers.delete(key);
+      this.#requesters.delete(key);
       send(address, { type: 'storage.moved', nodes: [...nodes] });
     }
   }

@@ -15,8 +15,8 @@ export class PrecedingLookups {
 
   /** The URL that the call at `node` has asked for last, or else any call. */
   before(node: string, host: string): string | undefined {
-    for (const [asker, url] of this.#unsorted)
-      this.#last.set(`${asker} ${hostOfUrl(url)}`, url).set(` ${hostOfUrl(url)}`, url);
+    for (const [requester, url] of this.#unsorted)
+      this.#last.set(`${requester} ${hostOfUrl(url)}`, url).set(` ${hostOfUrl(url)}`, url);
     this.#unsorted = [];
     return this.#last.get(`${node} ${host}`) ?? this.#last.get(` ${host}`);
   }

@@ -22,7 +22,7 @@ import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
 const ASK_AGAIN_US = 30_000_000;
 
 type Secrets = MessageOf<'executor.warm'>['secrets'];
-type Asker = NonNullable<MessageOf<'executor.warm'>['asker']>;
+type Requester = NonNullable<MessageOf<'executor.warm'>['asker']>;
 
 interface Warmth {
   /** Version ids. */
@@ -30,7 +30,7 @@ interface Warmth {
   /** By version id, when the worker was asked to load it. */
   readonly askedUs: Map<string, number>;
   /** The requests that the gateway may still wait for, and when each came. The worker answers it directly. */
-  readonly askers: Map<Asker, number>;
+  readonly requesters: Map<Requester, number>;
 }
 
 const pythonOf = (plan: Plan, node: DagNode): readonly FunctionDefinition[] =>
@@ -80,14 +80,20 @@ export class WarmWorkers {
       return;
     }
     this.#fleet.warm(executor, definition.name);
-    const [asker, nowUs] = [{ request, from }, this.#ports.clock.nowUs()];
-    const { askers } = this.#warmthOf(worker);
-    for (const [requester, atUs] of askers) {
+    const [requester, nowUs] = [{ request, from }, this.#ports.clock.nowUs()];
+    const { requesters } = this.#warmthOf(worker);
+    for (const [requester, atUs] of requesters) {
       if (nowUs - atUs < WARM_TIMEOUT_MS * 1_000) break;
-      askers.delete(requester);
+      requesters.delete(requester);
     }
-    askers.set(asker, nowUs);
-    const message = { type: 'executor.warm', definition, secrets, keeps, asker } as const;
+    requesters.set(requester, nowUs);
+    const message = {
+      type: 'executor.warm',
+      definition,
+      secrets,
+      keeps,
+      asker: requester,
+    } as const;
     this.#ports.transport.send(executorAddress(executor.id), message);
   }
 
@@ -98,7 +104,7 @@ export class WarmWorkers {
   onLost(worker: WorkerId): void {
     const state = this.#fleet.worker(worker);
     if (state === undefined) return;
-    for (const { request, from } of this.#warmthOf(state).askers.keys())
+    for (const { request, from } of this.#warmthOf(state).requesters.keys())
       this.#ports.transport.send(from, { type: 'warmed', request, hasLoaded: true });
   }
 
@@ -165,7 +171,7 @@ export class WarmWorkers {
     const warmth = this.#warmth.get(worker) ?? {
       warm: new Set(),
       askedUs: new Map(),
-      askers: new Map(),
+      requesters: new Map(),
     };
     this.#warmth.set(worker, warmth);
     return warmth;

@@ -71,11 +71,11 @@ export class IdempotencyStore {
 
   /**
    * Call in the key's turn. `then` may run before this returns.
-   * @param asker the invocation that would run if there were no record
+   * @param requester the invocation that would run if there were no record
    */
   find(
     key: string,
-    asker: InvocationId | undefined,
+    requester: InvocationId | undefined,
     then: (found: IdempotentResult | undefined, damage?: Failure) => void,
   ): void {
     if (this.#absent.has(key) || (isKeyOfOwnRecord(key) && this.#ownKeys?.has(key) === false)) {
@@ -84,7 +84,7 @@ export class IdempotencyStore {
     }
     const { store, codec, clock, failed } = this.#options;
     const counts = ({ answer, keptAtMs }: IdempotencyRecord): boolean =>
-      answer.invocation === asker || clock.wallMs() - keptAtMs <= ANSWER_LIFE_MS;
+      answer.invocation === requester || clock.wallMs() - keptAtMs <= ANSWER_LIFE_MS;
     store.load(ANSWER_PREFIX + key).then(
       (bytes) => {
         const record = bytes && codec.decode(bytes);
