@@ -40,7 +40,7 @@ import { trafficSourcesOf } from '../adapters/cluster/traffic-sources.ts';
 import { warmerOf } from '../adapters/functions/function-warmer.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { Forgetter } from './forgetting/forgetter.ts';
-import { forgettingUpkeep } from './forgetting/upkeep.ts';
+import { forgettingMaintenance } from './forgetting/maintenance.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
 
 type ControlServices = Omit<
@@ -233,7 +233,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       listening(() => cluster.router.watch(needsEvents)),
       listening(record),
       ofController,
-      forgettingUpkeep({
+      forgettingMaintenance({
         forgetter,
         nowMs: () => lastingMsOf(cluster, history.nowMs()),
         ageMsMax: deps.history?.ageMsMax,

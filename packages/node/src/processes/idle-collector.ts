@@ -12,7 +12,7 @@ export const KEEP_CODE_FLAG = '--no-memory-reducer-favors-memory';
 /** Shorter than V8's 8 s. */
 const INTERVAL_MS = 5_000;
 const IDLE_INTERVALS = 12;
-/** Upkeep and a trickle of calls keep a thread at work for less than this share of the time. */
+/** Maintenance and a trickle of calls keep a thread at work for less than this share of the time. */
 const IDLE_UTILISATION_MAX = 0.05;
 /** Shrinking stops the thread for up to 5 ms a megabyte. A larger heap is left to V8's next occasion. */
 const USED_BYTES_MAX = 96 * 1024 * 1024;

@@ -76,7 +76,7 @@ async function rowsAt(size: number) {
   await fill(stage, first.ready.client, size);
   const totals = await stage.totalsOf(first);
   expect(totals).toMatchObject({ keys: 2 * size, tombstones: 2 * size });
-  const upkeep = await stage.rowsOf(() => stage.result(first.ready.client.put('k0', '2')));
+  const maintenance = await stage.rowsOf(() => stage.result(first.ready.client.put('k0', '2')));
   let second!: StagedMachine;
   const join = await stage.rowsOf(async () => (second = await stage.start({ settings })));
   const takeOver = await stage.rowsOf(async () => first.kill());
@@ -88,14 +88,14 @@ async function rowsAt(size: number) {
   const start = await stage.rowsOf(async () => (third = await stage.start({ settings })));
   expect(await stage.totalsOf(third)).toMatchObject({ keys: 2 * size, tombstones: 0 });
   // A start reads each tombstone once more, in the background, in order to remove it.
-  return { upkeep, join, takeOver, start: start - 2 * size };
+  return { maintenance, join, takeOver, start: start - 2 * size };
 }
 
 test('[STO53] with a hundred times the records, a start, a join and a take-over read no more rows', async () => {
   const [small, large] = [await rowsAt(5), await rowsAt(500)];
   // Each node reads the first page of its index of expiries, which the small store does not fill.
   const page = 16;
-  expect(large.upkeep).toBe(small.upkeep);
+  expect(large.maintenance).toBe(small.maintenance);
   expect(large.join).toBeLessThanOrEqual(small.join + page);
   expect(large.takeOver).toBeLessThanOrEqual(small.takeOver + page);
   expect(large.start).toBeLessThanOrEqual(small.start + NODES.length * page);

@@ -1,5 +1,5 @@
 /**
- * The gauges of a machine's budgets and promised work, and of its upkeep.
+ * The gauges of a machine's budgets and promised work, and of its maintenance.
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import { gauge, type Sample } from './exposition.ts';

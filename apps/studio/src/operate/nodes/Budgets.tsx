@@ -70,7 +70,7 @@ function upgradeText({ endsAt }: NonNullable<ClusterStatus['upgrade']>, nowMs: n
   return `ends in ${ageText(Math.max(2_000, Date.parse(endsAt) - nowMs))}`;
 }
 
-function Upkeep({ status, nowMs }: BudgetsProps) {
+function Maintenance({ status, nowMs }: BudgetsProps) {
   const { version, engine, upgrade } = status;
   const rows = [
     ['Release', version],
@@ -78,8 +78,8 @@ function Upkeep({ status, nowMs }: BudgetsProps) {
     ['Last backup', engine === undefined ? backupText(status, nowMs) : undefined],
   ].filter(([, text]) => text !== undefined);
   return (
-    <section className={dashboard['panel']} aria-label="Upkeep">
-      <h4>Upkeep</h4>
+    <section className={dashboard['panel']} aria-label="Maintenance">
+      <h4>Maintenance</h4>
       <ul className={styles['rows']}>
         {rows.map(([label, text]) => (
           <li key={label}>
@@ -125,7 +125,7 @@ export function Budgets({ status, nowMs }: BudgetsProps) {
               ))}
             </ul>
           </section>
-          <Upkeep status={status} nowMs={nowMs} />
+          <Maintenance status={status} nowMs={nowMs} />
         </div>
       )}
     </div>

@@ -21,7 +21,7 @@ import {
 import type { IdempotencyRecord } from '../records/idempotency-record.ts';
 import { ANSWER_PREFIX } from '../records/store-key.ts';
 import { BYTES, type TalliedEntry } from '../records/tally-record.ts';
-import { AnswerUpkeep, type AnswerUpkeepOptions } from './answer-upkeep.ts';
+import { AnswerMaintenance, type AnswerMaintenanceOptions } from './answer-maintenance.ts';
 import { latestMsOf } from '../../ports/clock.ts';
 
 /** An encoded record that is not durable yet. */
@@ -46,17 +46,17 @@ const REMEMBERED_MAX = 10_000;
 export class IdempotencyStore {
   /** Whoever reads a key's record in order to act on it takes a turn here. */
   readonly queue = new IdempotencyQueue();
-  readonly upkeep: AnswerUpkeep;
-  readonly #options: Omit<AnswerUpkeepOptions, 'queue'>;
+  readonly maintenance: AnswerMaintenance;
+  readonly #options: Omit<AnswerMaintenanceOptions, 'queue'>;
   /** Keys that were looked up and have no record, so that their commits need not look again. */
   readonly #absent = new Set<string>();
   readonly #awaited = new Map<string, Awaited>();
   /** The keys of all commits' own records, if they are few. Most commits that have one are sent once. */
   #ownKeys: Set<string> | undefined;
 
-  constructor(options: Omit<AnswerUpkeepOptions, 'queue'>) {
+  constructor(options: Omit<AnswerMaintenanceOptions, 'queue'>) {
     this.#options = options;
-    this.upkeep = new AnswerUpkeep({ ...options, queue: this.queue });
+    this.maintenance = new AnswerMaintenance({ ...options, queue: this.queue });
   }
 
   /** Call when the tally is loaded, before the first commit. */
@@ -66,7 +66,7 @@ export class IdempotencyStore {
     const range = { prefix: ANSWER_PREFIX + OWN_RECORD_PREFIX, limit: REMEMBERED_MAX };
     for (const { key } of await this.#options.store.scan({ ...range, onDamaged: note })) note(key);
     if (keys.length < REMEMBERED_MAX) this.#ownKeys = new Set(keys);
-    this.upkeep.indexEarlier();
+    this.maintenance.indexEarlier();
   }
 
   /**
@@ -117,7 +117,7 @@ export class IdempotencyStore {
         if (isOwn) this.#noteOwn(key);
         if (isOwn || isAwaited === true)
           this.#await({ name, invocation: answer.invocation, entry, isLarge });
-        this.upkeep.onSaved(Math.min(keptAtMs, clock.wallMs()), entry);
+        this.maintenance.onSaved(Math.min(keptAtMs, clock.wallMs()), entry);
       },
     };
   }
@@ -130,7 +130,7 @@ export class IdempotencyStore {
     const awaited = this.#awaited.get(key);
     if (awaited?.invocation !== invocation) return;
     this.#awaited.delete(key);
-    if (awaited.isLarge) this.upkeep.addToBudget(awaited.name).catch(this.#options.failed);
+    if (awaited.isLarge) this.maintenance.addToBudget(awaited.name).catch(this.#options.failed);
   }
 
   /** Removes a record that nobody will ask for again. If the disk refuses, it expires like any other. */
@@ -142,14 +142,14 @@ export class IdempotencyStore {
     // A removal that changes no sum need not hold up the node's next batch.
     const removed =
       name === undefined || isTallied
-        ? this.upkeep.remove(key)
+        ? this.maintenance.remove(key)
         : this.queue.run(key, () => store.remove([ANSWER_PREFIX + key, ageKeyOf(name)]));
     removed.then(() => this.#ownKeys?.delete(key), failed);
   }
 
   /** Removes the records of a space other than `main`. */
   clear(space: SpaceId, then: (refusal?: Failure) => void): void {
-    this.upkeep.removeSpace(space).then(
+    this.maintenance.removeSpace(space).then(
       () => then(),
       (cause: unknown) =>
         cause instanceof StoreRefusal ? then(cause.failure) : this.#options.failed(cause),
@@ -162,7 +162,7 @@ export class IdempotencyStore {
     after: string | undefined,
     then: (outcome: { readonly after?: string | undefined; readonly failure?: Failure }) => void,
   ): void {
-    this.upkeep.forget(new Set(runs), after).then(
+    this.maintenance.forget(new Set(runs), after).then(
       (next) => then({ after: next }),
       (cause: unknown) =>
         cause instanceof StoreRefusal

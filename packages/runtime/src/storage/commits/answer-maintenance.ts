@@ -37,7 +37,7 @@ import { ANSWER_AGE_PREFIX, ANSWER_PREFIX } from '../records/store-key.ts';
 import type { GroupCommit } from '../values/group-commit.ts';
 import type { Tally } from '../values/tally.ts';
 
-export interface AnswerUpkeepOptions {
+export interface AnswerMaintenanceOptions {
   readonly store: Store;
   readonly codec: Codec<IdempotencyRecord>;
   readonly clock: Clock;
@@ -80,8 +80,8 @@ function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[]
   return last === -1 ? listed : listed.slice(0, last + 1);
 }
 
-export class AnswerUpkeep {
-  readonly #options: AnswerUpkeepOptions;
+export class AnswerMaintenance {
+  readonly #options: AnswerMaintenanceOptions;
   /** The passes under way → whether one more was asked for since. */
   readonly #passes = new Map<string, boolean>();
   readonly #pauses = new Set<Cancel>();
@@ -93,7 +93,7 @@ export class AnswerUpkeep {
   #droppedAtMs = -Infinity;
   #isClosed = false;
 
-  constructor(options: AnswerUpkeepOptions) {
+  constructor(options: AnswerMaintenanceOptions) {
     this.#options = options;
   }
 

@@ -11,7 +11,7 @@ const LATE_SHARE = 0.1;
 /** A new controller of a cluster loads its whole history only after this time. */
 const FIRST_MIRRORED_MS = 60_000;
 
-interface UpkeepOptions {
+interface MaintenanceOptions {
   readonly forgetter: Forgetter;
   /** Must not have a jump of the clock that may be taken back. */
   readonly nowMs: () => number;
@@ -21,14 +21,14 @@ interface UpkeepOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-export const forgettingUpkeep = ({
+export const forgettingMaintenance = ({
   forgetter,
   nowMs,
   ageMsMax,
   isMirrored,
   timers,
   onBug,
-}: UpkeepOptions): Service => ({
+}: MaintenanceOptions): Service => ({
   start: (term) => {
     // A history that closes rejects what it was doing, and the next start does it again.
     const report = (error: unknown): void => void (term.aborted || onBug(error));
