@@ -11,7 +11,7 @@ const delayMsMax = 30_000;
 /** A cluster is a machine short meanwhile, and what ends machines is rarely their own fault. */
 const machineDelayMsMax = 4_000;
 /** After this much uptime the restart back-off is reset. */
-const longLifeMs = 60_000;
+const stableUptimeMs = 60_000;
 
 /** @param {number} delayMs */
 const pause = (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs));
@@ -69,7 +69,7 @@ export async function keepRunning(start, options = {}) {
       console.error(`The server did not start: it ended with ${describe(code)}.`);
       return code;
     }
-    if (readyAtMs !== undefined && performance.now() - readyAtMs > longLifeMs) {
+    if (readyAtMs !== undefined && performance.now() - readyAtMs > stableUptimeMs) {
       delayMs = firstDelayMs;
     }
     if (isPassing) delayMs = Math.min(delayMs, machineDelayMsMax);

@@ -2,7 +2,7 @@
 import { constants } from 'node:os';
 import { endingSignal, exitCode, startProcess } from './child-process.mjs';
 
-const signOfLifeMs = 10_000;
+const progressIntervalMs = 10_000;
 /** The title of the step that has printed last. Beside another one, a step has to name itself. */
 let lastTitle = '';
 
@@ -42,7 +42,7 @@ async function run(title, command, args, env) {
   });
   const signOfLife = setInterval(() => {
     tell(title, `still working, ${secondsSince(startedMs)}`);
-  }, signOfLifeMs);
+  }, progressIntervalMs);
   const code = await exitCode(child);
   clearInterval(signOfLife);
   // Exit even if the program succeeded: the signal is forwarded only once, so the next step would miss

@@ -77,7 +77,7 @@ export {
   READER_PART,
 } from './idempotency/request-identity.ts';
 export {
-  ANSWER_LIFE_MS,
+  ANSWER_TTL_MS,
   CLOCK_JUMP_WAIT_MS,
   CLOCK_OFF_MS_MIN,
   ATTEMPT_LEASE_MS,

@@ -8,7 +8,7 @@ import type { Outcome, Section } from '../report/report.ts';
 import { firstCallsTables } from '../report/warm-ups.ts';
 import { refusalsText } from '../report/wording.ts';
 
-const SIGN_OF_LIFE_MS = 15_000;
+const PROGRESS_INTERVAL_MS = 15_000;
 
 interface How {
   readonly quick: boolean;
@@ -24,7 +24,7 @@ export async function runEvaluation(
   const interrupted = once(signal, 'abort').then(() => undefined);
   const start = performance.now();
   const seconds = (): number => Math.round((performance.now() - start) / 1_000);
-  const signOfLife = setInterval(() => progress('still working'), SIGN_OF_LIFE_MS);
+  const signOfLife = setInterval(() => progress('still working'), PROGRESS_INTERVAL_MS);
   const progress = (text: string): void => {
     signOfLife.refresh();
     if (!signal.aborted) print(`${String(seconds()).padStart(5)} s  ${text}`);

@@ -4,7 +4,7 @@
 import { type CapsuleOrAbsent, type Key, valueOf } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import type { OutlastedEntry } from '../history/service-entries.ts';
-import { BLIND_PUT, type ClockStep, LONG_LIFE_MS, SHORT_LIFE_MS } from '../schedule/clock-step.ts';
+import { BLIND_PUT, type ClockStep, LONG_TTL_MS, SHORT_TTL_MS } from '../schedule/clock-step.ts';
 import type { InvokeStep } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 
@@ -52,8 +52,8 @@ export async function outlastClocks(
     const isFirstDone = (await put(`twice${round}`, 'first')) !== undefined;
     await queue.wait(APART_MS);
     if (isFirstDone) await putLast(`twice${round}`);
-    if (round % 4 === 0) await putLast(`long${round}`, LONG_LIFE_MS);
-    if (round % 8 === 0) await putLast(`short${round}`, SHORT_LIFE_MS);
+    if (round % 4 === 0) await putLast(`long${round}`, LONG_TTL_MS);
+    if (round % 8 === 0) await putLast(`short${round}`, SHORT_TTL_MS);
     // A read or a repeat at the wrong time must end nothing either.
     if (round % 4 === 2) await get('long0');
     if (round % 4 === 3 && once) {

@@ -13,5 +13,5 @@ export interface ClockStep {
 /** Its one node puts `value` into `key`, with a `ttlMs` if it gets one, and reads nothing. */
 export const BLIND_PUT = 'blind-put';
 /** Longer than any schedule lasts. */
-export const LONG_LIFE_MS = 10 * 60_000;
-export const SHORT_LIFE_MS = 1_000;
+export const LONG_TTL_MS = 10 * 60_000;
+export const SHORT_TTL_MS = 1_000;

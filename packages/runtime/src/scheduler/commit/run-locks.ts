@@ -15,7 +15,7 @@ import {
   type VectorClock,
 } from '@stormglass/core';
 import { differingParts } from '../../idempotency/request-identity.ts';
-import { LOCK_EXTENSION_MS, LOCK_LIFE_MS, LOCK_RENEWAL_MS } from '../../limits.ts';
+import { LOCK_EXTENSION_MS, LOCK_TTL_MS, LOCK_RENEWAL_MS } from '../../limits.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -135,7 +135,7 @@ export class RunLocks {
     bePatientFor(LOCK_EXTENSION_MS);
     this.#askInTurn(locking, added, nothingGranted(), (some) => {
       // A lock that it believes to hold may have lapsed, and gone to another run.
-      bePatientFor(LOCK_LIFE_MS);
+      bePatientFor(LOCK_TTL_MS);
       this.#askInTurn(locking, again, some, ({ versions, early }) => {
         locking.cancelTimeout?.();
         this.#endWait(locking);

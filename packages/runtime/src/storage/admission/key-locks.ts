@@ -7,7 +7,7 @@
  * can commit.
  */
 import { isRangeName, type Key } from '@stormglass/core';
-import { LOCK_LIFE_MS } from '../../limits.ts';
+import { LOCK_TTL_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
 import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
@@ -64,7 +64,7 @@ export class KeyLocks {
     const claim = this.#claims.get(request.id) ?? this.#claim(request);
     claim.place.waiters = request.waiters;
     claim.cancelLapse?.();
-    claim.cancelLapse = this.#timers.after(LOCK_LIFE_MS, () => this.#leave(claim));
+    claim.cancelLapse = this.#timers.after(LOCK_TTL_MS, () => this.#leave(claim));
     if (claim.place.isHeld) claim.onHeld();
     else this.#grant(claim.place);
   }

@@ -12,7 +12,7 @@ import {
 } from '@stormglass/core';
 import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import { factOf, forgottenAnswerOf, isKeyOfOwnRecord } from '../../idempotency/request-identity.ts';
-import { ANSWER_GRACE_MS, ANSWER_LIFE_MS, type AnswerBudgets } from '../../limits.ts';
+import { ANSWER_GRACE_MS, ANSWER_TTL_MS, type AnswerBudgets } from '../../limits.ts';
 import { type Clock, latestMsOf } from '../../ports/clock.ts';
 import type { Codec } from '../../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
@@ -101,7 +101,7 @@ export class AnswerMaintenance {
   get usage(): Readonly<Record<'bytes' | 'bytesMax' | 'keepsMs', number>> {
     const { tally, budgets, clock } = this.#options;
     const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
-    const keepsMs = Math.min(latestMsOf(clock) - this.#droppedAtMs, ANSWER_LIFE_MS);
+    const keepsMs = Math.min(latestMsOf(clock) - this.#droppedAtMs, ANSWER_TTL_MS);
     return { bytes: Math.max(...sums), bytesMax: budgets.mainBytes, keepsMs };
   }
 
@@ -209,7 +209,7 @@ export class AnswerMaintenance {
   async #removeExpired(): Promise<void> {
     for (;;) {
       const listed = await this.#oldestOf(ANSWER_AGE_PREFIX);
-      const expired = listed.filter(({ name }) => this.#expireAsOfMs - name.atMs > ANSWER_LIFE_MS);
+      const expired = listed.filter(({ name }) => this.#expireAsOfMs - name.atMs > ANSWER_TTL_MS);
       const page = firstOf(expired);
       await Promise.all(page.map((one) => this.#removeOne(one)));
       if (page.length === expired.length && expired.length < PAGE.limit) return;

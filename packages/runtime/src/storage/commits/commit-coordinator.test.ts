@@ -14,7 +14,7 @@ import type { MessageOf, RoleMessage } from '../../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
-import { ANSWER_LIFE_MS } from '../../limits.ts';
+import { ANSWER_TTL_MS } from '../../limits.ts';
 import type { Codec } from '../../ports/codec.ts';
 import type { Store } from '../../ports/store.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
@@ -226,7 +226,7 @@ test('[STO7] an answer can be recalled once its writes are merged, and for a day
   const restarted = await startNode(store, 2);
   restarted.node.receive(recall(4));
   expect((await taken(restarted, 'storage.recall-result')).found).toMatchObject(resultFor('i1'));
-  restarted.advance(ANSWER_LIFE_MS + 1);
+  restarted.advance(ANSWER_TTL_MS + 1);
   restarted.node.receive(recall(5));
   expect((await taken(restarted, 'storage.recall-result')).found).toBeUndefined();
 });

@@ -2,7 +2,7 @@
 import { qualify } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { createStorageNode } from '../../cluster/server-roles.ts';
-import { ANSWER_GRACE_MS, ANSWER_LIFE_MS } from '../../limits.ts';
+import { ANSWER_GRACE_MS, ANSWER_TTL_MS } from '../../limits.ts';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import type { Store } from '../../ports/store.ts';
@@ -114,7 +114,7 @@ test('[STO50] a request whose answer has had to go does not run again, also afte
     'answer',
   ]);
   expect(stage.store.bytes()).toBeLessThan(answerBudgets.mainBytes);
-  stage.advance(ANSWER_LIFE_MS - 10);
+  stage.advance(ANSWER_TTL_MS - 10);
   expect(await stage.commit('k0', 1, { invocation: 'repeat' })).toMatchObject({
     invocation: 'for k0',
     results: new Map(),
@@ -158,7 +158,7 @@ test('[STO51] the answer of an accepted run stays whole until it is released', a
 test('[STO7] answers and facts leave the disk after their day, but not a new record of the same key', async () => {
   const stage = await new Stage().start();
   await stage.commitAll(numbered('k', 6));
-  stage.advance(ANSWER_LIFE_MS + 1);
+  stage.advance(ANSWER_TTL_MS + 1);
   expect(await stage.commit('k5', 1, { invocation: 'next day' })).toBeUndefined();
   await stage.start();
   await stage.passGrace();
@@ -174,7 +174,7 @@ test('[STO7] after a week without saves, an invocation has an hour to find its o
   await stage.commit(keys[0]!, 1);
   await stage.start();
   await stage.commit(keys[1]!, 1);
-  stage.advance(7 * ANSWER_LIFE_MS);
+  stage.advance(7 * ANSWER_TTL_MS);
   await stage.commit('first', 1);
   stage.advance(ANSWER_GRACE_MS - 2);
   await stage.commit('second', 1);

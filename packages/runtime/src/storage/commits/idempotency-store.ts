@@ -7,7 +7,7 @@
 import { type Failure, type InvocationId, type SpaceId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import { isKeyOfOwnRecord, OWN_RECORD_PREFIX } from '../../idempotency/request-identity.ts';
-import { ANSWER_LIFE_MS } from '../../limits.ts';
+import { ANSWER_TTL_MS } from '../../limits.ts';
 import { StoreRefusal } from '../../ports/store.ts';
 import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
 import {
@@ -84,7 +84,7 @@ export class IdempotencyStore {
     }
     const { store, codec, clock, failed } = this.#options;
     const counts = ({ answer, keptAtMs }: IdempotencyRecord): boolean =>
-      answer.invocation === requester || clock.wallMs() - keptAtMs <= ANSWER_LIFE_MS;
+      answer.invocation === requester || clock.wallMs() - keptAtMs <= ANSWER_TTL_MS;
     store.load(ANSWER_PREFIX + key).then(
       (bytes) => {
         const record = bytes && codec.decode(bytes);
