@@ -6,7 +6,7 @@ export type { WriteClocks } from './cache/writer.ts';
 export { compactedEvent } from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
 export type {
-  Founding,
+  Bootstrap,
   Machine,
   MachineOptions,
   MachineWaits,

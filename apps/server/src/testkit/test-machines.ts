@@ -29,7 +29,7 @@ import {
 import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
-import { foundGeneration, readFounding } from '../adapters/cluster/founding.ts';
+import { bootstrapGeneration, readBootstrap } from '../adapters/cluster/bootstrap.ts';
 import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
 import { buildApp } from '../startup/compose.ts';
@@ -91,9 +91,9 @@ async function joinCluster(engine: Engine) {
     network: links,
     address: `${HOST}:${links.port}`,
     timekeeper: clock,
-    found: (store, generation) => {
+    bootstrapGeneration: (store, generation) => {
       clock.goOnFrom({ watermarkMs: 0 });
-      return foundGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger);
+      return bootstrapGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger);
     },
     onController: term.resolve,
     renewWorkers: async () => started.workers?.renew(),
@@ -101,7 +101,7 @@ async function joinCluster(engine: Engine) {
   hub.relayWith(machine);
   const ready = await machine.start();
   if ('reason' in ready) throw new Error(ready.detail);
-  const { id, incarnation, founding, client, ring, compactor } = ready;
+  const { id, incarnation, bootstrap, client, ring, compactor } = ready;
   const machines: Machines = {
     self: id,
     incarnation,
@@ -125,19 +125,19 @@ async function joinCluster(engine: Engine) {
     stop: nothing,
     kill: nothing,
   };
-  const founded = await readFounding(founding, machine.view().generation);
+  const bootstrapRecords = await readBootstrap(bootstrap, machine.view().generation);
   const workers = new MemoryWorkers({
     ...{ ports, transport, client, incarnation },
-    ...inIsolates(ports, founded.signer.placeholderKey),
+    ...inIsolates(ports, bootstrapRecords.signer.placeholderKey),
     firstWorker: firstNumberOf(id) + 1,
     storages: ring.nodes,
     machine: id,
-    era: founding.era,
+    era: bootstrap.era,
   });
   started.workers = workers;
   const supervisor = supervisorOf(workers, incarnation);
   const cluster: Cluster = {
-    ...founded,
+    ...bootstrapRecords,
     ...{ client, ring, compactor, supervisor, machines, log, images },
     ...soleController({ router, whenLogged: () => hub.whenLogged() }),
     ownStore: termStore(() => held),

@@ -1,5 +1,5 @@
 /**
- * The roles and stores of a machine that is a member. They follow the cluster's state: the machine founds a
+ * The roles and stores of a machine that is a member. They follow the cluster's state: the machine bootstraps a
  * generation or joins one, opens and closes storage nodes, and may become the controller.
  */
 import {
@@ -44,7 +44,7 @@ import type { Compactor } from './compaction.ts';
 import { HeldNodes } from './held-nodes.ts';
 import { withLocalEvents } from './local-events.ts';
 import { MachineCompaction } from './machine-compaction.ts';
-import type { Founding, MachineOptions, ReadyMachine } from './machine.ts';
+import type { Bootstrap, MachineOptions, ReadyMachine } from './machine.ts';
 import { startStorageAnew } from './server-roles.ts';
 import { TimeSharing } from './time-sharing.ts';
 
@@ -78,8 +78,8 @@ export class MachineRoles {
   readonly #timers = new Set<Cancel>();
   #state: ClusterState;
   #calls: CallRoles | undefined;
-  /** Set when this machine has founded its generation. */
-  #founding: Founding | undefined;
+  /** Set when this machine has bootstrapped its generation. */
+  #bootstrap: Bootstrap | undefined;
   #controllerStore: Store | undefined;
   #isControllerReleased = false;
   #ownStore: Store | undefined;
@@ -165,7 +165,7 @@ export class MachineRoles {
 
   intent(): Omit<Intent, 'isDraining' | 'isStarting'> {
     return {
-      founding: this.#founding,
+      founding: this.#bootstrap,
       released: this.#nodes.released(),
       isControllerReleased: this.#isControllerReleased,
       wantsCompaction: this.#compaction.isWanted,
@@ -186,7 +186,8 @@ export class MachineRoles {
     for (const ended of missingFrom(state, before)) this.#forget(ended);
     const opened = this.#nodes.follow(state);
     if (state.founder !== id) for (const node of opened) this.#takeOver(node);
-    else if (before?.founder !== id) this.#found(opened).catch(this.#options.onStartFailed);
+    else if (before?.founder !== id)
+      this.#bootstrapGeneration(opened).catch(this.#options.onStartFailed);
     const self = memberOf(state, id);
     if (this.#calls === undefined && self !== undefined && isServing(self)) {
       if (state.founding !== undefined) this.#serve(state.founding);
@@ -272,14 +273,14 @@ export class MachineRoles {
     this.#stores.close();
   }
 
-  async #found(nodes: readonly StorageNode[]): Promise<void> {
+  async #bootstrapGeneration(nodes: readonly StorageNode[]): Promise<void> {
     const { machine, hurry } = this.#options;
     const { generation } = this.#state;
-    const [founding] = await Promise.all([
-      machine.found(this.#openController(), generation),
+    const [bootstrap] = await Promise.all([
+      machine.bootstrapGeneration(this.#openController(), generation),
       startStorageAnew(nodes, generation, { hasEngine: true }),
     ]);
-    this.#founding = founding;
+    this.#bootstrap = bootstrap;
     hurry();
   }
 
@@ -291,12 +292,12 @@ export class MachineRoles {
       );
   }
 
-  #serve(founding: Founding): void {
+  #serve(bootstrap: Bootstrap): void {
     const { machine, self, hasLease } = this.#options;
     const { id, incarnation } = self;
     const { generation } = this.#state;
     const ports = { ...this.#ports, transport: this.#timeSharing.before(this.#ports.transport) };
-    const [ring, { era }] = [this.#ring, founding];
+    const [ring, { era }] = [this.#ring, bootstrap];
     const calls = new CallRoles({
       machine,
       self,
@@ -317,7 +318,7 @@ export class MachineRoles {
       longestAttemptMs: (needsEffects) => scheduler.pause.longestAttemptMs(needsEffects),
     };
     const onStarted = (): void => {
-      this.#options.onReady({ id, incarnation, founding, client, ring, compactor, ownStore });
+      this.#options.onReady({ id, incarnation, bootstrap, client, ring, compactor, ownStore });
       // In a turn of its own, so that the host has the result of `start` first.
       this.#after(0, () => {
         this.#phase = 'ready';

@@ -56,7 +56,7 @@ describe('joining', () => {
     const { stage, a, b, c } = await threeMachines();
     expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
     expect([a, b, c].map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
-    expect([a, b, c].map(({ ready }) => ready.founding.era)).toEqual(['era1', 'era1', 'era1']);
+    expect([a, b, c].map(({ ready }) => ready.bootstrap.era)).toEqual(['era1', 'era1', 'era1']);
     expect([a, b, c].map(({ controllerTerm }) => controllerTerm)).toEqual([
       1,
       undefined,
@@ -98,23 +98,23 @@ describe('joining', () => {
     expect(slow.nodes).toHaveLength(6);
   });
 
-  test('[MEMBER2] of machines that start together one founds the generation', async () => {
+  test('[MEMBER2] of machines that start together one bootstraps the generation', async () => {
     const stage = new MachineStage();
     const all = [stage.launch(), stage.launch(), stage.launch()];
     await stage.advance(2_000);
-    expect(all.map(({ ready }) => ready.founding.era)).toEqual(['era1', 'era1', 'era1']);
+    expect(all.map(({ ready }) => ready.bootstrap.era)).toEqual(['era1', 'era1', 'era1']);
     expect(all.map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
   });
 
-  test('[MEMBER2] another machine founds a generation if the founder dies', async () => {
+  test('[MEMBER2] another machine bootstraps a generation if the bootstrapping machine dies', async () => {
     const stage = new MachineStage();
-    const founder = stage.launch({ found: () => new Promise(() => undefined) });
+    const bootstrapper = stage.launch({ bootstrapGeneration: () => new Promise(() => undefined) });
     await stage.advance(1_000);
     const timekeeper = new Timekeeper(() => stage.nowMs, 0);
     const other = stage.launch({ timekeeper });
     await stage.advance(10_000);
     expect(other.started).toBeUndefined();
-    founder.kill();
+    bootstrapper.kill();
     await stage.until(() => other.started !== undefined);
     expect(other.machine.view().generation).toBe(2);
     expect(timekeeper.setting.originMs).toBe(other.machine.view().originMs);
@@ -127,7 +127,7 @@ describe('joining', () => {
     for (const machine of [a, b, c]) machine.kill();
     const next = await stage.start();
     expect(membersOf(next)).toEqual(['m4.1']);
-    expect(next.ready.founding.era).toBe('era2');
+    expect(next.ready.bootstrap.era).toBe('era2');
     expect(next.machine.view().generation).toBe(2);
     expect(await read(stage, next, 'k')).toContain('7654');
     expect((await stage.start()).ready.id).toBe('m1');
@@ -179,7 +179,7 @@ describe('joining', () => {
 
   test('[MEMBER3] the 33rd machine is refused, unless members are dead', async () => {
     const stage = new MachineStage();
-    const waiting = { found: () => new Promise<never>(() => undefined) };
+    const waiting = { bootstrapGeneration: () => new Promise<never>(() => undefined) };
     const all = Array.from({ length: 32 }, () => stage.launch(waiting));
     await stage.advance(0);
     expect((await stage.start()).started).toMatchObject({ detail: expect.stringContaining('32') });
@@ -417,7 +417,7 @@ describe('failures', () => {
     stage.engine = backup;
     await stage.advance(1_000);
     expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
-    expect((await stage.start()).ready.founding.era).toBe('era2');
+    expect((await stage.start()).ready.bootstrap.era).toBe('era2');
   });
 });
 

@@ -20,8 +20,8 @@ import type { Compactor } from './compaction.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 import type { Timekeeper } from '../time/timekeeper.ts';
 
-/** The values that the founder of a generation gives to all machines that join it. */
-export interface Founding {
+/** The values that the bootstrapping machine of a generation gives to all machines that join it. */
+export interface Bootstrap {
   /** Part of every writer id of the generation. */
   readonly era: string;
   /** The host's own text; the server has the secret of session tokens in it. */
@@ -76,7 +76,7 @@ export interface MachineOptions extends Pick<
    * Called if this machine starts a generation: no other is ready, and it holds every store. It starts
    * `timekeeper`.
    */
-  readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
+  readonly bootstrapGeneration: (controllerStore: Store, generation: number) => Promise<Bootstrap>;
   /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;
   /** This machine has become the controller. It stays so until it ends, or releases the controller. */
@@ -96,7 +96,7 @@ export interface MachineOptions extends Pick<
 export interface ReadyMachine {
   readonly id: MachineId;
   readonly incarnation: number;
-  readonly founding: Founding;
+  readonly bootstrap: Bootstrap;
   readonly client: Gateway;
   readonly ring: HashRing;
   readonly compactor: Compactor;

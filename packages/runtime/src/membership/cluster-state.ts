@@ -76,7 +76,7 @@ const storedState = z.object({
     })
     .optional(),
   originMs: z.number(),
-  /** The member that is founding `generation`. */
+  /** The member that is bootstrapping `generation`. */
   founder: z.string().optional(),
   /** Present exactly while a member is ready or draining. */
   founding: z.object({ era: z.string(), shared: z.string() }).optional(),
@@ -116,7 +116,7 @@ export const missingFrom = (after: ClusterState, before: ClusterState | undefine
 /** The state of a cluster without members: a new one, or one that an import fills. */
 export function memberlessState(of: {
   readonly storageNodes: number;
-  /** The last generation of the data; the first machine founds the next. */
+  /** The last generation of the data; the first machine bootstraps the next. */
   readonly generation: number;
   /** The term that every storage node and the controller is in. */
   readonly term: number;

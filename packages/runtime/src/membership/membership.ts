@@ -32,8 +32,8 @@ import { StalledMembers, type StalledMembersOptions } from './stalled-members.ts
 import {
   withAssigned,
   withEnded,
-  withFounded,
-  withFounder,
+  withBootstrapped,
+  withBootstrapper,
   withFreed,
   withMemberState,
   withoutController,
@@ -45,7 +45,7 @@ import type { Timekeeper } from '../time/timekeeper.ts';
 
 /** The machine's progress and wishes, as far as they change the state. */
 export interface Intent {
-  /** Set when this machine, as the founder, has finished the start. */
+  /** Set when this machine has finished bootstrapping a generation. */
   readonly founding: ClusterState['founding'];
   readonly isDraining: boolean;
   /** The host is not ready for storage nodes yet. */
@@ -344,8 +344,14 @@ export class Membership {
 
   #nextState(state: ClusterState, engineMs: number): ClusterState {
     const { id, state: own } = this.#selfIn(state);
-    const { founding, isDraining, isStarting, released, isControllerReleased, wantsCompaction } =
-      this.#options.intent();
+    const {
+      founding: bootstrap,
+      isDraining,
+      isStarting,
+      released,
+      isControllerReleased,
+      wantsCompaction,
+    } = this.#options.intent();
     const silent = this.#others().filter((other) => this.#silence.isSilent(other));
     let next = withEnded(
       withFreed(state, this.#reports),
@@ -355,12 +361,12 @@ export class Membership {
     if (own === 'ready' && isDraining) next = withMemberState(next, id, 'draining');
     if (own === 'joining') {
       const mayServe = this.#isLinkedToServing(next) && this.#options.timekeeper.hasStarted;
-      if (founding !== undefined) next = withFounded(next, id, founding);
-      else if (next.founding === undefined) next = withFounder(next, id, engineMs);
+      if (bootstrap !== undefined) next = withBootstrapped(next, id, bootstrap);
+      else if (next.founding === undefined) next = withBootstrapper(next, id, engineMs);
       else if (mayServe) next = withMemberState(next, id, 'ready');
     }
-    // The founder has every store anyway.
-    const isHeldBack = isStarting && founding === undefined && next.founder !== id;
+    // The bootstrapping machine has every store anyway.
+    const isHeldBack = isStarting && bootstrap === undefined && next.founder !== id;
     next = withStarting(next, id, isHeldBack);
     if (isControllerReleased) next = withoutController(next, id);
     next = withAssigned(next, released);

@@ -61,8 +61,8 @@ export function withEnded(state: ClusterState, ids: readonly MachineId[]): Clust
       isGone(tenure.machine) ? { ...tenure, machine: undefined } : tenure,
     ]),
   );
-  const founder = isGone(state.founder) ? undefined : state.founder;
-  const rest = { ...state, members, stores, founder };
+  const bootstrapper = isGone(state.founder) ? undefined : state.founder;
+  const rest = { ...state, members, stores, founder: bootstrapper };
   if (!members.some(isServing))
     return { ...rest, founding: undefined, compaction: undefined, settling: {} };
   const settling = { ...state.settling };
@@ -85,14 +85,24 @@ export function withFreed(state: ClusterState, reports: Reports): ClusterState {
   return left.length === all.length ? state : { ...state, settling: Object.fromEntries(left) };
 }
 
-/** If no generation runs or is being founded, `founder` begins the next and takes every store. */
-export function withFounder(state: ClusterState, founder: MachineId, nowMs: number): ClusterState {
+/** If no generation runs or is being bootstrapped, `bootstrapper` begins the next and takes every store. */
+export function withBootstrapper(
+  state: ClusterState,
+  bootstrapper: MachineId,
+  nowMs: number,
+): ClusterState {
   if (state.founding !== undefined || state.founder !== undefined) return state;
   const generation = state.generation + 1;
-  const begun = { ...state, founder, generation, originMs: nowMs, compactedTo: undefined };
+  const begun = {
+    ...state,
+    founder: bootstrapper,
+    generation,
+    originMs: nowMs,
+    compactedTo: undefined,
+  };
   return withMoved(
     begun,
-    Object.keys(state.stores).map((store) => [store, founder]),
+    Object.keys(state.stores).map((store) => [store, bootstrapper]),
   );
 }
 
@@ -127,12 +137,16 @@ export function withoutController(state: ClusterState, id: MachineId): ClusterSt
   return { ...state, stores: { ...state.stores, [CONTROLLER]: { ...tenure, machine: undefined } } };
 }
 
-/** The founder becomes ready, and others may join its generation. */
-export const withFounded = (
+/** The bootstrapping machine becomes ready, and others may join its generation. */
+export const withBootstrapped = (
   state: ClusterState,
-  founder: MachineId,
-  founding: ClusterState['founding'],
-): ClusterState => ({ ...withMemberState(state, founder, 'ready'), founder: undefined, founding });
+  bootstrapper: MachineId,
+  bootstrap: ClusterState['founding'],
+): ClusterState => ({
+  ...withMemberState(state, bootstrapper, 'ready'),
+  founder: undefined,
+  founding: bootstrap,
+});
 
 /** Each storage node's next holder. Draining and starting machines get nodes only while there is no other. */
 export function assignmentOf(state: ClusterState): ReadonlyMap<StorageId, MachineId> {

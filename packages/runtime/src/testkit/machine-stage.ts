@@ -117,10 +117,10 @@ export class MachineStage {
         throw cause;
       },
       ...options,
-      found: (...given) => {
+      bootstrapGeneration: (...given) => {
         timekeeper.goOnFrom({ watermarkMs: 0 });
         return (
-          options.found?.(...given) ??
+          options.bootstrapGeneration?.(...given) ??
           Promise.resolve({ era: `era${(this.#eras += 1)}`, shared: '' })
         );
       },

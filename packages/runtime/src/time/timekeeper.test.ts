@@ -38,19 +38,19 @@ function setUp() {
         look();
       }
   };
-  const founder = add();
-  founder.goOnFrom({ watermarkMs: 0 });
-  return { time, founder, engineMs, beat, add, pass };
+  const bootstrapper = add();
+  bootstrapper.goOnFrom({ watermarkMs: 0 });
+  return { time, founder: bootstrapper, engineMs, beat, add, pass };
 }
 
 test('readings that came late do not count', () => {
-  const { time, founder, engineMs, beat } = setUp();
+  const { time, founder: bootstrapper, engineMs, beat } = setUp();
   for (const delayMs of [300, 1, 900, 2_000, 40]) {
     time.monotonicMs += 500;
-    beat(founder, delayMs);
+    beat(bootstrapper, delayMs);
   }
-  expect(engineMs() - founder.wallMs()).toBeLessThan(1);
-  expect(founder.nowUs() / 1_000).toBeCloseTo(engineMs() - ORIGIN_MS, 0);
+  expect(engineMs() - bootstrapper.wallMs()).toBeLessThan(1);
+  expect(bootstrapper.nowUs() / 1_000).toBeCloseTo(engineMs() - ORIGIN_MS, 0);
 });
 
 test('machines agree at every moment, whatever the engine says and whenever they join', () => {
@@ -60,9 +60,9 @@ test('machines agree at every moment, whatever the engine says and whenever they
     fc.property(
       fc.record({ byMs, lastsMs, isTakenBack: fc.boolean(), joinsMs: lastsMs }),
       (jump) => {
-        const { time, founder, add, pass } = setUp();
-        const all = [founder, add()];
-        let last = { wallMs: 0, nowUs: founder.nowUs() };
+        const { time, founder: bootstrapper, add, pass } = setUp();
+        const all = [bootstrapper, add()];
+        let last = { wallMs: 0, nowUs: bootstrapper.nowUs() };
         let seenByAllAtMs = 0;
         const step = (ms) => {
           time.aheadMs += ms;
@@ -71,7 +71,7 @@ test('machines agree at every moment, whatever the engine says and whenever they
         const noiseMs = Math.abs(jump.byMs) <= NOISE_MS ? Math.abs(jump.byMs) : 0;
         const look = () => {
           const apartMs = time.monotonicMs <= seenByAllAtMs ? noiseMs : 0;
-          const now = { wallMs: founder.wallMs(), nowUs: founder.nowUs() };
+          const now = { wallMs: bootstrapper.wallMs(), nowUs: bootstrapper.nowUs() };
           for (const timeSource of all.filter(({ hasStarted }) => hasStarted)) {
             expect(Math.abs(timeSource.wallMs() - now.wallMs)).toBeLessThan(apartMs + 1);
             expect(Math.abs(timeSource.nowUs() - now.nowUs)).toBeLessThan(200_000);

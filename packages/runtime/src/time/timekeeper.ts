@@ -189,7 +189,7 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * For a server, or the founder of a generation. The time since the watermark may be a downtime of any
+   * For a server, or the bootstrapping machine of a generation. The time since the watermark may be a downtime of any
    * length, so the source counts at once, unless it was in doubt before.
    */
   goOnFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {

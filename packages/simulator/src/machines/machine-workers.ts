@@ -159,7 +159,7 @@ export class MachineWorkers {
     const incarnation = await this.#nextIncarnation(declared.id);
     const family = await ready.client.takeFamily(declared.id);
     if (!server.isAlive) return undefined;
-    const place = { machine: ready.id, era: ready.founding.era };
+    const place = { machine: ready.id, era: ready.bootstrap.era };
     return new SimWorker(environment, declared, incarnation, family, place);
   }
 

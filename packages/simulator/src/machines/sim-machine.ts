@@ -71,8 +71,8 @@ export interface MachineWorld {
   readonly codecOf: MachineOptions['codecOf'];
   readonly messageCodec: MessageCodec | undefined;
   readonly trace: Tracer | undefined;
-  /** The generations that a machine has founded. Compactions have begun the others. */
-  readonly founded: Set<number>;
+  /** The generations that a machine has bootstrapped. Compactions have begun the others. */
+  readonly bootstrapped: Set<number>;
   /** Stands for the engine's watermark. */
   readonly saved: { time: SavedTime };
   readonly record: (entry: HistoryEntry) => void;
@@ -306,9 +306,9 @@ export class SimMachine {
         deltaSizes: scenario.deltaSizes,
         answerBudgets: scenario.answerBudgets ?? ALL_ANSWERS_STAY,
       },
-      found: async (_store, generation) => {
+      bootstrapGeneration: async (_store, generation) => {
         this.#timekeeper.goOnFrom(this.#world.saved.time);
-        this.#world.founded.add(generation);
+        this.#world.bootstrapped.add(generation);
         return { era: `era${generation}`, shared: '' };
       },
       renewWorkers: async () => this.workers?.renew(),

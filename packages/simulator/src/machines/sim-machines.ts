@@ -37,7 +37,7 @@ export interface SimMachinesOptions extends Omit<
   MachineWorld,
   | 'engine'
   | 'links'
-  | 'founded'
+  | 'bootstrapped'
   | 'saved'
   | 'codecOf'
   | 'onDelivery'
@@ -90,7 +90,7 @@ export class SimMachines {
       ...options,
       engine: this.engine,
       links: this.links,
-      founded: new Set(),
+      bootstrapped: new Set(),
       saved: { time: { watermarkMs: 0 } },
       codecOf: messageCodec === undefined ? sharedReferences() : plainDataCodec,
       onDelivery: (host, to, message) => {
@@ -357,7 +357,7 @@ export class SimMachines {
       for (const [key, capsule] of found) held.set(key, capsule);
     };
     this.#watchOver(this.stored(before).then(fill));
-    const isFounded = this.#world.founded.has(start);
+    const isBootstrapped = this.#world.bootstrapped.has(start);
     const started = this.live.filter(({ workers }) => workers !== undefined);
     const [newest] = started
       .map(({ machine }) => machine.view())
@@ -365,8 +365,8 @@ export class SimMachines {
     // A compaction does not wait for a machine that was ended, whose workers run until it learns of that.
     for (const { host, recorder } of started)
       recorder.isMuted ||=
-        isFounded || newest?.machines.some(({ address }) => address === host) === false;
-    faults.count(isFounded ? 'new generation' : 'compaction');
+        isBootstrapped || newest?.machines.some(({ address }) => address === host) === false;
+    faults.count(isBootstrapped ? 'new generation' : 'compaction');
     record({ kind: 'start', atUs: queue.nowUs, start, held });
   }
 }

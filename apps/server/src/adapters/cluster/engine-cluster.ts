@@ -51,7 +51,7 @@ import {
   WITHOUT_FOLDER,
 } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
-import { foundGeneration, readFounding } from './founding.ts';
+import { bootstrapGeneration, readBootstrap } from './bootstrap.ts';
 import { Incarnations } from './incarnations.ts';
 import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
@@ -143,10 +143,15 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     monotonicMs: () => performance.now(),
     newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
     timekeeper: clock,
-    found: (store, generation) =>
+    bootstrapGeneration: (store, generation) =>
       engine.withWatermark([...machine.view().holders.keys()], ({ watermarkMs, wasWaiting }) => {
         clock.goOnFrom({ watermarkMs: watermarkMs - WATERMARK_AHEAD_MS, wasWaiting });
-        return foundGeneration(store, generation, { nowMs: clock.wallMs(), watermarkMs }, logger);
+        return bootstrapGeneration(
+          store,
+          generation,
+          { nowMs: clock.wallMs(), watermarkMs },
+          logger,
+        );
       }),
     onChange: (view, before) => {
       parts.jointLog.follow(view);
@@ -270,10 +275,10 @@ async function startOn(
     onController,
   });
   const endStarting = serveWhileStarting(calls);
-  const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
+  const { id, incarnation, bootstrap, client, ring, compactor, ownStore } = await join(machine);
   options.onJoined(id);
   const { generation, originMs } = machine.view();
-  const { eras, signer } = await readFounding(founding, generation);
+  const { eras, signer } = await readBootstrap(bootstrap, generation);
   signer.limitTimesTo(() => clock.wallMs() + SKEW_MS);
   const incarnations = new Incarnations(ownStore);
   const supervisor = await host.openSupervisor({
@@ -281,7 +286,7 @@ async function startOn(
     timekeeper: clock,
     clusterProtocol: () => machine.view().protocol,
     storageNodes: ring.nodes,
-    era: founding.era,
+    era: bootstrap.era,
     placeholderKey: signer.placeholderKey,
     nextIncarnation: (worker) => incarnations.next(worker),
     takeFamily: (worker) => client.takeFamily(worker),

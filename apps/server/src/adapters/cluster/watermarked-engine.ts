@@ -66,7 +66,7 @@ export function watermarkedEngine(
     const counted = await engine.save(
       batches.map((batch) => ({ ...batch, entries: [...batch.entries, ...entries] })),
     );
-    // A machine's own store is not read at the next founding.
+    // A machine's own store is not read at the next bootstrap.
     if (batches.some(({ store }, at) => counted[at] === true && !isMachineStore(store)))
       [savedMs, wasWaiting] = [Math.max(savedMs, nextMs), waits];
     return counted;

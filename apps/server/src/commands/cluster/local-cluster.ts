@@ -124,7 +124,7 @@ async function keepPostgres(own: LocalPostgres, stopping: AbortSignal): Promise<
   }
 }
 
-/** The first machine founds the cluster alone, so that a refusal is printed once. */
+/** The first machine bootstraps the cluster alone, so that a refusal is printed once. */
 async function startAll([first, ...others]: readonly LocalMachine[]): Promise<boolean> {
   if (!(await first?.start())) return false;
   return (await Promise.all(others.map((machine) => machine.start()))).every(Boolean);

@@ -1,8 +1,8 @@
 /**
- * The records that the founder of a generation gives to those that join it: the eras, the secret of session
+ * The records that a generation's first machine gives to those that join it: the eras, the secret of session
  * tokens, and the watermark. They are records of stores that only their holder may read.
  */
-import { type Founding, memoryStore, type Store } from '@stormglass/runtime';
+import { type Bootstrap, memoryStore, type Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import * as z from 'zod';
 import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
@@ -11,12 +11,12 @@ import { SECRET_KEY, SECRET_REPLACED, SessionTokenSigner } from './session-token
 
 const sharedRecords = z.array(z.tuple([z.string(), z.base64()]));
 
-export async function foundGeneration(
+export async function bootstrapGeneration(
   store: Store,
   generation: number,
   { nowMs, watermarkMs }: { readonly nowMs: number; readonly watermarkMs: number },
   logger: Logger,
-): Promise<Founding> {
+): Promise<Bootstrap> {
   const eras = await Eras.load(store, generation);
   await eras.endLast(watermarkMs);
   const era = await eras.begin(nowMs, { isTimed: true });
@@ -33,8 +33,8 @@ export async function foundGeneration(
   return { era, shared: JSON.stringify(records) };
 }
 
-export async function readFounding(
-  { shared }: Founding,
+export async function readBootstrap(
+  { shared }: Bootstrap,
   generation: number,
 ): Promise<{
   readonly eras: Eras;
