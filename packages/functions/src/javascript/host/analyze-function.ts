@@ -124,7 +124,7 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
   const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
   if (!planned.ok) return planned;
   const imports = planned.value;
-  const lacks =
+  const missing =
     input.isUnchecked === true
       ? UNCHECKED
       : findWarnings(analysis.value, {
@@ -132,7 +132,7 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
           nodeExports: NODE_EXPORTS,
           refusalOf: (specifier, from) => refusalOfImport(specifier, from, reached),
         });
-  const warnings = entry.warning === undefined ? lacks : [entry.warning, ...lacks];
+  const warnings = entry.warning === undefined ? missing : [entry.warning, ...missing];
   const definition = {
     ...analysis.value.definition,
     source: input.source,

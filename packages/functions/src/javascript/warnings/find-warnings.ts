@@ -10,7 +10,7 @@ import { placeOf } from '../source/parse-module.ts';
 import { LISTENING, platformGlobalsIn } from '../source/platform-globals.ts';
 import { isRelative } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
-import type { Lack } from './lack.ts';
+import type { MissingMember } from './member-checks.ts';
 import { missingGlobals } from './missing-globals.ts';
 import { missingMembers } from './missing-members.ts';
 import { type KnownModules, missingModules } from './missing-modules.ts';
@@ -35,10 +35,10 @@ const runsPackage = ({ program }: SourceModule): boolean =>
       !isRelative(String(statement.source.value)),
   );
 
-function lacksOf(
+function findMissing(
   { definition, entry, module, files }: Analysis<unknown>,
   build: Build,
-): readonly Lack[] {
+): readonly MissingMember[] {
   const modules = [module, ...files.parsed()] as const;
   const exports = new ModuleExports(files);
   const variables = Object.keys(definition.env ?? {});
@@ -52,7 +52,7 @@ function lacksOf(
     entry.adapter?.hasGlobalVariables === true ? variables : [],
   ].flat();
   const isServiceWorker = entry.adapter?.hasGlobalVariables === true;
-  const lacks = [
+  const missing = [
     ...missingGlobals({
       modules,
       exports,
@@ -64,7 +64,7 @@ function lacksOf(
     ...missingMembers({ entry, modules, exports, variables }),
     ...missingVariables(modules, exports, variables),
   ];
-  return lacks.toSorted(
+  return missing.toSorted(
     (a, b) => modules.indexOf(a.module) - modules.indexOf(b.module) || a.node.start - b.node.start,
   );
 }
@@ -75,7 +75,7 @@ export function findWarnings(
   build: Build,
 ): readonly FunctionWarning[] {
   try {
-    const byDetail = Map.groupBy(lacksOf(analysis, build), ({ detail }) => detail);
+    const byDetail = Map.groupBy(findMissing(analysis, build), ({ detail }) => detail);
     return [...byDetail.values()]
       .flatMap((same) => same.slice(0, 1))
       .slice(0, WARNINGS_MAX)

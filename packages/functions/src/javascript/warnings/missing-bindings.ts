@@ -6,7 +6,7 @@ import type { ModuleExports } from '../source/module-exports.ts';
 import { type Names, namesOf } from '../source/names.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
-import type { Check } from './lack.ts';
+import type { Check } from './member-checks.ts';
 import { Reads, readsBelow } from './reads.ts';
 
 export const NO_BINDINGS =

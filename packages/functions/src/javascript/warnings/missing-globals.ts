@@ -8,7 +8,7 @@ import { namesOf } from '../source/names.ts';
 import { keyOf, nodesOf, textOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { firstUnguarded, guardOf, isAssigned, isTypeOf } from './guards.ts';
-import { type Check, hasNot, hasOnly, type Lack, lacksAmong } from './lack.ts';
+import { type Check, hasNot, hasOnly, type MissingMember, missingAmong } from './member-checks.ts';
 import { Reads } from './reads.ts';
 
 interface Use extends Value {
@@ -84,7 +84,7 @@ function detailOf({ name, node, module }: Use, { isServiceWorker }: Surroundings
   return `${name} does not exist here. ${advice}`.trim();
 }
 
-export function missingGlobals(surroundings: Surroundings): readonly Lack[] {
+export function missingGlobals(surroundings: Surroundings): readonly MissingMember[] {
   const { modules, exports, provided, mayHaveOthers } = surroundings;
   const all = modules.flatMap(usesIn);
   const known = new Set([...globalNames, ...provided]);
@@ -111,10 +111,10 @@ export function missingGlobals(surroundings: Surroundings): readonly Lack[] {
     const first = firstUnguarded(own, (use) => !isBare(use));
     return first ? { ...first, detail: detailOf(first, surroundings) } : [];
   });
-  const membersOf = (uses: readonly Value[], check: Check): readonly Lack[] => {
+  const membersOf = (uses: readonly Value[], check: Check): readonly MissingMember[] => {
     const reads = new Reads(exports);
     for (const use of uses) reads.use({ ...use, path: [] });
-    return lacksAmong(reads.all, check);
+    return missingAmong(reads.all, check);
   };
   const members = [...OF_GLOBALS].flatMap(([name, check]) =>
     membersOf(
@@ -124,7 +124,7 @@ export function missingGlobals(surroundings: Surroundings): readonly Lack[] {
   );
   return [
     ...names,
-    ...members.filter((lack) => !isForOtherGlobals(lack)),
+    ...members.filter((member) => !isForOtherGlobals(member)),
     ...membersOf(
       metas,
       hasOnly(

@@ -18,10 +18,10 @@ import {
   either,
   hasNot,
   hasOnly,
-  type Lack,
-  lacksAmong,
+  type MissingMember,
+  missingAmong,
   words,
-} from './lack.ts';
+} from './member-checks.ts';
 import { checkOfEnv, envOfCallbacks, NO_BINDINGS } from './missing-bindings.ts';
 import { missingOrigin, NO_ORIGIN } from './missing-origin.ts';
 import { Reads, readsBelow } from './reads.ts';
@@ -175,7 +175,7 @@ const registrationsOf = (modules: readonly SourceModule[], { registered }: Adapt
 const OF_AZURE = /^(?:storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 
 /** With `config.api.bodyParser`, a function of Vercel asks for its request as a stream. */
-function unparsedBodyIn(source: SourceModule, exports: ModuleExports): readonly Lack[] {
+function unparsedBodyIn(source: SourceModule, exports: ModuleExports): readonly MissingMember[] {
   const config = exports.of(source).get('config');
   const api = config && memberOf(exports.follow(config), 'api');
   const parser = api && memberOf(api, 'bodyParser');
@@ -184,30 +184,32 @@ function unparsedBodyIn(source: SourceModule, exports: ModuleExports): readonly 
     : [];
 }
 
-function missingTriggers(subject: Subject): readonly Lack[] {
+function missingTriggers(subject: Subject): readonly MissingMember[] {
   const { entry, modules, exports } = subject;
   const { adapter } = entry;
   const exported = exportOf(subject);
   const never = (name: string): string =>
     `Nothing calls ${name} here. There are requests and schedules.`;
   if (adapter?.variant === 'listener')
-    return modules.flatMap(listeningIn).flatMap(({ call, module, event }): readonly Lack[] => {
-      if (event !== undefined)
-        return /^(?:fetch|scheduled)$/u.test(event)
-          ? []
-          : [{ node: call, module, detail: never(`a listener for ${event}`) }];
-      return call.arguments.flatMap((node) =>
-        ['routes', 'static', 'websocket'].flatMap((name) => {
-          const option = memberOf(exports.follow({ node, module }), name);
-          return option
-            ? {
-                ...option,
-                detail: `The option ${name} has no effect here. Every request goes to fetch.`,
-              }
-            : [];
-        }),
-      );
-    });
+    return modules
+      .flatMap(listeningIn)
+      .flatMap(({ call, module, event }): readonly MissingMember[] => {
+        if (event !== undefined)
+          return /^(?:fetch|scheduled)$/u.test(event)
+            ? []
+            : [{ node: call, module, detail: never(`a listener for ${event}`) }];
+        return call.arguments.flatMap((node) =>
+          ['routes', 'static', 'websocket'].flatMap((name) => {
+            const option = memberOf(exports.follow({ node, module }), name);
+            return option
+              ? {
+                  ...option,
+                  detail: `The option ${name} has no effect here. Every request goes to fetch.`,
+                }
+              : [];
+          }),
+        );
+      });
   if (adapter?.form === 'fetch')
     return ['queue', 'email', 'tail', 'websocket', 'routes'].flatMap((name) => {
       const method = exported && memberOf(exported, name);
@@ -243,7 +245,7 @@ function missingTriggers(subject: Subject): readonly Lack[] {
 }
 
 /** At Netlify, a returned URL asks for a rewrite. */
-const rewritesIn = ({ node, module }: Value): readonly Lack[] =>
+const rewritesIn = ({ node, module }: Value): readonly MissingMember[] =>
   [...nodesOf(node, (one) => one === node || !isFunctionNode(one))].flatMap((inner) =>
     inner.type === 'ReturnStatement' &&
     inner.argument?.type === 'NewExpression' &&
@@ -256,22 +258,22 @@ const rewritesIn = ({ node, module }: Value): readonly Lack[] =>
       : [],
   );
 
-export function missingMembers(subject: Subject): readonly Lack[] {
+export function missingMembers(subject: Subject): readonly MissingMember[] {
   const { entry, modules, exports, variables } = subject;
   const env = checkOfEnv(variables);
   const isFetch = entry.adapter?.form === 'fetch';
   const ofParameters = calledOf(subject, env).flatMap(([value, ...checks]) => {
     const own = value && functionOf(value, exports);
     if (own === undefined || !isFunctionNode(own.node)) return [];
-    const lacks = parametersOf(own.node).flatMap((parameter, position) => {
+    const missing = parametersOf(own.node).flatMap((parameter, position) => {
       const check = checks[position];
       if (check === undefined) return [];
       const reads = new Reads(exports).bind(parameter, own.module).all;
       const ofRequest = check === REQUEST ? reads : readsBelow('request', reads);
-      return [...lacksAmong(reads, check), ...(isFetch ? missingOrigin(ofRequest) : [])];
+      return [...missingAmong(reads, check), ...(isFetch ? missingOrigin(ofRequest) : [])];
     });
-    return entry.adapter?.variant === 'context' ? [...lacks, ...rewritesIn(own)] : lacks;
+    return entry.adapter?.variant === 'context' ? [...missing, ...rewritesIn(own)] : missing;
   });
-  const ofCallbacks = isFetch ? lacksAmong(envOfCallbacks(modules, exports).all, env) : [];
+  const ofCallbacks = isFetch ? missingAmong(envOfCallbacks(modules, exports).all, env) : [];
   return [...missingTriggers(subject), ...ofParameters, ...ofCallbacks];
 }

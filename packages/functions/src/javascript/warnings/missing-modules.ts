@@ -8,7 +8,14 @@ import { isNamed, textOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 import { firstUnguarded } from './guards.ts';
-import { type Check, hasNot, hasOnly, type Lack, lacksAmong, words } from './lack.ts';
+import {
+  type Check,
+  hasNot,
+  hasOnly,
+  type MissingMember,
+  missingAmong,
+  words,
+} from './member-checks.ts';
 import { NO_BINDINGS } from './missing-bindings.ts';
 import { NO_ORIGIN } from './missing-origin.ts';
 import { Reads } from './reads.ts';
@@ -65,7 +72,7 @@ function readsOf({ node }: Import, module: SourceModule, exports: ModuleExports)
   return reads;
 }
 
-function computedRequireIn(module: SourceModule): readonly Lack[] {
+function computedRequireIn(module: SourceModule): readonly MissingMember[] {
   const names = namesOf(module.program);
   const free = names.undeclared.flatMap(({ identifier: node }) =>
     node.name === 'require' ? { node, module } : [],
@@ -92,17 +99,17 @@ export function missingModules(
   module: SourceModule,
   exports: ModuleExports,
   known: KnownModules,
-): readonly Lack[] {
+): readonly MissingMember[] {
   if (!mayNeedBuild(module.javascript)) return [];
-  const lacks = usesOf(module).imports.flatMap((imported) => {
+  const missing = usesOf(module).imports.flatMap((imported) => {
     const [detail, check] = [
       known.refusalOf(imported.specifier, module),
       checkOf(imported.specifier, known),
     ];
     if (detail === undefined)
-      return check ? lacksAmong(readsOf(imported, module, exports).all, check) : [];
+      return check ? missingAmong(readsOf(imported, module, exports).all, check) : [];
     const first = firstUnguarded([{ node: imported.node, module }], () => false);
     return first ? { ...first, detail } : [];
   });
-  return [...lacks, ...computedRequireIn(module)];
+  return [...missing, ...computedRequireIn(module)];
 }

@@ -6,7 +6,7 @@ import { type Names, namesOf } from '../source/names.ts';
 import { isNamed, keyOf, textOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { isAssigned } from './guards.ts';
-import type { Lack } from './lack.ts';
+import type { MissingMember } from './member-checks.ts';
 import type { Read } from './reads.ts';
 
 export const NO_ORIGIN = 'No origin server or site is behind a function.';
@@ -41,7 +41,7 @@ function hostSourceOf(node: AnyNode, module: SourceModule): AnyNode | undefined 
 }
 
 /** @param ofRequest the reads of the request and its members */
-export function missingOrigin(ofRequest: readonly Read[]): readonly Lack[] {
+export function missingOrigin(ofRequest: readonly Read[]): readonly MissingMember[] {
   const own = new Set(
     ofRequest.filter(({ path }) => /^(?:|url)$/u.test(path.join())).map(({ node }) => node),
   );

@@ -6,7 +6,7 @@ import type { ModuleExports } from '../source/module-exports.ts';
 import { namesOf } from '../source/names.ts';
 import { keyOf, nodesOf, textOf } from '../source/parse-module.ts';
 import type { SourceModule } from '../source/source-module.ts';
-import { type Lack, lacksAmong } from './lack.ts';
+import { type MissingMember, missingAmong } from './member-checks.ts';
 import { Reads } from './reads.ts';
 
 const VARIABLES_OF = Object.entries({
@@ -46,8 +46,8 @@ export const missingVariables = (
   modules: readonly SourceModule[],
   exports: ModuleExports,
   variables: readonly string[],
-): readonly Lack[] =>
-  lacksAmong(readsOfEnv(modules, exports), ([name = '', inner]) => {
+): readonly MissingMember[] =>
+  missingAmong(readsOfEnv(modules, exports), ([name = '', inner]) => {
     const [platform] = VARIABLES_OF.find(([, pattern]) => pattern.test(name)) ?? [];
     return platform === undefined || inner !== undefined || variables.includes(name)
       ? undefined

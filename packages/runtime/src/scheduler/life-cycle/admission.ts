@@ -69,7 +69,7 @@ export const admit = (
   });
 };
 
-type Lack = Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>;
+type AdmissionRefusal = Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>;
 
 export interface Entrance {
   readonly ports: Pick<Ports, 'clock'>;
@@ -84,7 +84,7 @@ type Entry =
   | {
       readonly type: 'refuse';
       readonly failure: Failure;
-      readonly lack: Lack;
+      readonly reason: AdmissionRefusal;
       readonly excess: readonly Invocation[];
     }
   /** With a `placement` the call starts at once, although its queue is full. */
@@ -106,7 +106,7 @@ export function entryOf(
   const functionQueue = queue.functionQueueOf({ plan: terms.plan, request });
   if (!isWithinLimit(running, functionQueue.underWay)) {
     const failure = overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`);
-    return { type: 'refuse', failure, lack: { refusal: 'limit' }, excess: [] };
+    return { type: 'refuse', failure, reason: { refusal: 'limit' }, excess: [] };
   }
   queue.catchUp();
   const invocation = openInvocation(request, terms, nowUs);
@@ -122,7 +122,7 @@ export function entryOf(
   const isAlike = request.isDryRun !== true && !placer.wantsOwnWorkers(invocation);
   const fullForMs = isAlike ? functionQueue.backlog?.fullForMs(nowUs / 1_000) : undefined;
   const excess = functionQueue.backlog?.excess(nowUs / 1_000) ?? [];
-  return { type: 'refuse', failure, lack: { refusal: 'queue', fullForMs }, excess };
+  return { type: 'refuse', failure, reason: { refusal: 'queue', fullForMs }, excess };
 }
 
 /** Replies to a request that was not accepted and so had no effect. */
@@ -130,7 +130,7 @@ export const refuse = (
   request: MessageOf<'scheduler.invoke'>,
   failure: Failure,
   ports: Ports,
-  lack?: Lack,
+  reason?: AdmissionRefusal,
 ): void =>
   ports.transport.send(request.from, {
     type: 'invoked',
@@ -142,5 +142,5 @@ export const refuse = (
     results: new Map(),
     sessionToken: '',
     failure,
-    ...lack,
+    ...reason,
   });

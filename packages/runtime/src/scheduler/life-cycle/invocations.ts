@@ -262,7 +262,7 @@ export class Invocations {
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
     const entry = entryOf(request, terms, this.running, this.#entrance);
     if (entry.type === 'refuse') {
-      refuse(request, entry.failure, this.#ports, entry.lack);
+      refuse(request, entry.failure, this.#ports, entry.reason);
       this.#failWaiting(entry.excess, () => entry.failure);
       return;
     }

@@ -5,7 +5,7 @@ import type { Value } from '../source/module-exports.ts';
 import { firstUnguarded, isAssigned, isProbe } from './guards.ts';
 import type { Read } from './reads.ts';
 
-export interface Lack extends Value {
+export interface MissingMember extends Value {
   readonly detail: string;
 }
 
@@ -13,7 +13,7 @@ export interface Lack extends Value {
 export type Check = (path: readonly string[], read: Read) => string | undefined;
 
 /** One for each missing member that is read without a guard, and that the source does not set itself. */
-export function lacksAmong(reads: readonly Read[], check: Check): readonly Lack[] {
+export function missingAmong(reads: readonly Read[], check: Check): readonly MissingMember[] {
   const assigned = new Set(reads.filter(isAssigned).map(({ path }) => path.join('.')));
   const isOwn = ({ path }: Read): boolean =>
     path.some((_, index) => assigned.has(path.slice(0, index + 1).join('.')));
