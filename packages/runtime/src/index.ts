@@ -306,7 +306,11 @@ export {
   storedOutcomes,
 } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION, STORAGE_VERSION_UNMARKED } from './storage/records/storage-version.ts';
-export { lastStartOf, type ReadableStore, respreadRecords } from './storage/terms/respread.ts';
+export {
+  lastStartOf,
+  type ReadableStore,
+  repartitionRecords,
+} from './storage/terms/repartition.ts';
 export type {
   FetchOrigin,
   FetchService,

@@ -20,7 +20,7 @@ import {
   CONTROLLER,
   type Engine,
   type ReadableStore,
-  respreadRecords,
+  repartitionRecords,
   scanPages,
   type Store,
   STORAGE_VERSION,
@@ -140,7 +140,7 @@ async function copyNodes(
       nodes.map(({ name, store }) => store.save(unsaved.get(name)?.splice(0) ?? [])),
     );
   };
-  await respreadRecords({
+  await repartitionRecords({
     from: new Map(storageIdsOf(state).map((id) => [id, storeOf(id)])),
     to: [...unsaved.keys()],
     codecOf: storedCodec,

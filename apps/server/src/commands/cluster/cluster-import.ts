@@ -18,7 +18,7 @@ import {
   CONTROLLER,
   type Engine,
   type ReadableStore,
-  respreadRecords,
+  repartitionRecords,
   scanPages,
   STORAGE_NODES_DEFAULT,
   storageIdsOf,
@@ -138,7 +138,7 @@ async function copyFolder(opened: readonly OpenStore[], options: ImportOptions):
     };
     const to = storageIdsOf({ storageNodes });
     const { add } = filling;
-    const strays = await respreadRecords({ from: nodes, to, codecOf: storedCodec, add, onPage });
+    const strays = await repartitionRecords({ from: nodes, to, codecOf: storedCodec, add, onPage });
     if (strays > 0 && (await readMark(ownStore)) === 'none') throw unknownNodeCount(dataDir);
     for await (const { entries, bytes } of scanPages(own)) {
       for (const entry of entries) add(CONTROLLER, entry);

@@ -33,7 +33,7 @@ export const indexRecordEntry = (space: SpaceId, record: IndexRecord): StoreEntr
  * The record for a node that gets keys from the nodes with these records. A build that one of them had not
  * finished begins anew.
  */
-export function respreadIndexRecord(all: readonly (IndexRecord | undefined)[]): IndexRecord {
+export function repartitionIndexRecord(all: readonly (IndexRecord | undefined)[]): IndexRecord {
   const records = all.filter((record) => record !== undefined);
   const [newest] = records.toSorted((a, b) => b.revision - a.revision);
   const { revision = 0, indexes = [] } = newest ?? {};

@@ -9,7 +9,7 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { HashRing } from '../hash-ring.ts';
 import { REPLICA_PREFIX, replicaListKeyOf, replicaValueKeyOf } from '../records/store-key.ts';
-import { respreadRecords } from '../terms/respread.ts';
+import { repartitionRecords } from '../terms/repartition.ts';
 import { nodesForReplicas } from './place-replicas.ts';
 
 const KEY = 'likes';
@@ -188,7 +188,7 @@ test.each([[['s1']], [['s1', 's2', 's3', 's4', 's5']]])(
   async (to) => {
     const { stores: from } = await startDiverged();
     const stores = storesOf(to);
-    const strays = await respreadRecords({
+    const strays = await repartitionRecords({
       ...{ from, to, codecOf: plainDataCodec },
       add: (node, entry) => void stores.get(node)!.save([entry]),
       onPage: async () => undefined,

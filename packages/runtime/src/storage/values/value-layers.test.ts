@@ -17,7 +17,7 @@ import type { MessageOf, RoleMessage } from '../../protocol/role-message.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { HashRing } from '../hash-ring.ts';
 import { parseStoredCapsule } from '../records/stored-capsule.ts';
-import { respreadRecords } from '../terms/respread.ts';
+import { repartitionRecords } from '../terms/repartition.ts';
 import { StorageNode } from '../storage-node.ts';
 
 const deltaSizes = { pushedBytesMin: 200, layeredBytesMin: 200, headBytesMax: 20 };
@@ -140,7 +140,7 @@ test('[STO34] a scan, the usage of a space and a move to other nodes have the wh
   const usage = { type: 'storage.usage', spaces: ['sabcdefgh'] };
   const bytes = 'k'.length + valueOf(stage.expected!)!.length;
   const [moved, saves] = [memoryStore(), [] as Promise<void>[]];
-  await respreadRecords({
+  await repartitionRecords({
     ...{ from: new Map([['s1', stage.store]]), to: ['s1'], codecOf: plainDataCodec },
     add: (_, entry) => void saves.push(moved.save([entry])),
     onPage: async () => void (await Promise.all(saves)),

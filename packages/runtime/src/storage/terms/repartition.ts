@@ -36,14 +36,14 @@ import {
   type IndexRecord,
   indexRecord,
   indexRecordEntry,
-  respreadIndexRecord,
+  repartitionIndexRecord,
 } from '../records/index-record.ts';
 import { parseJsonRecord } from '../records/json-record.ts';
 import { nodesOfSpace } from '../../messaging/position-scans.ts';
 
 export type ReadableStore = Pick<Store, 'load' | 'scan'>;
 
-export interface RespreadOptions {
+export interface RepartitionOptions {
   readonly from: ReadonlyMap<StorageId, ReadableStore>;
   readonly to: readonly StorageId[];
   readonly codecOf: CodecFactory;
@@ -77,8 +77,8 @@ export async function lastStartOf(nodes: Iterable<ReadableStore>): Promise<numbe
 }
 
 /** Gives each node the records of its spaces' indexes. Resolves with the nodes that have got one. */
-async function respreadIndexes(
-  { from, add }: RespreadOptions,
+async function repartitionIndexes(
+  { from, add }: RepartitionOptions,
   [before, after]: readonly [HashRing, HashRing],
 ): Promise<ReadonlySet<StorageId>> {
   const records = new Map<SpaceId, Map<StorageId, IndexRecord>>();
@@ -93,7 +93,9 @@ async function respreadIndexes(
   }
   const indexed = new Set<StorageId>();
   for (const [space, byNode] of records) {
-    const record = respreadIndexRecord(nodesOfSpace(before, space).map((node) => byNode.get(node)));
+    const record = repartitionIndexRecord(
+      nodesOfSpace(before, space).map((node) => byNode.get(node)),
+    );
     for (const node of nodesOfSpace(after, space)) {
       add(node, indexRecordEntry(space, record));
       indexed.add(node);
@@ -106,7 +108,7 @@ async function respreadIndexes(
  * Resolves with the number of records that were left out because their node does not own them. A change of
  * the number of nodes leaves such records behind, and no read finds them.
  */
-export async function respreadRecords(options: RespreadOptions): Promise<number> {
+export async function repartitionRecords(options: RepartitionOptions): Promise<number> {
   const { from, to, add } = options;
   const [before, after] = [new HashRing([...from.keys()]), new HashRing(to)];
   const commits = options.codecOf((value) => commitIdentity.parse(value));
@@ -159,7 +161,7 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
       await options.onPage(bytes);
     }
   }
-  const indexed = await respreadIndexes(options, [before, after]);
+  const indexed = await repartitionIndexes(options, [before, after]);
   // The nodes differ only after a crash during a start, when no commit is unfinished.
   const start = await lastStartOf(from.values());
   for (const [node, tally] of sums) {

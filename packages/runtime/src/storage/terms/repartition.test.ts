@@ -12,7 +12,7 @@ import {
   WATCHES_PREFIX,
 } from '../records/store-key.ts';
 import { TALLY_KEY } from '../records/tally-record.ts';
-import { respreadRecords } from './respread.ts';
+import { repartitionRecords } from './repartition.ts';
 
 test('[NOTE3] a note follows its key, and the watches of main reach every node', async () => {
   const to = ['s1', 's2', 's3', 's4'];
@@ -28,7 +28,7 @@ test('[NOTE3] a note follows its key, and the watches of main reach every node',
   await first.save(Array.from(expected.keys(), (key) => ({ key, bytes: new Uint8Array() })));
   await second.save([{ key: `${WATCHES_PREFIX}main`, bytes: new Uint8Array() }]);
   const placed = new Map<string, string[]>();
-  await respreadRecords({
+  await repartitionRecords({
     from: new Map(Object.entries({ s1: first, s2: second })),
     to,
     codecOf: plainDataCodec,
@@ -62,7 +62,7 @@ test('[QRY1] entries follow their keys, and a build that a node had not finished
   await first.save([indexRecordEntry('main', recordOf(true))]);
   await second.save([indexRecordEntry('main', recordOf('b'))]);
   const placed: [string, StoreEntry][] = [];
-  await respreadRecords({
+  await repartitionRecords({
     from: new Map(Object.entries({ s1: first, s2: second })),
     to,
     codecOf: plainDataCodec,
