@@ -8,7 +8,7 @@ import { foldersOf, sourceOf } from './path-patterns.mjs';
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
  * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones stand in a `.gitignore`, and are read
- *   as release 1.1.0 did: brackets that are no {@link PLAIN_SIGNS} match themselves.
+ *   as release 1.1.0 did: brackets that are no {@link BASIC_WILDCARDS} match themselves.
  */
 
 /**
@@ -19,8 +19,8 @@ import { foldersOf, sourceOf } from './path-patterns.mjs';
 export const gitRulesOf = (edition = 0) => (edition >= 2027 ? 'all' : 'plain');
 
 /** Git's patterns have these beyond those of stormglass.json: an escape, any character, and a class. */
-const FURTHER_SIGNS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
-const PLAIN_SIGNS = /(\\.|\?|\[[!^]?[\w.-]+\])/u;
+const EXTENDED_WILDCARDS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
+const BASIC_WILDCARDS = /(\\.|\?|\[[!^]?[\w.-]+\])/u;
 const CLASS_MEMBERS = /\[:(?<name>[a-z]+):\]|\\?(?<from>.)(?:-\\?(?<to>.))?/gu;
 
 /** Git's named classes have only ASCII. */
@@ -69,7 +69,7 @@ function rulesOf(line, counted) {
   if (glob === '' || line.startsWith('#')) return [];
   const source = glob
     .replace(/^\//u, '')
-    .split(counted === 'all' ? FURTHER_SIGNS : PLAIN_SIGNS)
+    .split(counted === 'all' ? EXTENDED_WILDCARDS : BASIC_WILDCARDS)
     .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part, counted)))
     .join('');
   try {

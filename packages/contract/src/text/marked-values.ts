@@ -25,24 +25,24 @@ function endOfString(json: string, start: number): number {
 
 /** The text of the object that begins at `start`, and its end. A cut one is closed, and has no end. */
 function objectAt(json: string, start: number): { readonly text: string; readonly end?: number } {
-  const signs = /["[\]{},]/gu;
+  const characters = /["[\]{},]/gu;
   let closing = '';
   let whole = { end: start + 1, closing: '}' };
-  signs.lastIndex = start;
-  for (let found = signs.exec(json); found !== null; found = signs.exec(json)) {
-    const { 0: sign, index } = found;
-    if (sign === '"') {
+  characters.lastIndex = start;
+  for (let found = characters.exec(json); found !== null; found = characters.exec(json)) {
+    const { 0: character, index } = found;
+    if (character === '"') {
       const end = endOfString(json, index);
-      if (end !== -1) signs.lastIndex = end;
+      if (end !== -1) characters.lastIndex = end;
       else if (
         closing === '}}' &&
         /"\$bytes":\s*$/u.test(json.slice(Math.max(0, index - 12), index))
       )
         return { text: `${json.slice(start)}"}}` };
       else break;
-    } else if (sign === ',') {
+    } else if (character === ',') {
       if (closing.length < ROW_DEPTH) whole = { end: index, closing };
-    } else if (sign in CLOSING) closing = `${CLOSING[sign]}${closing}`;
+    } else if (character in CLOSING) closing = `${CLOSING[character]}${closing}`;
     else {
       closing = closing.slice(1);
       if (closing === '') return { text: json.slice(start, index + 1), end: index + 1 };

@@ -2,7 +2,7 @@
 import { valueWithin } from './short-value.ts';
 
 const VALUE_LENGTH_MAX = 32;
-const SIGNS = new Map([
+const OPERATOR_SYMBOLS = new Map([
   ['gt', '>'],
   ['gte', '≥'],
   ['lt', '<'],
@@ -17,7 +17,7 @@ export const whereText = (where: Readonly<Record<string, unknown>>): string =>
     .flatMap(([field, condition]) =>
       typeof condition === 'object' && condition !== null
         ? Object.entries(condition).map(
-            ([name, bound]) => `${field} ${SIGNS.get(name) ?? name} ${shown(bound)}`,
+            ([name, bound]) => `${field} ${OPERATOR_SYMBOLS.get(name) ?? name} ${shown(bound)}`,
           )
         : `${field} = ${shown(condition)}`,
     )

@@ -14,7 +14,8 @@ const hide = (text: string, values: Record<string, string>, lengthMax = 2 ** 20)
   );
 
 const json = (text: string): string => JSON.stringify(text).slice(1, -1);
-const unit = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
+const unit = (character: string): string =>
+  `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 const ENCODINGS: readonly ((text: string) => string)[] = [
   (text) => text,
   json,
@@ -32,9 +33,9 @@ const ENCODINGS: readonly ((text: string) => string)[] = [
 ];
 
 test('a value is found in the encodings of JSON, URLs, forms and XML', () => {
-  const signs = fc.constantFrom(...Array.from('an25 "\'\\/+=&%<>.*$\né€🔑'));
+  const characters = fc.constantFrom(...Array.from('an25 "\'\\/+=&%<>.*$\né€🔑'));
   fc.assert(
-    fc.property(fc.string({ unit: signs, size: 'medium' }), (middle) => {
+    fc.property(fc.string({ unit: characters, size: 'medium' }), (middle) => {
       const value = `k${middle}z`;
       const text = ENCODINGS.map((encode) => encode(value)).join(' | ');
       expect(hide(text, { A: value })).toBe(ENCODINGS.map(() => '(A)').join(' | '));
@@ -67,8 +68,8 @@ const hiddenOf = (values: readonly string[]) =>
   }));
 
 test('a stream is redacted like its whole text, wherever it is split', () => {
-  const signs = fc.constantFrom(...Array.from('an25 "\\/%&\né🔑'));
-  const values = fc.array(fc.string({ unit: signs, minLength: 1, maxLength: 30 }), {
+  const characters = fc.constantFrom(...Array.from('an25 "\\/%&\né🔑'));
+  const values = fc.array(fc.string({ unit: characters, minLength: 1, maxLength: 30 }), {
     maxLength: 2,
   });
   fc.assert(
@@ -106,7 +107,7 @@ test.each(['k e\\y"&<é/z', 'k\\\\nz', 'k€🔑z'])(
   (value) => {
     for (const encode of [
       ...ENCODINGS,
-      (text) => text.replaceAll(/[^\\\w]/gu, (sign) => `&#${sign.codePointAt(0)};`),
+      (text) => text.replaceAll(/[^\\\w]/gu, (character) => `&#${character.codePointAt(0)};`),
     ])
       expect(hide(`<${encode(value)}>`, { A: value })).toBe('<(A)>');
   },

@@ -12,8 +12,8 @@ import { asBytesText } from './substitution.ts';
 /** JSON in a string of JSON doubles the backslashes. This allows for three levels. */
 const BACKSLASHES_MAX = 8;
 const BACKSLASH = String.raw`(?:\\|%5[Cc]|%255[Cc])`;
-const PIECE_SIGNS = 24;
-const LOOKAHEAD_SIGNS = 6;
+const PIECE_CHARACTERS = 24;
+const LOOKAHEAD_CHARACTERS = 6;
 const WASTED_LENGTH_MAX = 2 ** 20;
 const JSON_LETTERS = new Map([
   ['\n', 'n'],
@@ -47,33 +47,33 @@ export const canBeFound = (value: string): boolean =>
   !value.includes('\\'.repeat(BACKSLASHES_MAX + 1));
 
 /** The source of a pattern for one character, after this many backslashes of the value. */
-function patternOfSign(sign: string, backslashes: number): string {
+function patternOfSign(character: string, backslashes: number): string {
   const escape = `${BACKSLASH}{1,${BACKSLASHES_MAX}}`;
   // One loop takes the value's backslashes and those of an escape. Two in a row could backtrack for ever.
   const before = `${BACKSLASH}{${backslashes},${(backslashes + 1) * BACKSLASHES_MAX}}`;
-  if (/^[A-Za-z0-9]?$/u.test(sign)) return backslashes === 0 ? sign : before + sign;
-  const code = sign.codePointAt(0) ?? 0;
+  if (/^[A-Za-z0-9]?$/u.test(character)) return backslashes === 0 ? character : before + character;
+  const code = character.codePointAt(0) ?? 0;
   const isAscii = code < 0x80;
   // A header's bytes, which the host took for Latin-1.
-  const misread = isAscii ? undefined : asBytesText(sign);
-  const name = XML_NAMES.get(sign);
+  const misread = isAscii ? undefined : asBytesText(character);
+  const name = XML_NAMES.get(character);
   const escaped = [
-    JSON_LETTERS.get(sign),
-    inJsonUnits(sign, escape),
+    JSON_LETTERS.get(character),
+    inJsonUnits(character, escape),
     misread && inJsonUnits(misread, escape),
   ];
   const unescaped = [
-    eachByte(sign, (hex) => `%(?:25)?${inAnyCase(hex)}`),
+    eachByte(character, (hex) => `%(?:25)?${inAnyCase(hex)}`),
     `&(?:#0{0,4}${code}|#[xX]0{0,4}${inAnyCase(hexOf(code, 1))}${name === undefined ? '' : `|${name}`});`,
-    sign === ' ' ? String.raw`\+` : undefined,
+    character === ' ' ? String.raw`\+` : undefined,
     misread && plain(misread),
-    plain(sign),
+    plain(character),
   ];
   const anyOf = (sources: readonly (string | undefined)[]): string =>
     `(?:${[...new Set(sources)].filter((source) => source !== undefined).join('|')})`;
   // No two alternatives take the same text, which would also make the search backtrack.
   if (backslashes > 0) return before + anyOf([...escaped, ...unescaped]);
-  if (`"'/`.includes(sign)) escaped.push(...unescaped);
+  if (`"'/`.includes(character)) escaped.push(...unescaped);
   return anyOf([escape + anyOf(escaped), ...unescaped]);
 }
 
@@ -81,9 +81,9 @@ function patternOfSign(sign: string, backslashes: number): string {
 const CUT_ESCAPE = String.raw`(?:[\\%&\x80-\xff][\\%&#;\w\x80-\xff]{0,600})?`;
 
 /** Like {@link patternOfSign}, but it also takes the end of the text, before the sign or inside it. */
-function patternOrEnd(sign: string, backslashes: number): string {
-  const pattern = patternOfSign(sign, backslashes);
-  return `(?:${pattern === sign ? '' : CUT_ESCAPE}$|${pattern})`;
+function patternOrEnd(character: string, backslashes: number): string {
+  const pattern = patternOfSign(character, backslashes);
+  return `(?:${pattern === character ? '' : CUT_ESCAPE}$|${pattern})`;
 }
 
 /** Finds a value in text that has one character for each byte. */
@@ -98,14 +98,15 @@ export class ValueFinder {
   constructor(value: string, patternOf = patternOfSign) {
     this.#value = value;
     // A header has the value without the white space around it.
-    const signs = Array.from(value.trim().matchAll(/(\\*)([^\\]?)/gu), ([, run = '', sign = '']) =>
-      patternOf(sign, run.length),
+    const characters = Array.from(
+      value.trim().matchAll(/(\\*)([^\\]?)/gu),
+      ([, run = '', character = '']) => patternOf(character, run.length),
     );
-    for (let at = 0; at < signs.length; at += PIECE_SIGNS) {
-      const end = at + PIECE_SIGNS;
+    for (let at = 0; at < characters.length; at += PIECE_CHARACTERS) {
+      const end = at + PIECE_CHARACTERS;
       // What follows decides whether `%25` is one sign or three.
-      const next = signs.slice(end, end + LOOKAHEAD_SIGNS).join('');
-      this.#sources.push(`${signs.slice(at, end).join('')}(?=${next})`);
+      const next = characters.slice(end, end + LOOKAHEAD_CHARACTERS).join('');
+      this.#sources.push(`${characters.slice(at, end).join('')}(?=${next})`);
     }
   }
 

@@ -71,13 +71,13 @@ function compare(a: Field, b: Field): number {
   return isScalar ? Number(a! > b!) - Number(a! < b!) : rankOf(a) - rankOf(b);
 }
 
-const SIGNS = { gt: [1], gte: [0, 1], lt: [-1], lte: [-1, 0] };
+const MATCHING_ORDERS = { gt: [1], gte: [0, 1], lt: [-1], lte: [-1, 0] };
 
 const matches = (actual: Field, wanted: Field | Bounds): boolean =>
   typeof wanted === 'object' && wanted !== null
     ? Object.entries(wanted).every(
         ([name, bound]) =>
-          typeof actual === typeof bound && SIGNS[name].includes(compare(actual, bound)),
+          typeof actual === typeof bound && MATCHING_ORDERS[name].includes(compare(actual, bound)),
       )
     : compare(actual, wanted) === 0;
 

@@ -11,7 +11,7 @@ export interface EdgeWords {
 }
 
 /** By sign, its word and that of its negation. */
-const SIGNS = new Map([
+const OPERATOR_SYMBOLS = new Map([
   ['==', ['=', '≠']],
   ['===', ['=', '≠']],
   ['!=', ['≠', '=']],
@@ -39,7 +39,7 @@ function conditionWords(whole: Expression, isWholeNegated: boolean, pathText: Pa
     if (part.kind === 'comparison') {
       if (isNegated && /[<>]/u.test(part.sign))
         lenient ??= valueText(left.kind === 'constant' ? right : left);
-      return `${valueText(left)} ${SIGNS.get(part.sign)?.[Number(isNegated)]} ${valueText(right)}`;
+      return `${valueText(left)} ${OPERATOR_SYMBOLS.get(part.sign)?.[Number(isNegated)]} ${valueText(right)}`;
     }
     const joint = (part.kind === 'and') === isNegated ? 'or' : 'and';
     const both = `${holds(left, isNegated, joint)} ${joint} ${holds(right, isNegated, joint)}`;

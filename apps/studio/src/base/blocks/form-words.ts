@@ -80,12 +80,12 @@ export function chipNameOf(
   return { name: path.join('.') || wholeNameOf(id, form), look };
 }
 
-const SIGNS = new Map([
+const OPERATOR_SYMBOLS = new Map([
   ['>=', '≥'],
   ['<=', '≤'],
 ]);
 
-const testText = (test: string): string => SIGNS.get(test) ?? test;
+const testText = (test: string): string => OPERATOR_SYMBOLS.get(test) ?? test;
 
 const CHIPS_MAX = 2;
 const CONDITIONS_MAX = 2;

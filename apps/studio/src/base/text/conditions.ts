@@ -26,7 +26,7 @@ const OWN_WORDS = new Set([
   'null',
   'undefined',
 ]);
-const SIGNS = new Map([
+const OPERATOR_SYMBOLS = new Map([
   ['≤', '<='],
   ['≥', '>='],
   ['≠', '!='],
@@ -40,6 +40,6 @@ export const longExpression = (text: string): string =>
   text.replaceAll(
     /('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.]|(?:[=!]=|≠)\s*)[A-Za-z_$][\w$]*(?![\w$]*\s*\()|[≤≥≠]/gu,
     (found, quoted?: string) =>
-      SIGNS.get(found) ??
+      OPERATOR_SYMBOLS.get(found) ??
       (quoted !== undefined || OWN_WORDS.has(found) ? found : `result.${found}`),
   );

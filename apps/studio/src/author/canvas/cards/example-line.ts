@@ -56,7 +56,7 @@ function parsed(body: string): unknown {
   }
 }
 
-const SIGNS: Readonly<Partial<Record<string, string>>> = { '>=': '≥', '<=': '≤' };
+const OPERATOR_SYMBOLS: Readonly<Partial<Record<string, string>>> = { '>=': '≥', '<=': '≤' };
 
 function conditionPieces(
   { match, conditions }: Conditions,
@@ -70,7 +70,7 @@ function conditionPieces(
       ? [words('it has no value')]
       : [
           strong(tested[at] === undefined ? '?' : briefValue(tested[at].left ?? undefined)),
-          words(` ${SIGNS[test] ?? test} `),
+          words(` ${OPERATOR_SYMBOLS[test] ?? test} `),
         ]),
     ...(right === undefined
       ? []
