@@ -139,7 +139,7 @@ class ClusterMachine implements Machine {
       settings,
       newLinkKey,
       monotonicMs,
-      applicant: { address, release, leaseMs, nonce },
+      joinRequest: { address, release, leaseMs, nonce },
       pause: (delayMs) =>
         new Promise((resolve) => {
           if (!this.#isClosed) this.#cancelJoin = ports.timers.after(delayMs, resolve);

@@ -20,7 +20,7 @@ import {
 import { type MachineEnd, refused } from './machine-end.ts';
 import { endSilent, type WatchOptions } from './outside-watch.ts';
 import { Silence } from './silence.ts';
-import { type Applicant, lowestFreeNumber, withJoined } from './state-changes.ts';
+import { type JoinRequest, lowestFreeNumber, withJoined } from './state-changes.ts';
 
 /** The settings that all machines must agree on. */
 export interface ClusterSettings {
@@ -31,7 +31,7 @@ export interface ClusterSettings {
 }
 
 export interface JoinOptions extends WatchOptions {
-  readonly applicant: Applicant;
+  readonly joinRequest: JoinRequest;
   readonly settings: ClusterSettings;
   readonly newLinkKey: string;
   /** Never resolves once the machine is closed. */
@@ -42,7 +42,7 @@ export interface JoinOptions extends WatchOptions {
 
 /** Tries until the engine answers. The first beat proves the membership. */
 export async function join(options: JoinOptions): Promise<Member | MachineEnd> {
-  const { leaseMs } = options.applicant;
+  const { leaseMs } = options.joinRequest;
   const silence = new Silence(leaseMs);
   for (;;) {
     try {
@@ -60,14 +60,14 @@ export async function join(options: JoinOptions): Promise<Member | MachineEnd> {
 type Outcome = Member | MachineEnd | 'again' | 'later';
 
 async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcome> {
-  const { engine, applicant, settings } = options;
+  const { engine, joinRequest, settings } = options;
   const view = await engine.view();
   if (options.isClosed()) return 'later';
   const reading = readClusterState(view);
   if (reading.status === 'unreadable') return refused(reading.detail);
   const state = reading.status === 'read' ? reading.state : newState(settings, view.epoch);
   const joinedIn = ({ members }: ClusterState): Member | undefined =>
-    members.find(({ nonce }) => nonce === applicant.nonce);
+    members.find(({ nonce }) => nonce === joinRequest.nonce);
   const earlier = joinedIn(state);
   if (earlier !== undefined) return earlier;
   const unfit = whyDataIsUnfit(state, settings);
@@ -86,7 +86,7 @@ async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcom
     ...(state.members.length === 0 && OF_THIS_RELEASE),
     linkKey: state.linkKey || options.newLinkKey,
   };
-  const next = withJoined(agreed, id, applicant);
+  const next = withJoined(agreed, id, joinRequest);
   const isJoined = await engine.change(changeOf(state, next, view.members));
   return (isJoined && joinedIn(next)) || 'again';
 }

@@ -22,17 +22,21 @@ import {
   tenureOf,
 } from './cluster-state.ts';
 
-export type Applicant = Pick<Member, 'address' | 'release' | 'leaseMs' | 'nonce'>;
+export type JoinRequest = Pick<Member, 'address' | 'release' | 'leaseMs' | 'nonce'>;
 
 export const lowestFreeNumber = (state: ClusterState): MachineId | undefined =>
   Array.from({ length: MACHINES_MAX }, (_, index) => machineIdOf(index + 1)).find(
     (id) => memberOf(state, id) === undefined && state.settling[id] === undefined,
   );
 
-export function withJoined(state: ClusterState, id: MachineId, applicant: Applicant): ClusterState {
+export function withJoined(
+  state: ClusterState,
+  id: MachineId,
+  joinRequest: JoinRequest,
+): ClusterState {
   const incarnation = (state.incarnations[id] ?? 0) + 1;
   const joined: Member = {
-    ...applicant,
+    ...joinRequest,
     id,
     incarnation,
     state: 'joining',
