@@ -71,7 +71,7 @@ export const admit = (
 
 type AdmissionRefusal = Pick<MessageOf<'invoked'>, 'refusal' | 'fullForMs'>;
 
-export interface Entrance {
+export interface AdmissionOptions {
   readonly ports: Pick<Ports, 'clock'>;
   readonly fleet: Fleet;
   readonly placer: Placer;
@@ -100,7 +100,7 @@ export function entryOf(
   request: MessageOf<'scheduler.invoke'>,
   terms: InvocationTerms,
   running: number,
-  { ports, fleet, placer, queue, place }: Entrance,
+  { ports, fleet, placer, queue, place }: AdmissionOptions,
 ): Entry {
   const nowUs = ports.clock.nowUs();
   const functionQueue = queue.functionQueueOf({ plan: terms.plan, request });

@@ -94,7 +94,7 @@ import {
 } from '../state/run-time.ts';
 import { ProcessPauses } from '../state/process-pauses.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { type Entrance, entryOf, overloaded, refuse } from './admission.ts';
+import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
 import { warnOfCommit, warnOfDrop } from './error-responses.ts';
@@ -160,7 +160,7 @@ export class Invocations {
   readonly #fleet: Fleet;
   readonly #placer: Placer;
   readonly #parts: Parts;
-  readonly #entrance: Entrance;
+  readonly #admissionOptions: AdmissionOptions;
   readonly #turns = new SpaceTurns();
   readonly #inFlight = new InFlightMap<InvocationId, Owned>();
   /** Recently ended invocations, to ignore duplicate requests. */
@@ -195,7 +195,7 @@ export class Invocations {
     this.queue = this.#parts.queue;
     this.gate = this.#parts.gate;
     this.locks = this.#parts.locks;
-    this.#entrance = { ...options, queue: this.queue, place: this.#place.bind(this) };
+    this.#admissionOptions = { ...options, queue: this.queue, place: this.#place.bind(this) };
   }
 
   close(): void {
@@ -260,7 +260,7 @@ export class Invocations {
 
   /** Begins the invocation or lets it wait, unless there is no room for it. */
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
-    const entry = entryOf(request, terms, this.running, this.#entrance);
+    const entry = entryOf(request, terms, this.running, this.#admissionOptions);
     if (entry.type === 'refuse') {
       refuse(request, entry.failure, this.#ports, entry.reason);
       this.#failWaiting(entry.excess, () => entry.failure);
