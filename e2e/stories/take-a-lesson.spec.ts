@@ -111,7 +111,7 @@ test('kept siblings get no tick, unlike a level that repairs the story, which op
   await expect(page).toHaveURL(/\/learn\/the-lost-passenger\?step=2/u);
 });
 
-test('a search is limited in ways, not in time, and can go on', async ({ page }) => {
+test('a search is limited in interleavings, not in time, and can go on', async ({ page }) => {
   await page.clock.install();
   // Each search waits for `release`, which can lower its limit.
   await page.addInitScript(`
@@ -131,7 +131,7 @@ test('a search is limited in ways, not in time, and can go on', async ({ page })
   await press(page, 'Write it yourself');
   await press(page, 'Search all orders');
   await expect.poll(() => page.evaluate('searches')).toBe(2);
-  await page.evaluate('release({ waysMax: 2 })');
+  await page.evaluate('release({ interleavingsMax: 2 })');
   await expect(page.getByRole('main')).toContainText(/The first 2 of \d+ orders break no rule/u);
   await press(page, 'Go on');
   await expect.poll(() => page.evaluate('searches')).toBe(3);

@@ -40,7 +40,7 @@ export type {
   StoryTrigger,
   StoryVersion,
 } from './story/played-story.ts';
-export { type SearchProgress, WAYS_MAX } from './story/search-result.ts';
+export { type SearchProgress, INTERLEAVINGS_MAX } from './story/search-result.ts';
 export { type Grade, isSolved } from './solution/grade.ts';
 export { fitsTheLab } from './format/fits-the-lab.ts';
 export { packLesson } from './pack/pack-lesson.ts';

@@ -43,7 +43,7 @@ export {
   type Conclusion,
   conclusionOf,
   type Coverage,
-  type FoundWay,
+  type FoundInterleaving,
   judgedSchedule,
   type JudgedSchedule,
   type Odds,
@@ -52,7 +52,7 @@ export {
   type SearchResult,
   verdict,
   type Verdict,
-  withWay,
+  withInterleaving,
   type Witness,
 } from './search-result.ts';
 export { scopeLines, scopeOf, setupSentences } from './search-scope.ts';

@@ -1,5 +1,5 @@
 /**
- * The options and the outcome of a search for a way that breaks a rule (docs/studio/lab.md#search).
+ * The options and the outcome of a search for an interleaving that breaks a rule (docs/studio/lab.md#search).
  */
 import * as z from 'zod';
 import { queryFacts } from '../events/query-facts.ts';
@@ -8,7 +8,7 @@ import { type Experiment, grain, labSetup } from './experiment.ts';
 import { blindSpot, labAccess, labStep } from './play-result.ts';
 
 export interface SearchOptions {
-  /** Where there are too many ways to try all, draws fewer and does not refine the stair. */
+  /** Where there are too many interleavings to try all, draws fewer and does not refine the stair. */
   readonly isBrief?: boolean;
 }
 
@@ -35,7 +35,7 @@ const witness = z.object({
 });
 export type Witness = z.infer<typeof witness>;
 
-/** The rule's verdict on one way. It is `unjudged` if it needs a node that never got so far. */
+/** The rule's verdict on one interleaving. It is `unjudged` if it needs a node that never got so far. */
 export const verdict = z.object({
   status: z.enum(['holds', 'broken', 'unjudged', 'failed']),
   /** The step after which everything that the rule looked at was known. */
@@ -60,31 +60,31 @@ export const judgedSchedule = z.object({
 });
 export type JudgedSchedule = z.infer<typeof judgedSchedule>;
 
-const judgedWay = z.object({
-  /** The whole way, up to the end of all runs. */
+const judgedInterleaving = z.object({
+  /** The whole interleaving, up to the end of all runs. */
   lines: z.array(z.string()),
-  /** Absent if the way starts as a play of the experiment does without one. */
+  /** Absent if the interleaving starts as a play of the experiment does without one. */
   setup: labSetup.optional(),
   verdict,
 });
-type JudgedWay = z.infer<typeof judgedWay>;
+type JudgedInterleaving = z.infer<typeof judgedInterleaving>;
 
-/** The experiment that replays a way exactly. A search of it covers the same as before. */
-export const withWay = (
+/** The experiment that replays an interleaving exactly. A search of it covers the same as before. */
+export const withInterleaving = (
   experiment: Experiment,
-  { lines, setup }: Pick<JudgedWay, 'lines' | 'setup'>,
+  { lines, setup }: Pick<JudgedInterleaving, 'lines' | 'setup'>,
 ): Experiment => ({ ...experiment, schedule: lines.join('\n'), setup });
 
-/** The odds count the ways from the find's own setup. */
-const foundWay = judgedWay.extend({
-  /** The first step after which every way tried breaks the rule; 0 is before the first step. */
+/** The odds count the interleavings from the find's own setup. */
+const foundInterleaving = judgedInterleaving.extend({
+  /** The first step after which every interleaving tried breaks the rule; 0 is before the first step. */
   decidedStep: count,
   /** The odds before the first step and after each, until the rule is both broken and decided. */
   stair: z.array(odds),
   /** For each step of the stair, everything that could have come in its place. */
   choices: z.array(z.array(z.object({ line: z.string(), odds }))),
 });
-export type FoundWay = z.infer<typeof foundWay>;
+export type FoundInterleaving = z.infer<typeof foundInterleaving>;
 
 /** The scope of a search, besides the order of steps at its grain. */
 const searchScope = z.object({
@@ -96,7 +96,10 @@ const searchScope = z.object({
 });
 export type SearchScope = z.infer<typeof searchScope>;
 
-/** The reach of the runs, over all ways. Where they have stopped early, a rule holds for no good reason. */
+/**
+ * The reach of the runs, over all interleavings. Where they have stopped early, a rule holds for no good
+ * reason.
+ */
 const coverage = z.object({
   /** The keys of the experiment's `data` that no run has read, listed or merged into. */
   unreadKeys: z.array(z.string()),
@@ -104,21 +107,24 @@ const coverage = z.object({
   absentKeys: z.array(z.string()),
   /** The keys that a run or a client has written. */
   writtenKeys: z.array(z.string()),
-  /** The runs that have failed in every way, each with its first reason. */
+  /** The runs that have failed in every interleaving, each with its first reason. */
   failedRuns: z.array(z.object({ target: z.string(), reason: z.string() })),
   missingCallees: z.array(z.string()),
   missingResponses: z.array(z.string()),
-  /** The functions and DAGs that have written in no way, each with the `absentKeys` that it looked for. */
+  /**
+   * The functions and DAGs that have written in no interleaving, each with the `absentKeys` that it looked
+   * for.
+   */
   runsWithoutData: z.array(z.object({ target: z.string(), keys: z.array(z.string()) })).optional(),
-  /** The blind spots of all ways, whatever the rule has asked for. */
+  /** The blind spots of all interleavings, whatever the rule has asked for. */
   blindSpots: z.array(blindSpot).optional(),
 });
 export type Coverage = z.infer<typeof coverage>;
 
 export const searchResult = z.object({
   /**
-   * `complete`: all ways were tried; after a find, all from its setup. `sampled`: there are too many.
-   * `failed`: the rule threw.
+   * `complete`: all interleavings were tried; after a find, all from its setup. `sampled`: there are too
+   * many. `failed`: the rule threw.
    */
   status: z.enum(['searching', 'complete', 'sampled', 'failed']),
   level: z.enum(allLevels),
@@ -128,31 +134,31 @@ export const searchResult = z.object({
   tried: count,
   broken: count,
   unjudged: count,
-  /** The ways in which a run discarded an attempt and started again. */
+  /** The interleavings in which a run discarded an attempt and started again. */
   retried: count,
-  /** The ways in which a run failed or did not end, and the first reason. */
+  /** The interleavings in which a run failed or did not end, and the first reason. */
   unfinished: count,
   unfinishedReason: z.string().optional(),
-  /** The paths at which the rule found nothing in every way. They are probably misspelt. */
+  /** The paths at which the rule found nothing in every interleaving. They are probably misspelt. */
   missing: z.array(z.string()),
-  /** The keys that the rule looked for in the store and that no way ever had. */
+  /** The keys that the rule looked for in the store and that no interleaving ever had. */
   missingKeys: z.array(z.string()),
   /** The blind spots of all verdicts. */
   blindSpots: z.array(blindSpot).optional(),
-  /** The keys that the store had in some way, sorted. At most 1,000 are listed. */
+  /** The keys that the store had in some interleaving, sorted. At most 1,000 are listed. */
   keys: z.array(z.string()),
   /** Whether two steps could ever come in either order. If not, finding nothing proves nothing. */
   isConcurrent: z.boolean(),
   scope: searchScope,
   coverage: coverage.optional(),
-  smallest: foundWay.optional(),
-  failure: judgedWay.optional(),
+  smallest: foundInterleaving.optional(),
+  failure: judgedInterleaving.optional(),
 });
 export type SearchResult = z.infer<typeof searchResult>;
 
 /**
- * Only `holds` can deserve a tick. `not-found`: a sample had no find. `unjudged`: some ways did not get far
- * enough. `nothing-concurrent`: nothing ran side by side.
+ * Only `holds` can deserve a tick. `not-found`: a sample had no find. `unjudged`: some interleavings did not
+ * get far enough. `nothing-concurrent`: nothing ran side by side.
  */
 export type Conclusion =
   | 'searching'

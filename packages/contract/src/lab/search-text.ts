@@ -5,7 +5,7 @@ import type { Grain } from './experiment.ts';
 import type { BlindSpot } from './play-result.ts';
 import {
   conclusionOf,
-  type FoundWay,
+  type FoundInterleaving,
   type Odds,
   type SearchResult,
   type Verdict,
@@ -52,7 +52,7 @@ export function verdictText({ status, step, error = '', blindSpots }: Verdict): 
   return `The rule failed ${momentText(step)}: ${error.replace(/\.$/u, '')}.`;
 }
 
-function foundText({ verdict: { step }, decidedStep, stair, setup }: FoundWay): string {
+function foundText({ verdict: { step }, decidedStep, stair, setup }: FoundInterleaving): string {
   const { isExact = false, ways = 0 } = stair[decidedStep] ?? {};
   if (isExact && decidedStep === 0)
     return `Decided ${setup === undefined ? 'before the first step' : 'by its setup'}: whatever comes, the rule breaks.`;

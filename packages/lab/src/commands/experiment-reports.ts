@@ -25,7 +25,7 @@ import { callInIsolate } from './call-in-isolate.ts';
 import type { LabCall } from './isolated/isolated-lab.ts';
 
 interface ReportOptions {
-  /** Whether the experiment's ways are searched, instead of playing its schedule. */
+  /** Whether the experiment's interleavings are searched, instead of playing its schedule. */
   readonly isSearch: boolean;
   /** The others override the experiment. */
   readonly hasChosenLevels: boolean;

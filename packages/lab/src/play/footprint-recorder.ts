@@ -1,6 +1,6 @@
 /**
  * Derives the footprints of steps from the messages on a stage, and notes where another setup could have
- * changed what a function saw. A resource too many costs ways; one too few loses outcomes, which
+ * changed what a function saw. A resource too many costs interleavings; one too few loses outcomes, which
  * `search/every-outcome.long.test.ts` looks for.
  */
 import type { LabChoice, Move } from '@stormglass/contract/lab';

@@ -42,11 +42,11 @@ export interface SessionOptions {
   readonly isTraced?: boolean;
 }
 
-/** One way through an experiment. It only goes forward: to take a step back, open another session. */
+/** One interleaving of an experiment. It only goes forward: to take a step back, open another session. */
 export interface LabSession {
   /**
-   * The branches of a search from here, in a stable order; none at the end of a way. A step whose order
-   * cannot matter is the only choice, so that it adds no ways. Faults are never offered.
+   * The branches of a search from here, in a stable order; none at the end of an interleaving. A step whose
+   * order cannot matter is the only choice, so that it adds no interleavings. Faults are never offered.
    */
   choices(grain: Grain): readonly LabChoice[];
   /** Plays any line of the notation. A line means the same at both grains. */

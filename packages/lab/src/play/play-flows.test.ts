@@ -2,7 +2,7 @@ import { causalPastOf, heldAt, RunCursor, timelineOf } from '@stormglass/contrac
 import { type Experiment, type ExperimentInput, isCallEvent } from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
-import { PlayedWay } from '../rules/played-way.ts';
+import { PlayedInterleaving } from '../rules/played-interleaving.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
 import { openSession, playExperiment } from './play-experiment.ts';
 
@@ -78,7 +78,7 @@ describe('a flow in the Lab', () => {
   test('hides dropped writes from rules, also without a trace', async () => {
     const session = await openSession(order, code, { isTraced: false });
     for (const line of lines) await session.take(line);
-    const kept = new PlayedWay(order, session.observe()).keptAccesses();
+    const kept = new PlayedInterleaving(order, session.observe()).keptAccesses();
     session.close();
     expect(kept.map(({ key }) => key)).toEqual(['last', 'last', 'last']);
   });

@@ -89,7 +89,7 @@ const FLOW_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 export class Recorder {
   readonly records: EventRecord[] = [];
   readonly accesses: LabAccess[] = [];
-  /** Replaced at each change, so that the observations of a way can share it. */
+  /** Replaced at each change, so that the observations of an interleaving can share it. */
   besidesAccesses: Pick<Observation, 'lists' | 'blindSpots' | Missing> = {};
   readonly costs = { messages: 0, carriedBytes: 0 };
   readonly sink: EventSink;

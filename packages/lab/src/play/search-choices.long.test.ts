@@ -5,15 +5,15 @@ import { openSession } from './play-experiment.ts';
 
 async function allEnds(experiment: Experiment, grain: Grain): Promise<Observation[]> {
   const ends: Observation[] = [];
-  const ways: string[][] = [[]];
-  for (const way of ways) {
+  const interleavings: string[][] = [[]];
+  for (const interleaving of interleavings) {
     const session = await openSession(experiment, code, { isTraced: false });
-    for (const line of way) await session.take(line);
+    for (const line of interleaving) await session.take(line);
     for (;;) {
       const [first, ...others] = session.choices(grain);
       if (first === undefined) break;
-      ways.push(...others.map(({ line }) => [...way, line]));
-      way.push(first.line);
+      interleavings.push(...others.map(({ line }) => [...interleaving, line]));
+      interleaving.push(first.line);
       await session.take(first.line);
     }
     ends.push(session.observe());
@@ -22,7 +22,7 @@ async function allEnds(experiment: Experiment, grain: Grain): Promise<Observatio
   return ends;
 }
 
-test('Timeline has 210 ways, and repeatable read runs twice in 96', async () => {
+test('Timeline has 210 interleavings, and repeatable read runs twice in 96', async () => {
   const ends = await allEnds({ ...(await loadTimeline()), level: 'repeatable-read' }, 'call');
   expect(ends).toHaveLength(210);
   expect(ends.filter(({ runs }) => runs[0]!.attempts === 2)).toHaveLength(96);
@@ -50,7 +50,7 @@ test('only the grain of accesses finds an update lost within a call', async () =
   expect(await totals('access')).toEqual(new Set([1, 2]));
 });
 
-test('a function that polls ends in every way', async () => {
+test('a function that polls ends in every interleaving', async () => {
   const a = `(cloud) => { while (!(await cloud.get('k'))) await new Promise((go) => setTimeout(go, 10)) }`;
   const ends = await allEnds(
     experimentOf({ a }, [], { level: 'lww', writes: [{ key: 'k', value: 1 }] }),

@@ -1,6 +1,6 @@
 /**
  * The branches of a search: the open choices, less the orders that add nothing
- * (docs/reference/lab-files.md#ways).
+ * (docs/reference/lab-files.md#interleavings).
  */
 import type { Grain, LabChoice } from '@stormglass/contract/lab';
 import { isNestedPath, must, topNodeOf, type WorkerId } from '@stormglass/core';

@@ -5,18 +5,18 @@
 import {
   type AnomalyName,
   type Experiment,
-  type FoundWay,
+  type FoundInterleaving,
   type PlayResult,
   ruleAgainst,
   type SearchResult,
   type Verdict,
-  withWay,
+  withInterleaving,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, must } from '@stormglass/core';
 import { atLevel, ITSELF, OTHER_INPUTS, type Pairing, type Rivals } from './pairings.ts';
 import { type RaceStory, raceStory } from './race-story.ts';
 
-/** Where one way has several, the first tells it best. */
+/** Where one interleaving has several, the first tells it best. */
 const ANOMALIES: readonly AnomalyName[] = [
   'writeSkew',
   'lostWrite',
@@ -26,12 +26,12 @@ const ANOMALIES: readonly AnomalyName[] = [
   'readSkew',
   'unequalReread',
 ];
-const SHORT_LOOK_WAYS = 100;
+const SHORT_LOOK_INTERLEAVINGS = 100;
 
 export interface Race {
   readonly anomaly: AnomalyName;
   readonly pairing: Pairing;
-  readonly way: FoundWay;
+  readonly interleaving: FoundInterleaving;
   readonly story: RaceStory;
   readonly levels: Partial<Record<ConsistencyLevel, SearchResult>>;
 }
@@ -152,11 +152,11 @@ export class RaceFinder {
       );
       if (isKnown) continue;
       this.#change(() => ({ trials: [...trials, { pairing }] }));
-      await this.#search(pairing, SHORT_LOOK_WAYS);
+      await this.#search(pairing, SHORT_LOOK_INTERLEAVINGS);
     }
   }
 
-  async #search(pairing: Pairing, waysMax: number): Promise<void> {
+  async #search(pairing: Pairing, interleavingsMax: number): Promise<void> {
     const show = (outcome: Omit<Trial, 'pairing'>) =>
       this.#change(({ trials }) => ({
         trials: trials.map((trial) =>
@@ -173,7 +173,7 @@ export class RaceFinder {
         const rule = ruleAgainstAll(ANOMALIES.filter((name) => !found.includes(name)));
         const result = await this.#tools.search({ ...pairing.experiment, rule }, (progress) => {
           if (!hasFind(progress)) show({ result: progress });
-          return hasFind(progress) || progress.tried >= waysMax;
+          return hasFind(progress) || progress.tried >= interleavingsMax;
         });
         if (result.smallest === undefined) return show({ result });
         await this.#tell(pairing, result, result.smallest);
@@ -184,21 +184,25 @@ export class RaceFinder {
     }
   }
 
-  async #tell(pairing: Pairing, result: SearchResult, way: FoundWay): Promise<void> {
-    const { witnesses } = way.verdict;
-    const anomaly = must(anomalyOf(way.verdict), 'the anomaly of a find');
+  async #tell(
+    pairing: Pairing,
+    result: SearchResult,
+    interleaving: FoundInterleaving,
+  ): Promise<void> {
+    const { witnesses } = interleaving.verdict;
+    const anomaly = must(anomalyOf(interleaving.verdict), 'the anomaly of a find');
     this.#found.set(pairing, [...(this.#found.get(pairing) ?? []), anomaly]);
-    const play = await this.#tools.play(withWay(pairing.experiment, way));
+    const play = await this.#tools.play(withInterleaving(pairing.experiment, interleaving));
     const story = raceStory(pairing.experiment, anomaly, witnesses, play);
     const levels = pairing.changesAllLevels === true ? {} : { [result.level]: result };
-    const race = { anomaly, pairing, way, story, levels };
+    const race = { anomaly, pairing, interleaving, story, levels };
     this.#change(({ races }) => ({
       races: [...races, race].filter((one, _, all) => !all.some((other) => retells(one, other))),
     }));
   }
 
   async #tryLevels(): Promise<void> {
-    for (const { way, anomaly, pairing, levels } of this.#report.races) {
+    for (const { interleaving, anomaly, pairing, levels } of this.#report.races) {
       for (const level of allLevels.filter((candidate) => levels[candidate] === undefined)) {
         const experiment = { ...atLevel(pairing, level), rule: ruleAgainst(anomaly) };
         // A level that cannot be searched stays without a result, and is shown as not tried.
@@ -207,7 +211,9 @@ export class RaceFinder {
         const result = searched && { ...searched, blindSpots: undefined };
         this.#change(({ races }) => ({
           races: races.map((race) =>
-            race.way === way ? { ...race, levels: { ...race.levels, [level]: result } } : race,
+            race.interleaving === interleaving
+              ? { ...race, levels: { ...race.levels, [level]: result } }
+              : race,
           ),
         }));
       }

@@ -308,8 +308,8 @@ function keysOfRule(witnesses: readonly Witness[], { accesses }: PlayResult): st
 }
 
 /**
- * @param anomaly absent if the way breaks a rule that asks for none
- * @param whole the whole way of the find, whose verdict has the witnesses
+ * @param anomaly absent if the interleaving breaks a rule that asks for none
+ * @param whole the whole interleaving of the find, whose verdict has the witnesses
  */
 export function raceStory(
   experiment: Experiment,

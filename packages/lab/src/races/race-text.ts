@@ -73,7 +73,7 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
   const at = (wanted: Conclusion) => levelsThat(wanted, levels);
   const [holding, sampled, broken] = [at('holds'), at('not-found'), at('broken')];
   if (broken.length === allLevels.length) return 'No level prevents it.';
-  // A run that flushes fails at `serializable`, in every way.
+  // A run that flushes fails at `serializable`, in every interleaving.
   const { serializable } = levels;
   const isRefused = serializable !== undefined && serializable.unfinished >= serializable.tried;
   if (isRefused && broken.length === allLevels.length - 1)

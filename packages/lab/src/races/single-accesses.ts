@@ -1,13 +1,13 @@
 /** A search may take a call as one step. A find is shown by its accesses, if that ends alike. */
 import {
   type Experiment,
-  type FoundWay,
+  type FoundInterleaving,
   type PlayResult,
   type Verdict,
-  withWay,
+  withInterleaving,
 } from '@stormglass/contract/lab';
 
-type Way = Pick<FoundWay, 'lines' | 'setup' | 'verdict'>;
+type Interleaving = Pick<FoundInterleaving, 'lines' | 'setup' | 'verdict'>;
 
 /** Both resolve to `undefined` if the experiment cannot be played. */
 interface Player {
@@ -15,20 +15,20 @@ interface Player {
   readonly judge: (experiment: Experiment) => Promise<Verdict | undefined>;
 }
 
-/** @param experiment has the rule that the way breaks */
+/** @param experiment has the rule that the interleaving breaks */
 export async function inSingleAccesses(
   { play, judge }: Player,
   experiment: Experiment,
-  way: Way,
-): Promise<Way> {
-  const { setup } = way;
-  const played = await play(withWay(experiment, way));
-  const lines = played?.steps.flatMap(({ line, parts }) => parts ?? line) ?? way.lines;
-  const verdict = await judge(withWay(experiment, { lines, setup }));
-  return verdict?.status === way.verdict.status ? { lines, setup, verdict } : way;
+  interleaving: Interleaving,
+): Promise<Interleaving> {
+  const { setup } = interleaving;
+  const played = await play(withInterleaving(experiment, interleaving));
+  const lines = played?.steps.flatMap(({ line, parts }) => parts ?? line) ?? interleaving.lines;
+  const verdict = await judge(withInterleaving(experiment, { lines, setup }));
+  return verdict?.status === interleaving.verdict.status ? { lines, setup, verdict } : interleaving;
 }
 
-/** The step at which the way breaks its rule, with the key that shows it. */
+/** The step at which the interleaving breaks its rule, with the key that shows it. */
 export function viewOfFind({ step, witnesses }: Verdict): Experiment['view'] {
   const key = witnesses.findLast((witness) => witness.key !== undefined)?.key;
   return { step, ...(key !== undefined && { key }) };

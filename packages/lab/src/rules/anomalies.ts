@@ -14,7 +14,7 @@ import {
   shareSegment,
   statedCauses,
 } from './causal-history.ts';
-import type { PlayedWay } from './played-way.ts';
+import type { PlayedInterleaving } from './played-interleaving.ts';
 import { same } from './same.ts';
 import { readSkewOf, writeSkewOf } from './skews.ts';
 
@@ -49,13 +49,13 @@ function witnessOf(witnessed: Operation): Witness {
 
 /** @param contradicted returns the earlier operations that a read contradicts, if there are any */
 function firstRead(
-  way: PlayedWay,
+  interleaving: PlayedInterleaving,
   contradicted: (
     read: Operation,
     earlier: readonly Operation[],
   ) => readonly (Operation | undefined)[],
 ): Anomaly | undefined {
-  const history = causalHistory(way);
+  const history = causalHistory(interleaving);
   for (const [index, read] of history.entries()) {
     const others = reads(read)
       ? contradicted(read, history.slice(0, index)).filter((one) => one !== undefined)
@@ -83,8 +83,8 @@ function isOlder(
 const findsNothing = ({ operation, siblings }: Operation): boolean =>
   operation !== 'list' && siblings.length === 0;
 
-const olderRead = (way: PlayedWay) =>
-  firstRead(way, (read, earlier) => [
+const olderRead = (interleaving: PlayedInterleaving) =>
+  firstRead(interleaving, (read, earlier) => [
     read.session
       .values()
       .find((earlierAccess) =>
@@ -94,8 +94,8 @@ const olderRead = (way: PlayedWay) =>
       ),
   ]);
 
-const missedCause = (way: PlayedWay) =>
-  firstRead(way, (read, earlier) => {
+const missedCause = (interleaving: PlayedInterleaving) =>
+  firstRead(interleaving, (read, earlier) => {
     const effects = earlier.filter(
       (one) => read.session.has(one) && reads(one) && one.key !== read.key,
     );
@@ -110,7 +110,7 @@ const missedCause = (way: PlayedWay) =>
     if (cause !== undefined) return [cause, effects.find(({ past }) => past.has(cause))];
     return [
       effects.find((effect) =>
-        statedCauses(way.experiment, effect).some((causes) =>
+        statedCauses(interleaving.experiment, effect).some((causes) =>
           isOlder(read, causes[read.key], earlier),
         ),
       ),
@@ -128,8 +128,8 @@ const questionOf = ({ operation, key, after, limit, query }: Operation) => {
 
 const answerOf = (read: Operation) => (read.operation === 'list' ? answerIn(read) : read.siblings);
 
-const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
-  firstRead(way, (read, earlier) => [
+const unequalReads = (interleaving: PlayedInterleaving, nodes: 'one' | 'two') =>
+  firstRead(interleaving, (read, earlier) => [
     earlier
       .filter((one) => reads(one) && shareSegment(one, read) && one.key === read.key)
       .filter((one) => same(questionOf(one), questionOf(read)))
@@ -163,11 +163,13 @@ function replacerOf(put: Operation, writes: readonly Operation[]): Operation | u
   return rivals.find(({ version }) => coversVersion(version, put.version)) ?? rivals.at(-1);
 }
 
-function lostWrite(way: PlayedWay): Anomaly | undefined {
-  const committed = causalHistory(way).filter((one) => !reads(one) && one.committedStep < Infinity);
+function lostWrite(interleaving: PlayedInterleaving): Anomaly | undefined {
+  const committed = causalHistory(interleaving).filter(
+    (one) => !reads(one) && one.committedStep < Infinity,
+  );
   const lost: Anomaly[] = [];
   for (const [key, writes] of Map.groupBy(committed, (one) => one.key)) {
-    const stored = way.end.keys.find((candidate) => candidate.key === key);
+    const stored = interleaving.end.keys.find((candidate) => candidate.key === key);
     // Each put needs a value of its own, since two increments may both have written 1.
     const unclaimed = [...(stored?.siblings ?? [])];
     for (const put of writes.toReversed()) {
@@ -180,7 +182,9 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
       const rival = replacerOf(put, writes);
       const involved = rival === undefined ? [put] : [put, rival];
       const step = Math.max(...involved.map(({ committedStep }) => committedStep));
-      const value = way.states[step]?.keys.find((candidate) => candidate.key === key)?.value;
+      const value = interleaving.states[step]?.keys.find(
+        (candidate) => candidate.key === key,
+      )?.value;
       lost.push({
         key,
         step,
@@ -205,8 +209,8 @@ export const anomalies = {
   lostWrite,
   olderRead,
   missedCause,
-  unequalRead: (way: PlayedWay) => unequalReads(way, 'two'),
-  unequalReread: (way: PlayedWay) => unequalReads(way, 'one'),
-  writeSkew: (way: PlayedWay) => skewOf(writeSkewOf(causalHistory(way))),
-  readSkew: (way: PlayedWay) => skewOf(readSkewOf(causalHistory(way))),
+  unequalRead: (interleaving: PlayedInterleaving) => unequalReads(interleaving, 'two'),
+  unequalReread: (interleaving: PlayedInterleaving) => unequalReads(interleaving, 'one'),
+  writeSkew: (interleaving: PlayedInterleaving) => skewOf(writeSkewOf(causalHistory(interleaving))),
+  readSkew: (interleaving: PlayedInterleaving) => skewOf(readSkewOf(causalHistory(interleaving))),
 };

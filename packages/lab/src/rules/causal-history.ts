@@ -1,6 +1,6 @@
 /**
- * The reads and writes of a way, each with those that it could know of. The order comes from the DAGs and
- * from the values read, so it is the same at levels that track no causes.
+ * The reads and writes of an interleaving, each with those that it could know of. The order comes from the
+ * DAGs and from the values read, so it is the same at levels that track no causes.
  */
 import { coversVersion, isRowOf, type VersionVectors } from '@stormglass/contract';
 import {
@@ -15,7 +15,7 @@ import {
 import { compareTexts, LWW_WRITER } from '@stormglass/core';
 import { isRead } from '../play/gated-call.ts';
 import { callAndAncestors } from '../play/ancestors.ts';
-import type { PlayedWay } from './played-way.ts';
+import type { PlayedInterleaving } from './played-interleaving.ts';
 import { same } from './same.ts';
 
 export interface Operation
@@ -25,7 +25,7 @@ export interface Operation
   readonly operation: (LabAccess | LabList)['operation'];
   /** The step at which it was flushed, or else at which its run succeeded; `Infinity` if neither came. */
   readonly committedStep: number;
-  /** For a write: the key in the store before its commit and after it, if the way has a list. */
+  /** For a write: the key in the store before its commit and after it, if the interleaving has a list. */
   readonly stored?: readonly (LabKey | undefined)[] | undefined;
   /** The earlier operations of its node, upstream nodes, earlier segments and the runs that it continues. */
   readonly session: Set<Operation>;
@@ -84,7 +84,7 @@ export function changesRows(read: Operation, { key, stored = [] }: Operation): b
 }
 
 /** For each step that writes from outside, the value that it added to the store. */
-function outsideWrites({ moves, states }: PlayedWay) {
+function outsideWrites({ moves, states }: PlayedInterleaving) {
   return moves.flatMap((move, index) => {
     if (move.kind !== 'write' && move.kind !== 'erase') return [];
     const step = index + 1;
@@ -141,21 +141,24 @@ export function readsFrom(read: Operation, write: Operation): boolean {
   return read.siblings.some((value) => same(value, write.value));
 }
 
-export function causalHistory(way: PlayedWay): Operation[] {
+export function causalHistory(interleaving: PlayedInterleaving): Operation[] {
   const commits = new Map(
-    way.end.runs.map((run) => [run.name, run.status === 'succeeded' ? way.endStep(run) : Infinity]),
+    interleaving.end.runs.map((run) => [
+      run.name,
+      run.status === 'succeeded' ? interleaving.endStep(run) : Infinity,
+    ]),
   );
-  const plans = [...way.experiment.runs, ...handlerRunsOf(way.experiment)];
+  const plans = [...interleaving.experiment.runs, ...handlerRunsOf(interleaving.experiment)];
   const history: Operation[] = [];
-  for (const access of [...way.keptAccesses(), ...outsideWrites(way)].toSorted(
+  for (const access of [...interleaving.keptAccesses(), ...outsideWrites(interleaving)].toSorted(
     (a, b) => a.step - b.step,
   )) {
     const flushedStep = 'flushedStep' in access ? access.flushedStep : undefined;
     const committedStep = flushedStep ?? commits.get(access.run) ?? access.step;
     const stored =
-      way.end.lists &&
+      interleaving.end.lists &&
       [committedStep - 1, committedStep].map((step) =>
-        way.states[step]?.keys.find(({ key }) => key === access.key),
+        interleaving.states[step]?.keys.find(({ key }) => key === access.key),
       );
     const operation: Operation = {
       ...access,
@@ -165,7 +168,7 @@ export function causalHistory(way: PlayedWay): Operation[] {
       past: new Set(),
     };
     const { session, past } = operation;
-    const isInSession = sessionTest(way.experiment, plans, operation);
+    const isInSession = sessionTest(interleaving.experiment, plans, operation);
     for (const earlier of history.toReversed()) {
       if (isInSession(earlier)) session.add(earlier);
       // No level makes the writes that a list shows causes of what follows it.

@@ -1,11 +1,11 @@
 /**
- * Plays an experiment's schedule, lets the seed finish it, and judges that way.
+ * Plays an experiment's schedule, lets the seed finish it, and judges that interleaving.
  */
 import { type Experiment, type JudgedSchedule, scheduleLines } from '@stormglass/contract/lab';
 import { parseStep } from '../play/director.ts';
 import { openDirector } from '../play/play-experiment.ts';
 import { judge, type RuleCode, ruleOf } from './judge.ts';
-import { PlayedWay } from './played-way.ts';
+import { PlayedInterleaving } from './played-interleaving.ts';
 
 export async function judgeSchedule(
   experiment: Experiment,
@@ -16,16 +16,16 @@ export async function judgeSchedule(
   const moves = lines.map(parseStep);
   const director = await openDirector(experiment, code, false);
   try {
-    const way = new PlayedWay(experiment, director.observe());
+    const interleaving = new PlayedInterleaving(experiment, director.observe());
     for (let index = 0; ; index += 1) {
-      const line = lines[index] ?? (way.end.isOver ? undefined : director.nextLine());
+      const line = lines[index] ?? (interleaving.end.isOver ? undefined : director.nextLine());
       if (line === undefined) break;
-      way.add(await director.take(line, moves.slice(index + 1)), director.observe());
+      interleaving.add(await director.take(line, moves.slice(index + 1)), director.observe());
     }
     return {
       steps: director.result().steps,
-      unfinishedReason: way.unfinishedReason,
-      verdict: rule && judge(rule, way),
+      unfinishedReason: interleaving.unfinishedReason,
+      verdict: rule && judge(rule, interleaving),
     };
   } finally {
     director.close();

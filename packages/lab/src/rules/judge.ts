@@ -1,10 +1,10 @@
 /**
- * Judges one whole way by a user's rule (docs/studio/lab.md#rules).
+ * Judges one whole interleaving by a user's rule (docs/studio/lab.md#rules).
  */
 import type { Experiment, Verdict } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import type { LabCode } from '../play/lab-session.ts';
-import type { PlayedWay } from './played-way.ts';
+import type { PlayedInterleaving } from './played-interleaving.ts';
 import { RuleInput } from './rule-input.ts';
 import { same } from './same.ts';
 
@@ -60,15 +60,15 @@ function ask(rule: Rule, input: RuleInput): Verdict {
  * A rule about the store alone that is true at the start must stay true after every step. Any other rule
  * sees the store at the end, so that `keys.count === 2` is not broken before anything has run.
  */
-export function judge(rule: Rule, way: PlayedWay): Verdict {
-  const input = new RuleInput(way, way.overStep);
+export function judge(rule: Rule, interleaving: PlayedInterleaving): Verdict {
+  const input = new RuleInput(interleaving, interleaving.overStep);
   const atEnd = ask(rule, input);
   if (!input.hasUsedStore) return atEnd;
-  const atStart = ask(rule, new RuleInput(way, 0));
+  const atStart = ask(rule, new RuleInput(interleaving, 0));
   if (atStart.status !== 'holds' || atStart.step > 0) return atEnd;
-  for (let step = 1; step < way.states.length; step += 1) {
-    if (way.states[step]?.keys === way.states[step - 1]?.keys) continue;
-    const verdict = ask(rule, new RuleInput(way, step));
+  for (let step = 1; step < interleaving.states.length; step += 1) {
+    if (interleaving.states[step]?.keys === interleaving.states[step - 1]?.keys) continue;
+    const verdict = ask(rule, new RuleInput(interleaving, step));
     if (verdict.step <= step && (verdict.status === 'broken' || verdict.status === 'failed'))
       return verdict;
   }

@@ -19,7 +19,7 @@ import {
   type LabRunState,
   type PlayResult,
 } from '@stormglass/contract/lab';
-import { PlayedWay } from './played-way.ts';
+import { PlayedInterleaving } from './played-interleaving.ts';
 
 type Of<Kind> = Extract<EventRecord, { kind: Kind }>;
 
@@ -27,7 +27,7 @@ export interface Recording {
   /** The runs are named by their ids. The main run does not take part. */
   readonly experiment: Experiment;
   readonly play: PlayResult;
-  readonly way: PlayedWay;
+  readonly interleaving: PlayedInterleaving;
 }
 
 /** A cut preview is not valid JSON, and stays text. `PREVIEWS=off` leaves none. */
@@ -151,7 +151,7 @@ export function recordingOf(traces: readonly InvocationTrace[]): Recording {
   const whole = { runs: traces.map(runStateOf), ...accessesOf(groups, records), isOver: true };
   const observe = () => ({ ...whole, keys: [...stored.values()] });
   const experiment = experimentOf(traces);
-  const way = new PlayedWay(experiment, observe());
+  const interleaving = new PlayedInterleaving(experiment, observe());
   let recordsTo = 0;
   const steps = groups.map((group) => {
     for (const merge of group.filter((event) => event.kind === 'storage.merged')) {
@@ -163,10 +163,14 @@ export function recordingOf(traces: readonly InvocationTrace[]): Recording {
     recordsTo += group.length;
     const move = { kind: 'wait' } as const;
     const step = { line: 'wait', move, status: 'played', recordsFrom, recordsTo } as const;
-    way.add(step, observe());
+    interleaving.add(step, observe());
     return step;
   });
   const none = { choices: [], held: [], initial: [], signatures: [], stuck: [], unanswered: [] };
   const costs = { messages: 0, carriedBytes: 0 };
-  return { experiment, way, play: { ...way.end, ...none, copies: [], costs, steps, records } };
+  return {
+    experiment,
+    interleaving,
+    play: { ...interleaving.end, ...none, copies: [], costs, steps, records },
+  };
 }

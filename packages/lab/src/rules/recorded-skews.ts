@@ -37,7 +37,7 @@ export function skewsBetween(
   if (count > STEPS_MAX) return undefined;
   const recording = recordingOf([a, b]);
   return (['writeSkew', 'readSkew'] as const).flatMap((anomaly) => {
-    const found = anomalies[anomaly](recording.way)?.witnesses;
+    const found = anomalies[anomaly](recording.interleaving)?.witnesses;
     if (found === undefined) return [];
     const versionAt = (place: number) =>
       recording.play.accesses.find(({ step }) => step === found[place]?.access?.step)?.version;

@@ -12,7 +12,7 @@ import type {
 import { must } from '@stormglass/core';
 import { isRead } from '../play/gated-call.ts';
 import { anomalies, nodeLabel } from './anomalies.ts';
-import type { PlayedWay } from './played-way.ts';
+import type { PlayedInterleaving } from './played-interleaving.ts';
 import { same } from './same.ts';
 
 type Field = readonly [name: string, get: () => unknown];
@@ -21,47 +21,52 @@ const pathTo = (parent: string, name: string): string =>
   /^[a-z_$][\w$]*$/iu.test(name) ? `${parent}.${name}`.replace(/^\./u, '') : `${parent}['${name}']`;
 
 export class RuleInput {
-  /** `Infinity` if the rule looked at something that this way never came to. */
+  /** `Infinity` if the rule looked at something that this interleaving never came to. */
   step = 0;
   hasUsedStore = false;
   /** The path of the latest look-up, if it gave `undefined`. */
   undefinedPath: string | undefined;
-  /** The path of a node, run or input that the rule named and that no way can have. */
+  /** The path of a node, run or input that the rule named and that no interleaving can have. */
   unknownPath: string | undefined;
-  /** Only the runs that were not played, unless the rule asked for an anomaly that the way does not show. */
+  /**
+   * Only the runs that were not played, unless the rule asked for an anomaly that the interleaving does not
+   * show.
+   */
   blindSpots: readonly BlindSpot[];
   readonly witnesses = new Map<string, Witness>();
   readonly missing = new Set<string>();
   readonly missingKeys = new Set<string>();
-  readonly #way: PlayedWay;
+  readonly #interleaving: PlayedInterleaving;
   readonly #storeStep: number;
 
   /** @param storeStep the step after which the rule sees the store */
-  constructor(way: PlayedWay, storeStep: number) {
-    this.#way = way;
-    this.blindSpots = way.unplayed;
+  constructor(interleaving: PlayedInterleaving, storeStep: number) {
+    this.#interleaving = interleaving;
+    this.blindSpots = interleaving.unplayed;
     this.#storeStep = storeStep;
   }
 
   argument(): object {
-    const way = this.#way;
-    const runs = way.end.runs.map((run): Field => {
+    const interleaving = this.#interleaving;
+    const runs = interleaving.end.runs.map((run): Field => {
       const path = pathTo('runs', run.name);
       return [run.name, () => this.#table(path, this.#runFields(path, run))];
     });
     const found = Object.entries(anomalies).map(([name, find]): Field => [
       name,
       () => {
-        const anomaly = find(way);
-        this.#reach(anomaly?.step ?? (way.isConclusive ? way.overStep : Infinity));
-        if (anomaly === undefined) this.blindSpots = way.blindSpots;
+        const anomaly = find(interleaving);
+        this.#reach(
+          anomaly?.step ?? (interleaving.isConclusive ? interleaving.overStep : Infinity),
+        );
+        if (anomaly === undefined) this.blindSpots = interleaving.blindSpots;
         for (const [index, witness] of (anomaly?.witnesses ?? []).entries())
           this.witnesses.set(`${name} ${index}`, { ...witness, anomaly: name });
         return anomaly && { key: anomaly.key };
       },
     ]);
     return this.#table('', [
-      ...this.#runFields('', must(way.end.runs[0], 'the main run')),
+      ...this.#runFields('', must(interleaving.end.runs[0], 'the main run')),
       ['runs', () => this.#table('runs', runs)],
       ['keys', () => this.#store('keys', ({ value }) => value)],
       ['siblings', () => this.#store('siblings', ({ siblings }) => siblings)],
@@ -69,7 +74,7 @@ export class RuleInput {
         'isOver',
         () => {
           this.#reach(this.#storeStep);
-          return this.#storeStep === way.overStep;
+          return this.#storeStep === interleaving.overStep;
         },
       ],
       ['same', () => same],
@@ -91,12 +96,15 @@ export class RuleInput {
     const atEnd = (name: 'status' | 'attempts'): Field => [
       name,
       () =>
-        this.#show(this.#way.endStep(run), { label: nodeLabel(run.name, name), value: run[name] }),
+        this.#show(this.#interleaving.endStep(run), {
+          label: nodeLabel(run.name, name),
+          value: run[name],
+        }),
     ];
     return [
       byNode('read', (node, nodePath) => this.#reads(nodePath, run, node)),
       byNode('results', (node) =>
-        this.#show(this.#way.returnStep(run, node), {
+        this.#show(this.#interleaving.returnStep(run, node), {
           label: `${nodeLabel(run.name, node)} returned`,
           value: run.results[node],
         }),
@@ -110,16 +118,16 @@ export class RuleInput {
     const label = nodeLabel(run.name, node);
     const isOwn = (access: LabAccess | LabList): boolean =>
       access.run === run.name && access.node === node && isRead(access.operation);
-    const fields = this.#way
+    const fields = this.#interleaving
       .keptAccesses()
       .filter(isOwn)
       .map(({ key, step, value }): Field => [key, () => this.#show(step, { label, key, value })]);
-    return this.#table(path, fields, this.#way.returnStep(run, node));
+    return this.#table(path, fields, this.#interleaving.returnStep(run, node));
   }
 
   #store(path: string, valueOf: (key: LabKey) => unknown): object {
     this.hasUsedStore = true;
-    const { keys } = this.#way.states[this.#storeStep] ?? this.#way.end;
+    const { keys } = this.#interleaving.states[this.#storeStep] ?? this.#interleaving.end;
     const fields = keys.map((key): Field => [
       key.key,
       () => this.#show(this.#storeStep, { label: 'the store', key: key.key, value: valueOf(key) }),

@@ -1,5 +1,5 @@
 /**
- * Sums up what the runs of a search have reached, over all its ways.
+ * Sums up what the runs of a search have reached, over all its interleavings.
  */
 import {
   allRuns,
@@ -13,17 +13,19 @@ import type { Key } from '@stormglass/core';
 import { isPause } from '../play/choices.ts';
 import { isRead } from '../play/gated-call.ts';
 import { EARLY_WAKES_MAX } from '../play/search-choices.ts';
-import type { PlayedWay } from '../rules/played-way.ts';
+import type { PlayedInterleaving } from '../rules/played-interleaving.ts';
 
 const KEYS_LISTED_MAX = 1_000;
-/** A name or a URL may have a random part, and so differ in every way. */
+/** A name or a URL may have a random part, and so differ in every interleaving. */
 const MISSING_LISTED_MAX = 5;
 
 const some = (names: Iterable<string>, max: number): string[] =>
   Iterator.from(names).take(max).toArray();
 
-/** Whether the search has held a sleep or a pause of this way back until nothing else could happen. */
-function hasLateWake({ moves, states }: PlayedWay): boolean {
+/**
+ * Whether the search has held a sleep or a pause of this interleaving back until nothing else could happen.
+ */
+function hasLateWake({ moves, states }: PlayedInterleaving): boolean {
   // Such a pause ends by the passing of time, which is no move of its run.
   const isHeldBack = ({ segment = 1, waits = [] }: LabRunState): boolean =>
     segment > EARLY_WAKES_MAX && waits.some(({ node }) => isPause(node));
@@ -54,8 +56,8 @@ export class CoverageTally {
   readonly #sought = new Map<string, Set<string>>();
   readonly #blindSpots = new Set<BlindSpot>();
 
-  add(way: PlayedWay): void {
-    const { end } = way;
+  add(interleaving: PlayedInterleaving): void {
+    const { end } = interleaving;
     const seek = (run: string, key: string) =>
       this.#sought.set(run, (this.#sought.get(run) ?? new Set<string>()).add(key));
     for (const { run, key, operation, siblings } of end.accesses) {
@@ -73,8 +75,8 @@ export class CoverageTally {
       if (this.#prefixes.get(key) !== true)
         this.#prefixes.set(key, (query?.count ?? value.length) > 0);
     }
-    for (const spot of way.blindSpots) this.#blindSpots.add(spot);
-    if (hasLateWake(way)) this.#blindSpots.add('poll');
+    for (const spot of interleaving.blindSpots) this.#blindSpots.add(spot);
+    if (hasLateWake(interleaving)) this.#blindSpots.add('poll');
     for (const { name, status, error } of end.runs) {
       if (status === 'succeeded' || error?.type === 'cancelled') this.#endedWell.add(name);
       else if (error !== undefined && !this.#failures.has(name))

@@ -17,23 +17,23 @@ import type { Footprint } from '../play/footprint.ts';
 import { openDirector } from '../play/play-experiment.ts';
 import { allChoices, enablingChoice } from '../play/search-choices.ts';
 import { judge, type RuleCode, ruleOf } from '../rules/judge.ts';
-import { PlayedWay } from '../rules/played-way.ts';
+import { PlayedInterleaving } from '../rules/played-interleaving.ts';
 import type { TracedChoice, TracedWalk } from './reduced-search.ts';
-import type { Walk } from './way-search.ts';
-import type { Choice } from './way-tree.ts';
+import type { Walk } from './interleaving-search.ts';
+import type { Choice } from './interleaving-tree.ts';
 
-const WAY_STEPS_MAX = 1_000;
+const INTERLEAVING_STEPS_MAX = 1_000;
 
 export type GrainedExperiment = Experiment & { readonly grain: Grain };
 
-export interface WayOutcome {
+export interface InterleavingOutcome {
   readonly verdict: Verdict;
   readonly brokenStep: number | undefined;
   readonly isRetried: boolean;
   readonly unfinishedReason: string | undefined;
 }
 
-/** A way's evidence about the setups that matter. */
+/** An interleaving's evidence about the setups that matter. */
 export interface Hints {
   readonly start: Observation;
   readonly accesses: readonly LabAccess[];
@@ -46,11 +46,11 @@ const toChoice = ({ line, move }: LabChoice): Choice => ({
   actor: move.kind === 'node' ? `${move.run}.${move.node}` : move.kind === 'crash' ? 'crash' : line,
 });
 
-/** Among equally small ways, the one that begins with the outside write is the easiest to follow. */
+/** Among equally small interleavings, the one that begins with the outside write is the easiest to follow. */
 const writesFirst = (a: LabChoice, b: LabChoice): number =>
   Number(b.move.kind === 'write') - Number(a.move.kind === 'write');
 
-function crashChoices({ experiment, moves, end }: PlayedWay): LabChoice[] {
+function crashChoices({ experiment, moves, end }: PlayedInterleaving): LabChoice[] {
   if (experiment.mayCrash !== true || moves.some(({ kind }) => kind === 'crash')) return [];
   const busy = end.runs.flatMap(({ status, placement }) =>
     status === 'running' ? Object.values(placement) : [],
@@ -61,15 +61,15 @@ function crashChoices({ experiment, moves, end }: PlayedWay): LabChoice[] {
   });
 }
 
-export class ExperimentWalk implements Walk<WayOutcome> {
+export class ExperimentWalk implements Walk<InterleavingOutcome> {
   readonly director: Director;
-  readonly way: PlayedWay;
+  readonly interleaving: PlayedInterleaving;
   readonly lines: string[] = [];
   readonly grain: Grain;
   readonly #rule: ReturnType<typeof ruleOf>;
   readonly #isPruned: boolean;
 
-  /** @param isPruned leaves out the orders that docs/reference/lab-files.md#ways lists */
+  /** @param isPruned leaves out the orders that docs/reference/lab-files.md#interleavings lists */
   static async open(experiment: GrainedExperiment, code: RuleCode, isPruned: boolean) {
     const rule = ruleOf(experiment, code);
     const director = await openDirector(experiment, code, false);
@@ -83,14 +83,14 @@ export class ExperimentWalk implements Walk<WayOutcome> {
     isPruned: boolean,
   ) {
     this.director = director;
-    this.way = new PlayedWay(experiment, director.observe());
+    this.interleaving = new PlayedInterleaving(experiment, director.observe());
     this.grain = experiment.grain;
     this.#rule = rule;
     this.#isPruned = isPruned;
   }
 
   get isOver(): boolean {
-    return this.way.end.isOver || this.lines.length >= WAY_STEPS_MAX;
+    return this.interleaving.end.isOver || this.lines.length >= INTERLEAVING_STEPS_MAX;
   }
 
   choices(): Choice[] {
@@ -102,24 +102,24 @@ export class ExperimentWalk implements Walk<WayOutcome> {
       : enabling === undefined
         ? allChoices(director.stage, grain)
         : [enabling];
-    return [...choices.toSorted(writesFirst), ...crashChoices(this.way)].map(toChoice);
+    return [...choices.toSorted(writesFirst), ...crashChoices(this.interleaving)].map(toChoice);
   }
 
   async take(line: string): Promise<void> {
     this.lines.push(line);
-    this.way.add(await this.director.take(line), this.director.observe());
+    this.interleaving.add(await this.director.take(line), this.director.observe());
   }
 
-  judge(): WayOutcome {
-    const { way } = this;
-    const verdict = judge(this.#rule, way);
+  judge(): InterleavingOutcome {
+    const { interleaving } = this;
+    const verdict = judge(this.#rule, interleaving);
     return {
       verdict,
       brokenStep: verdict.status === 'broken' ? verdict.step : undefined,
-      isRetried: way.end.runs.some(
+      isRetried: interleaving.end.runs.some(
         ({ attempts, checkpoints = [] }) => Math.max(attempts, ...checkpoints) > 1,
       ),
-      unfinishedReason: way.unfinishedReason,
+      unfinishedReason: interleaving.unfinishedReason,
     };
   }
 
@@ -171,7 +171,7 @@ export class FootprintWalk implements TracedWalk {
   }
 
   hints(): Hints {
-    const { states, end } = this.#walk.way;
+    const { states, end } = this.#walk.interleaving;
     const { coldKeys, hasUsedNotice } = this.#recorder;
     return {
       start: states[0] ?? end,
@@ -188,17 +188,18 @@ export class FootprintWalk implements TracedWalk {
   }
 
   async #endStep(): Promise<Footprint> {
-    const { director, grain, way } = this.#walk;
+    const { director, grain, interleaving } = this.#walk;
     while (!this.#walk.isOver) {
       const enabling = enablingChoice(director.stage, grain);
       if (enabling === undefined) break;
       await this.#play(enabling);
     }
     this.#steps += 1;
-    const choices = [...allChoices(director.stage, grain), ...crashChoices(way)];
+    const choices = [...allChoices(director.stage, grain), ...crashChoices(interleaving)];
     const traced = choices.map((choice) => ({ ...choice, ...this.#traced(choice) }));
     this.#choices = new Map(traced.map((choice) => [choice.actor, choice]));
-    const isAlone = way.experiment.runs.length + way.experiment.writes.length === 0;
+    const isAlone =
+      interleaving.experiment.runs.length + interleaving.experiment.writes.length === 0;
     const rivals = choices.filter(({ sentAtStep = 0 }) => !isAlone || sentAtStep === 0);
     this.isConcurrent ||= rivals.length > 1 && !this.#walk.isOver;
     return this.#recorder.take();

@@ -1,37 +1,38 @@
 /**
- * Plays ways from all setups of an experiment. A reduced search goes through the placements one by one, so
- * that it can end. Random ways from random setups come between, so that a likely find need not wait its turn.
+ * Plays interleavings from all setups of an experiment. A reduced search goes through the placements one by
+ * one, so that it can end. Random interleavings from random setups come between, so that a likely find need
+ * not wait its turn.
  */
 import type { LabSetup } from '@stormglass/contract/lab';
 import type { Random } from '@stormglass/runtime';
 import type { RuleCode } from '../rules/judge.ts';
-import type { PlayedWay } from '../rules/played-way.ts';
+import type { PlayedInterleaving } from '../rules/played-interleaving.ts';
 import {
   ExperimentWalk,
   FootprintWalk,
   type GrainedExperiment,
-  type WayOutcome,
+  type InterleavingOutcome,
 } from './experiment-walk.ts';
 import { ReducedSearch } from './reduced-search.ts';
 import { PLAIN_SETUP, Setups } from './setups.ts';
-import { drawing } from './way-search.ts';
+import { drawing } from './interleaving-search.ts';
 
 /** At most so many plays of the plain setup come first, since a find that needs no setup is the simplest. */
 const PLAIN_PLAYS_MAX = 30;
 /** After this many plays, fewer are random. */
 const EARLY_PLAYS = 200;
 const PLAYS_PER_DRAW = { early: 2, later: 8, hopeless: 1 };
-/** A search that has not ended by this share of its limits spends the rest on random ways. */
+/** A search that has not ended by this share of its limits spends the rest on random interleavings. */
 const SYSTEMATIC_SHARE = 0.8;
-/** The share of random ways in which each actor has a speed of its own. */
+/** The share of random interleavings in which each actor has a speed of its own. */
 const SKEWED_SHARE = 0.75;
 
-export interface ExploredWay {
+export interface ExploredInterleaving {
   readonly setup: LabSetup;
   readonly lines: readonly string[];
-  readonly way: PlayedWay;
-  /** Absent if the play ended early, because it would have repeated a way. */
-  readonly outcome: WayOutcome | undefined;
+  readonly interleaving: PlayedInterleaving;
+  /** Absent if the play ended early, because it would have repeated an interleaving. */
+  readonly outcome: InterleavingOutcome | undefined;
   readonly isDrawn: boolean;
   /** Whether a wider setup could have shown a function something else. */
   readonly isNarrow: boolean;
@@ -68,15 +69,18 @@ export class Exploration {
     return Math.max(this.#plays / plays, this.#steps / steps);
   }
 
-  /** The first ways from the plain setup. */
-  plainWays(): AsyncGenerator<ExploredWay, unknown> {
-    return this.#plainWays({ ...this.#experiment, setup: PLAIN_SETUP }, new ReducedSearch());
+  /** The first interleavings from the plain setup. */
+  plainInterleavings(): AsyncGenerator<ExploredInterleaving, unknown> {
+    return this.#plainInterleavings(
+      { ...this.#experiment, setup: PLAIN_SETUP },
+      new ReducedSearch(),
+    );
   }
 
-  async *ways(limits: ExplorationLimits): AsyncGenerator<ExploredWay> {
+  async *interleavings(limits: ExplorationLimits): AsyncGenerator<ExploredInterleaving> {
     let experiment = { ...this.#experiment, setup: PLAIN_SETUP };
     let search: ReducedSearch | undefined = new ReducedSearch();
-    if (yield* this.#plainWays(experiment, search)) search = undefined;
+    if (yield* this.#plainInterleavings(experiment, search)) search = undefined;
     for (const placements of this.#setups.placements()) {
       while (search?.isComplete !== true) {
         const usedShare = this.usedShare(limits);
@@ -100,7 +104,7 @@ export class Exploration {
   }
 
   /** Returns whether the plain setup is too narrow. */
-  async *#plainWays(experiment: SetUpExperiment, search: ReducedSearch) {
+  async *#plainInterleavings(experiment: SetUpExperiment, search: ReducedSearch) {
     let isNarrow = false;
     while (!search.isComplete && this.#plays < PLAIN_PLAYS_MAX) {
       const explored = await this.#lead(experiment, search);
@@ -116,11 +120,11 @@ export class Exploration {
     return this.#plays % PLAYS_PER_DRAW[phase] === 0;
   }
 
-  #lead(experiment: SetUpExperiment, search: ReducedSearch): Promise<ExploredWay> {
+  #lead(experiment: SetUpExperiment, search: ReducedSearch): Promise<ExploredInterleaving> {
     return this.#play(experiment, false, (walk) => search.lead(walk));
   }
 
-  #draw(): Promise<ExploredWay> {
+  #draw(): Promise<ExploredInterleaving> {
     const random = this.#random;
     const draw = drawing(random, random.next() < SKEWED_SHARE);
     const experiment = { ...this.#experiment, setup: this.#setups.draw(random) };
@@ -135,7 +139,7 @@ export class Exploration {
     experiment: SetUpExperiment,
     isDrawn: boolean,
     lead: (walk: FootprintWalk) => Promise<boolean>,
-  ): Promise<ExploredWay> {
+  ): Promise<ExploredInterleaving> {
     const { setup } = experiment;
     const walk = await ExperimentWalk.open(experiment, this.#code, false);
     try {
@@ -145,7 +149,14 @@ export class Exploration {
       this.#plays += 1;
       this.#steps += walk.lines.length;
       this.isConcurrent ||= traced.isConcurrent;
-      return { setup, lines: walk.lines, way: walk.way, outcome, isDrawn, isNarrow };
+      return {
+        setup,
+        lines: walk.lines,
+        interleaving: walk.interleaving,
+        outcome,
+        isDrawn,
+        isNarrow,
+      };
     } finally {
       walk.close();
     }

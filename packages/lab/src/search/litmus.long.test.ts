@@ -1,4 +1,4 @@
-import { conclusionOf, type Experiment, withWay } from '@stormglass/contract/lab';
+import { conclusionOf, type Experiment, withInterleaving } from '@stormglass/contract/lab';
 import { allLevels, consistencyLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
@@ -90,7 +90,8 @@ async function conclusionAt(experiment: Experiment) {
     if (!(error instanceof Found)) throw error;
   });
   if (result !== undefined) return conclusionOf(result);
-  return (await judgeSchedule(withWay(experiment, find), code)).verdict?.status === 'broken'
+  return (await judgeSchedule(withInterleaving(experiment, find), code)).verdict?.status ===
+    'broken'
     ? 'broken'
     : 'does not replay';
 }

@@ -1,6 +1,6 @@
 /**
- * Tries one way for each class of ways that differ only in the order of independent steps: dynamic partial
- * order reduction with source sets and sleep sets (Abdulla et al., POPL 2014).
+ * Tries one member of each class of interleavings that differ only in the order of independent steps: dynamic
+ * partial order reduction with source sets and sleep sets (Abdulla et al., POPL 2014).
  */
 import { must } from '@stormglass/core';
 import type { Footprint } from '../play/footprint.ts';
@@ -17,7 +17,7 @@ export interface TracedChoice {
 
 /** One pass through the system, from its start. */
 export interface TracedWalk {
-  /** Choices that are left at the end of a way are still listed. */
+  /** Choices that are left at the end of an interleaving are still listed. */
   choices(): readonly TracedChoice[];
   isOver(): boolean;
   take(choice: TracedChoice): Promise<Footprint>;
@@ -30,14 +30,14 @@ interface Step {
   readonly past: bigint;
 }
 
-/** The state before one step of the current way. */
+/** The state before one step of the current interleaving. */
 interface Branching {
   readonly choices: readonly TracedChoice[];
   /** By actor, the index of the step since which its choice is offered; -1 from the start. */
   readonly offeredBy: ReadonlyMap<string, number>;
   /** The actors to try from here. */
   readonly wanted: Set<string>;
-  /** The actors whose step is covered by ways that were tried already. */
+  /** The actors whose step is covered by interleavings that were tried already. */
   readonly asleep: Map<string, Footprint>;
 }
 
@@ -51,7 +51,10 @@ export class ReducedSearch {
   readonly #steps: Step[] = [];
   isComplete = false;
 
-  /** Leads a new walk along the next way. Returns false if it turns out to repeat one, and ends early. */
+  /**
+   * Leads a new walk along the next interleaving. Returns false if it turns out to repeat one, and ends
+   * early.
+   */
   async lead(walk: TracedWalk): Promise<boolean> {
     for (const { actor } of this.#steps) {
       const choice = walk.choices().find((candidate) => candidate.actor === actor);
@@ -109,7 +112,7 @@ export class ReducedSearch {
     });
   }
 
-  /** Places the choice after all steps, and plans a way that reverses each of its races. */
+  /** Places the choice after all steps, and plans an interleaving that reverses each of its races. */
   #analyse({ offeredBy }: Branching, { actor, causes }: TracedChoice, footprint: Footprint): Step {
     const steps = this.#steps;
     const ownIndex = steps.findLastIndex((step) => step.actor === actor);
@@ -128,7 +131,7 @@ export class ReducedSearch {
     return step;
   }
 
-  /** Makes sure that a way is tried in which `late` comes before the step at `index`. */
+  /** Makes sure that an interleaving is tried in which `late` comes before the step at `index`. */
   #reverse(index: number, late: Step): void {
     const { offeredBy, wanted, asleep } = must(this.#branchings[index], 'the state before a step');
     const starters: string[] = [];

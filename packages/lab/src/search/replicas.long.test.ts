@@ -143,14 +143,14 @@ test('no order of gossip loses an addition', async () => {
   expect(conclusionOf(await search('keys.k === 13'))).toBe('holds');
 });
 
-test('without random ways, the reduced search meets every total that a cache can have', async () => {
+test('without random interleavings, the reduced search meets every total that a cache can have', async () => {
   const rule = { title: '', source: 'export default () => true' };
   const experiment = { ...likes({ rule }), grain: 'call' as const };
   const totals = new Set();
   for (const reduced = new ReducedSearch(); !reduced.isComplete;) {
     const walk = await ExperimentWalk.open(experiment, code, false);
     if (await reduced.lead(await FootprintWalk.over(walk)))
-      totals.add(walk.way.end.runs[0]?.results['look']);
+      totals.add(walk.interleaving.end.runs[0]?.results['look']);
     walk.close();
   }
   expect(totals).toEqual(new Set([10, 11, 12, 13]));

@@ -9,7 +9,7 @@ import {
   searchCaveats,
   scopeLines,
   searchText,
-  withWay,
+  withInterleaving,
 } from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
@@ -59,7 +59,7 @@ reply.functions.push(
   }).functions,
 );
 
-test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the same verdict', async () => {
+test('Timeline breaks in 96 of 210 interleavings, and its smallest interleaving replays to the same verdict', async () => {
   const timeline = await loadTimeline();
   const result = await search(timeline);
   const { stair, choices, lines, verdict } = result.smallest!;
@@ -73,7 +73,7 @@ test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the sam
   );
 });
 
-test('Timeline fixes its setup, so a level that holds counts the same 210 ways', async () => {
+test('Timeline fixes its setup, so a level that holds counts the same 210 interleavings', async () => {
   const result = await search(await loadTimeline(), { level: 'repeatable-read' });
   expect([result.tried, levelText(result)]).toEqual([210, 'holds; a run restarts in 96 orders']);
 });
@@ -229,7 +229,7 @@ describe('what an experiment leaves open', () => {
     const result = await search(forum, apart);
     const { smallest } = result;
     expect(smallest?.setup).toMatchObject({ caches: { w1: ['question'] }, hasLateNotices: false });
-    const saved = withWay({ ...forum, ...apart }, smallest!);
+    const saved = withInterleaving({ ...forum, ...apart }, smallest!);
     expect((await judgeSchedule(saved, code)).verdict).toEqual(smallest?.verdict);
     expect(await search(saved)).toEqual(result);
   });
@@ -259,7 +259,7 @@ describe('what an experiment leaves open', () => {
     expect(smallest?.setup?.hasLateNotices).toBe(true);
   });
 
-  test('a computed key that only some ways read is warmed too', async () => {
+  test('a computed key that only some interleavings read is warmed too', async () => {
     const follow = `(cloud) => { const id = await cloud.get('last'); return id === undefined || (await cloud.get('post:' + id)) === 1 }`;
     const publish = `(cloud) => { await cloud.put('post:7', 1); await cloud.put('last', 7) }`;
     const { functions } = experimentOf({ look: follow, post: publish });

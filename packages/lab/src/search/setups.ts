@@ -1,6 +1,6 @@
 /**
  * The setups that a search tries (docs/studio/lab.md#what-a-search-varies). Keys may be computed, and may be
- * read only in some ways, so what matters is learnt from the ways tried so far.
+ * read only in some interleavings, so what matters is learnt from the interleavings tried so far.
  */
 import { type Experiment, type LabSetup, MAIN_RUN } from '@stormglass/contract/lab';
 import { compareTexts, type Key, must, topNodeOf, type WorkerId } from '@stormglass/core';
@@ -69,7 +69,7 @@ export class Setups {
   readonly #writtenKeys = new Set<Key>();
   /** The keys that change although no node writes them. */
   readonly #outsideKeys = new Set<Key>();
-  /** The keys that some way used after they had changed, so that a cache could have been stale. */
+  /** The keys that some interleaving used after they had changed, so that a cache could have been stale. */
   readonly #warmKeys = new Set<Key>();
   #hasLateNotices = false;
 
@@ -97,8 +97,8 @@ export class Setups {
   }
 
   /**
-   * Must be told of every way, and first of one from the plain setup.
-   * @returns whether the way shows that {@link widest} allows more than its setup did
+   * Must be told of every interleaving, and first of one from the plain setup.
+   * @returns whether the interleaving shows that {@link widest} allows more than its setup did
    */
   learn(setup: LabSetup, { start, accesses, coldKeys, hasUsedNotice }: Hints): boolean {
     for (const { name: run, placement } of start.runs) {
@@ -121,8 +121,8 @@ export class Setups {
   }
 
   /**
-   * The setup whose ways include those of all others with this placement: a late notice may still come at
-   * once, and a warm cache that has had all updates of a key reads what a cold one would fetch.
+   * The setup whose interleavings include those of all others with this placement: a late notice may still
+   * come at once, and a warm cache that has had all updates of a key reads what a cold one would fetch.
    */
   widest(placements: Placements): LabSetup {
     return {

@@ -15,7 +15,7 @@ export interface Find {
   readonly lines: readonly string[];
 }
 
-/** Takes the earliest of the find's lines that is open. Returns the way if it breaks the rule. */
+/** Takes the earliest of the find's lines that is open. Returns the interleaving if it breaks the rule. */
 export async function replayFind(
   experiment: GrainedExperiment,
   code: RuleCode,

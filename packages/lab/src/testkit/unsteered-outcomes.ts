@@ -1,5 +1,6 @@
 /**
- * Compares what small programs do on the simulated cluster, left to chance, with the ways of a search.
+ * Compares what small programs do on the simulated cluster, left to chance, with the interleavings of a
+ * search.
  */
 import type { Observation } from '@stormglass/contract/lab';
 import {
@@ -109,14 +110,14 @@ export const readersOfAWriter: Programs = fc.tuple(
 const outcomeText = (seen: readonly unknown[], storedAt: (key: string) => unknown): string =>
   JSON.stringify([seen, KEYS.map(storedAt)]);
 
-function outcomeOfWay(program: SmallProgram, { runs, keys }: Observation): string {
+function outcomeOfInterleaving(program: SmallProgram, { runs, keys }: Observation): string {
   const seen = program.flatMap((run, index) =>
     dagOfRun(run, index).nodes.map(({ id }) => runs[index]?.results[id]),
   );
   return outcomeText(seen, (key) => keys.find((candidate) => candidate.key === key)?.value);
 }
 
-/** The outcomes of the ways that make a search exhaustive, and of the random ways between them. */
+/** The outcomes of the interleavings that make a search exhaustive, and of the random ones between them. */
 export async function searchedOutcomes(
   program: SmallProgram,
   level: ConsistencyLevel,
@@ -126,8 +127,12 @@ export async function searchedOutcomes(
   const experiment = { ...experimentOfProgram(program, level), rule, grain: 'access' } as const;
   const [exhaustive, drawn] = [new Set<string>(), new Set<string>()];
   const exploration = new Exploration(experiment, code, seededRandom('1'));
-  for await (const { way, outcome, isDrawn } of exploration.ways({ plays, steps: Infinity }))
-    if (outcome !== undefined) (isDrawn ? drawn : exhaustive).add(outcomeOfWay(program, way.end));
+  for await (const { interleaving, outcome, isDrawn } of exploration.interleavings({
+    plays,
+    steps: Infinity,
+  }))
+    if (outcome !== undefined)
+      (isDrawn ? drawn : exhaustive).add(outcomeOfInterleaving(program, interleaving.end));
   return { exhaustive, drawn, isComplete: exploration.isComplete };
 }
 
@@ -254,7 +259,7 @@ export const searchHasEveryOutcome = (
   fc.asyncProperty(programs, async ([program, level]) => {
     const { exhaustive, drawn, isComplete } = await searchedOutcomes(program, level, plays);
     fc.pre(isComplete);
-    const occurred = new Map([...drawn].map((outcome) => [outcome, 'a random way']));
+    const occurred = new Map([...drawn].map((outcome) => [outcome, 'a random interleaving']));
     for (let seed = 0; seed < seeds; seed += 1)
       occurred.set(await simulatedOutcome(program, level, seed, lagMs), `seed ${seed}`);
     for (const [outcome, source] of occurred)

@@ -6,7 +6,7 @@ import { checkLesson } from './check-lesson.ts';
 const problemsOf = async (text: string, ordinaryRuns = 0) =>
   (await checkLesson(text, { analyzeFunction, ordinaryRuns })).problems;
 
-// Lesson 4 has the fewest ways. Claims are added here, and one `again` is enough.
+// Lesson 4 has the fewest interleavings. Claims are added here, and one `again` is enough.
 const text = lessonNumbered(4)
   .text.replace(/```again serializable[^`]+```\n/u, '')
   .replace('→ 12\n', '$&→ stored aboard=12\n')

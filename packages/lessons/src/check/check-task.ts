@@ -4,15 +4,15 @@
 import type { Task, Try } from '../format/lesson.ts';
 import { paragraphOf, plainText } from '../format/prose.ts';
 import { levelNameIn } from '../format/program-parts.ts';
-import { listWays } from '../play/list-ways.ts';
+import { listInterleavings } from '../play/list-interleavings.ts';
 import { countBrokenRuns } from '../play/ordinary-runs.ts';
 import { parseProgram } from '../play/program.ts';
-import type { PlayedWays } from '../play/search-program.ts';
+import type { PlayedInterleavings } from '../play/search-program.ts';
 import { applySolution, firstMistakeIn } from '../solution/apply-solution.ts';
 import { applyVariant } from '../solution/apply-variant.ts';
 import type { SearchResult } from '../story/search-result.ts';
 import type { Findings } from './findings.ts';
-import { overBudgetWords, UNATTENDED_WAYS_MAX } from './grade-solution.ts';
+import { overBudgetWords, UNATTENDED_INTERLEAVINGS_MAX } from './grade-solution.ts';
 import {
   type Assumption,
   assumptionsOf,
@@ -37,16 +37,16 @@ export interface CheckedTask {
 interface TaskCheck {
   readonly task: Task;
   readonly assumptions: readonly Assumption[];
-  readonly played: PlayedWays;
+  readonly played: PlayedInterleavings;
   readonly findings: Findings;
 }
 
 const withoutLevel = (lines: readonly string[]): readonly string[] =>
   lines.filter((line) => levelNameIn(line) === undefined);
 
-/** The number of ways of the program as given. Throws if a line cannot be read. */
-export const countWays = ({ program }: Task): number =>
-  listWays(parseProgram(withoutLevel(program))).ways.length;
+/** The number of interleavings of the program as given. Throws if a line cannot be read. */
+export const countInterleavings = ({ program }: Task): number =>
+  listInterleavings(parseProgram(withoutLevel(program))).interleavings.length;
 
 export async function checkTask(
   task: Task,
@@ -64,7 +64,7 @@ export async function checkTask(
     const parsed = await findings.play(varied, lineNumber, async (own) => parseProgram(own));
     if (parsed === undefined) return { tries: [], assumptions: [] };
   }
-  const played: PlayedWays = new Map();
+  const played: PlayedInterleavings = new Map();
   const check = { task, assumptions: await assumptionsOf(task, played), played, findings };
   const assumptions = check.assumptions.map(assumptionWords);
   const given: Try = {
@@ -102,7 +102,7 @@ async function checkTry(
   const rules = searchRulesOf(task);
   return findings.play(applied.lines, lineNumber, async (lines) => {
     const result = await searchSolution(task, applied, assumptions, {
-      waysMax: UNATTENDED_WAYS_MAX,
+      interleavingsMax: UNATTENDED_INTERLEAVINGS_MAX,
       played,
     });
     const problem = problemOf(tried, result);
@@ -111,7 +111,7 @@ async function checkTry(
     const brokenRuns = await countBrokenRuns(lines, rules, applied.level, ordinaryRuns);
     if (brokenRuns > 0) {
       add(
-        `breaks a rule in ${brokenRuns} of ${ordinaryRuns} ordinary runs, though in no way of the search. ` +
+        `breaks a rule in ${brokenRuns} of ${ordinaryRuns} ordinary runs, though in no order of the search. ` +
           'Add the missing "maybe" line to the program, and mark the try as wrong.',
       );
     }

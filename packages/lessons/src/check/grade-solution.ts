@@ -1,5 +1,5 @@
 /**
- * Grades the text of a solution by searching the ways of the changed program.
+ * Grades the text of a solution by searching the interleavings of the changed program.
  */
 import { ScheduleError } from '@stormglass/simulator/scripted';
 import type { Task } from '../format/lesson.ts';
@@ -12,7 +12,7 @@ import { remarksOnRunsAlone } from './runs-alone.ts';
 import { assumptionsOf, scopeWords, searchSolution } from './task-scope.ts';
 
 /** The limit of a command, which cannot ask whether to go on. */
-export const UNATTENDED_WAYS_MAX = 20_000;
+export const UNATTENDED_INTERLEAVINGS_MAX = 20_000;
 
 export function overBudgetWords({ ways, waysTotal }: SearchProgress): string {
   const [played, total] = [ways, waysTotal].map((count) => count.toLocaleString('en'));

@@ -8,9 +8,9 @@ import type { Claim } from '../format/claim.ts';
 import type { Task } from '../format/lesson.ts';
 import { runsNamedIn, runsOf } from '../format/program-parts.ts';
 import { capitalized } from '../format/text.ts';
-import { statedWays } from '../play/plan-search.ts';
+import { statedInterleavings } from '../play/plan-search.ts';
 import { parseProgram } from '../play/program.ts';
-import { type PlayedWays, playWay } from '../play/search-program.ts';
+import { type PlayedInterleavings, playInterleaving } from '../play/search-program.ts';
 import { type AllowedSolution, applySolution } from '../solution/apply-solution.ts';
 import { applyVariant } from '../solution/apply-variant.ts';
 import type { StoryFacts } from '../story/played-story.ts';
@@ -20,13 +20,15 @@ async function playOnce(
   { lines, level }: AllowedSolution,
   runs: readonly string[],
   starts: readonly string[],
-  played: PlayedWays,
+  played: PlayedInterleavings,
 ): Promise<StoryFacts | undefined> {
   const certain = lines.filter((line) => !line.startsWith('maybe '));
   const absent = runsOf(certain).filter((run) => !runs.includes(run));
   try {
-    const [way] = statedWays(parseProgram(applyVariant(certain, { absent, lines: starts }))).ways;
-    return way && (await playWay(way.story, level, played));
+    const [interleaving] = statedInterleavings(
+      parseProgram(applyVariant(certain, { absent, lines: starts })),
+    ).interleavings;
+    return interleaving && (await playInterleaving(interleaving.story, level, played));
   } catch (error) {
     // A program may need the other runs, which is no fault of the solution.
     if (error instanceof ScheduleError) return undefined;
@@ -75,7 +77,7 @@ const independentRuns = ({ program, mayChange }: Task): readonly string[] =>
 export async function remarksOnRunsAlone(
   task: Task,
   solution: AllowedSolution,
-  played: PlayedWays,
+  played: PlayedInterleavings,
 ): Promise<readonly string[]> {
   const models = [[], ...task.tries.filter(({ isRight }) => isRight).map(({ lines }) => lines)]
     .map((lines) => applySolution(task, lines.join('\n')))

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { shipped } from '../testkit/shipped.ts';
 import { checkLesson } from './check-lesson.ts';
 
-/** The search has tried every way already. These runs only show that the plain player agrees with it. */
+/**
+ * The search has tried every interleaving already. These runs only show that the plain player agrees with it.
+ */
 const ordinaryRuns = 200;
 
 test.each(shipped)(

@@ -7,19 +7,19 @@ import type { Task } from '../format/lesson.ts';
 import { machinesIn } from '../format/program-parts.ts';
 import { capitalized } from '../format/text.ts';
 import { type CacheStep, withCacheSteps } from '../play/cache-states.ts';
-import { cacheWays } from '../play/plan-search.ts';
+import { cacheInterleavings } from '../play/plan-search.ts';
 import { parseProgram } from '../play/program.ts';
 import {
   brokenRule,
-  type PlayedWays,
-  playWay,
+  type PlayedInterleavings,
+  playInterleaving,
   type SearchOptions,
   searchProgram,
   type SearchRule,
 } from '../play/search-program.ts';
 import { type AllowedSolution, applySolution } from '../solution/apply-solution.ts';
 import { applyVariant } from '../solution/apply-variant.ts';
-import { type SearchResult, WAYS_MAX } from '../story/search-result.ts';
+import { type SearchResult, INTERLEAVINGS_MAX } from '../story/search-result.ts';
 
 /** A kind of cache step that a run never meets at a key, on whichever machine it runs. */
 export type Assumption = Pick<CacheStep, 'kind' | 'run' | 'key'>;
@@ -46,7 +46,10 @@ const mayAddIn =
  * Finds the cache steps that a task rules out: those that its own right tries do not survive. A task about
  * siblings may need a reader without a stale copy, and no solution could hold if the search gave her one.
  */
-export async function assumptionsOf(task: Task, played?: PlayedWays): Promise<Assumption[]> {
+export async function assumptionsOf(
+  task: Task,
+  played?: PlayedInterleavings,
+): Promise<Assumption[]> {
   const assumptions: Assumption[] = [];
   const mayAdd = mayAddIn(task, assumptions);
   const rules = searchRulesOf(task);
@@ -54,10 +57,10 @@ export async function assumptionsOf(task: Task, played?: PlayedWays): Promise<As
     const applied = applySolution(task, lines.join('\n'));
     if (applied.verdict !== 'allowed') continue;
     try {
-      const { ways } = cacheWays(parseProgram(applied.lines), mayAdd);
-      for (const { story, added } of ways.slice(0, WAYS_MAX)) {
+      const { interleavings } = cacheInterleavings(parseProgram(applied.lines), mayAdd);
+      for (const { story, added } of interleavings.slice(0, INTERLEAVINGS_MAX)) {
         if (!added.every(mayAdd)) continue;
-        const facts = await playWay(withCacheSteps(story, added), applied.level, played);
+        const facts = await playInterleaving(withCacheSteps(story, added), applied.level, played);
         if (brokenRule(rules, facts) === undefined) continue;
         // A try that fails with empty caches is wrong, and shows nothing about the task.
         if (added.length === 0) break;
@@ -78,7 +81,7 @@ const mayCrash = (lines: readonly string[]): boolean =>
 
 /**
  * Where the task's workers may die, so may those that a solution brings. Each takes the place of a worker
- * that the solution has left, because a crash more multiplies the ways.
+ * that the solution has left, because a crash more multiplies the interleavings.
  */
 function withCrashes({ program, tries }: Task, lines: readonly string[]): readonly string[] {
   if (!mayCrash(program)) return lines;

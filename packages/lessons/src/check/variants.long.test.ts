@@ -91,18 +91,18 @@ test.each([
   expect(problems).toContainEqual({ line, detail: expect.stringContaining(detail) });
 });
 
-test('a search stops at its limit, and goes on without playing a way again', async () => {
-  const ways = new Map();
-  const search = (waysMax: number) =>
+test('a search stops at its limit, and goes on without playing an interleaving again', async () => {
+  const played = new Map();
+  const search = (interleavingsMax: number) =>
     gradeSolution(taskOf(4), textOf('ann@E count aboard 1; ben@F count aboard 1'), {
-      waysMax,
-      played: ways,
+      interleavingsMax,
+      played,
     });
   expect(await search(4)).toMatchObject({
     verdict: 'unreadable',
     stoppedAt: { ways: 4, waysTotal: 6 },
   });
-  const before = [...ways.values()];
+  const before = [...played.values()];
   expect(await search(8)).toMatchObject({ verdict: 'holds', ways: 6 });
-  expect([...ways.values()].filter((facts) => !before.includes(facts))).toHaveLength(2);
+  expect([...played.values()].filter((facts) => !before.includes(facts))).toHaveLength(2);
 });

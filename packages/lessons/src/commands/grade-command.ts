@@ -2,7 +2,7 @@
  * `lesson grade`: prints one line of JSON for each solution, and nothing else.
  */
 import { basename } from 'node:path';
-import { gradeSolution, UNATTENDED_WAYS_MAX } from '../check/grade-solution.ts';
+import { gradeSolution, UNATTENDED_INTERLEAVINGS_MAX } from '../check/grade-solution.ts';
 import type { Task } from '../format/lesson.ts';
 import { digestOf } from '../format/text.ts';
 import { parseStoredLesson } from '../read/parse-lesson.ts';
@@ -59,7 +59,7 @@ function solutionsIn(
 /** Searches equal solutions once. A solution that makes the engine fail does not stop the others. */
 function graderOf(task: Task): (text: string) => Promise<Grade> {
   const grades = new Map<string, Promise<Grade>>();
-  const options = { waysMax: UNATTENDED_WAYS_MAX, played: new Map() };
+  const options = { interleavingsMax: UNATTENDED_INTERLEAVINGS_MAX, played: new Map() };
   return (text) => {
     const form = canonicalSolution(task, text);
     const grade =

@@ -4,20 +4,20 @@ import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withCacheSteps } from './cache-states.ts';
-import { cacheWays, type Plan, statedWays } from './plan-search.ts';
+import { cacheInterleavings, type Plan, statedInterleavings } from './plan-search.ts';
 import { parseProgram } from './program.ts';
-import { playWay } from './search-program.ts';
+import { playInterleaving } from './search-program.ts';
 
 const programOf = (text: string) => parseProgram(text.split(';'));
 const addedIn = (text: string) =>
-  cacheWays(programOf(text), () => true).ways.map(({ added }) =>
+  cacheInterleavings(programOf(text), () => true).interleavings.map(({ added }) =>
     added.map(({ kind, worker, key }) => `${kind} ${worker}:${key}`).join(),
   );
 
-async function outcomesOf({ ways }: Plan, level: ConsistencyLevel) {
+async function outcomesOf({ interleavings }: Plan, level: ConsistencyLevel) {
   const outcomes = new Set<string>();
-  for (const { story, added } of ways) {
-    const { runs, keys } = await playWay(withCacheSteps(story, added), level);
+  for (const { story, added } of interleavings) {
+    const { runs, keys } = await playInterleaving(withCacheSteps(story, added), level);
     // Warming is a trip, and a stale copy may or may not cost a restart.
     const facts = [
       ...runs.map(({ name, reads }) => [name, ...reads.map(({ value }) => value)].join()),
@@ -58,10 +58,10 @@ test('the added steps give every outcome that "maybe" lines give', async () => {
     fc.constantFrom(...consistencyLevels),
     async (a, b, setup, steps, level) => {
       const text = [...setup, ...a, ...b].join(';');
-      const stated = statedWays(programOf([text, ...steps].join(';maybe ')));
-      fc.pre(stated.ways.length <= 150);
+      const stated = statedInterleavings(programOf([text, ...steps].join(';maybe ')));
+      fc.pre(stated.interleavings.length <= 150);
       const found = await outcomesOf(
-        cacheWays(programOf(text), () => true),
+        cacheInterleavings(programOf(text), () => true),
         level,
       );
       expect([...(await outcomesOf(stated, level)).difference(found)]).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * Varies what the caches hold during one way. A cache matters only where a run uses a key after a commit
- * of that key, so each such use gets the few steps that change which version it finds.
+ * Varies what the caches hold during one interleaving. A cache matters only where a run uses a key after a
+ * commit of that key, so each such use gets the few steps that change which version it finds.
  */
 import { keysOf, type Line, parseLine, type RunLine } from '@stormglass/simulator/scripted';
 import { isRead, isWrite, type Program } from './program.ts';

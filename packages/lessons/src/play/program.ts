@@ -23,7 +23,7 @@ import { checkLength, checkLines, demand, runNamed } from './check-lines.ts';
 export type Step = RunLine | StageLine;
 
 export interface Program {
-  /** The lines that every way begins with. */
+  /** The lines that every interleaving begins with. */
   readonly opening: readonly Line[];
   readonly runs: ScriptedSchedule['runs'];
   readonly optional: readonly Step[];
@@ -36,7 +36,7 @@ interface Order extends SourceLine {
   readonly earlier: string;
 }
 
-/** Each doubles the ways at least, so one more would always exceed the budget. */
+/** Each doubles the interleavings at least, so one more would always exceed the budget. */
 const OPTIONAL_MAX = 10;
 
 export const isRead = ({ operation: { kind } }: RunLine): boolean =>

@@ -28,7 +28,7 @@ test('a broken rule comes with a story that breaks it again', async () => {
   expect(noLeak.isTrue(story.facts)).toBe(true);
 });
 
-test('a rule holds only after all ways, and only if what should happen does', async () => {
+test('a rule holds only after all interleavings, and only if what should happen does', async () => {
   const rules = [noLeak, ruleOf('sometimes', 'family,baby')];
   expect(await searchProgram(photo, rules, 'causal-cut')).toEqual({
     verdict: 'holds',
@@ -45,15 +45,15 @@ test('an argument is read in its turn, so it hides no race', async () => {
   expect(await searchProgram(lines, [noLeak], 'causal')).toMatchObject({ verdict: 'broken' });
 });
 
-test('at its limit of ways the search gives no verdict', async () => {
-  const options = { waysMax: 3 };
+test('at its limit of interleavings the search gives no verdict', async () => {
+  const options = { interleavingsMax: 3 };
   expect(await searchProgram(photo, [noLeak], 'causal-cut', options)).toMatchObject({
     verdict: 'over-budget',
     ways: 3,
   });
 });
 
-test('after 2,000 ways the search gives no verdict', async () => {
+test('after 2,000 interleavings the search gives no verdict', async () => {
   const lines = Array.from({ length: 7 }, () => 'maybe late A');
   expect(await searchProgram(lines, [], 'lww')).toMatchObject({
     verdict: 'over-budget',
@@ -61,7 +61,7 @@ test('after 2,000 ways the search gives no verdict', async () => {
   });
 });
 
-test('a program with too many ways to list can still be broken', async () => {
+test('a program with too many interleavings to list can still be broken', async () => {
   const lines = Array.from(
     { length: 40 },
     (_, index) => `${index % 2 === 0 ? 'cleo' : 'dan'}@A get k`,

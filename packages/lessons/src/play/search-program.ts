@@ -1,12 +1,16 @@
 /**
- * Judges a program by playing its ways, the shortest story first.
+ * Judges a program by playing its interleavings, the shortest story first.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { type Line, playScripted, scheduleOf } from '@stormglass/simulator/scripted';
 import type { StoryFacts } from '../story/played-story.ts';
-import { type SearchProgress, type SearchResult, WAYS_MAX } from '../story/search-result.ts';
+import {
+  type SearchProgress,
+  type SearchResult,
+  INTERLEAVINGS_MAX,
+} from '../story/search-result.ts';
 import { type CacheStep, withCacheSteps } from './cache-states.ts';
-import { cacheWays, type Plan, statedWays } from './plan-search.ts';
+import { cacheInterleavings, type Plan, statedInterleavings } from './plan-search.ts';
 import { parseProgram } from './program.ts';
 import { factsOf } from './story-facts.ts';
 
@@ -18,19 +22,25 @@ export interface SearchRule {
 }
 
 /** The facts of the stories played so far. Searches that share it play no story twice. */
-export type PlayedWays = Map<string, StoryFacts>;
+export type PlayedInterleavings = Map<string, StoryFacts>;
 
 export interface SearchOptions {
-  /** Called before each way. The search yields to the event loop only if this returns a promise that does. */
+  /**
+   * Called before each interleaving. The search yields to the event loop only if this returns a promise that
+   * does.
+   */
   readonly onProgress?: ((progress: SearchProgress) => unknown) | undefined;
   /** An `AbortSignal`. */
   readonly signal?: { throwIfAborted(): void } | undefined;
-  /** The only limit, so that a slow or busy machine gives the same result; default {@link WAYS_MAX}. */
-  readonly waysMax?: number | undefined;
-  readonly played?: PlayedWays | undefined;
+  /**
+   * The only limit, so that a slow or busy machine gives the same result.
+   * Default: {@link INTERLEAVINGS_MAX}.
+   */
+  readonly interleavingsMax?: number | undefined;
+  readonly played?: PlayedInterleavings | undefined;
 }
 
-/** The cache steps and variants that a search tries beyond the program's own ways. */
+/** The cache steps and variants that a search tries beyond the program's own interleavings. */
 export interface SearchScope {
   readonly mayAdd: (step: CacheStep) => boolean;
   readonly variants: readonly {
@@ -46,7 +56,7 @@ interface Case extends Plan {
   readonly name: { readonly variant?: string };
 }
 
-const PLAYED_WAYS_KEPT = 50_000;
+const PLAYED_INTERLEAVINGS_KEPT = 50_000;
 
 export const brokenRule = (
   rules: readonly SearchRule[],
@@ -54,17 +64,17 @@ export const brokenRule = (
 ): SearchRule | undefined =>
   rules.find(({ kind, isTrue }) => kind !== 'sometimes' && isTrue(facts) === (kind === 'never'));
 
-export async function playWay(
+export async function playInterleaving(
   lines: readonly Line[],
   level: ConsistencyLevel,
-  played: PlayedWays = new Map(),
+  played: PlayedInterleavings = new Map(),
 ): Promise<StoryFacts> {
   const name = [level, ...lines.map(({ text }) => text)].join('\n');
   const known = played.get(name);
   if (known !== undefined) return known;
   const schedule = scheduleOf(lines);
   const facts = factsOf(schedule, await playScripted(schedule, { level }));
-  if (played.size >= PLAYED_WAYS_KEPT) played.clear();
+  if (played.size >= PLAYED_INTERLEAVINGS_KEPT) played.clear();
   played.set(name, facts);
   return facts;
 }
@@ -75,18 +85,21 @@ function casesOf(
   scope: SearchScope | undefined,
 ): readonly Case[] {
   const program = parseProgram(lines);
-  const stated = statedWays(program);
+  const stated = statedInterleavings(program);
   if (scope === undefined) return [{ ...stated, rules, name: {} }];
-  const varied = cacheWays(program, scope.mayAdd);
+  const varied = cacheInterleavings(program, scope.mayAdd);
   return [
     {
-      ways: [...stated.ways, ...varied.ways.filter(({ added }) => added.length > 0)],
+      interleavings: [
+        ...stated.interleavings,
+        ...varied.interleavings.filter(({ added }) => added.length > 0),
+      ],
       isComplete: stated.isComplete && varied.isComplete,
       rules,
       name: {},
     },
     ...scope.variants.map((variant) => ({
-      ...cacheWays(parseProgram(variant.lines), scope.mayAdd),
+      ...cacheInterleavings(parseProgram(variant.lines), scope.mayAdd),
       rules: variant.rules,
       name: { variant: variant.title },
     })),
@@ -100,18 +113,18 @@ export async function searchProgram(
   level: ConsistencyLevel,
   options: SearchOptions & { readonly scope?: SearchScope } = {},
 ): Promise<SearchResult> {
-  const { onProgress, signal, waysMax = WAYS_MAX, played, scope } = options;
+  const { onProgress, signal, interleavingsMax = INTERLEAVINGS_MAX, played, scope } = options;
   const cases = casesOf(lines, rules, scope);
-  const waysTotal = cases.reduce((sum, { ways }) => sum + ways.length, 0);
+  const waysTotal = cases.reduce((sum, { interleavings }) => sum + interleavings.length, 0);
   let ways = 0;
   for (const each of cases) {
     let unmet = each.rules.filter(({ kind }) => kind === 'sometimes');
-    for (const way of each.ways) {
-      if (ways >= waysMax) return { ways, waysTotal, verdict: 'over-budget' };
+    for (const interleaving of each.interleavings) {
+      if (ways >= interleavingsMax) return { ways, waysTotal, verdict: 'over-budget' };
       await onProgress?.({ ways, waysTotal });
       signal?.throwIfAborted();
-      const story = withCacheSteps(way.story, way.added);
-      const facts = await playWay(story, level, played);
+      const story = withCacheSteps(interleaving.story, interleaving.added);
+      const facts = await playInterleaving(story, level, played);
       ways += 1;
       const rule = brokenRule(each.rules, facts)?.text;
       if (rule !== undefined) {
@@ -119,7 +132,7 @@ export async function searchProgram(
         return { ways, waysTotal, verdict: 'broken', rule, schedule, ...each.name };
       }
       // Updates do arrive, but what should happen must not depend on a stale copy.
-      if (way.added.every(({ kind }) => kind === 'push'))
+      if (interleaving.added.every(({ kind }) => kind === 'push'))
         unmet = unmet.filter(({ isTrue }) => !isTrue(facts));
     }
     if (each.isComplete && unmet[0] !== undefined)

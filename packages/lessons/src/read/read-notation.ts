@@ -66,7 +66,7 @@ export function readStoryBlock(block: Block, report: Report): StoryPart {
   };
 }
 
-/** Reads a block that is played in many ways, where a value after `→` could not be checked. */
+/** Reads a block that is played in many interleavings, where a value after `→` could not be checked. */
 export function readPlainBlock(block: Block, report: Report): readonly StoryLine[] {
   const lines = notationOf(block);
   for (const { gives, lineNumber } of lines) {

@@ -46,7 +46,7 @@ export class LessonChecker {
     ...limits,
   });
   readonly #counts = new ThreadPool<Task, number>({
-    entry: new URL('count-ways-main.ts', import.meta.url),
+    entry: new URL('count-interleavings-main.ts', import.meta.url),
     ...limits,
   });
   #pending = 0;
@@ -63,11 +63,11 @@ export class LessonChecker {
     return verdictOf(outcome);
   }
 
-  /** A program that cannot be read has 0 ways. */
-  async countWays(task: Task): Promise<number> {
+  /** A program that cannot be read has 0 interleavings. */
+  async countInterleavings(task: Task): Promise<number> {
     const outcome = await this.#counts.run(task);
     if (outcome.ok) return outcome.answer;
     // The count is kept, so a busy moment must not decide it.
-    return outcome.reason === 'starved' ? this.countWays(task) : 0;
+    return outcome.reason === 'starved' ? this.countInterleavings(task) : 0;
   }
 }

@@ -108,7 +108,7 @@ export class LessonStore {
   async summaryOf(entry: Entry): Promise<LessonSummary> {
     const { lesson, digest, isBuiltIn } = entry;
     const { id, title, minutes, number, task } = lesson;
-    entry.ways ??= this.checker.countWays(task);
+    entry.ways ??= this.checker.countInterleavings(task);
     return { id, title, digest, ways: await entry.ways, minutes, number, isBuiltIn };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The open experiment, with every way that was played in it. `experiment.schedule` is the current way, and
- * `experiment.view.step` the number of its steps that the picture shows: all of them by default.
+ * The open experiment, with every interleaving that was played in it. `experiment.schedule` is the current
+ * one, and `experiment.view.step` the number of its steps that the picture shows: all of them by default.
  */
 import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
@@ -21,8 +21,8 @@ interface Origin {
 }
 
 /** A schedule means something only with the setup from which it starts. */
-interface Way extends Pick<Experiment, 'schedule' | 'setup'> {
-  /** Only if a find has brought other runs or data than this way's. */
+interface Interleaving extends Pick<Experiment, 'schedule' | 'setup'> {
+  /** Only if a find has brought other runs or data than this interleaving's. */
   readonly program?: Program | undefined;
 }
 
@@ -46,14 +46,15 @@ export function hasSameProgram(first: Experiment, second: Experiment): boolean {
   return [...a.keys(), ...b.keys()].every((field) => a.get(field) === b.get(field));
 }
 
-const wayOf = ({ schedule, setup }: Way): Way => ({ schedule, setup });
+const interleavingOf = ({ schedule, setup }: Interleaving): Interleaving => ({ schedule, setup });
 
+/** The browser's history stores this, so its fields cannot be renamed. */
 export interface OpenLab {
   /** Differs for each opening, also of the same experiment. */
   readonly id: number;
   readonly experiment: Experiment;
   /** Oldest first. */
-  readonly ways: readonly Way[];
+  readonly ways: readonly Interleaving[];
   readonly wayIndex: number;
   /** False for code from a link or a file, until the user agrees to run it. */
   readonly isTrusted: boolean;
@@ -96,7 +97,7 @@ export function openExperiment(
     ? { ...given, view: { ...given.view, step: comparedStep } }
     : given;
   labStore.setState({
-    open: { id, experiment, ways: [wayOf(experiment)], wayIndex: 0, isTrusted, origin },
+    open: { id, experiment, ways: [interleavingOf(experiment)], wayIndex: 0, isTrusted, origin },
   });
 }
 
@@ -122,16 +123,18 @@ export const dismissReport = (): void =>
 
 export const trustExperiment = (): void => update(() => ({ isTrusted: true }));
 
-/** A new `schedule` overwrites the current way. {@link openWay} keeps it. */
+/** A new `schedule` overwrites the current interleaving. {@link openInterleaving} keeps it. */
 export function changeExperiment(change: Partial<Experiment>): void {
-  update(({ experiment: before, ways, wayIndex, origin }) => {
+  update(({ experiment: before, ways: interleavings, wayIndex: interleavingIndex, origin }) => {
     const experiment = { ...before, ...change };
-    // An edit of the code or the data is meant for all ways.
-    const kept = hasSameProgram(before, experiment) ? ways : ways.map(wayOf);
+    // An edit of the code or the data is meant for all interleavings.
+    const kept = hasSameProgram(before, experiment)
+      ? interleavings
+      : interleavings.map(interleavingOf);
     return {
       origin: { ...origin, report: undefined },
       experiment,
-      ways: kept.with(wayIndex, wayOf(experiment)),
+      ways: kept.with(interleavingIndex, interleavingOf(experiment)),
     };
   });
 }
@@ -150,13 +153,15 @@ export function changeLevels([otherLevel, level]: readonly [
   }));
 }
 
-/** Takes over the runs, the data and the level of a find. The ways so far keep their own. */
+/** Takes over the runs, the data and the level of a find. The interleavings so far keep their own. */
 export function recast(found: Experiment): void {
-  update(({ experiment, ways }) => {
+  update(({ experiment, ways: interleavings }) => {
     const { level } = found;
     if (hasSameProgram(experiment, found)) return { experiment: { ...experiment, level } };
     const program = programOf(experiment);
-    const kept = ways.filter(({ schedule }) => schedule !== '').map((way) => ({ program, ...way }));
+    const kept = interleavings
+      .filter(({ schedule }) => schedule !== '')
+      .map((interleaving) => ({ program, ...interleaving }));
     const start = { schedule: '', setup: undefined };
     return {
       experiment: {
@@ -184,30 +189,32 @@ const startsWith = (lines: readonly string[], prefix: readonly string[]): boolea
   prefix.every((line, index) => lines[index] === line);
 
 /**
- * Makes `lines` the current way, shown after its last line unless `view` says otherwise. A way that begins
- * with these lines is reused and one that they continue grows. Anything else is a new branch.
+ * Makes `lines` the current interleaving, shown after its last line unless `view` says otherwise. An
+ * interleaving that begins with these lines is reused and one that they continue grows. Anything else is a
+ * new branch.
  *
- * @param start has the setup of the lines, if it is not that of the current way
+ * @param start has the setup of the lines, if it is not that of the current interleaving
  */
-export function openWay(
+export function openInterleaving(
   lines: readonly string[],
   view: Experiment['view'] = {},
-  start?: Pick<Way, 'setup'>,
+  start?: Pick<Interleaving, 'setup'>,
 ): void {
-  update(({ experiment, ways, wayIndex: current }) => {
+  update(({ experiment, ways: interleavings, wayIndex: current }) => {
     const { setup } = start ?? experiment;
-    const known = ways.map(({ schedule }) => scheduleLines(schedule));
-    const fits = (index: number, way: readonly string[] = known[index] ?? []) =>
-      way.length === 0 ||
-      (ways[index]?.program === undefined &&
-        canonicalJson([ways[index]?.setup]) === canonicalJson([setup]) &&
-        (startsWith(way, lines) || startsWith(lines, way)));
-    const wayIndex = [current, ...known.keys()].find((index) => fits(index)) ?? ways.length;
-    const way = known[wayIndex] ?? [];
-    const schedule = (way.length > lines.length ? way : lines).join('\n');
+    const known = interleavings.map(({ schedule }) => scheduleLines(schedule));
+    const fits = (index: number, interleaving: readonly string[] = known[index] ?? []) =>
+      interleaving.length === 0 ||
+      (interleavings[index]?.program === undefined &&
+        canonicalJson([interleavings[index]?.setup]) === canonicalJson([setup]) &&
+        (startsWith(interleaving, lines) || startsWith(lines, interleaving)));
+    const interleavingIndex =
+      [current, ...known.keys()].find((index) => fits(index)) ?? interleavings.length;
+    const interleaving = known[interleavingIndex] ?? [];
+    const schedule = (interleaving.length > lines.length ? interleaving : lines).join('\n');
     return {
-      wayIndex,
-      ways: ways.toSpliced(wayIndex, 1, { schedule, setup }),
+      wayIndex: interleavingIndex,
+      ways: interleavings.toSpliced(interleavingIndex, 1, { schedule, setup }),
       experiment: {
         ...experiment,
         schedule,
@@ -218,24 +225,24 @@ export function openWay(
   });
 }
 
-export function selectWay(wayIndex: number): void {
-  update(({ experiment, ways }) => {
-    const { program, ...way } = ways[wayIndex] ?? { schedule: '' };
+export function selectInterleaving(interleavingIndex: number): void {
+  update(({ experiment, ways: interleavings }) => {
+    const { program, ...interleaving } = interleavings[interleavingIndex] ?? { schedule: '' };
     const { level, rule, view } = experiment;
     const own = programOf(experiment);
     return {
-      wayIndex,
+      wayIndex: interleavingIndex,
       ways:
         program === undefined
-          ? ways
-          : ways.map((interleaving) =>
+          ? interleavings
+          : interleavings.map((interleaving) =>
               interleaving.program === program
-                ? wayOf(interleaving)
+                ? interleavingOf(interleaving)
                 : { program: own, ...interleaving },
             ),
       experiment: {
         ...(program ?? own),
-        ...wayOf(way),
+        ...interleavingOf(interleaving),
         level,
         rule,
         view: { ...view, step: undefined },

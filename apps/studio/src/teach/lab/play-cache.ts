@@ -9,7 +9,7 @@ const PLAYS_MAX = 32;
 const plays = new Map<string, Promise<Result<PlayResult>>>();
 let cachedSetup: object | undefined;
 
-/** The steps of the current way that have not been taken back. */
+/** The steps of the current interleaving that have not been taken back. */
 export const shownLines = ({ schedule, view }: Experiment): string[] =>
   scheduleLines(schedule).slice(0, view.step);
 

@@ -1,6 +1,7 @@
 /**
  * Keeps the open experiment and the address in step. The address holds the link. The history entry holds
- * the rest (other ways, consent, an experiment too large for a link), so Back and a reload lose nothing.
+ * the rest (other interleavings, consent, an experiment too large for a link), so Back and a reload lose
+ * nothing.
  */
 import { experiment as experimentSchema } from '@stormglass/contract/lab';
 import { useLayoutEffect, useState } from 'react';
@@ -26,10 +27,12 @@ function savedLab(): OpenLab | undefined {
   const state: { readonly lab?: OpenLab; readonly hash?: string } | null = history.state;
   const lab = state?.hash === location.hash ? state.lab : undefined;
   if (lab === undefined || !experimentSchema.safeParse(lab.experiment).success) return undefined;
-  // An earlier release saved each way as its schedule alone.
+  // An earlier release saved each interleaving as its schedule alone.
   return {
     ...lab,
-    ways: lab.ways.map((way) => (typeof way === 'string' ? { schedule: way } : way)),
+    ways: lab.ways.map((interleaving) =>
+      typeof interleaving === 'string' ? { schedule: interleaving } : interleaving,
+    ),
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds the file and the line of each access in a way. The markers of a trace know only a function's own
- * source, so this plays the way once more, and looks at the stack of each request.
+ * Finds the file and the line of each access in an interleaving. The markers of a trace know only a
+ * function's own source, so this plays the interleaving once more, and looks at the stack of each request.
  */
 import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
 import { parseCallAddress, segmentOfId } from '@stormglass/core';

@@ -4,11 +4,11 @@
  */
 import {
   type Experiment,
-  type FoundWay,
+  type FoundInterleaving,
   ruleAgainst,
   type SearchResult,
   verdictText,
-  withWay,
+  withInterleaving,
 } from '@stormglass/contract/lab';
 import { levelWords } from '@stormglass/contract/text/level-words';
 import { countText, sentenceText } from '@stormglass/contract/text/phrases';
@@ -73,7 +73,9 @@ export type RaceFindings =
       readonly races: readonly ToldRace[];
     };
 
-type Find = Pick<Race, 'pairing' | 'way' | 'levels'> & { readonly rule: Experiment['rule'] };
+type Find = Pick<Race, 'pairing' | 'interleaving' | 'levels'> & {
+  readonly rule: Experiment['rule'];
+};
 
 interface Searched {
   readonly trials: readonly (Trial & { readonly pairing: Pairing })[];
@@ -111,13 +113,15 @@ class Searcher {
     isEnough: (progress: SearchResult) => boolean,
     isBrief = true,
   ): Promise<SearchResult> {
-    const onWay = (resultOf: () => SearchResult): void => {
+    const onInterleaving = (resultOf: () => SearchResult): void => {
       const result = this.#noted(resultOf());
       if (isEnough(result) || Date.now() > this.#untilMs) throw new Enough(result);
     };
     this.#checkCallees();
     try {
-      return this.#noted(await searchExperiment(experiment, this.#code, { isBrief }, onWay));
+      return this.#noted(
+        await searchExperiment(experiment, this.#code, { isBrief }, onInterleaving),
+      );
     } catch (error) {
       if (error instanceof Enough) return error.result;
       throw error;
@@ -162,16 +166,16 @@ async function searchRule(
   for (const pairing of pairings) {
     try {
       const result = await searcher.search({ ...pairing.experiment, rule }, hasFind, false);
-      const { smallest: way, failure, level: own } = result;
+      const { smallest: interleaving, failure, level: own } = result;
       trials.push({
         pairing,
         ...(failure ? { problem: verdictText(failure.verdict) } : { result }),
       });
-      if (way === undefined) continue;
+      if (interleaving === undefined) continue;
       const levels: Find['levels'] = pairing.changesAllLevels === true ? {} : { [own]: result };
       for (const level of allLevels)
         levels[level] ??= await searcher.search({ ...atLevel(pairing, level), rule }, hasFind);
-      finds.push({ pairing, way, levels, rule });
+      finds.push({ pairing, interleaving, levels, rule });
     } catch (error) {
       trials.push({ pairing, problem: messageOf(error) });
     }
@@ -179,7 +183,7 @@ async function searchRule(
   return { trials, finds };
 }
 
-const seenTexts = ({ witnesses }: FoundWay['verdict']): string[] =>
+const seenTexts = ({ witnesses }: FoundInterleaving['verdict']): string[] =>
   witnesses.map(
     ({ label, key, value }) => `${label}${key === undefined ? '' : ` ${key}`}: ${valueText(value)}`,
   );
@@ -190,10 +194,14 @@ async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<Tol
     play: (experiment: Experiment) => playExperiment(experiment, code),
     judge: async (experiment: Experiment) => (await judgeSchedule(experiment, code)).verdict,
   };
-  const way = await inSingleAccesses(player, { ...pairing.experiment, rule }, find.way);
-  const found = withWay(pairing.experiment, way);
-  const { witnesses } = way.verdict;
-  const anomaly = anomalyOf(way.verdict);
+  const interleaving = await inSingleAccesses(
+    player,
+    { ...pairing.experiment, rule },
+    find.interleaving,
+  );
+  const found = withInterleaving(pairing.experiment, interleaving);
+  const { witnesses } = interleaving.verdict;
+  const anomaly = anomalyOf(interleaving.verdict);
   const placeOf = await placesOf(found, code, search.paths);
   const story = raceStory(found, anomaly, witnesses, await player.play(found), { placeOf });
   const prevention = preventionText(find, false);
@@ -201,7 +209,7 @@ async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<Tol
     anomaly === undefined
       ? [
           ...story.events.map(({ run, sentence }) => `  ${run}: ${sentenceText(sentence)}`),
-          `The rule sees ${seenTexts(way.verdict).join('; ') || 'no value'}.`,
+          `The rule sees ${seenTexts(interleaving.verdict).join('; ') || 'no value'}.`,
           prevention,
         ]
       : [
@@ -220,7 +228,7 @@ async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<Tol
     order: {
       schedule: found.schedule,
       setup: found.setup,
-      view: { mode: 'play', ...viewOfFind(way.verdict) },
+      view: { mode: 'play', ...viewOfFind(interleaving.verdict) },
     },
   };
 }

@@ -3,7 +3,7 @@ import { scheduleLines } from '@stormglass/contract/lab';
 import { oneAtATime } from '@stormglass/core';
 import { useEffect, useEffectEvent, useMemo, useRef } from 'react';
 import { whileBusy } from '../../../base/ui/busy.ts';
-import { changeExperiment, changeView, labStore, openWay } from '../lab-store.ts';
+import { changeExperiment, changeView, labStore, openInterleaving } from '../lab-store.ts';
 import { messageOf } from '../open/sources.ts';
 import { shownLines } from '../play-cache.ts';
 import { isCurrent } from '../play/play-actions.ts';
@@ -15,12 +15,18 @@ import { reorder } from './reorder.ts';
 /** A held key moves a step again and again, each time from where the last move has left it. */
 const inTurn = oneAtATime();
 
-export function useComparison({ experiment, way, other }: Played, onNote: (text: string) => void) {
+export function useComparison(
+  { experiment, wholePlay, other }: Played,
+  onNote: (text: string) => void,
+) {
   const comparison = useMemo<Comparison | undefined>(
     () =>
       other &&
-      comparisonOf(experiment, [sideOf(other.level, other.way), sideOf(experiment.level, way)]),
-    [experiment, way, other],
+      comparisonOf(experiment, [
+        sideOf(other.level, other.wholePlay),
+        sideOf(experiment.level, wholePlay),
+      ]),
+    [experiment, wholePlay, other],
   );
   const report = (error: unknown) => onNote(messageOf(error));
 
@@ -28,11 +34,13 @@ export function useComparison({ experiment, way, other }: Played, onNote: (text:
   const isOpening = other !== undefined && experiment.view.comparedStep === undefined;
   const open = useEffectEvent(async () => {
     const found =
-      way.isOver && other?.way.isOver ? comparison : await compareToEnd(experiment).catch(report);
+      wholePlay.isOver && other?.wholePlay.isOver
+        ? comparison
+        : await compareToEnd(experiment).catch(report);
     if (found === undefined || !isCurrent(experiment)) return;
     const lines = scheduleLines(found.experiment.schedule);
     const step = mainDifference(found.differences)?.step ?? lines.length;
-    openWay(lines, { step, comparedStep: step });
+    openInterleaving(lines, { step, comparedStep: step });
   });
   useEffect(() => {
     if (isOpening) void whileBusy(open());
@@ -53,7 +61,7 @@ export function useComparison({ experiment, way, other }: Played, onNote: (text:
     const { schedule } = result.experiment;
     if (moved.current === now.schedule) changeExperiment({ schedule });
     moved.current = schedule;
-    openWay(scheduleLines(schedule), { step: step + by });
+    openInterleaving(scheduleLines(schedule), { step: step + by });
   }
   return {
     comparison,

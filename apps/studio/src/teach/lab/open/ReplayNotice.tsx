@@ -7,7 +7,7 @@ import { changeExperiment, changeView, dismissReport, labStore } from '../lab-st
 import { replayText } from './replay-text.ts';
 import styles from '../../../inspect/step/Step.module.css';
 
-/** The recorded steps after a difference no longer mean anything, so the replayed way ends there. */
+/** The recorded steps after a difference no longer mean anything, so the replayed interleaving ends there. */
 function goOnFrom(step: number): void {
   const lines = scheduleLines(labStore.getState().open?.ways[0]?.schedule ?? '');
   changeExperiment({ schedule: lines.slice(0, step).join('\n') });

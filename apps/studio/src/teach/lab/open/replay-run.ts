@@ -134,10 +134,11 @@ async function replay(sources: Sources, program: Experiment, trace: InvocationTr
   const second = first.sameReads === first.reads ? first : await follow('on-demand');
   const best = second.sameReads > first.sameReads ? second : first;
   const recorded = { ...setup, store: storeKeyOf(best, timeline), schedule: best.lines.join('\n') };
-  // Other ways may read other keys. Their values of then are known if they have not been written since.
+  // Other interleavings may read other keys. Their values of then are known if they have not been written
+  // since.
   const accepts = ({ siblings }: KeyState): boolean =>
     siblings?.every(({ timestamp }) => wallMsOf(timestamp) < startMs) ?? false;
-  // The recorded way is complete without those keys, so it opens even if another way exceeds a limit.
+  // The recorded interleaving is complete without those keys, so it opens even if another exceeds a limit.
   const experiment = await withServerData(sources, recorded, {
     settled: unknown.keys(),
     accepts,

@@ -29,7 +29,7 @@ interface DataOptions {
   readonly accepts?: (state: KeyState) => boolean;
 }
 
-/** Adds the server's indexes. Which of them a function queries may depend on the way. */
+/** Adds the server's indexes. Which of them a function queries may depend on the interleaving. */
 export async function withServerIndexes(
   client: Client,
   experiment: Experiment,

@@ -23,7 +23,7 @@ import styles from './Picture.module.css';
 interface LabPictureProps {
   readonly controls: Controls;
   /** The whole order at this level. */
-  readonly way: PlayResult;
+  readonly wholePlay: PlayResult;
   readonly followed: string | undefined;
   readonly head: Moment | undefined;
   readonly form: 'wide' | 'compact' | 'strips';
@@ -86,7 +86,7 @@ function shownCaches({ caches, verdict }: KeyFloors, unfolded: readonly Actor[],
 export function LabPicture(props: LabPictureProps) {
   const {
     controls,
-    way,
+    wholePlay,
     followed,
     head,
     form,
@@ -104,8 +104,8 @@ export function LabPicture(props: LabPictureProps) {
     [experiment, play],
   );
   const floors = useMemo(
-    () => floorsOf(experiment, play, way, followed ?? ''),
-    [experiment, play, way, followed],
+    () => floorsOf(experiment, play, wholePlay, followed ?? ''),
+    [experiment, play, wholePlay, followed],
   );
   const hasGraph =
     !isSmall && !rule && graph !== undefined && (wantsGraph === true || actors.length === 1);

@@ -23,12 +23,14 @@ interface LabTracksProps {
 }
 
 /** The labels of the tracks, and the track of a move. The last track is that of messages and faults. */
-function lanesOf({ experiment, play, way }: Played) {
-  const runs = way.runs.filter(
+function lanesOf({ experiment, play, wholePlay }: Played) {
+  const runs = wholePlay.runs.filter(
     ({ handles, status }) => handles === undefined || status !== 'planned',
   );
   const branches =
-    runs.length === 1 ? branchesOf(timelineOfRun(way, MAIN_RUN), experiment.dag.edges) : undefined;
+    runs.length === 1
+      ? branchesOf(timelineOfRun(wholePlay, MAIN_RUN), experiment.dag.edges)
+      : undefined;
   const called = play.steps.flatMap(({ move }) => ('node' in move ? topNodeOf(move.node) : []));
   // A branch goes through several nodes, so it has the name of the one that it has reached.
   const names = (branches?.names ?? []).map(
@@ -41,7 +43,7 @@ function lanesOf({ experiment, play, way }: Played) {
             {name}
           </span>
         ))
-      : runs.map(({ name }) => <Letter key={name} play={way} run={name} />);
+      : runs.map(({ name }) => <Letter key={name} play={wholePlay} run={name} />);
   const laneOf = (move: Move): number => {
     const at = runs.findIndex(({ name }) => name === runOfMove(move));
     if (at === -1) return labels.length;
@@ -51,25 +53,25 @@ function lanesOf({ experiment, play, way }: Played) {
       ) ?? at
     );
   };
-  const hasOthers = way.steps.some(({ move }) => laneOf(move) === labels.length);
+  const hasOthers = wholePlay.steps.some(({ move }) => laneOf(move) === labels.length);
   return { labels: hasOthers ? [...labels, 'cluster'] : labels, laneOf };
 }
 
 /** The trigger of a step that takes a session to another worker. */
-function crossingIn(way: PlayResult, index: number): Trigger | undefined {
-  const { recordsFrom = 0, recordsTo = 0 } = way.steps[index] ?? {};
-  return way.records
+function crossingIn(wholePlay: PlayResult, index: number): Trigger | undefined {
+  const { recordsFrom = 0, recordsTo = 0 } = wholePlay.steps[index] ?? {};
+  return wholePlay.records
     .slice(recordsFrom, recordsTo)
     .filter((record) => record.kind === 'function.triggered')
-    .find((trigger) => crosses(timelineOfRun(way, trigger.invocation), trigger));
+    .find((trigger) => crosses(timelineOfRun(wholePlay, trigger.invocation), trigger));
 }
 
 export function LabTracks(props: LabTracksProps) {
   const { played, comparison, followed, verdict, onMove, onSession } = props;
-  const { experiment, play, way } = played;
+  const { experiment, play, wholePlay } = played;
   const handlersOf = useStopDrag(onMove);
   const { labels, laneOf } = lanesOf(played);
-  const lanes = way.steps.map(({ move }) => laneOf(move));
+  const lanes = wholePlay.steps.map(({ move }) => laneOf(move));
   const other = comparison?.sides[0];
   const forks = labels.map((_, lane) => {
     const step = comparison?.differences.find(
@@ -88,10 +90,10 @@ export function LabTracks(props: LabTracksProps) {
   const stopsAt = (index: number) => {
     const lane = lanes[index] ?? 0;
     const track = lane + forks.slice(0, lane).filter((fork) => fork !== undefined).length;
-    const crossing = crossingIn(way, index);
+    const crossing = crossingIn(wholePlay, index);
     const own = {
-      ...stopOf(way, index, followed, verdict),
-      sessionTo: crossing && targetOf(timelineOfRun(way, crossing.invocation), crossing),
+      ...stopOf(wholePlay, index, followed, verdict),
+      sessionTo: crossing && targetOf(timelineOfRun(wholePlay, crossing.invocation), crossing),
     };
     if (other === undefined || index < (forks[lane] ?? Infinity)) return [{ ...own, track }];
     return [
@@ -102,14 +104,14 @@ export function LabTracks(props: LabTracksProps) {
   return (
     <Tracks
       tracks={tracks}
-      count={way.steps.length}
+      count={wholePlay.steps.length}
       stopsAt={stopsAt}
       current={play.steps.length - 1}
       isOpenEnded
       onSelect={(index) => changeView({ step: index + 1 })}
       handlersOf={handlersOf}
       onSession={(index) => {
-        const crossing = crossingIn(way, index);
+        const crossing = crossingIn(wholePlay, index);
         changeView({ step: index + 1 });
         if (crossing !== undefined) onSession(crossing, index + 1);
       }}

@@ -46,17 +46,21 @@ function wordsOf(
   isHeld: boolean,
   isTight: boolean,
 ): readonly [subject: string, detail: string, verb: string] {
-  const way = `${isHeld ? 'held, for' : isTight ? 'to' : 'on its way to'} ${worker}`;
+  const whereabouts = `${isHeld ? 'held, for' : isTight ? 'to' : 'on its way to'} ${worker}`;
   const followed = cargo.find((one) => one.key === key);
   if (move.kind === 'push')
     return [
       followed ? shortValue(previewOfCopy(followed)) : cellOfMove(move).detail,
-      way,
+      whereabouts,
       'Deliver',
     ];
-  if (move.kind === 'gossip') return ['Gossip', `of ${move.from}, ${way}`, 'Deliver'];
+  if (move.kind === 'gossip') return ['Gossip', `of ${move.from}, ${whereabouts}`, 'Deliver'];
   if (isMessageMove(move))
-    return [capital(cellOfMove(move).name), `${cellOfMove(move).detail}, ${way}`, 'Deliver'];
+    return [
+      capital(cellOfMove(move).name),
+      `${cellOfMove(move).detail}, ${whereabouts}`,
+      'Deliver',
+    ];
   if (move.kind === 'write') return ['A client', `will write ${move.key}`, 'Let it write'];
   if (move.kind === 'wait') return ['Time', 'until a retry or a time-out', 'Let it pass'];
   return ['A signal', cellOfMove(move).label, 'Deliver'];

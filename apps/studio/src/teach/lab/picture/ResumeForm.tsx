@@ -5,7 +5,7 @@ import { valueText } from '@stormglass/contract/text/short-value';
 import { useState } from 'react';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Field } from '../../../base/ui/Field.tsx';
-import { changeExperiment, openWay } from '../lab-store.ts';
+import { changeExperiment, openInterleaving } from '../lab-store.ts';
 import { nodeName } from '../play/cells.ts';
 import { typedValue } from '../setup/typed-value.ts';
 import styles from '../play/Play.module.css';
@@ -31,7 +31,7 @@ export function ResumeForm({ run, wait, lines, resumes }: ResumeFormProps) {
           event.preventDefault();
           if (error !== undefined) return;
           changeExperiment({ resumes: { ...resumes, [waitNameOf(node)]: value } });
-          openWay([...lines, formatMove({ kind: 'resume', run, node, value })]);
+          openInterleaving([...lines, formatMove({ kind: 'resume', run, node, value })]);
         }}
       >
         <p role="status">

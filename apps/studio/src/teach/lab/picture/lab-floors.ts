@@ -96,11 +96,11 @@ function raceOf(
   return rival && [rival, last];
 }
 
-/** @param way the whole order, whose versions share the numbers, so that those stay from step to step */
+/** @param wholePlay its versions share the numbers, so that those stay from step to step */
 export function floorsOf(
   { workers, storages, level }: Experiment,
   play: PlayResult,
-  way: PlayResult,
+  wholePlay: PlayResult,
   key: string,
 ): KeyFloors {
   const writes = writesOf(play, key);
@@ -197,12 +197,12 @@ export function floorsOf(
     ...caches.flatMap(({ rows }) => rows),
     ...tiles.flatMap(({ values }) => values),
   ].flatMap(({ shown }) => shown ?? []);
-  const ofWay = way.accesses
+  const ofWholePlay = wholePlay.accesses
     .filter((access) => access.key === key)
-    .map((access) => (isRead(access) ? { version: access.version } : writeOf(way, access)));
+    .map((access) => (isRead(access) ? { version: access.version } : writeOf(wholePlay, access)));
   const race = raceOf(play, writes);
   const vectors = smallVectorsOf(
-    [...ofWay, ...(race ?? []).map((one) => writeOf(play, one)), ...onScreen].filter(
+    [...ofWholePlay, ...(race ?? []).map((one) => writeOf(play, one)), ...onScreen].filter(
       ({ version }) => Object.keys(version).length > 0,
     ),
     (race ?? onScreen).map(({ version }) => version),

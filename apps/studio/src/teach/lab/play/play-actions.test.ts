@@ -2,7 +2,7 @@ import { experiment } from '@stormglass/contract/lab';
 import { must } from '@stormglass/core';
 import { assert, expect, test, vi } from 'vitest';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
-import { labStore, openExperiment, openWay } from '../lab-store.ts';
+import { labStore, openExperiment, openInterleaving } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 import { interceptMessage, takeClicked } from './play-actions.ts';
 import { trayEntries } from './tray-entries.ts';
@@ -53,7 +53,7 @@ test('a dropped result makes the run start again, and each step of that is offer
   for (const line of ['wait', ...QUOTE, 'trigger main.quote>bill', 'main.bill@w2 return']) {
     const { lines, offered } = await shown();
     expect(offered).toContain(line);
-    openWay([...lines, line]);
+    openInterleaving([...lines, line]);
   }
   expect((await shown()).runs).toMatchObject([
     { status: 'succeeded', attempts: 2, results: { bill: 'total 12' } },

@@ -1,6 +1,6 @@
 /**
  * The moves of Play that keys make. They wait in a queue, each for the outcome of the one before it, so
- * typing faster than the simulator plays gives the same way as typing slowly.
+ * typing faster than the simulator plays gives the same interleaving as typing slowly.
  */
 import {
   type Experiment,
@@ -9,7 +9,7 @@ import {
   scheduleLines,
 } from '@stormglass/contract/lab';
 import { oneAtATime } from '@stormglass/core';
-import { changeView, labStore, openWay } from '../lab-store.ts';
+import { changeView, labStore, openInterleaving } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 import { trayEntries } from './tray-entries.ts';
 
@@ -42,7 +42,7 @@ function takePicked(pick: (play: PlayResult, experiment: Experiment) => string |
     const lines = shownLines(experiment);
     const play = await playLines(experiment, lines);
     const line = play.ok && isCurrent(experiment) ? pick(play.value, experiment) : undefined;
-    if (line !== undefined) openWay([...lines, line]);
+    if (line !== undefined) openInterleaving([...lines, line]);
   });
 }
 
@@ -58,7 +58,7 @@ export function takeClicked(
 ): void {
   const now = labStore.getState().open?.experiment ?? drawn.experiment;
   if (shownLines(now).length <= shownLines(drawn.experiment).length) {
-    openWay([...linesOf(drawn.play), line]);
+    openInterleaving([...linesOf(drawn.play), line]);
     return;
   }
   const isOffered = ({ choices }: PlayResult) => choices.some((choice) => choice.line === line);
@@ -68,7 +68,7 @@ export function takeClicked(
   });
 }
 
-/** Follows the way, and beyond its end the seed. */
+/** Follows the interleaving, and beyond its end the seed. */
 export const goOn = (): void =>
   takePicked(
     ({ steps, nextLine }, { schedule }) => scheduleLines(schedule)[steps.length] ?? nextLine,
@@ -103,7 +103,7 @@ export const interceptMessage = (
     return message && `${action} ${message.line}`;
   });
 
-/** Lets the seed continue the way, and goes to the step of it that `pickStep` names. */
+/** Lets the seed continue the interleaving, and goes to the step of it that `pickStep` names. */
 export function goAhead(
   pickStep: (ahead: PlayResult, experiment: Experiment) => number | undefined,
   onFailure: (detail: string) => void,
@@ -120,11 +120,11 @@ export function goAhead(
       return;
     }
     const step = pickStep(ahead.value, experiment);
-    if (step !== undefined) openWay(linesOf(ahead.value).slice(0, step));
+    if (step !== undefined) openInterleaving(linesOf(ahead.value).slice(0, step));
   });
 }
 
-/** Goes to the end of the way, and from there to the end of all runs. */
+/** Goes to the end of the interleaving, and from there to the end of all runs. */
 export const goToEnd = (onFailure: (detail: string) => void): void =>
   goAhead(({ steps }, experiment) => {
     const { length } = scheduleLines(experiment.schedule);

@@ -1,4 +1,4 @@
-/** Step's navigation within a way: going to an event takes back, or plays again, up to its step. */
+/** Step's navigation within an interleaving: going to an event takes back, or plays again, up to its step. */
 import type { Moment, Timeline } from '@stormglass/contract';
 import { landmarksOf, type Moves, movesOf } from '../../../inspect/step/moves.ts';
 import { changeView } from '../lab-store.ts';
@@ -14,13 +14,13 @@ export interface MoveListeners {
 }
 
 export function playMovesOf(
-  { play, way }: Played,
+  { play, wholePlay }: Played,
   { run, scene, leadScene }: PlayScene,
   { onSelect, onNote }: MoveListeners,
 ): Moves {
   const { head, anchor, pair, followed } = scene;
   const lead = scene.timeline.bySeq.get(leadScene?.head.record.seq ?? 0);
-  const timeline = timelineOfRun(way, run);
+  const timeline = timelineOfRun(wholePlay, run);
   const moves = movesOf({ ...scene, timeline }, landmarksOf(timeline), ({ t, key, ...change }) => {
     const other = pair?.a === anchor ? pair?.b : pair?.a;
     const selection = {
@@ -30,7 +30,7 @@ export function playMovesOf(
       ...change,
     };
     const latest = Math.max(selection.t ?? 0, selection.a ?? 0, selection.b ?? 0);
-    const step = latest === 0 ? play.steps.length : stepOfSeq(way, latest);
+    const step = latest === 0 ? play.steps.length : stepOfSeq(wholePlay, latest);
     onSelect(step, selection);
     changeView({ step, key: key ?? followed });
   });

@@ -25,13 +25,13 @@ export interface Selection {
   readonly b?: number | undefined;
 }
 
-function keysOf({ experiment, play, way }: Played): string[] {
+function keysOf({ experiment, play, wholePlay }: Played): string[] {
   return [
     ...new Set([
       ...experiment.writes.map(({ key }) => key),
-      ...rankedKeys(timelineOfRun(way, MAIN_RUN)),
+      ...rankedKeys(timelineOfRun(wholePlay, MAIN_RUN)),
       ...play.choices.flatMap(({ move }) => ('keys' in move ? move.keys : [])),
-      ...[...way.accesses, ...way.keys].map(({ key }) => key),
+      ...[...wholePlay.accesses, ...wholePlay.keys].map(({ key }) => key),
     ]),
   ];
 }

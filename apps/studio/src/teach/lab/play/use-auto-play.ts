@@ -5,18 +5,18 @@ import { changeView } from '../lab-store.ts';
 import { goOn, goToStart } from './play-actions.ts';
 import type { Played } from './use-played.ts';
 
-export function useAutoPlay({ play, way }: Played) {
+export function useAutoPlay({ play, wholePlay }: Played) {
   /** The play at which it was switched on. */
   const [start, setStart] = useState<Played['play']>();
   /** A find ends with its last step, also if updates are still on their way. */
   const [isFind, setFind] = useState(false);
   const { stepMs, ...speed } = useSpeed(steadySpeedNames);
-  const isLast = play.steps.length === way.steps.length;
+  const isLast = play.steps.length === wholePlay.steps.length;
   const isAtEnd = isLast && play.nextLine === undefined;
   // A step that only hands a result on needs no time to be read.
   const kind = play.steps.at(-1)?.move.kind;
   const waitMs = kind === 'start' || kind === 'trigger' ? (stepMs ?? 0) / 3 : stepMs;
-  const hasPlayedFind = isFind && isLast && way.isOver;
+  const hasPlayedFind = isFind && isLast && wholePlay.isOver;
   const needsAnswer = play.stuck.length + play.unanswered.length > 0 && play.nextLine === 'wait';
   if (start !== undefined && start !== play && (isAtEnd || hasPlayedFind || needsAnswer))
     setStart(undefined);

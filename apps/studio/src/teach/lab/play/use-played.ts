@@ -10,13 +10,13 @@ export interface Played {
   readonly experiment: Experiment;
   /** The play up to the shown step. */
   readonly play: PlayResult;
-  /** The play of the whole way, including the steps that were taken back. */
-  readonly way: PlayResult;
+  /** The play of the whole interleaving, including the steps that were taken back. */
+  readonly wholePlay: PlayResult;
   /** Both at the second level, while there are two. */
   readonly other?: Plays & { readonly level: ConsistencyLevel };
 }
 
-type Plays = Pick<Played, 'play' | 'way'>;
+type Plays = Pick<Played, 'play' | 'wholePlay'>;
 
 export const otherLevelOf = ({ level, view }: Experiment): ConsistencyLevel =>
   view.otherLevel ?? (level === 'lww' ? 'causal' : 'lww');
@@ -24,8 +24,8 @@ export const otherLevelOf = ({ level, view }: Experiment): ConsistencyLevel =>
 async function playsOf(experiment: Experiment): Promise<Result<Plays>> {
   const play = await playLines(experiment, shownLines(experiment));
   if (!play.ok) return play;
-  const way = await playLines(experiment, scheduleLines(experiment.schedule));
-  return succeed({ play: play.value, way: way.ok ? way.value : play.value });
+  const wholePlay = await playLines(experiment, scheduleLines(experiment.schedule));
+  return succeed({ play: play.value, wholePlay: wholePlay.ok ? wholePlay.value : play.value });
 }
 
 async function playedOf(experiment: Experiment): Promise<Result<Played>> {

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { countText } from '../../../base/text/format-amount.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
-import { changeView, labStore, selectWay } from '../lab-store.ts';
+import { changeView, labStore, selectInterleaving } from '../lab-store.ts';
 import { type Find, findsOf, type LabSearch } from '../search/lab-search.ts';
 
 interface OrderMenuProps {
@@ -16,15 +16,16 @@ interface OrderMenuProps {
 
 /** Every order that was played, and every find. */
 export function OrderMenu({ search, onFind }: OrderMenuProps) {
-  const { ways = [], wayIndex = 0 } = useStore(labStore, ({ open }) => open) ?? {};
+  const { ways: interleavings = [], wayIndex: interleavingIndex = 0 } =
+    useStore(labStore, ({ open }) => open) ?? {};
   const items = [
-    ...ways.map(({ schedule }, index) => ({
+    ...interleavings.map(({ schedule }, index) => ({
       id: `${index}`,
       title: `Order ${index + 1}`,
       hint:
         countText(scheduleLines(schedule).length, 'step') +
         (search?.opened.has(schedule) ? ', found by the search' : ''),
-      run: () => selectWay(index),
+      run: () => selectInterleaving(index),
     })),
     ...findsOf(search).map((find) => ({
       id: `find ${find.id}`,
@@ -37,11 +38,11 @@ export function OrderMenu({ search, onFind }: OrderMenuProps) {
     <Menu
       label="Orders"
       items={items}
-      chosen={`${wayIndex}`}
+      chosen={`${interleavingIndex}`}
       onChoose={(id) => items.find((item) => item.id === id)?.run()}
     >
       <Button variant="plain">
-        Order {wayIndex + 1}
+        Order {interleavingIndex + 1}
         <ChevronDown size={15} aria-hidden />
       </Button>
     </Menu>

@@ -9,7 +9,7 @@ import { Holders } from '../../../inspect/step/panel/Holders.tsx';
 import { PairPanel } from '../../../inspect/step/panel/PairPanel.tsx';
 import { Section } from '../../../inspect/step/panel/Section.tsx';
 import { Why } from '../../../inspect/step/panel/Why.tsx';
-import { openWay } from '../lab-store.ts';
+import { openInterleaving } from '../lab-store.ts';
 import { Witnesses } from '../search/Witnesses.tsx';
 import { RunOutcomes } from './Outcomes.tsx';
 import type { PlayScene } from '../play/play-scene.ts';
@@ -75,7 +75,7 @@ export function Reason({ played, shown: { scene, leadScene }, moves, verdict }: 
             <Section title="This order starts from">
               <div className={styles['stack']}>
                 <p>{setupSentences(setup).join(' ')}</p>
-                <Button size="small" onPress={() => openWay([], {}, { setup: undefined })}>
+                <Button size="small" onPress={() => openInterleaving([], {}, { setup: undefined })}>
                   Start without that
                 </Button>
               </div>

@@ -38,11 +38,11 @@ export function PlayLanes({
   const {
     experiment: { workers, storages, runs, writes },
     play,
-    way,
+    wholePlay,
   } = played;
   const hasOthers = writes.length > 0;
   const hasRuns = runs.length > 0;
-  const hasRequests = way.records.some(({ kind }) => kind === 'fetch.finished');
+  const hasRequests = wholePlay.records.some(({ kind }) => kind === 'fetch.finished');
   const { timeline } = scene;
   const machines = useMemo(
     () => ({
@@ -54,7 +54,7 @@ export function PlayLanes({
     }),
     [workers, storages, hasOthers, hasRequests, hasRuns, play, timeline],
   );
-  const whole = timelineOfRun(way, run);
+  const whole = timelineOfRun(wholePlay, run);
   const growths = Math.ceil((whole.steps.length + FREE_COLUMNS_MIN) / COLUMNS_PER_GROWTH);
   return (
     <Lanes
@@ -66,7 +66,7 @@ export function PlayLanes({
         machines,
         columns: Math.max(2, growths) * COLUMNS_PER_GROWTH,
         decidedColumns: whole.steps.length,
-        slider: { min: 0, now: play.steps.length, max: way.steps.length, sentence },
+        slider: { min: 0, now: play.steps.length, max: wholePlay.steps.length, sentence },
       }}
     >
       {(drawing) => (

@@ -90,7 +90,7 @@ function usePlayScene(played: Played) {
 }
 
 function PlayerView({ played }: { readonly played: Played }) {
-  const { experiment, play, way, other } = played;
+  const { experiment, play, wholePlay, other } = played;
   const { shown, moves, note, onNote } = usePlayScene(played);
   const { scene, leadScene } = shown;
   const { followed } = scene;
@@ -170,7 +170,7 @@ function PlayerView({ played }: { readonly played: Played }) {
     ...(comparison && { 'next-difference': nextDifference }),
   });
 
-  const [step, count] = [play.steps.length, way.steps.length];
+  const [step, count] = [play.steps.length, wholePlay.steps.length];
   const replay = replays[experiment.level];
   const verdict = replay?.ok ? replay.value.verdict : earlyBreach;
   const isDue =

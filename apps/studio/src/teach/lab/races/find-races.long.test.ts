@@ -45,7 +45,7 @@ async function reportOf(dag: string, isEnough = (_report: RaceReport) => false) 
 
 const cardsOf = ({ races, status }: RaceReport) =>
   races.map((race) => {
-    const find = { anomaly: race.anomaly, witnesses: race.way.verdict.witnesses };
+    const find = { anomaly: race.anomaly, witnesses: race.interleaving.verdict.witnesses };
     return {
       name: `${anomalyTitle(find)} against ${race.pairing.rival}`,
       title: sentenceText(race.story.title),

@@ -1,5 +1,10 @@
 /** After each step of a find, the share of orders that break the rule, and what else could have come. */
-import { type FoundWay, type Odds as Share, oddsText, parseMove } from '@stormglass/contract/lab';
+import {
+  type FoundInterleaving,
+  type Odds as Share,
+  oddsText,
+  parseMove,
+} from '@stormglass/contract/lab';
 import { Button } from '../../../base/ui/Button.tsx';
 import { type Cast, withLetter } from '../play/actors.ts';
 import { cellOfMove } from '../play/cells.ts';
@@ -14,12 +19,16 @@ const decidedText = ({ isExact, ways }: Share): string =>
   isExact ? 'decided here' : `broke in all ${ways} tries from here`;
 
 interface OddsProps {
-  readonly way: FoundWay;
+  readonly interleaving: FoundInterleaving;
   readonly cast: Cast;
   readonly onPlay: (lines: readonly string[]) => void;
 }
 
-export function Odds({ way: { lines, stair, choices, decidedStep }, cast, onPlay }: OddsProps) {
+export function Odds({
+  interleaving: { lines, stair, choices, decidedStep },
+  cast,
+  onPlay,
+}: OddsProps) {
   if (stair.length === 0) return null;
   return (
     <section aria-label="Odds">

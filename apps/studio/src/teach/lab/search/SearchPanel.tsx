@@ -8,7 +8,7 @@ import {
   type SearchResult,
   setupSentences,
   triedText,
-  withWay,
+  withInterleaving,
 } from '@stormglass/contract/lab';
 import { preventionText, type RaceReport, remedyText } from '@stormglass/lab/races';
 import { levels } from '../../../base/text/levels.ts';
@@ -16,7 +16,7 @@ import { capital } from '../../../base/text/phrases.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import { SentenceView } from '../../../inspect/step/SentenceView.tsx';
-import { changeExperiment, openWay, recast } from '../lab-store.ts';
+import { changeExperiment, openInterleaving, recast } from '../lab-store.ts';
 import { saveExperimentFile } from '../link/experiment-file.ts';
 import { AbsentKeys } from '../races/AbsentKeys.tsx';
 import { ConclusionMark } from './ConclusionMark.tsx';
@@ -29,7 +29,7 @@ import { Witnesses } from './Witnesses.tsx';
 import styles from './Search.module.css';
 
 function saveAsTest(experiment: Experiment, find: Find | undefined): void {
-  const found = find ? withWay(find.experiment, find.way) : experiment;
+  const found = find ? withInterleaving(find.experiment, find.interleaving) : experiment;
   const rule = find?.race ? ruleAgainst(find.race.anomaly) : found.rule;
   saveExperimentFile(
     { ...found, rule, view: { mode: 'search' } },
@@ -38,7 +38,7 @@ function saveAsTest(experiment: Experiment, find: Find | undefined): void {
 }
 
 function Story({
-  find: { title, race, way, levels: results },
+  find: { title, race, interleaving, levels: results },
   isSearching,
 }: {
   readonly find: Find;
@@ -55,15 +55,15 @@ function Story({
           </p>
           <p>
             <b>{preventionText(race, isSearching)}</b>{' '}
-            {remedyText({ anomaly: race.anomaly, witnesses: way.verdict.witnesses })}
+            {remedyText({ anomaly: race.anomaly, witnesses: interleaving.verdict.witnesses })}
           </p>
           {race.pairing.remark !== undefined && (
             <small>{capital(`played ${race.pairing.remark}.`)}</small>
           )}
         </>
       )}
-      {way.setup && <small>{setupSentences(way.setup).join(' ')}</small>}
-      <LessonLink verdict={way.verdict} resultAt={(level) => results[level]} />
+      {interleaving.setup && <small>{setupSentences(interleaving.setup).join(' ')}</small>}
+      <LessonLink verdict={interleaving.verdict} resultAt={(level) => results[level]} />
     </>
   );
 }
@@ -144,7 +144,7 @@ export function SearchPanel({ search, find, onSearch }: SearchPanelProps) {
     conclusionOf(result) !== 'searching';
   const play = (lines: readonly string[]) => {
     if (find !== undefined) recast(find.experiment);
-    openWay(lines, {}, { setup: find?.way.setup });
+    openInterleaving(lines, {}, { setup: find?.interleaving.setup });
   };
   const searchWith = (change: Partial<Experiment>) => {
     changeExperiment(change);
@@ -183,13 +183,17 @@ export function SearchPanel({ search, find, onSearch }: SearchPanelProps) {
             ))}
         </div>
       </section>
-      {find && <Witnesses verdict={find.way.verdict} experiment={find.experiment} />}
+      {find && <Witnesses verdict={find.interleaving.verdict} experiment={find.experiment} />}
       {Object.keys(results).length > 0 && (
         <Levels results={results} untried={status === 'searching' ? 'waits' : 'not tried'} />
       )}
       {find &&
         (find.race === undefined || find.levels[find.experiment.level]?.status !== 'searching') && (
-          <Odds way={find.way} cast={{ runs: playedRuns(find.experiment) }} onPlay={play} />
+          <Odds
+            interleaving={find.interleaving}
+            cast={{ runs: playedRuns(find.experiment) }}
+            onPlay={play}
+          />
         )}
       {report && <Rivals report={report} />}
       {result && (

@@ -4,7 +4,7 @@
  */
 import {
   type Experiment,
-  type FoundWay,
+  type FoundInterleaving,
   ruleAgainst,
   type SearchResult,
 } from '@stormglass/contract/lab';
@@ -20,9 +20,9 @@ import { createStore } from 'zustand/vanilla';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { simulator } from '../../../base/backend/simulator/simulator.ts';
 import { levelWords } from '../../../base/text/levels.ts';
-import { findWay } from '../compare/find-way.ts';
+import { findInterleaving } from '../compare/find-interleaving.ts';
 import { mainDifference } from '../compare/differences.ts';
-import { changeView, hasSameProgram, labStore, openWay, recast } from '../lab-store.ts';
+import { changeView, hasSameProgram, labStore, openInterleaving, recast } from '../lab-store.ts';
 import { messageOf } from '../open/sources.ts';
 import { startFinding } from '../races/start-finding.ts';
 
@@ -46,7 +46,7 @@ export interface Find {
   readonly title: string;
   /** The one that was searched, with the rival. */
   readonly experiment: Experiment;
-  readonly way: FoundWay;
+  readonly interleaving: FoundInterleaving;
   readonly levels: LabSearch['levels'];
   readonly race?: Race;
 }
@@ -64,25 +64,25 @@ export function findsOf(search: LabSearch | undefined): Find[] {
   if (search === undefined) return [];
   const { experiment, levels, report } = search;
   const races = (report?.races ?? []).map((race): Find => {
-    const title = `${anomalyTitle({ anomaly: race.anomaly, witnesses: race.way.verdict.witnesses })} against ${race.pairing.rival}`;
+    const title = `${anomalyTitle({ anomaly: race.anomaly, witnesses: race.interleaving.verdict.witnesses })} against ${race.pairing.rival}`;
     return {
       id: `${race.anomaly} ${race.pairing.rival}`,
       title,
       experiment: race.pairing.experiment,
-      way: race.way,
+      interleaving: race.interleaving,
       levels: race.levels,
       race,
     };
   });
   const ofRule = [...new Set([experiment.level, ...allLevels])].flatMap((level) => {
-    const way = levels[level]?.smallest ?? levels[level]?.failure;
-    if (way === undefined) return [];
-    const title = `The rule ${way.verdict.status === 'failed' ? 'fails' : 'breaks'} at ${levelWords(level)}`;
+    const interleaving = levels[level]?.smallest ?? levels[level]?.failure;
+    if (interleaving === undefined) return [];
+    const title = `The rule ${interleaving.verdict.status === 'failed' ? 'fails' : 'breaks'} at ${levelWords(level)}`;
     return {
       id: level,
       title,
       experiment: { ...experiment, level },
-      way: { decidedStep: 0, stair: [], choices: [], ...way },
+      interleaving: { decidedStep: 0, stair: [], choices: [], ...interleaving },
       levels,
     };
   });
@@ -98,14 +98,14 @@ const player = {
 
 /** Makes the find the current order, at the step that breaks the rule. False if it came too late. */
 export async function openFind(find: Find): Promise<boolean> {
-  const { experiment, way, race } = find;
+  const { experiment, interleaving, race } = find;
   const rule = race ? ruleAgainst(race.anomaly) : experiment.rule;
-  const { lines, verdict } = await inSingleAccesses(player, { ...experiment, rule }, way);
+  const { lines, verdict } = await inSingleAccesses(player, { ...experiment, rule }, interleaving);
   const { search } = searchStore.getState();
   if (search === undefined || findsOf(search).every(({ id }) => id !== find.id)) return false;
   change({ opened: new Map(search.opened).set(lines.join('\n'), find.id) });
   recast(experiment);
-  openWay(lines, viewOfFind(verdict), { setup: way.setup });
+  openInterleaving(lines, viewOfFind(verdict), { setup: interleaving.setup });
   return true;
 }
 
@@ -151,12 +151,12 @@ async function searchRaces(
 }
 
 async function searchDifference(experiment: Experiment, signal: AbortSignal) {
-  const found = await findWay(experiment, signal, (tried) => change({ tried }));
+  const found = await findInterleaving(experiment, signal, (tried) => change({ tried }));
   if (found === undefined || signal.aborted) return;
   const { schedule } = found.experiment;
   change({ opened: new Map([[schedule, 'difference']]) });
   const step = mainDifference(found.differences)?.step;
-  openWay(schedule.split('\n'), { mode: 'compare', step, comparedStep: step });
+  openInterleaving(schedule.split('\n'), { mode: 'compare', step, comparedStep: step });
 }
 
 interface SearchStart {

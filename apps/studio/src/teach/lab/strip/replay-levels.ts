@@ -49,11 +49,12 @@ const isSameOrder = (a: Experiment, b: Experiment): boolean =>
   hasSameProgram(a, b) && a.rule === b.rule && a.schedule === b.schedule && a.setup === b.setup;
 
 /** Empty until the order is finished. It counts as finished at every level once it is at one. */
-export function useReplays({ experiment, way }: Played): Replays {
+export function useReplays({ experiment, wholePlay }: Played): Replays {
   const [order, setOrder] = useState<Experiment>();
   const [known, setKnown] = useState<{ readonly order: Experiment; readonly replays: Replays }>();
   const isKept = order !== undefined && isSameOrder(order, experiment);
-  if (!isKept && (way.isOver || order !== undefined)) setOrder(way.isOver ? experiment : undefined);
+  if (!isKept && (wholePlay.isOver || order !== undefined))
+    setOrder(wholePlay.isOver ? experiment : undefined);
   useEffect(() => {
     if (order === undefined) return undefined;
     const left = new AbortController();
@@ -64,24 +65,29 @@ export function useReplays({ experiment, way }: Played): Replays {
 }
 
 /** The breach of the rule in an order that is not finished, and so has no replays yet. */
-export function useEarlyBreach({ experiment, way }: Played): Verdict | undefined {
-  const [judged, setJudged] = useState<{ readonly way: PlayResult; readonly verdict: Verdict }>();
+export function useEarlyBreach({ experiment, wholePlay }: Played): Verdict | undefined {
+  const [judged, setJudged] = useState<{
+    readonly wholePlay: PlayResult;
+    readonly verdict: Verdict;
+  }>();
   const judge = useEffectEvent((schedule: string) =>
     simulator.judge({ ...experiment, schedule, rule: experiment.rule ?? NO_ANOMALY }),
   );
   useEffect(() => {
-    if (way.isOver || way.accesses.length === 0) return undefined;
+    if (wholePlay.isOver || wholePlay.accesses.length === 0) return undefined;
     let isLeft = false;
-    void judge(linesOf(way).join('\n')).then((verdict) => {
-      if (!isLeft && verdict.ok) setJudged({ way, verdict: verdict.value });
+    void judge(linesOf(wholePlay).join('\n')).then((verdict) => {
+      if (!isLeft && verdict.ok) setJudged({ wholePlay, verdict: verdict.value });
     });
     return () => {
       isLeft = true;
     };
-  }, [way]);
-  const verdict = judged?.way === way ? judged.verdict : undefined;
+  }, [wholePlay]);
+  const verdict = judged?.wholePlay === wholePlay ? judged.verdict : undefined;
   // The judge finishes the order by the seed, which may break the rule in steps that nobody has taken.
-  return verdict?.status === 'broken' && verdict.step <= way.steps.length ? verdict : undefined;
+  return verdict?.status === 'broken' && verdict.step <= wholePlay.steps.length
+    ? verdict
+    : undefined;
 }
 
 /** A search drops no message, and tries one crash at most. */

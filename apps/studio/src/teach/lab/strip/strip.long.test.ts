@@ -3,7 +3,7 @@ import { type Experiment, experiment, type SearchResult } from '@stormglass/cont
 import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
-import { labStore, openExperiment, selectWay } from '../lab-store.ts';
+import { labStore, openExperiment, selectInterleaving } from '../lab-store.ts';
 import { floorsOf } from '../picture/lab-floors.ts';
 import { playOrThrow } from '../open/sources.ts';
 import { searchStore, startSearch } from '../search/lab-search.ts';
@@ -97,12 +97,12 @@ test('a level prevents an anomaly only after a complete search, whose find is pl
   const crashed = { ...found, schedule: `${found.schedule}\ncrash w1` };
   expect(await stripOf(crashed)).not.toContain('prevents it');
 
-  selectWay(0);
+  selectInterleaving(0);
   expect(labStore.getState().open?.experiment).toMatchObject({
     runs: [],
     schedule: alone.schedule,
   });
-  selectWay(1);
+  selectInterleaving(1);
   expect(labStore.getState().open?.experiment.runs).toEqual(found.runs);
 });
 

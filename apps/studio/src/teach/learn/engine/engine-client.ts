@@ -12,7 +12,7 @@ interface JobOptions {
   /** Drops the job if it is still waiting for its turn. */
   readonly signal?: AbortSignal;
   /** The limit of a search. Time sets none, so that a slow device gives the same result. */
-  readonly waysMax?: number | undefined;
+  readonly interleavingsMax?: number | undefined;
 }
 
 /** A worker from a blob can be started again without the network. */
@@ -74,4 +74,8 @@ export function play(lines: readonly string[], level: ConsistencyLevel): Promise
 }
 
 export const grade = ({ task }: Lesson, solution: string, options?: JobOptions): Promise<Grade> =>
-  ask('searches', { type: 'grade', task, solution, waysMax: options?.waysMax }, options);
+  ask(
+    'searches',
+    { type: 'grade', task, solution, interleavingsMax: options?.interleavingsMax },
+    options,
+  );

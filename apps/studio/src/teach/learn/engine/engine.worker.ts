@@ -1,10 +1,10 @@
 /** Plays stories and grades solutions on the simulated cluster, off the page's thread. */
 import '../../../base/ui/polyfills.ts';
-import { gradeSolution, type PlayedWays, playStory } from '@stormglass/lessons/engine';
+import { gradeSolution, type PlayedInterleavings, playStory } from '@stormglass/lessons/engine';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
 /** Shared by all searches, so that one which goes on begins where it stopped. */
-const played: PlayedWays = new Map();
+const played: PlayedInterleavings = new Map();
 
 const reply = (message: EngineReply): void => postMessage(message);
 
@@ -13,7 +13,7 @@ async function answer(request: EngineRequest): Promise<void> {
     request.type === 'play'
       ? await playStory(request.lines, request.level)
       : await gradeSolution(request.task, request.solution, {
-          waysMax: request.waysMax,
+          interleavingsMax: request.interleavingsMax,
           played,
           onProgress: (progress) => reply({ type: 'progress', progress }),
         });

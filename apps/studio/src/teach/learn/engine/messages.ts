@@ -8,7 +8,7 @@ export type EngineRequest =
       readonly type: 'grade';
       readonly task: Task;
       readonly solution: string;
-      readonly waysMax: number | undefined;
+      readonly interleavingsMax: number | undefined;
     };
 
 export type EngineReply<Result = PlayedStory | Grade> =

@@ -22,18 +22,18 @@ function useSearches(lesson: Lesson, solutions: readonly string[]) {
   const [searches, setSearches] = useState<ReadonlyMap<string, Search>>(new Map());
   const [limits, setLimits] = useState<ReadonlyMap<string, number | undefined>>(new Map());
   const next = solutions.find((solution) => !searches.has(solution));
-  const waysMax = limits.get(next ?? '');
+  const interleavingsMax = limits.get(next ?? '');
   useEffect(() => {
     if (next === undefined) return undefined;
     const wanted = new AbortController();
     const keep = (search: Search) => setSearches((all) => new Map(all).set(next, search));
-    grade(lesson, next, { signal: wanted.signal, waysMax }).then(
+    grade(lesson, next, { signal: wanted.signal, interleavingsMax }).then(
       (result) => keep({ status: 'done', grade: result }),
       (error: unknown) =>
         wanted.signal.aborted || keep({ status: 'failed', reason: String(error) }),
     );
     return () => wanted.abort();
-  }, [lesson, next, waysMax]);
+  }, [lesson, next, interleavingsMax]);
   return {
     searchOf: (solution: string): Search => searches.get(solution) ?? { status: 'running' },
     goOn: (solution: string) => {

@@ -1,4 +1,4 @@
-/** The result of the selected solution. A way that breaks it plays event by event. */
+/** The result of the selected solution. An interleaving that breaks it plays event by event. */
 import type { Lesson } from '@stormglass/lessons';
 import { useEffect, useState } from 'react';
 import { Phrase } from '../prose/Prose.tsx';

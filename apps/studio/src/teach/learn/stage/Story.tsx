@@ -1,4 +1,4 @@
-/** A story that belongs to no step, such as the way that breaks a solution. */
+/** A story that belongs to no step, such as the interleaving that breaks a solution. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { useMemo, useState } from 'react';
 import { type Script, wholeScript } from './script.ts';

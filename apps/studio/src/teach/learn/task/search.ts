@@ -1,6 +1,6 @@
-import { type Grade, type SearchProgress, WAYS_MAX } from '@stormglass/lessons';
+import { type Grade, type SearchProgress, INTERLEAVINGS_MAX } from '@stormglass/lessons';
 
-/** The search over the ways of one solution. */
+/** The search over the interleavings of one solution. */
 export type Search =
   | { readonly status: 'running'; readonly progress?: SearchProgress }
   | { readonly status: 'failed'; readonly reason: string }
@@ -9,5 +9,5 @@ export type Search =
 /** The limit with which a search goes on; `undefined` unless it has stopped at its limit. */
 export const nextLimitOf = (search: Search | undefined): number | undefined =>
   search?.status === 'done' && 'stoppedAt' in search.grade
-    ? search.grade.stoppedAt.ways + WAYS_MAX
+    ? search.grade.stoppedAt.ways + INTERLEAVINGS_MAX
     : undefined;

@@ -83,16 +83,16 @@ export function useTask(lesson: Lesson) {
     if (known?.status === 'running') return;
     // Reading a card again must not replace a solution that holds.
     const isRereading = !isWriting && known?.status === 'done' && !isSolved(known.grade);
-    const waysMax = nextLimitOf(known);
-    if (isRereading && waysMax === undefined && isSolved(tries.at(-1)?.grade)) return;
+    const interleavingsMax = nextLimitOf(known);
+    if (isRereading && interleavingsMax === undefined && isSolved(tries.at(-1)?.grade)) return;
     const show = (search?: Search) => setUnsaved((all) => new Map(all).set(solution, search));
     show({ status: 'running' });
     try {
       const grade =
-        known?.status === 'done' && waysMax === undefined
+        known?.status === 'done' && interleavingsMax === undefined
           ? known.grade
           : await gradeSolution(lesson, text, {
-              waysMax,
+              interleavingsMax,
               onProgress: (progress) => show({ status: 'running', progress }),
             });
       const done = { status: 'done', grade } as const;

@@ -1,19 +1,19 @@
 /**
- * Searches the ways through any deterministic system that offers choices. Ways are drawn at random and none
- * twice, so the first find comes early, and a small system is covered completely.
+ * Searches the interleavings of any deterministic system that offers choices. They are drawn at random and
+ * none twice, so the first find comes early, and a small system is covered completely.
  */
 import { must } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { type Choice, Fork, smallestWay, type Way } from './way-tree.ts';
+import { type Choice, Fork, smallestInterleaving, type Interleaving } from './interleaving-tree.ts';
 
 interface Judged {
-  /** The step after which the way is broken, if it is. */
+  /** The step after which the interleaving is broken, if it is. */
   readonly brokenStep: number | undefined;
 }
 
 /** One pass through the system, from its start. */
 export interface Walk<Outcome> {
-  /** Empty at the end of the way. */
+  /** Empty at the end of the interleaving. */
   choices(): readonly Choice[];
   take(line: string): Promise<void>;
   judge(): Outcome;
@@ -21,9 +21,9 @@ export interface Walk<Outcome> {
 }
 
 export interface SearchLimits {
-  /** Up to this many ways, all are tried. */
-  readonly waysMax: number;
-  /** The ways drawn once there are known to be more. A quarter is enough after a find. */
+  /** Up to this many interleavings, all are tried. */
+  readonly interleavingsMax: number;
+  /** The interleavings drawn once there are known to be more. A quarter is enough after a find. */
   readonly draws: number;
   /** Further tries to shorten the find and to measure its odds. */
   readonly refinements: number;
@@ -36,11 +36,11 @@ const TRIES_TO_DECIDE = 200;
 /** Spreads the actors' speeds so far that one can stand still for a hundred steps of another. */
 const SPEED_SKEW = 6;
 
-export class WaySearch<Outcome extends Judged> {
+export class InterleavingSearch<Outcome extends Judged> {
   readonly #open: () => Promise<Walk<Outcome>>;
   readonly #random: Random;
   #root: Fork<Outcome> | undefined;
-  #find: Way<Outcome> | undefined;
+  #find: Interleaving<Outcome> | undefined;
   #forks = 0;
 
   constructor(open: () => Promise<Walk<Outcome>>, random: Random) {
@@ -49,26 +49,28 @@ export class WaySearch<Outcome extends Judged> {
   }
 
   get root(): Fork<Outcome> {
-    return must(this.#root, 'a way that was tried');
+    return must(this.#root, 'an interleaving that was tried');
   }
 
-  /** Until all ways are tried, only a smaller find replaces a find, so that its picture stands still. */
-  smallest(): Way<Outcome> | undefined {
-    return this.root.isComplete ? smallestWay(this.root) : this.#find;
+  /**
+   * Until all interleavings are tried, only a smaller find replaces a find, so that its picture stands still.
+   */
+  smallest(): Interleaving<Outcome> | undefined {
+    return this.root.isComplete ? smallestInterleaving(this.root) : this.#find;
   }
 
-  /** Yields each way once it is counted, beginning with the one that follows `firstGuide`. */
-  async *ways(
-    { waysMax, draws, refinements }: SearchLimits,
+  /** Yields each interleaving once it is counted, beginning with the one that follows `firstGuide`. */
+  async *interleavings(
+    { interleavingsMax, draws, refinements }: SearchLimits,
     firstGuide: readonly string[] = [],
-  ): AsyncGenerator<Way<Outcome>> {
+  ): AsyncGenerator<Interleaving<Outcome>> {
     for (let guide = firstGuide; ; guide = []) {
       yield await this.#try(guide);
-      const { isComplete, waysMin, tried, broken } = this.root;
+      const { isComplete, interleavingsMin, tried, broken } = this.root;
       if (isComplete) return;
       if (
         this.#forks > FORKS_MAX ||
-        (waysMin > waysMax && tried >= (broken > 0 ? draws / 4 : draws))
+        (interleavingsMin > interleavingsMax && tried >= (broken > 0 ? draws / 4 : draws))
       )
         break;
     }
@@ -81,7 +83,7 @@ export class WaySearch<Outcome extends Judged> {
 
   /** Guides that first postpone each step of the find, and then start at each of its forks. */
   *#refinements(): Generator<readonly string[]> {
-    const find = (): Way<Outcome> => must(this.#find, 'a find');
+    const find = (): Interleaving<Outcome> => must(this.#find, 'a find');
     for (let index = this.root.brokenStepMin - 2; index >= 0; index -= 1)
       yield find().lines.slice(0, this.root.brokenStepMin).toSpliced(index, 1);
     for (;;) {
@@ -97,8 +99,8 @@ export class WaySearch<Outcome extends Judged> {
     }
   }
 
-  /** Plays a new way. It takes the earliest line of the guide that is open, and otherwise draws. */
-  async #try(guide: readonly string[]): Promise<Way<Outcome>> {
+  /** Plays a new interleaving. It takes the earliest line of the guide that is open, and otherwise draws. */
+  async #try(guide: readonly string[]): Promise<Interleaving<Outcome>> {
     const walk = await this.#open();
     try {
       let fork = (this.#root ??= this.#forkOf(walk));
@@ -121,12 +123,12 @@ export class WaySearch<Outcome extends Judged> {
         forks.push(fork);
       }
       const outcome = walk.judge();
-      const way = { lines, forks, outcome };
-      if ((outcome.brokenStep ?? Infinity) < this.root.brokenStepMin) this.#find = way;
+      const interleaving = { lines, forks, outcome };
+      if ((outcome.brokenStep ?? Infinity) < this.root.brokenStepMin) this.#find = interleaving;
       if (outcome.brokenStep !== undefined) fork.outcome = outcome;
       for (let step = lines.length; step >= 0; step -= 1)
         forks[step]?.count(outcome.brokenStep, step >= guidedSteps);
-      return way;
+      return interleaving;
     } finally {
       walk.close();
     }
@@ -138,7 +140,9 @@ export class WaySearch<Outcome extends Judged> {
   }
 }
 
-/** Even draws almost never delay a message for long, so a skewed way gives each actor its own speed. */
+/**
+ * Even draws almost never delay a message for long, so a skewed interleaving gives each actor its own speed.
+ */
 export function drawing(random: Random, isSkewed: boolean) {
   const speeds = new Map<string, number>();
   const speedOf = ({ actor }: Choice): number => {

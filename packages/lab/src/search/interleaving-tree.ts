@@ -1,5 +1,6 @@
 /**
- * The tree of the ways tried so far. A fork is the state after some steps, and a leaf is a whole way.
+ * The tree of the interleavings tried so far. A fork is the state after some steps, and a leaf is a whole
+ * one.
  */
 import type { Odds } from '@stormglass/contract/lab';
 import { must } from '@stormglass/core';
@@ -22,11 +23,11 @@ export class Fork<Outcome> {
   drawn = 0;
   drawnBroken = 0;
   isComplete = false;
-  /** Knuth's estimate: an untried choice is taken to have as many ways as the average tried one. */
-  ways = 1;
-  /** A lower bound, in which an untried choice has one way. */
-  waysMin = 1;
-  /** The fewest steps after which a way through this fork is broken. */
+  /** Knuth's estimate: an untried choice is taken to have as many interleavings as the average tried one. */
+  interleavings = 1;
+  /** A lower bound, in which an untried choice has one interleaving. */
+  interleavingsMin = 1;
+  /** The fewest steps after which an interleaving through this fork is broken. */
   brokenStepMin = Infinity;
 
   constructor(choices: readonly Choice[]) {
@@ -44,12 +45,12 @@ export class Fork<Outcome> {
       : { broken: this.drawnBroken, ways: this.drawn, isExact: false };
   }
 
-  /** The choices that still lead to an untried way. */
+  /** The choices that still lead to an untried interleaving. */
   openChoices(): Choice[] {
     return this.choices.filter((_, index) => this.children[index]?.isComplete !== true);
   }
 
-  /** Counts a new way. The forks below must have counted it first. */
+  /** Counts a new interleaving. The forks below must have counted it first. */
   count(brokenStep: number | undefined, isDrawn: boolean): void {
     this.tried += 1;
     if (isDrawn) this.drawn += 1;
@@ -61,28 +62,39 @@ export class Fork<Outcome> {
     this.isComplete = this.children.every((child) => child?.isComplete === true);
     const known = this.children.filter((child) => child !== undefined);
     if (known.length === 0) return;
-    const knownWays = known.reduce((sum, { ways }) => sum + ways, 0);
-    this.ways = Math.min(Number.MAX_SAFE_INTEGER, (knownWays * this.choices.length) / known.length);
-    this.waysMin = this.children.reduce((sum, child) => sum + (child?.waysMin ?? 1), 0);
+    const knownInterleavings = known.reduce((sum, { interleavings }) => sum + interleavings, 0);
+    this.interleavings = Math.min(
+      Number.MAX_SAFE_INTEGER,
+      (knownInterleavings * this.choices.length) / known.length,
+    );
+    this.interleavingsMin = this.children.reduce(
+      (sum, child) => sum + (child?.interleavingsMin ?? 1),
+      0,
+    );
   }
 }
 
-export interface Way<Outcome> {
+export interface Interleaving<Outcome> {
   readonly lines: readonly string[];
   /** The fork before the first step, and after each. */
   readonly forks: readonly Fork<Outcome>[];
   readonly outcome: Outcome;
 }
 
-/** Among equally small ways, prefers at each step a choice that decides, and then the first. */
-export function smallestWay<Outcome>(root: Fork<Outcome>): Way<Outcome> | undefined {
+/** Among equally small interleavings, prefers at each step a choice that decides, and then the first. */
+export function smallestInterleaving<Outcome>(
+  root: Fork<Outcome>,
+): Interleaving<Outcome> | undefined {
   if (root.broken === 0) return undefined;
   const lines: string[] = [];
   const forks = [root];
   let fork = root;
   while (fork.outcome === undefined) {
     const smallest = fork.children.filter((child) => child?.brokenStepMin === root.brokenStepMin);
-    const next = must(smallest.find((child) => child?.isDecided) ?? smallest[0], 'a broken way');
+    const next = must(
+      smallest.find((child) => child?.isDecided) ?? smallest[0],
+      'a broken interleaving',
+    );
     lines.push(must(fork.choices[fork.children.indexOf(next)], 'the choice of a child').line);
     forks.push(next);
     fork = next;

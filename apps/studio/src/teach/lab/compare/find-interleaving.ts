@@ -1,14 +1,14 @@
-/** Draws ways at random until the two levels differ in one. */
+/** Draws interleavings at random until the two levels differ in one. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { compareToEnd, type Comparison } from './comparison.ts';
 import { isSubstantial } from './differences.ts';
 
 const DRAWS_MAX = 200;
-/** After so many known ways in a row, further draws are unlikely to find a new one. */
+/** After so many known interleavings in a row, further draws are unlikely to find a new one. */
 const REPEATS_MAX = 40;
 
-/** `onTried` gets the number of distinct ways that showed no difference. */
-export async function findWay(
+/** `onTried` gets the number of distinct interleavings that showed no difference. */
+export async function findInterleaving(
   experiment: Experiment,
   signal: AbortSignal,
   onTried: (count: number) => void,

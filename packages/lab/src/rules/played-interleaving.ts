@@ -1,5 +1,6 @@
 /**
- * The states along one way. Rules judge it with hindsight, so they never see an attempt that was discarded.
+ * The states along one interleaving. Rules judge it with hindsight, so they never see an attempt that was
+ * discarded.
  */
 import {
   accessesAndLists,
@@ -20,7 +21,7 @@ const isKept = ({ error }: LabRunState): boolean =>
 
 const UNPLAYED: ReadonlySet<BlindSpot> = new Set(['signal', 'start', 'handler', 'resume']);
 
-export class PlayedWay {
+export class PlayedInterleaving {
   readonly experiment: Experiment;
   /** The state before the first step, and after each. */
   readonly states: Observation[];

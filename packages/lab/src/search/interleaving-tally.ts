@@ -1,15 +1,15 @@
 /**
- * Sums up the ways of a search.
+ * Sums up the interleavings of a search.
  */
 import type { BlindSpot, SearchResult } from '@stormglass/contract/lab';
 import { compareTexts, type Key } from '@stormglass/core';
-import type { PlayedWay } from '../rules/played-way.ts';
-import type { WayOutcome } from './experiment-walk.ts';
+import type { PlayedInterleaving } from '../rules/played-interleaving.ts';
+import type { InterleavingOutcome } from './experiment-walk.ts';
 
 const KEYS_LISTED_MAX = 1_000;
 const STORE_PATH = /^(?:keys|siblings)\b/u;
 
-export class WayCounts {
+export class InterleavingCounts {
   tried = 0;
   unjudged = 0;
   retried = 0;
@@ -17,7 +17,7 @@ export class WayCounts {
   unfinishedReason: string | undefined;
   readonly #blindSpots = new Set<BlindSpot>();
 
-  add({ verdict, isRetried, unfinishedReason }: WayOutcome): void {
+  add({ verdict, isRetried, unfinishedReason }: InterleavingOutcome): void {
     this.tried += 1;
     if (verdict.status === 'unjudged') this.unjudged += 1;
     if (isRetried) this.retried += 1;
@@ -33,13 +33,16 @@ export class WayCounts {
   }
 }
 
-/** The names that a rule asked for in vain, over all ways. */
+/** The names that a rule asked for in vain, over all interleavings. */
 export class MissingNames {
   readonly #storedKeys = new Set<Key>();
   readonly #askedKeys = new Set<Key>();
   #paths: string[] | undefined;
 
-  add({ states }: PlayedWay, { verdict: { status, missing, missingKeys = [] } }: WayOutcome): void {
+  add(
+    { states }: PlayedInterleaving,
+    { verdict: { status, missing, missingKeys = [] } }: InterleavingOutcome,
+  ): void {
     for (const keys of new Set(states.map((state) => state.keys)))
       for (const { key } of keys) this.#storedKeys.add(key);
     if (status === 'unjudged') return;

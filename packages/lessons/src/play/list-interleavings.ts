@@ -1,14 +1,14 @@
 /**
- * Lists the ways of a program: one order for each set of orders that differ only in independent steps
- * (a Mazurkiewicz trace).
+ * Lists the interleavings of a program: one order for each set of orders that differ only in independent
+ * steps (a Mazurkiewicz trace).
  */
 import { type Dependence, dependenceIn } from './dependence.ts';
 import type { Program, Step } from './program.ts';
 
-export interface Ways {
+export interface InterleavingList {
   /** The shortest first, and among those the ones with the fewest changes of run. */
-  readonly ways: readonly (readonly Step[])[];
-  /** False if the program has too many ways to list. */
+  readonly interleavings: readonly (readonly Step[])[];
+  /** False if the program has too many interleavings to list. */
   readonly isComplete: boolean;
 }
 
@@ -25,22 +25,25 @@ interface Entry {
   past: string;
 }
 
-interface Way {
+interface Interleaving {
   readonly steps: readonly Step[];
   readonly switches: number;
 }
 
-export function listWays(program: Program, depends: Dependence = dependenceIn(program)): Ways {
+export function listInterleavings(
+  program: Program,
+  depends: Dependence = dependenceIn(program),
+): InterleavingList {
   const entries = entriesOf(program, depends);
   const budget = { prefixes: PREFIXES_MAX };
-  const ways = subsetsOf(program.optional).flatMap((chosen) =>
-    waysThrough(
+  const interleavings = subsetsOf(program.optional).flatMap((chosen) =>
+    interleavingsOf(
       entries.filter(({ step }) => !program.optional.includes(step) || chosen.includes(step)),
       budget,
     ),
   );
   return {
-    ways: ways
+    interleavings: interleavings
       .toSorted((a, b) => a.steps.length - b.steps.length || a.switches - b.switches)
       .map(({ steps }) => steps),
     isComplete: budget.prefixes >= 0,
@@ -82,8 +85,8 @@ function mustFollow(step: Step, other: Step, { runs, after }: Program): boolean 
 }
 
 /** Depth first. Extends equivalent prefixes once, unless a later one has fewer changes of run. */
-function waysThrough(entries: readonly Entry[], budget: { prefixes: number }): Way[] {
-  const ways = new Map<string, Way>();
+function interleavingsOf(entries: readonly Entry[], budget: { prefixes: number }): Interleaving[] {
+  const interleavings = new Map<string, Interleaving>();
   const fewestSwitches = new Map<string, number>();
   const order: Step[] = [];
   const extend = (done: bigint, switches: number): void => {
@@ -95,7 +98,7 @@ function waysThrough(entries: readonly Entry[], budget: { prefixes: number }): W
     const state = isWhole ? trace : `${trace} ${last?.lineIndex}`;
     if ((fewestSwitches.get(state) ?? Infinity) <= switches) return;
     fewestSwitches.set(state, switches);
-    if (isWhole) ways.set(trace, { steps: [...order], switches });
+    if (isWhole) interleavings.set(trace, { steps: [...order], switches });
     for (const entry of entries) {
       if (entry.past !== '' || (entry.awaits & done) !== entry.awaits) continue;
       entry.past = (entry.dependsOn & done).toString(32);
@@ -109,5 +112,5 @@ function waysThrough(entries: readonly Entry[], budget: { prefixes: number }): W
     }
   };
   extend(0n, 0);
-  return [...ways.values()];
+  return [...interleavings.values()];
 }

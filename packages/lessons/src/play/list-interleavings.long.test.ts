@@ -1,22 +1,22 @@
-// The reduced ways against all orders: both are played, and must give the same set of outcomes.
+// The reduced list against all orders: both are played, and must give the same set of outcomes.
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { listWays } from './list-ways.ts';
+import { listInterleavings } from './list-interleavings.ts';
 import { parseProgram, type Program, type Step } from './program.ts';
-import { playWay } from './search-program.ts';
+import { playInterleaving } from './search-program.ts';
 
 const programOf = (text: string): Program => parseProgram(text.split(/[;\n]/u));
-const allOrders = (program: Program) => listWays(program, () => true).ways;
+const allOrders = (program: Program) => listInterleavings(program, () => true).interleavings;
 
 async function outcomesOf(
   program: Program,
-  ways: readonly (readonly Step[])[],
+  interleavings: readonly (readonly Step[])[],
   level: ConsistencyLevel,
 ) {
   const outcomes = new Set<string>();
-  for (const way of ways) {
-    const { runs, keys } = await playWay([...program.opening, ...way], level);
+  for (const interleaving of interleavings) {
+    const { runs, keys } = await playInterleaving([...program.opening, ...interleaving], level);
     outcomes.add(
       [...runs, ...keys]
         .map((fact) => JSON.stringify(fact))
@@ -28,7 +28,7 @@ async function outcomesOf(
 }
 
 async function expectSameOutcomes(program: Program, level: ConsistencyLevel): Promise<void> {
-  expect(await outcomesOf(program, listWays(program).ways, level), level).toEqual(
+  expect(await outcomesOf(program, listInterleavings(program).interleavings, level), level).toEqual(
     await outcomesOf(program, allOrders(program), level),
   );
 }
@@ -38,14 +38,16 @@ test('without the reduction every interleaving is listed', () => {
     'a@A get k; a@A get k; a@A get k; b@B get k; b@B get k; maybe warm C:k',
   );
   expect(allOrders(program)).toHaveLength(10 + 10 * 6);
-  expect(listWays(program).ways).toHaveLength(2);
+  expect(listInterleavings(program).interleavings).toHaveLength(2);
 });
 
-test('short ways come first, then those with few changes of run', () => {
-  const { ways } = listWays(
+test('short interleavings come first, then those with few changes of run', () => {
+  const { interleavings } = listInterleavings(
     programOf('a@A get k; a@A put k=1; b@B get k; b@B put k=2; maybe late A'),
   );
-  const names = ways.map((way) => way.map(({ text }) => text[0]).join(''));
+  const names = interleavings.map((interleaving) =>
+    interleaving.map(({ text }) => text[0]).join(''),
+  );
   expect(names.slice(0, 5)).toEqual(['aabb', 'bbaa', 'baab', 'abba', 'aabbl']);
 });
 
@@ -124,7 +126,7 @@ const drawnProgram = fc
     if (text.includes('crash') && /@[BC] flush/u.test(text)) return false;
     const program = programOf(text);
     const orders = allOrders(program).length;
-    return orders <= 150 && listWays(program).ways.length < orders;
+    return orders <= 150 && listInterleavings(program).interleavings.length < orders;
   });
 
 test('the reduction loses no outcome of drawn programs', async () => {
