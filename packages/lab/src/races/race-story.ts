@@ -52,7 +52,7 @@ export interface RaceStory {
 }
 
 /** A read or write, by a node or by a client. */
-export type Deed = Pick<
+export type StoryAccess = Pick<
   LabAccess | LabList,
   'step' | 'run' | 'node' | 'operation' | 'key' | 'value'
 > &
@@ -62,7 +62,7 @@ interface StoryOptions {
   /** Begins the sentence about the store. */
   readonly endsWhen?: string;
   /** Such as `functions/buy.js:2`. */
-  readonly placeOf?: (deed: Deed) => string | undefined;
+  readonly placeOf?: (access: StoryAccess) => string | undefined;
 }
 
 /** Fills a sentence, so that its text reads in one piece. */
@@ -71,13 +71,14 @@ const say = (texts: TemplateStringsArray, ...parts: readonly (string | Sentence)
 
 const code = (text: string): Sentence => [{ key: text }];
 
-const stateOf = ({ key, value }: Pick<Deed, 'key' | 'value'>): Sentence =>
+const stateOf = ({ key, value }: Pick<StoryAccess, 'key' | 'value'>): Sentence =>
   code(`${key} = ${valueText(value)}`);
 
-const listedNames = ({ value }: Deed): string[] => (Array.isArray(value) ? value.map(String) : []);
+const listedNames = ({ value }: StoryAccess): string[] =>
+  Array.isArray(value) ? value.map(String) : [];
 
 /** The prefix is left out of the names, because a sentence has room for few characters. */
-function foundOf(list: Deed): Sentence {
+function foundOf(list: StoryAccess): Sentence {
   const { isCount = false, count = 0 } = list.query ?? {};
   if (isCount && count > 0) return [countText(count, 'key')];
   const names = listedNames(list).map((name) => name.slice(list.key.length));
@@ -85,34 +86,38 @@ function foundOf(list: Deed): Sentence {
 }
 
 /** The outcome of a read: `k = 1`, or `no key under seat:`. */
-function seenOf(read: Deed): Sentence {
+function seenOf(read: StoryAccess): Sentence {
   if (read.operation !== 'list') return stateOf(read);
   const where = whereText(read.query?.where ?? {});
   return say`${foundOf(read)} under ${code(read.key || '""')}${where && say` where ${code(where)}`}`;
 }
 
 /** `reads k = 1`, or for two subjects `read k = 1`. */
-function deedOf(deed: Deed, isPlural = false): Sentence {
-  const { operation, key, value } = deed;
-  const scan = deed.query === undefined ? 'list' : deed.query.isCount === true ? 'count' : 'find';
-  if (operation === 'list') return say`${scan}${isPlural ? '' : 's'} ${seenOf(deed)}`;
+function describeAccess(access: StoryAccess, isPlural = false): Sentence {
+  const { operation, key, value } = access;
+  const scan =
+    access.query === undefined ? 'list' : access.query.isCount === true ? 'count' : 'find';
+  if (operation === 'list') return say`${scan}${isPlural ? '' : 's'} ${seenOf(access)}`;
   const verb = verbOf(operation).replace(/s\b/u, isPlural ? '' : 's');
   if (operation === 'merge')
     return say`${verb.replace(' into', '')} ${code(valueText(value))} into ${code(key)}`;
-  return say`${verb} ${operation === 'delete' ? code(key) : stateOf(deed)}`;
+  return say`${verb} ${operation === 'delete' ? code(key) : stateOf(access)}`;
 }
 
-const areAlike = (a: Deed, b: Deed): boolean =>
-  canonicalJson(deedOf(a)) === canonicalJson(deedOf(b)) &&
+const areAlike = (a: StoryAccess, b: StoryAccess): boolean =>
+  canonicalJson(describeAccess(a)) === canonicalJson(describeAccess(b)) &&
   canonicalJson([a.value]) === canonicalJson([b.value]);
 
 interface Names {
   /** The DAG or function of a run. */
   readonly program: (run: string) => string;
-  /** Subjects for two deeds, apart and together. */
-  readonly pair: (a: Deed, b: Deed) => readonly [one: string, other: string, both: string];
-  /** The places of the deeds in the source, in brackets after a blank; empty if none is known. */
-  readonly at: (...deeds: readonly Deed[]) => string;
+  /** Subjects for two accesses, apart and together. */
+  readonly pair: (
+    a: StoryAccess,
+    b: StoryAccess,
+  ) => readonly [one: string, other: string, both: string];
+  /** The places of the accesses in the source, in brackets after a blank; empty if none is known. */
+  readonly at: (...accesses: readonly StoryAccess[]) => string;
 }
 
 function namesOf(experiment: Experiment, placeOf: StoryOptions['placeOf']): Names {
@@ -120,8 +125,8 @@ function namesOf(experiment: Experiment, placeOf: StoryOptions['placeOf']): Name
   const program = (run: string) => programs.get(run) ?? CLIENT;
   return {
     program,
-    at: (...deeds) => {
-      const places = new Set(deeds.flatMap((deed) => placeOf?.(deed) ?? []));
+    at: (...accesses) => {
+      const places = new Set(accesses.flatMap((access) => placeOf?.(access) ?? []));
       return places.size === 0 ? '' : ` (${[...places].join(', ')})`;
     },
     pair: (a, b) => {
@@ -133,47 +138,52 @@ function namesOf(experiment: Experiment, placeOf: StoryOptions['placeOf']): Name
   };
 }
 
-type Teller = (deeds: readonly Deed[], names: Names) => Sentence | undefined;
+type Teller = (accesses: readonly StoryAccess[], names: Names) => Sentence | undefined;
 
-const twoReads = (first: Deed, second: Deed, { program, at }: Names, adjective: string): Sentence =>
-  say`In one run of ${program(second.run)}, ${first.node} ${deedOf(first)}${at(first)}, and then ${
+const twoReads = (
+  first: StoryAccess,
+  second: StoryAccess,
+  { program, at }: Names,
+  adjective: string,
+): Sentence =>
+  say`In one run of ${program(second.run)}, ${first.node} ${describeAccess(first)}${at(first)}, and then ${
     first.node === second.node ? 'it' : second.node
-  } ${second.operation === 'list' ? deedOf(second) : say`reads ${adjective}${stateOf(second)}`}${at(second)}.`;
+  } ${second.operation === 'list' ? describeAccess(second) : say`reads ${adjective}${stateOf(second)}`}${at(second)}.`;
 
 /** Each takes the witnesses in the order in which the simulator's rules list them. */
 const tellers: Readonly<Record<AnomalyName, Teller>> = {
   writeSkew: ([read, write, otherRead, otherWrite], { pair, at }) => {
     if (!read || !write || !otherRead || !otherWrite) return undefined;
     const [first, second, both] = pair(write, otherWrite);
-    const does = (deed: Deed) => say`${deedOf(deed)}${at(deed)}`;
+    const does = (access: StoryAccess) => say`${describeAccess(access)}${at(access)}`;
     if (!areAlike(read, otherRead))
       return say`${first} ${does(read)} and ${does(write)}, while ${second} ${does(otherRead)} and ${does(otherWrite)}. Neither sees the other’s write.`;
-    const reading = say`${both} both ${deedOf(read, true)}${at(read, otherRead)}`;
+    const reading = say`${both} both ${describeAccess(read, true)}${at(read, otherRead)}`;
     return areAlike(write, otherWrite)
-      ? say`${reading}, and both ${deedOf(write, true)}${at(write, otherWrite)}.`
+      ? say`${reading}, and both ${describeAccess(write, true)}${at(write, otherWrite)}.`
       : say`${reading}. One ${does(write)}, the other ${does(otherWrite)}.`;
   },
   lostWrite: ([lost, winner], { pair, program, at }) => {
     if (lost === undefined) return undefined;
     if (winner === undefined)
-      return say`${program(lost.run)} ${deedOf(lost)}${at(lost)}, and that write is lost.`;
+      return say`${program(lost.run)} ${describeAccess(lost)}${at(lost)}, and that write is lost.`;
     const [first, second, both] = pair(lost, winner);
     return areAlike(lost, winner)
-      ? say`${both} both ${deedOf(lost, true)}${at(lost, winner)} at once, and only one write is kept.`
-      : say`${first} ${deedOf(lost)}${at(lost)} while ${second} ${deedOf(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
+      ? say`${both} both ${describeAccess(lost, true)}${at(lost, winner)} at once, and only one write is kept.`
+      : say`${first} ${describeAccess(lost)}${at(lost)} while ${second} ${describeAccess(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
   },
   olderRead: ([first, second], names) =>
     first && second && twoReads(first, second, names, 'the older '),
   unequalRead: ([first, second], names) => first && second && twoReads(first, second, names, ''),
   unequalReread: ([first, second], names) => first && second && twoReads(first, second, names, ''),
-  missedCause: (deeds, { program, at }) => {
-    const [read, effect, cause] = deeds.toReversed();
+  missedCause: (accesses, { program, at }) => {
+    const [read, effect, cause] = accesses.toReversed();
     if (!read || !effect) return undefined;
     const reason =
       cause === undefined
         ? say`${code(effect.key)} depends on a newer one`
         : say`${stateOf(cause)}${at(cause)} came before ${code(effect.key)} was written`;
-    return say`${program(read.run)} ${deedOf(effect)}${at(effect)} and then the stale ${stateOf(read)}${at(read)}, although ${reason}.`;
+    return say`${program(read.run)} ${describeAccess(effect)}${at(effect)} and then the stale ${stateOf(read)}${at(read)}, although ${reason}.`;
   },
   readSkew: ([seen, , seeing, missing], { pair, at }) => {
     if (!seen || !seeing || !missing) return undefined;
@@ -182,16 +192,16 @@ const tellers: Readonly<Record<AnomalyName, Teller>> = {
   },
 };
 
-const deedsOf = (witnesses: readonly Witness[]): Deed[] =>
+const witnessedAccesses = (witnesses: readonly Witness[]): StoryAccess[] =>
   witnesses.flatMap(({ access, key, value }) =>
     access === undefined || key === undefined ? [] : { ...access, key, value },
   );
 
 /** The keys that were read or written. Two lists alone are about the keys that only one of them has. */
-function keysOf(deeds: readonly Deed[]): string[] {
-  const keys = deeds.flatMap(({ operation, key }) => (operation === 'list' ? [] : key));
+function keysOf(accesses: readonly StoryAccess[]): string[] {
+  const keys = accesses.flatMap(({ operation, key }) => (operation === 'list' ? [] : key));
   if (keys.length > 0) return [...new Set(keys)];
-  const [first, second] = deeds.map((list) => new Set(listedNames(list)));
+  const [first, second] = accesses.map((list) => new Set(listedNames(list)));
   return first && second ? [...first.symmetricDifference(second)] : [];
 }
 
@@ -207,16 +217,16 @@ function sourceOf({ records }: PlayResult, access: LabAccess | LabList): string 
 /** `cloud.get` returns one of several siblings, and `cloud.siblings` all. */
 function accessText(access: LabAccess | LabList): Sentence {
   const { siblings, operation } = access;
-  if (siblings.length <= 1) return deedOf(access);
+  if (siblings.length <= 1) return describeAccess(access);
   return operation === 'get'
-    ? say`${deedOf(access)}, one of ${siblings.length.toString()} siblings,`
-    : deedOf({ ...access, value: siblings });
+    ? say`${describeAccess(access)}, one of ${siblings.length.toString()} siblings,`
+    : describeAccess({ ...access, value: siblings });
 }
 
 /** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
 function eventsOf(
   play: PlayResult,
-  deeds: readonly Deed[],
+  witnessed: readonly StoryAccess[],
   keys: readonly string[],
   names: Names,
 ): StoryEvent[] {
@@ -229,18 +239,18 @@ function eventsOf(
         (candidate) => candidate.name === run && isKeptAttempt(candidate, { segment, attempt }),
       ),
   );
-  const isWitness = (access: Deed) =>
-    deeds.some((deed) =>
+  const isWitness = (access: StoryAccess) =>
+    witnessed.some((witness) =>
       (['step', 'run', 'node', 'operation', 'key'] as const).every(
-        (field) => deed[field] === access[field],
+        (field) => witness[field] === access[field],
       ),
     );
   return play.steps.flatMap(({ move, recordsFrom, recordsTo }, at): StoryEvent[] => {
     const step = at + 1;
     if ((move.kind === 'write' || move.kind === 'erase') && keys.includes(move.key)) {
-      const known = deeds.find((deed) => deed.step === step);
+      const known = witnessed.find((access) => access.step === step);
       const verb = move.kind === 'write' ? 'writes' : 'deletes';
-      const sentence = known ? deedOf(known) : say`${verb} ${code(move.key)}`;
+      const sentence = known ? describeAccess(known) : say`${verb} ${code(move.key)}`;
       return [{ step, run: CLIENT, sentence, isWitness: known !== undefined }];
     }
     const committers = play.records
@@ -319,15 +329,15 @@ export function raceStory(
   { endsWhen = 'In the end', placeOf }: StoryOptions = {},
 ): RaceStory {
   const [play, shown] = withTellingParts(whole, witnesses);
-  const deeds = deedsOf(shown.filter((witness) => witness.anomaly === anomaly));
-  const keys = anomaly === undefined ? keysOfRule(shown, play) : keysOf(deeds);
+  const accesses = witnessedAccesses(shown.filter((witness) => witness.anomaly === anomaly));
+  const keys = anomaly === undefined ? keysOfRule(shown, play) : keysOf(accesses);
   const names = namesOf(experiment, placeOf);
-  const all = eventsOf(play, deeds, keys, names);
+  const all = eventsOf(play, accesses, keys, names);
   // Writes and commits explain more than reads do, and early events more than late ones.
   const others = all
     .filter(({ isWitness }) => !isWitness)
     .toSorted((a, b) => Number(a.source !== undefined) - Number(b.source !== undefined));
-  const context = new Set(others.slice(0, EVENTS_MAX - deeds.length));
+  const context = new Set(others.slice(0, EVENTS_MAX - accesses.length));
   const events = all.filter((event) => event.isWitness || context.has(event));
   const runs = [
     ...playedRuns(experiment).map((run) => ({
@@ -339,7 +349,7 @@ export function raceStory(
     { name: CLIENT, title: CLIENT, inputs: '', outcome: [] },
   ];
   return {
-    title: (anomaly && tellers[anomaly](deeds, names)) ?? ['This order breaks the rule.'],
+    title: (anomaly && tellers[anomaly](accesses, names)) ?? ['This order breaks the rule.'],
     keys,
     runs: runs.filter(({ name }) => events.some(({ run }) => run === name)),
     events,

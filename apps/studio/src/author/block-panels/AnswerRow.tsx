@@ -111,7 +111,7 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
     readonly form: Request;
     readonly text: string | undefined;
   }>();
-  const sent = preview?.deeds.find((deed) => deed.kind === 'request');
+  const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
   const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value));
   function press() {

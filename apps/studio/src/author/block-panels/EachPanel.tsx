@@ -14,7 +14,7 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Fold, Hint, LabelledRow, PanelNotice, Segments } from '../panel-parts/parts.tsx';
 import { FormSlot } from '../slots/FormSlot.tsx';
 import { ConditionRows } from './ConditionRows.tsx';
-import { DeedLines, Pieces, TestedLines } from './Deeds.tsx';
+import { OperationLines, Pieces, TestedLines } from './PreviewLines.tsx';
 import { ExampleFoot, Problem } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ItemTable } from './ItemTable.tsx';
@@ -50,8 +50,8 @@ function Step({ card, preview }: { readonly card: Card; readonly preview: CardPr
   const isValue = (form.block === 'make' || form.block === 'add') && preview.error === undefined;
   return (
     <>
-      {preview.deeds.map((deed, at) => (
-        <DeedLines key={at} card={id} form={form} deed={deed} isBrief />
+      {preview.operations.map((operation, at) => (
+        <OperationLines key={at} card={id} form={form} operation={operation} isBrief />
       ))}
       {form.block === 'if' && (
         <TestedLines card={id} conditions={form.conditions} tested={preview.conditions ?? []} />

@@ -24,7 +24,7 @@ import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
 import { declineToken } from '../pasting/held-tokens.ts';
 import { isSame } from '../slots/slot-text.ts';
 import { AnswerRow } from './AnswerRow.tsx';
-import { DeedLines } from './Deeds.tsx';
+import { OperationLines } from './PreviewLines.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { BodyRows, HeaderRows } from './MessageRows.tsx';
@@ -138,8 +138,8 @@ export function RequestPanel(props: PanelProps<'request'>) {
       preview={preview}
       after={<AnswerRow card={card.id} form={form} preview={preview} />}
     >
-      {preview?.deeds.map((deed, at) => (
-        <DeedLines key={at} card={card.id} form={shown} deed={deed} />
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
       ))}
     </ExampleFoot>
   );

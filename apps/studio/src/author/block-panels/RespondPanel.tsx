@@ -9,7 +9,7 @@ import { useKeepPuts } from '../triggers/use-rollbacks.ts';
 import { LiveField } from '../panel-parts/LiveField.tsx';
 import { LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
-import { HeaderLines, Pieces } from './Deeds.tsx';
+import { HeaderLines, Pieces } from './PreviewLines.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { bodyKindOf, headersValue } from './message-body.ts';

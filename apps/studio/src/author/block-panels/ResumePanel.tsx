@@ -10,7 +10,7 @@ import { LabelledRow, PanelNotice } from '../panel-parts/parts.tsx';
 import { type Edit, FormSlot } from '../slots/FormSlot.tsx';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';
 import { memberAt } from '../example/preview.ts';
-import { DeedLines } from './Deeds.tsx';
+import { OperationLines } from './PreviewLines.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ValueRows } from './MessageRows.tsx';
@@ -99,7 +99,9 @@ export function ResumePanel(props: PanelProps<'resume'>) {
   const wait = waits.find(({ id }) => id === form.wait)?.wait;
   const usedBy = (name: string, id: string) =>
     usedFieldsOf(dags?.find((candidate) => candidate.name === name)?.nodes ?? [], id);
-  const [given] = preview?.deeds.flatMap((deed) => (deed.kind === 'resume' ? [deed] : [])) ?? [];
+  const [given] =
+    preview?.operations.flatMap((operation) => (operation.kind === 'resume' ? [operation] : [])) ??
+    [];
   const lacking = usedBy(form.dag, form.wait).filter(
     (name) =>
       given !== undefined &&
@@ -121,8 +123,8 @@ export function ResumePanel(props: PanelProps<'resume'>) {
   }
   const foot = (
     <ExampleFoot title="It will answer" note="when this run commits" form={shown} preview={preview}>
-      {preview?.deeds.map((deed, at) => (
-        <DeedLines key={at} card={card.id} form={shown} deed={deed} />
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
       ))}
     </ExampleFoot>
   );

@@ -8,7 +8,7 @@ import { useCardFields } from '../slots/card-fields.ts';
 import { FormSlot } from '../slots/FormSlot.tsx';
 import type { FormValue } from '../../base/document/form-values.ts';
 import { ConditionRows } from './ConditionRows.tsx';
-import { DeedLines, Pieces, TestedLines } from './Deeds.tsx';
+import { OperationLines, Pieces, TestedLines } from './PreviewLines.tsx';
 import { ExampleFoot } from './ExampleFoot.tsx';
 import { FormBody, type PanelProps } from './FormBody.tsx';
 import { ValueRows } from './MessageRows.tsx';
@@ -21,8 +21,8 @@ export function KeyPanel(props: PanelProps<'get' | 'put'>) {
   const first = firstFormOf(useSketch(), usePreview(), card.id);
   const foot = (
     <ExampleFoot title={`It will ${form.block}`} note={note} form={shown} preview={preview}>
-      {preview?.deeds.map((deed, at) => (
-        <DeedLines key={at} card={card.id} form={shown} deed={deed} />
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
       ))}
     </ExampleFoot>
   );

@@ -14,7 +14,7 @@ import { isUnknown, readable, TIMED_OUT } from '../example/preview.ts';
 import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, PreviewFoot, Segments } from '../panel-parts/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';
-import { answerWords } from './Deeds.tsx';
+import { answerWords } from './PreviewLines.tsx';
 import styles from './BlockPanels.module.css';
 
 const LATE = 'Timed out';
@@ -101,8 +101,8 @@ export function WaitFoot({ card: { id }, wait, kind }: WaitFootProps) {
   const [{ cards }, { precedence, start }] = [usePreview(), useDrawing()];
   const [question, until] = ['question', 'until'].map((port) => cards.get(id)?.ports.get(port));
   const keys = [...precedence.before(id)]
-    .flatMap((one) => (cards.get(one)?.way === 'runs' ? (cards.get(one)?.deeds ?? []) : []))
-    .flatMap((deed) => (deed.kind === 'put' ? readable(deed.key) : []));
+    .flatMap((one) => (cards.get(one)?.way === 'runs' ? (cards.get(one)?.operations ?? []) : []))
+    .flatMap((operation) => (operation.kind === 'put' ? readable(operation.key) : []));
   const length = wait.timeoutMs === undefined ? 'a year' : ttlText(wait.timeoutMs);
   return (
     <PreviewFoot

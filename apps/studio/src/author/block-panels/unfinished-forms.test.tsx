@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { EMPTY } from '../../base/document/form-values.ts';
 import { UNKNOWN } from '../example/preview.ts';
 import { ifMissingOf } from '../slots/field-texts.ts';
-import { DeedLines } from './Deeds.tsx';
+import { OperationLines } from './PreviewLines.tsx';
 import { operandPieces } from './tinting.ts';
 
 test.each([
@@ -14,8 +14,10 @@ test.each([
   ['orders', 'paid', '7', 'Yes to orders 7 at paid'],
 ])('Resume of %j at %j named %j reads %j', (dag, wait, name, text) => {
   const form = { block: 'resume', dag, wait, name, answer: { ok: true } } as const;
-  const deed = { ...form, kind: 'resume', name: name === EMPTY ? UNKNOWN : name } as const;
-  const markup = renderToStaticMarkup(<DeedLines card="it" form={form} deed={deed} />);
+  const operation = { ...form, kind: 'resume', name: name === EMPTY ? UNKNOWN : name } as const;
+  const markup = renderToStaticMarkup(
+    <OperationLines card="it" form={form} operation={operation} />,
+  );
   expect(markup.replaceAll(/<[^>]*>/gu, '')).toBe(text);
 });
 

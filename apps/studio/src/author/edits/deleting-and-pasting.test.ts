@@ -214,7 +214,7 @@ describe('names', () => {
     const drawer = drawn(['add', add(0)]);
     drawer.paste(from.copy('add', 'all'));
     drawer.connect('@start', drawer.sketch.drawing.cards[1].id);
-    expect((await drawer.play({})).cards.get('keep').deeds).toMatchObject([{ value: 101 }]);
+    expect((await drawer.play({})).cards.get('keep').operations).toMatchObject([{ value: 101 }]);
   });
 
   test('that a chip still has go to no new or pasted card', () => {

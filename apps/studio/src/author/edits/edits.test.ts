@@ -259,7 +259,7 @@ test('Add and Put begin with the nearest value, and a block is named after its f
     [undefined, 'Add 1 to ‹coins›'],
     ['put-coins', 'Put coins = ‹sum›'],
   ]);
-  expect((await drawer.play({})).cards.get('put').deeds).toEqual([
+  expect((await drawer.play({})).cards.get('put').operations).toEqual([
     { kind: 'put', key: 'coins', value: 1 },
   ]);
 });
@@ -591,7 +591,7 @@ test('as a form, a released block still tells a missing field from null', async 
     const { cards } = await drawer.play({ body });
     return [
       cards.get('add').error?.message ?? cards.get('add').result,
-      cards.get('send').deeds[0].body,
+      cards.get('send').operations[0].body,
     ];
   };
   expect(await playedWith({ tip: null })).toEqual([5, 'null']);

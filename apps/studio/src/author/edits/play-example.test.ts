@@ -20,8 +20,8 @@ const BODY = {
 async function played(form: object, rest?: object) {
   const drawer = new Drawer();
   drawer.add('it', form);
-  const { result, error, deeds } = (await drawer.play({ body: BODY }, rest)).cards.get('it');
-  return error?.message ?? deeds[0] ?? result;
+  const { result, error, operations } = (await drawer.play({ body: BODY }, rest)).cards.get('it');
+  return error?.message ?? operations[0] ?? result;
 }
 
 test.each([
@@ -182,7 +182,7 @@ test('the example takes its way, and a card that it passes by still shows what i
   );
   expect((await drawer.play({ body: { total: 40 } })).cards.get('pay')).toMatchObject({
     way: 'skipped',
-    deeds: [{ body: '{"amount":40}' }],
+    operations: [{ body: '{"amount":40}' }],
   });
 });
 
@@ -195,7 +195,7 @@ test('a field of the request that does not fit takes no line from Failed', async
   expect(await sentence(drawer, { name: [] })).toContain('This example fails at mail.');
 });
 
-test('the headline names the deeds in the order of the drawing', async () => {
+test('the headline names the operations in the order of the drawing', async () => {
   const drawer = new Drawer();
   drawer.add('keep', { block: 'put', key: 'order', value: 1 });
   drawer.add('ask', { wait: { answer: 'yes-no' } }, 'keep');
@@ -226,8 +226,8 @@ test('an unknown answer reads as ?, and decides nothing', async () => {
     },
     'big Yes',
   );
-  const { way, deeds } = (await drawer.play({})).cards.get('keep');
-  expect([way, readable(JSON.stringify(deeds))]).toEqual([
+  const { way, operations } = (await drawer.play({})).cards.get('keep');
+  expect([way, readable(JSON.stringify(operations))]).toEqual([
     'maybe',
     '[{"kind":"put","key":"n:?","value":{"n":?}}]',
   ]);
@@ -260,13 +260,11 @@ test('a For each filters, plays its row for each item, and counts two items of o
     { sku: 'pot', n: 0 },
     { sku: 'tea', n: 3 },
   ];
-  const { result, deeds } = (await drawer.play({ body: { lines } })).cards.get('all');
+  const { result, operations } = (await drawer.play({ body: { lines } })).cards.get('all');
   expect(result).toMatchObject({ items: [lines[2]], count: 1, failed: 0 });
-  expect(deeds.filter(({ kind }) => kind !== 'get').map(({ value, url }) => value ?? url)).toEqual([
-    2,
-    5,
-    URL,
-  ]);
+  expect(
+    operations.filter(({ kind }) => kind !== 'get').map(({ value, url }) => value ?? url),
+  ).toEqual([2, 5, URL]);
 });
 
 test('the headline tells of items that fail although the others go on, by the name of the chip', async () => {

@@ -30,7 +30,10 @@ test('a mocked For each has no items, in a run and in the example', async () => 
     'all-list': { items: [], failures: [] },
   });
   const known = (card: string) => (card === 'all' ? { origin: 'mock', result } : undefined);
-  expect((await drawer.play({}, { known })).cards.get('all')).toMatchObject({ result, deeds: [] });
+  expect((await drawer.play({}, { known })).cards.get('all')).toMatchObject({
+    result,
+    operations: [],
+  });
 });
 
 test.each([
@@ -41,8 +44,8 @@ test.each([
   const drawer = boxWith(list, ['mail', POST]);
   const { id, function: _name, ...options } = drawer.sketch.card('all').node;
   drawer.edit([{ type: 'set-options', id, options: { ...options, eachKey: 'id' } }]);
-  const { error, deeds } = (await drawer.play({})).cards.get('all');
-  expect([error?.message, deeds.length]).toEqual(
+  const { error, operations } = (await drawer.play({})).cards.get('all');
+  expect([error?.message, operations.length]).toEqual(
     words === undefined ? [undefined, 2] : [expect.stringContaining(words), 0],
   );
 });
@@ -97,10 +100,10 @@ test('a block in a box keeps its idempotency key when it is renamed, and shares 
   const keep = { block: 'put', key: 'k', value: { $run: 'key' } };
   const drawer = boxWith([1], ['put2', keep]);
   async function keys() {
-    const deeds = [];
+    const operations = [];
     const around = { item: 1, results: new Map(), startedAtMs: 0 };
-    await playRow(storedFormOf(drawer.sketch.card('all').node), recordingScope(around, deeds));
-    return deeds.map(({ value }) => value);
+    await playRow(storedFormOf(drawer.sketch.card('all').node), recordingScope(around, operations));
+    return operations.map(({ value }) => value);
   }
   const [key] = await keys();
   drawer.edit(renameCommands(drawer.sketch, 'put2', 'first'));
@@ -155,7 +158,7 @@ test.each([
     { parameter: 'fields' },
   );
   const played = await beforeAndAfter(drawer, { n: 'a<b' });
-  expect(played.map(({ deeds }) => deeds[0].body)).toEqual([sent, sent]);
+  expect(played.map(({ operations }) => operations[0].body)).toEqual([sent, sent]);
 });
 
 test('a released Add takes an amount of null as 0, and fails without one', async () => {

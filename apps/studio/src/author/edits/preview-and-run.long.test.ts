@@ -67,11 +67,11 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       const running = [...preview.cards].filter(
         ([id, { way }]) => way === 'runs' && drawer.sketch.card(id)?.box === undefined,
       );
-      const deeds = running.flatMap(([, card]) => card.deeds);
+      const operations = running.flatMap(([, card]) => card.operations);
       // The editor would neither run nor publish these, or says that it cannot tell.
       fc.pre(
         drawer.faults.every((fault) => fault.endsWith('outcome')) &&
-          !hasUnknown(running.map(([, card]) => [card.deeds, card.error ? 0 : card.result])),
+          !hasUnknown(running.map(([, card]) => [card.operations, card.error ? 0 : card.result])),
       );
 
       await api.putDag(name, toDagBody(drawer.sketch.document));
@@ -102,7 +102,7 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         expect(response.status).toBe(errors[0].isOfCaller === true ? 400 : 500);
       // A failure ends the nodes beside it at any moment.
       if (failing !== undefined) return;
-      const sent = deeds.filter((deed) => deed.kind === 'request');
+      const sent = operations.filter((operation) => operation.kind === 'request');
       expect(
         sorted(
           ledger.map((received) => [
@@ -122,7 +122,9 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       );
       const puts = new Map([
         [`${prefix}stored`, 5],
-        ...deeds.flatMap((deed) => (deed.kind === 'put' ? [[deed.key, deed.value] as const] : [])),
+        ...operations.flatMap((operation) =>
+          operation.kind === 'put' ? [[operation.key, operation.value] as const] : [],
+        ),
       ]);
       const { keys } = await unwrap(listKeys(client, { prefix }));
       const stored = await Promise.all(

@@ -8,7 +8,13 @@ import { countText } from '../../base/text/format-amount.ts';
 import { racingPutOf } from '../drawing/lost-updates.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { dropsPuts, ROLLS_BACK } from '../triggers/rollbacks.ts';
-import { type CardPreview, type Deed, memberAt, type Preview, readable } from './preview.ts';
+import {
+  type CardPreview,
+  type PreviewOperation,
+  memberAt,
+  type Preview,
+  readable,
+} from './preview.ts';
 import { stayingOf } from './shown-item.ts';
 
 export interface ExampleWords {
@@ -21,7 +27,7 @@ export interface ExampleWords {
 
 const quoted = (text: string): string => `\`${readable(text).replaceAll('`', '’')}\``;
 
-function addressOf({ method, url }: Extract<Deed, { kind: 'request' }>): string {
+function addressOf({ method, url }: Extract<PreviewOperation, { kind: 'request' }>): string {
   const [host = '', ...path] = url.replaceAll(/^\w+:\/\/|[?#].*$/gsu, '').split('/');
   return quoted(`${method} ${path.join('') === '' ? host : `/${path.slice(-2).join('/')}`}`);
 }
@@ -49,9 +55,11 @@ function itemsText(sketch: Sketch, { form }: Card, { items, length }: CardPrevie
 }
 
 function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
-  const sent = played.deeds.flatMap((deed) => {
-    if (deed.kind === 'request') return `sends ${addressOf(deed)}`;
-    return deed.kind === 'resume' ? `resumes ${quoted(`${deed.dag} ${String(deed.name)}`)}` : [];
+  const sent = played.operations.flatMap((operation) => {
+    if (operation.kind === 'request') return `sends ${addressOf(operation)}`;
+    return operation.kind === 'resume'
+      ? `resumes ${quoted(`${operation.dag} ${String(operation.name)}`)}`
+      : [];
   });
   if (card.kind === 'each') {
     const items = itemsText(sketch, card, played);
@@ -82,11 +90,11 @@ const failuresAmong = (box: string, items: CardPreview['items'] = []) =>
   );
 
 /** The example also tells of two keys that are drawn differently, and turn out to be one. */
-function mayLoseUpdate({ document }: Sketch, deeds: readonly Deed[]): boolean {
+function mayLoseUpdate({ document }: Sketch, operations: readonly PreviewOperation[]): boolean {
   const read = new Set<string>();
-  for (const deed of document.consistency === 'serializable' ? [] : deeds) {
-    if (deed.kind === 'get') read.add(deed.key);
-    if (deed.kind === 'put' && read.has(deed.key)) return true;
+  for (const operation of document.consistency === 'serializable' ? [] : operations) {
+    if (operation.kind === 'get') read.add(operation.key);
+    if (operation.kind === 'put' && read.has(operation.key)) return true;
   }
   return false;
 }
@@ -148,11 +156,11 @@ export function exampleWordsOf(
     'statusCode',
   ]);
   const waits = running.some(({ card }) => card.kind === 'wait');
-  const keys = running.flatMap(({ deeds }) =>
-    deeds.flatMap((deed) => (deed.kind === 'put' ? deed.key : [])),
+  const keys = running.flatMap(({ operations }) =>
+    operations.flatMap((operation) => (operation.kind === 'put' ? operation.key : [])),
   );
   const puts = dropsPuts(rollbacks, Number(status)) && !waits ? [] : putsText(keys);
-  const firstPut = running.find(({ deeds }) => deeds.some(({ kind }) => kind === 'put'));
+  const firstPut = running.find(({ operations }) => operations.some(({ kind }) => kind === 'put'));
   const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
   const all = running.flatMap((playedCard) => [
     ...(playedCard === code[0] ? [`runs ${called}`] : []),
@@ -160,7 +168,9 @@ export function exampleWordsOf(
     ...(playedCard === firstPut ? puts : []),
   ]);
   const sends = all.filter((clause) => clause.startsWith('sends'));
-  const requests = running.flatMap(({ deeds }) => deeds).filter(({ kind }) => kind === 'request');
+  const requests = running
+    .flatMap(({ operations }) => operations)
+    .filter(({ kind }) => kind === 'request');
   const summed = (clause: string, at: number) => {
     if (all.length <= CLAUSES_MAX || sends.length < 2 || !sends.includes(clause)) return clause;
     return at === all.indexOf(sends[0] ?? '')
@@ -177,7 +187,7 @@ export function exampleWordsOf(
     racingPutOf(sketch) !== undefined ||
     mayLoseUpdate(
       sketch,
-      running.flatMap(({ deeds }) => deeds),
+      running.flatMap(({ operations }) => operations),
     )
       ? ' Unless the level is Serializable, two runs at once can lose an update.'
       : '';

@@ -14,7 +14,7 @@ import {
 } from './play-form.ts';
 import {
   type CardPreview,
-  type Deed,
+  type PreviewOperation,
   hasUnknown,
   isUnknown,
   type ItemPreview,
@@ -33,10 +33,12 @@ interface Given {
   readonly ports: ReadonlyMap<string, unknown>;
 }
 
-const NOTHING = { deeds: [], ports: new Map(), taken: new Set<string>() };
+const NOTHING = { operations: [], ports: new Map(), taken: new Set<string>() };
 
-const putsAmong = (deeds: readonly Deed[]) =>
-  deeds.flatMap((deed) => (deed.kind === 'put' ? [[deed.key, deed.value] as const] : []));
+const putsAmong = (operations: readonly PreviewOperation[]) =>
+  operations.flatMap((operation) =>
+    operation.kind === 'put' ? [[operation.key, operation.value] as const] : [],
+  );
 
 /** @param written what earlier items have put, if the items take turns */
 async function playItem(
@@ -73,7 +75,7 @@ async function playItem(
     });
     results.set(id, played.result);
     if (way === 'skipped') continue;
-    for (const [key, value] of putsAmong(played.deeds))
+    for (const [key, value] of putsAmong(played.operations))
       own.set(key, way === 'runs' ? value : UNKNOWN);
     const ok = form.block === 'if' ? memberAt(played.result, ['ok']) : true;
     if (form.block !== 'if') ({ result } = played);
@@ -123,12 +125,12 @@ export async function playBox(
     return standIn({ error: errorOf(form, thrown) });
   }
   const mayFail = box.node.continueOnError === true;
-  const [items, staying, ends, deeds]: [ItemPreview[], unknown[], unknown[], Deed[]] = [
-    [],
-    [],
-    [],
-    [],
-  ];
+  const [items, staying, ends, operations]: [
+    ItemPreview[],
+    unknown[],
+    unknown[],
+    PreviewOperation[],
+  ] = [[], [], [], []];
   const written = new Map<string, unknown>();
   let [isSure, error, filterError]: [boolean, CardPreview['error'], CardPreview['error']] = [
     list.length <= ITEMS_MAX,
@@ -151,9 +153,9 @@ export async function playBox(
     ends.push(played.end);
     // A failed item has sent its requests, and keeps nothing else.
     const done = [...played.row.values()].flatMap((preview) =>
-      preview.way === 'skipped' ? [] : preview.deeds,
+      preview.way === 'skipped' ? [] : preview.operations,
     );
-    deeds.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
+    operations.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
   }
   filterError ??= errorOfNames(box, items);
   const isRow = box.row.every(({ form: inner }) => inner !== undefined);
@@ -171,7 +173,7 @@ export async function playBox(
     items,
     length: list.length,
     standIn: other,
-    deeds: filterError ? [] : deeds,
+    operations: filterError ? [] : operations,
     error: filterError ?? error,
   };
 }

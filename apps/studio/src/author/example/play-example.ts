@@ -57,7 +57,7 @@ export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
 type Way = CardPreview['way'];
 type Played = Omit<CardPreview, 'way' | 'taken'>;
 
-const NOTHING = { deeds: [], ports: new Map<string, unknown>() };
+const NOTHING = { operations: [], ports: new Map<string, unknown>() };
 const FAILED = { name: 'Error', type: 'function-failed' };
 
 function* pathsIn(expression: unknown): Generator<readonly string[]> {
@@ -255,9 +255,9 @@ class Play {
     const read = (key: string): unknown => {
       const puts = [...this.#ends].flatMap(([id, end]) =>
         before.has(id) && !end.error && (way === 'skipped' || end.way !== 'skipped')
-          ? end.deeds.flatMap((deed) =>
-              deed.kind === 'put' && deed.key === key
-                ? [end.way === 'maybe' ? UNKNOWN : deed.value]
+          ? end.operations.flatMap((operation) =>
+              operation.kind === 'put' && operation.key === key
+                ? [end.way === 'maybe' ? UNKNOWN : operation.value]
                 : [],
             )
           : [],

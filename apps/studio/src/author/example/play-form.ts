@@ -23,7 +23,7 @@ import { playBlock } from '../library/block-code/form-row.ts';
 import type { FormCloud, Scope } from '../library/block-code/scope.ts';
 import type { Sender } from '../library/block-code/send.ts';
 import {
-  type Deed,
+  type PreviewOperation,
   hasUnknown,
   isUnknown,
   LINK,
@@ -45,7 +45,7 @@ export interface Surroundings extends Pick<Scope, 'item' | 'results' | 'ofCaller
 
 export interface PlayedForm {
   readonly result: unknown;
-  readonly deeds: readonly Deed[];
+  readonly operations: readonly PreviewOperation[];
   readonly error?: PreviewError | undefined;
   readonly conditions?: readonly TestedCondition[] | undefined;
 }
@@ -63,7 +63,7 @@ function bodyText(body: BodyInit | null): string | undefined {
 
 export function recordingScope(
   { item, results, ofCaller, startedAtMs, read }: Surroundings,
-  deeds: Deed[],
+  operations: PreviewOperation[],
 ): Scope {
   const cloud: FormCloud = {
     invocation: { key: RUN_KEY, startedAt: new Date(startedAtMs).toISOString() },
@@ -71,15 +71,15 @@ export function recordingScope(
     resumeUrl: async () => LINK,
     async get(key) {
       const value = isUnknown(key) ? UNKNOWN : read(String(key));
-      deeds.push({ kind: 'get', key: String(key), value });
+      operations.push({ kind: 'get', key: String(key), value });
       return value;
     },
-    put: async (key, value) => void deeds.push({ kind: 'put', key: String(key), value }),
+    put: async (key, value) => void operations.push({ kind: 'put', key: String(key), value }),
     resume: async ({ dag, name }, wait, answer) =>
-      void deeds.push({ kind: 'resume', dag, name, wait, answer }),
+      void operations.push({ kind: 'resume', dag, name, wait, answer }),
   };
   const sender: Sender = async (url, { method, headers, body }) => {
-    deeds.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
+    operations.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
     throw new Recorded();
   };
   return { cloud, sender, item, results, ofCaller };
@@ -149,27 +149,27 @@ export async function playForm(
   form: Exclude<Form, { block: 'each' }>,
   around: Surroundings,
 ): Promise<PlayedForm> {
-  const deeds: Deed[] = [];
-  const scope = recordingScope(around, deeds);
+  const operations: PreviewOperation[] = [];
+  const scope = recordingScope(around, operations);
   if (form.block === 'if') {
     const { holds: ok = UNKNOWN, ...rest } = await playConditions(form, scope);
-    return { result: { ok }, deeds, ...rest };
+    return { result: { ok }, operations, ...rest };
   }
   const known = knownForm(form, scope);
   if (known.block === 'add' && [known.number, known.amount].some(isUnknown))
-    return { result: UNKNOWN, deeds };
+    return { result: UNKNOWN, operations };
   try {
     return {
       result: await (known.block === 'respond'
         ? playRespond(known, scope)
         : playBlock(known, scope)),
-      deeds,
+      operations,
     };
   } catch (thrown) {
-    if (thrown instanceof Recorded) return { result: around.answer, deeds };
+    if (thrown instanceof Recorded) return { result: around.answer, operations };
     // A value in place of a missing field may be the unknown one.
     const error = errorOf(form, thrown);
-    return { result: UNKNOWN, deeds, error: isUnknown(error.message) ? undefined : error };
+    return { result: UNKNOWN, operations, error: isUnknown(error.message) ? undefined : error };
   }
 }
 

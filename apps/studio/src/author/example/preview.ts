@@ -1,4 +1,4 @@
-/** The preview: the example's way, deeds and result at each card. `play-example.ts` makes it. */
+/** The preview: the example's way, operations and result at each card. `play-example.ts` makes it. */
 import { ownMemberOf } from '@stormglass/core';
 import type { SlotPath } from '../../base/document/forms.ts';
 
@@ -49,7 +49,7 @@ export interface TestedCondition {
   readonly holds: boolean | undefined;
 }
 
-export type Deed =
+export type PreviewOperation =
   | { readonly kind: 'get'; readonly key: string; readonly value: unknown }
   | { readonly kind: 'put'; readonly key: string; readonly value: unknown }
   | ({ readonly kind: 'request' } & SentRequest)
@@ -84,12 +84,12 @@ export interface CardPreview {
   readonly isTimedOut?: boolean;
   /** The example passes it by, but a run that comes here would fail for this reason. */
   readonly doubt?: string | undefined;
-  readonly deeds: readonly Deed[];
+  readonly operations: readonly PreviewOperation[];
   /** The value at each port of a function, a sub-DAG or a wait that has one. */
   readonly ports: ReadonlyMap<string, unknown>;
   /** Each condition of an *If*, also those after the one that decides. */
   readonly conditions?: readonly TestedCondition[] | undefined;
-  /** The first 300 items of a *For each*. Its `deeds` are those of all of them. */
+  /** The first 300 items of a *For each*. Its `operations` are those of all of them. */
   readonly items?: readonly ItemPreview[] | undefined;
   /** The length of the list of a *For each*, before the filter. */
   readonly length?: number | undefined;

@@ -1,6 +1,6 @@
-/** A run's code, with an arrow where it stands and its deeds beside their lines. Folded, only the deeds. */
+/** A run's code, with an arrow where it stands and annotations beside its lines. Folded, only those. */
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { type Deed, DeedTag, type State, StateTag } from './Tags.tsx';
+import { type LineAnnotation, AnnotationTag, type State, StateTag } from './Tags.tsx';
 import styles from './CodePane.module.css';
 
 export type Pieces = readonly (readonly [text: string, kind: string])[];
@@ -12,13 +12,13 @@ export interface CodeLine {
   /** Stands in place of code, such as a block's sentence. */
   readonly content?: ReactNode;
   readonly place?: 'here' | 'ahead' | undefined;
-  readonly deed?: Deed | undefined;
+  readonly annotation?: LineAnnotation | undefined;
 }
 
 /** A source with longer lines gets smaller type. */
 const ROOMY_LINE_MAX = 62;
 
-function Line({ gutter, pieces, content, place, deed }: CodeLine) {
+function Line({ gutter, pieces, content, place, annotation }: CodeLine) {
   return (
     <div
       data-line={typeof gutter === 'number' ? gutter : undefined}
@@ -42,7 +42,7 @@ function Line({ gutter, pieces, content, place, deed }: CodeLine) {
           ))}
         </code>
       )}
-      {deed !== undefined && <DeedTag {...deed} />}
+      {annotation !== undefined && <AnnotationTag {...annotation} />}
     </div>
   );
 }
@@ -62,7 +62,7 @@ interface CodePaneProps {
   readonly lines: readonly CodeLine[] | string;
   /** The line to keep in view, and the one above which the view does not begin. Both count from 1. */
   readonly view?: { readonly shown: number; readonly start?: number | undefined } | undefined;
-  /** A deed whose line is unknown. */
+  /** An annotation whose line is unknown. */
   readonly lastLine?: CodeLine | undefined;
   /** Stands on the lower edge. */
   readonly action?: ReactNode;

@@ -1,4 +1,4 @@
-/** The small labels of the picture: a run's badge, a deed, and a state. */
+/** The small labels of the picture: a run's badge, an annotation, and a state. */
 import type { ReactNode } from 'react';
 import { Mark } from '../run/marks/Mark.tsx';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
@@ -13,7 +13,7 @@ export const RunBadge = ({ index, name }: { readonly index: number; readonly nam
   </span>
 );
 
-export interface Deed {
+export interface LineAnnotation {
   readonly text: string;
   readonly mark?: MarkKind | undefined;
   readonly title?: string | undefined;
@@ -23,10 +23,10 @@ export interface Deed {
   readonly was?: string | undefined;
 }
 
-export const DeedTag = ({ text, mark, title, tone, was }: Deed) => (
+export const AnnotationTag = ({ text, mark, title, tone, was }: LineAnnotation) => (
   <>
     {was !== undefined && <del className={styles['was']}>{was}</del>}
-    <span className={styles['deed']} title={title} data-tone={tone}>
+    <span className={styles['annotation']} title={title} data-tone={tone}>
       {mark !== undefined && <Mark kind={mark} size={14} />}
       {text}
       {tone === 'differs' && (

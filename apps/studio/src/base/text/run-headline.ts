@@ -46,14 +46,14 @@ function keysText(keys: readonly string[]): string {
 }
 
 /** The run's requests, which cannot be taken back, and then its writes and reads. Empty without any. */
-function deedsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
+function operationsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
   const [send, write] = isDryRun ? ['would send', 'would write'] : ['sent', 'wrote'];
-  const deeds = [
+  const operations = [
     ...(requests.length > 0 ? [`${send} ${requestsText(requests)}`] : []),
     ...(written.length > 0 ? [`${write} ${keysText(written)}`] : []),
     ...(read.length > 0 ? [`read ${keysText(read)}`] : []),
   ];
-  return deeds.length === 0 ? '' : ` ${capital(namesText(deeds))}.`;
+  return operations.length === 0 ? '' : ` ${capital(namesText(operations))}.`;
 }
 
 export function runHeadlineOf(facts: HeadlineFacts): string {
@@ -67,5 +67,5 @@ export function runHeadlineOf(facts: HeadlineFacts): string {
   }
   if (refusal !== undefined) return `${RUN_WORDS[status]}. ${refusal}.`;
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
-  return `${RUN_WORDS[status]}.${status === 'succeeded' ? deedsText(facts) : ''}`;
+  return `${RUN_WORDS[status]}.${status === 'succeeded' ? operationsText(facts) : ''}`;
 }

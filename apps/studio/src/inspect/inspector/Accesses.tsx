@@ -88,7 +88,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
   ];
   return (
     <li className={styles['access']} data-testid="access" aria-current={isSelected || undefined}>
-      <div className={styles['deed']}>
+      <div className={styles['operation']}>
         <Mark kind={markOfAccess(access, isUncommitted)} size={13} isSpoken />
         {conflict !== undefined && <Mark kind={conflict} size={13} isSpoken />}
         <span className={styles['key']}>

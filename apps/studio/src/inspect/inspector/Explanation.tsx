@@ -30,7 +30,7 @@ export function Explanation({ access }: { readonly access: Access }) {
   const head = timeline.bySeq.get(access.seq);
   if (head === undefined) return null;
   const { key, seq } = access;
-  const deed = access.kind === 'cache.read' ? 'read' : 'write';
+  const operation = access.kind === 'cache.read' ? 'read' : 'write';
   const moves: WhyMoves = {
     compare: (other, stays?: typeof head) =>
       navigate(stepAddress({ t: seq, key, a: (stays ?? head).record.seq, b: other.record.seq })),
@@ -41,7 +41,7 @@ export function Explanation({ access }: { readonly access: Access }) {
   };
   return (
     <article
-      aria-label={`Why ${access.node} ${deed === 'read' ? 'read' : 'wrote'} this version of ${key}`}
+      aria-label={`Why ${access.node} ${operation === 'read' ? 'read' : 'wrote'} this version of ${key}`}
       data-testid="why"
       className={`${panelStyles['sections']} ${styles['why']}`}
     >
@@ -51,7 +51,7 @@ export function Explanation({ access }: { readonly access: Access }) {
       <Why scene={{ timeline, head, followed: key }} moves={moves} />
       <section>
         <Link href={stepAddress({ t: seq, key, why: 1 })} className={panelStyles['link'] ?? ''}>
-          Show this {deed} in Step
+          Show this {operation} in Step
         </Link>
       </section>
     </article>

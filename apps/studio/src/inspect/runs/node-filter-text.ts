@@ -3,7 +3,7 @@ import type { AddressQuery } from '../../base/address/use-address-query.ts';
 
 export const nodeFilterNames = ['node', 'nodeHad', 'nodeMinMs'];
 
-const deeds = new Map([
+const verbs = new Map([
   ['error', 'failed'],
   ['hit', 'had a cache hit'],
   ['miss', 'had a cache miss'],
@@ -14,7 +14,7 @@ const deeds = new Map([
 export function nodeFilterText({ node, nodeHad, nodeMinMs }: AddressQuery): string | undefined {
   if ((node ?? nodeHad ?? nodeMinMs) === undefined) return undefined;
   const conditions = [
-    nodeHad && (deeds.get(nodeHad) ?? `had ${nodeHad}`),
+    nodeHad && (verbs.get(nodeHad) ?? `had ${nodeHad}`),
     nodeMinMs && `took at least ${nodeMinMs} ms`,
   ].filter(Boolean);
   return `${node === undefined ? 'A node' : `The node ${node}`} ${conditions.join(' and ') || 'ran'}`;

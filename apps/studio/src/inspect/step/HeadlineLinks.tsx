@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { Button } from '../../base/ui/Button.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
-import { gotText } from './code/deeds.ts';
+import { gotText } from './code/operations.ts';
 import { shownValuesOf } from './panel/shown-values.ts';
 import { isConflict } from './scene.ts';
 import { lastOf, type Stop } from './two-runs.ts';

@@ -11,7 +11,7 @@ import { Mark } from '../../base/run/marks/Mark.tsx';
 import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { takesEdge } from '../../base/text/flow-texts.ts';
-import { deedOf } from './code/deeds.ts';
+import { operationText } from './code/operations.ts';
 import type { Moves } from './moves.ts';
 import { lastAccessesOf, nodeStateOf, remarkOn } from './node-states.ts';
 import { lettersOf, markOf, type Scene } from './scene.ts';
@@ -43,7 +43,7 @@ const nodeOf = ({ isOwn, record }: Moment) =>
 function Access({ access, scene }: { readonly access: Moment; readonly scene: Scene }) {
   const { record } = access;
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write') return null;
-  const text = `${deedOf(access, true)} ${remarkOn(access)}`.trim();
+  const text = `${operationText(access, true)} ${remarkOn(access)}`.trim();
   return (
     <>
       <Mark kind={markOf(access) ?? 'hit'} size={12} />

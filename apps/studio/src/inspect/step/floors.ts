@@ -10,7 +10,7 @@ import {
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import type { MarkKind } from '../../base/run/marks/mark-shapes.ts';
 import type { Contrast as ContrastOf } from '../../base/step-picture/verdict.ts';
-import { showsReturned } from './code/deeds.ts';
+import { showsReturned } from './code/operations.ts';
 import { previewOf, shownValuesOf } from './panel/shown-values.ts';
 import { actorOf } from './step-sentence.ts';
 import { hasMissed, lastOf, type Side, type Stop } from './two-runs.ts';

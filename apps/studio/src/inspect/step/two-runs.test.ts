@@ -93,7 +93,7 @@ test('in a skew, the key that the other run writes has stops too', () => {
   ).toBe('x,y,y,y,x,x');
 });
 
-test('a call stands on the line of its last deed, and on none in an old trace', () => {
+test('a call stands on the line of its last operation, and on none in an old trace', () => {
   const linesOf = (hasLines: boolean) => {
     const { timeline } = sideOf('A', [1, 2, 3, 4, 5], undefined, hasLines);
     return [1, 2, 3, 4, 5].map((seq) => {

@@ -8,7 +8,7 @@ import {
   type Timeline,
 } from '@stormglass/contract';
 import { whereText } from '@stormglass/contract/text/query-text';
-import { deedOf } from './code/deeds.ts';
+import { operationText } from './code/operations.ts';
 
 type Letter = 'A' | 'B';
 
@@ -96,7 +96,7 @@ export const hasMissed = (read: Moment | undefined, write: Moment | undefined): 
 /** `gets 4855`, `commits`. */
 export function stopText({ moment }: Stop, isLost: boolean): string {
   if (moment.record.kind === 'commit.refused') return 'is refused';
-  return deedOf(moment) ?? (isLost ? 'commits: lost update' : 'commits');
+  return operationText(moment) ?? (isLost ? 'commits: lost update' : 'commits');
 }
 
 export type LetterSentence = readonly (
@@ -122,7 +122,7 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
     const where = record.kind === 'keys.queried' ? whereText(record.where) : '';
     return [
       who,
-      ` ${deedOf(moment)} under `,
+      ` ${operationText(moment)} under `,
       { key: prefixOfScan(record) || '""' },
       where && ` where ${where}`,
       '.',
@@ -130,7 +130,7 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
   }
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write')
     return isLost ? [who, ' commits. One of the two updates is lost.'] : [who, ' commits.'];
-  const deed = deedOf(moment);
+  const action = operationText(moment);
   const [write, same] = [
     lastOf(past, other, 'cache.write', key),
     lastOf(past, other, record.kind, key),
@@ -139,12 +139,12 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
     same &&
     'preview' in same.record &&
     same.record.preview === record.preview &&
-    deedOf(same) === deed;
+    operationText(same) === action;
   const hasOtherKeys = past.some((one) => one.moment.key !== undefined && one.moment.key !== key);
   const where = hasOtherKeys
     ? [record.kind === 'cache.read' ? ' from ' : ' in ', { key: record.key }]
     : [];
-  const said = [who, ` ${deed}`, ...where, isSame ? ' too.' : '.'];
+  const said = [who, ` ${action}`, ...where, isSame ? ' too.' : '.'];
   if (write?.record.kind !== 'cache.write') return said;
   const { operation } = write.record;
   const read = lastOf(past, side, 'cache.read', key);

@@ -13,7 +13,7 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import type { Branches } from './branches.ts';
 import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
 import { CallPane } from './code/CallPane.tsx';
-import { deedOf } from './code/deeds.ts';
+import { operationText } from './code/operations.ts';
 import { Outline } from './code/Outline.tsx';
 import type { Moves } from './moves.ts';
 import { NodesAtStep } from './NodesAtStep.tsx';
@@ -106,7 +106,7 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
       isOwn && (key === followed || isBad || isScan(record) || record.kind === 'cache.refused');
     return {
       track: branches.trackOf.get(node) ?? 0,
-      text: isNamed ? (isCommit ? 'commits' : deedOf(moment)) : undefined,
+      text: isNamed ? (isCommit ? 'commits' : operationText(moment)) : undefined,
       title: sentenceText(stepSentence(timeline, moment, followed, graph.edges)),
       mark: markOnTrack(moment),
       tone: isBad ? ('bad' as const) : undefined,

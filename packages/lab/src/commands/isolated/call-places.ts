@@ -8,7 +8,7 @@ import { callerOf } from '@stormglass/functions/page';
 import type { CloudRequest, FunctionHost } from '@stormglass/runtime';
 import type { LabCode, SessionFunctions } from '../../play/lab-session.ts';
 import { openSession } from '../../play/play-experiment.ts';
-import type { Deed } from '../../races/race-story.ts';
+import type { StoryAccess } from '../../races/race-story.ts';
 
 /** Function → a key of its `files`, or the empty name for its source → the path in the folder. */
 export type SourcePaths = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -21,7 +21,7 @@ interface Answered {
   readonly place: string | undefined;
 }
 
-function isRequestOf({ operation, key }: Deed, request: CloudRequest): boolean {
+function isRequestOf({ operation, key }: StoryAccess, request: CloudRequest): boolean {
   const isScan = request.type === 'query' || request.type === 'count';
   if (operation === 'list') return isScan || (request.type === 'list' && request.prefix === key);
   if (request.type === 'get') return operation === 'get' && request.keys.includes(key);
@@ -67,7 +67,7 @@ export async function placesOf(
   experiment: Experiment,
   code: LabCode,
   paths: SourcePaths,
-): Promise<(deed: Deed) => string | undefined> {
+): Promise<(access: StoryAccess) => string | undefined> {
   const answered: Answered[] = [];
   let step = 0;
   class PageFunctions implements SessionFunctions {
@@ -91,14 +91,14 @@ export async function placesOf(
   } finally {
     session.close();
   }
-  return (deed) => {
+  return (access) => {
     const own = answered.filter(
-      (one) => one.step === deed.step && one.run === deed.run && one.node === deed.node,
+      (one) => one.step === access.step && one.run === access.run && one.node === access.node,
     );
     // The rows of a query are reads too.
     return (
-      own.find(({ request }) => isRequestOf(deed, request)) ??
-      own.find(({ request }) => request.type === 'query' && deed.operation === 'get')
+      own.find(({ request }) => isRequestOf(access, request)) ??
+      own.find(({ request }) => request.type === 'query' && access.operation === 'get')
     )?.place;
   };
 }

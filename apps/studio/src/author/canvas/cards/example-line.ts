@@ -3,7 +3,12 @@ import type { Card } from '../../../base/blocks/drawing.ts';
 import { chipsOf, type FormValue, shapeOf } from '../../../base/document/form-values.ts';
 import type { Conditions } from '../../../base/document/forms.ts';
 import { countText } from '../../../base/text/format-amount.ts';
-import { type CardPreview, type Deed, readable, UNKNOWN } from '../../example/preview.ts';
+import {
+  type CardPreview,
+  type PreviewOperation,
+  readable,
+  UNKNOWN,
+} from '../../example/preview.ts';
 
 export interface Piece {
   readonly text: string;
@@ -78,21 +83,31 @@ function conditionPieces(
   ]);
 }
 
-function deedPieces(deed: Deed, { form }: Card, { result }: CardPreview, room: number): Piece[] {
-  if (deed.kind === 'resume')
-    return [strong(briefValue(deed.name)), words(' gets '), ...valuePieces(deed.answer, room - 16)];
-  if (deed.kind === 'request') {
+function operationPieces(
+  operation: PreviewOperation,
+  { form }: Card,
+  { result }: CardPreview,
+  room: number,
+): Piece[] {
+  if (operation.kind === 'resume')
+    return [
+      strong(briefValue(operation.name)),
+      words(' gets '),
+      ...valuePieces(operation.answer, room - 16),
+    ];
+  if (operation.kind === 'request') {
     const body = form?.block === 'request' ? form.body : undefined;
-    if (deed.body !== undefined) return valuePieces(parsed(deed.body), room, body);
-    if (deed.method === 'GET' && result !== UNKNOWN) return valuePieces(result, room);
-    const address = code(readable(deed.url).replace(/^\w+:\/\//u, ''));
-    return deed.method === 'GET' ? [address, words(' answers '), code('?')] : [address];
+    if (operation.body !== undefined) return valuePieces(parsed(operation.body), room, body);
+    if (operation.method === 'GET' && result !== UNKNOWN) return valuePieces(result, room);
+    const address = code(readable(operation.url).replace(/^\w+:\/\//u, ''));
+    return operation.method === 'GET' ? [address, words(' answers '), code('?')] : [address];
   }
-  const key = readable(deed.key);
-  if (deed.kind === 'get' && deed.value === undefined) return [strong(key), words(' has no value')];
+  const key = readable(operation.key);
+  if (operation.kind === 'get' && operation.value === undefined)
+    return [strong(key), words(' has no value')];
   const value = form?.block === 'put' ? form.value : undefined;
-  const sign = deed.kind === 'put' ? code(' = ') : words(' is ');
-  return [strong(key), sign, ...valuePieces(deed.value, room - key.length - 3, value)];
+  const sign = operation.kind === 'put' ? code(' = ') : words(' is ');
+  return [strong(key), sign, ...valuePieces(operation.value, room - key.length - 3, value)];
 }
 
 /** @param room in monospaced characters */
@@ -105,10 +120,11 @@ export function exampleLineOf(card: Card, preview: CardPreview | undefined, room
     return [words(prompt), ...shown];
   }
   if (preview === undefined) return [];
-  const { deeds, result } = preview;
-  const deed = node.each === undefined || card.box !== undefined ? deeds.at(-1) : undefined;
-  if (deed !== undefined && kind !== 'function' && kind !== 'dag')
-    return deedPieces(deed, card, preview, room);
+  const { operations, result } = preview;
+  const operation =
+    node.each === undefined || card.box !== undefined ? operations.at(-1) : undefined;
+  if (operation !== undefined && kind !== 'function' && kind !== 'dag')
+    return operationPieces(operation, card, preview, room);
   if (form?.block === 'if')
     return [
       ...conditionPieces(form, preview),

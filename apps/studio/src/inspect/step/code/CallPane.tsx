@@ -3,10 +3,10 @@ import type { FunctionDetail, Moment } from '@stormglass/contract';
 import { Code, Lock } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { type CodeLine, CodePane } from '../../../base/step-picture/CodePane.tsx';
-import type { Deed, State } from '../../../base/step-picture/Tags.tsx';
+import type { LineAnnotation, State } from '../../../base/step-picture/Tags.tsx';
 import { markOf } from '../scene.ts';
 import type { CallView } from './call-view.ts';
-import { deedOf } from './deeds.ts';
+import { operationText } from './operations.ts';
 import type { highlight, Highlighted } from './highlight.ts';
 import { Button } from '../../../base/ui/Button.tsx';
 import { blockLinesOf, type BlockRun, isBlockCall } from './block-lines.tsx';
@@ -37,12 +37,12 @@ export function useLines(ran: Source | undefined): Highlighted {
   }, [module, ran]);
 }
 
-export function tagOf(deed: Moment, isNow: boolean, isCommitted: boolean): Deed {
-  const mark = markOf(deed);
+export function tagOf(operation: Moment, isNow: boolean, isCommitted: boolean): LineAnnotation {
+  const mark = markOf(operation);
   return {
-    text: deedOf(deed, !isNow) ?? '',
+    text: operationText(operation, !isNow) ?? '',
     mark: mark === 'write' && !isCommitted ? 'uncommitted' : mark,
-    title: deed.key,
+    title: operation.key,
   };
 }
 
@@ -128,20 +128,22 @@ function SourcePane({ call, ran, head, nextLine, noCode, state, ...pane }: CallP
     call.firstLine ??
     entry?.[0] ??
     1;
-  const tag = (deed: Moment) => tagOf(deed, deed === head, status === 'committed');
+  const tag = (operation: Moment) => tagOf(operation, operation === head, status === 'committed');
   const lineOf = (pieces: CodeLine['pieces'], at: number): CodeLine => {
     const number = at + 1;
-    const deed = number === here ? last : byLine.get(number);
+    const operation = number === here ? last : byLine.get(number);
     const isAhead =
       status === 'running' &&
       number > Math.max(here ?? nextLine ?? Infinity, nextLine ?? 0) &&
-      !deed;
+      !operation;
     return {
       gutter: number,
       pieces,
       place: number === here ? 'here' : isAhead ? 'ahead' : undefined,
-      deed:
-        number === nextLine && number !== here ? { text: 'next', tone: 'next' } : deed && tag(deed),
+      annotation:
+        number === nextLine && number !== here
+          ? { text: 'next', tone: 'next' }
+          : operation && tag(operation),
     };
   };
   const unplaced = last?.record.kind === 'function.finished' ? ENDED : UNKNOWN_LINE;
@@ -152,7 +154,9 @@ function SourcePane({ call, ran, head, nextLine, noCode, state, ...pane }: CallP
       state={state ?? states[status]}
       lines={ran === undefined ? (noCode ?? 'This node has no code to show.') : lines.map(lineOf)}
       view={{ shown, start: entry?.[0] }}
-      lastLine={last && here === undefined ? { pieces: unplaced, deed: tag(last) } : undefined}
+      lastLine={
+        last && here === undefined ? { pieces: unplaced, annotation: tag(last) } : undefined
+      }
     />
   );
 }

@@ -1,11 +1,11 @@
-/** A DAG with blocks as the lines of a pane: one sentence for each node, with its last deed. */
+/** A DAG with blocks as the lines of a pane: one sentence for each node, with its last operation. */
 import type { Moment, RecordOf, Timeline } from '@stormglass/contract';
 import { type DagNode, topNodeOf, topologicalOrder } from '@stormglass/core';
 import { code, words } from '../../../base/blocks/parts.ts';
 import { BlockIcon, Sentence } from '../../../base/blocks/Sentence.tsx';
 import { lookOf, type Program, sentenceOf, gotIn } from '../../../base/blocks/sentence.ts';
 import type { CodeLine } from '../../../base/step-picture/CodePane.tsx';
-import type { Deed } from '../../../base/step-picture/Tags.tsx';
+import type { LineAnnotation } from '../../../base/step-picture/Tags.tsx';
 import { fetchOutcomeText } from '../../../base/text/fetch-text.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 import { callViewOf } from './call-view.ts';
@@ -67,22 +67,22 @@ function sumText(
 export function blockLinesOf(
   { program, timeline, isPast }: BlockRun,
   current: Current,
-  tagOf: (deed: Moment, isNow: boolean, isCommitted: boolean) => Deed,
+  tagOf: (operation: Moment, isNow: boolean, isCommitted: boolean) => LineAnnotation,
 ): readonly CodeLine[] {
   const past = timeline?.moments.filter((moment) => moment.isOwn && isPast(moment)) ?? [];
   const lastOf = (id: string, kind: string) =>
     past.findLast(({ record }) => record.kind === kind && 'node' in record && record.node === id)
       ?.record;
 
-  function deedOf(node: DagNode, isHere: boolean): Deed | undefined {
+  function annotationOf(node: DagNode, isHere: boolean): LineAnnotation | undefined {
     if (isHere && current.isNext) return { text: 'next', tone: 'next' };
     const call =
       timeline && callViewOf(timeline, isHere ? current.node : node.id, isPast, current.head);
     if (call?.last === undefined) return lastOf(node.id, 'function.skipped') && { text: 'skipped' };
     // A block's access or request says more than its return, which only repeats the value.
     const access = [...call.byLine.values()].findLast((one) => !isEnd(one));
-    const deed = isEnd(call.last) ? (access ?? call.last) : call.last;
-    const { record } = deed;
+    const operation = isEnd(call.last) ? (access ?? call.last) : call.last;
+    const { record } = operation;
     if (record.kind === 'fetch.finished') return { text: answerText(record) };
     if (record.kind === 'function.finished' && record.status === 'succeeded') {
       const kind = sentenceOf(node, program)?.kind;
@@ -94,7 +94,7 @@ export function blockLinesOf(
       if (kind === 'add' && node.each === undefined && values !== undefined)
         return { text: sumText(summandsOf(node, values), record.result) };
     }
-    return tagOf(deed, deed === current.head, call.status === 'committed');
+    return tagOf(operation, operation === current.head, call.status === 'committed');
   }
 
   const byId = new Map(program.nodes.map((node) => [node.id, node]));
@@ -104,7 +104,7 @@ export function blockLinesOf(
     const isHere = id === topNodeOf(current.node);
     if (!isHere && ['count', 'parts'].includes(storedFormOf(node)?.block ?? '')) return [];
     const parts = sentenceOf(node, program)?.parts ?? [words('Call '), code(id)];
-    const deed = deedOf(node, isHere);
+    const annotation = annotationOf(node, isHere);
     return {
       pieces: [],
       content: (
@@ -114,7 +114,7 @@ export function blockLinesOf(
         </>
       ),
       place: isHere ? 'here' : undefined,
-      deed,
+      annotation,
     };
   });
 }

@@ -1,6 +1,6 @@
 /** One call of a function as far as it has come: what it did on which line, and where it stands. Pure. */
 import type { Moment, Timeline } from '@stormglass/contract';
-import { isDeed } from './deeds.ts';
+import { isOperation } from './operations.ts';
 
 export interface CallView {
   /** The node, or the path of a nested call. */
@@ -9,14 +9,14 @@ export interface CallView {
   readonly function: string | undefined;
   readonly worker: string | undefined;
   readonly status: 'waiting' | 'running' | 'returned' | 'failed' | 'committed';
-  /** The last deed of each line. */
+  /** The last operation of each line. */
   readonly byLine: ReadonlyMap<number, Moment>;
-  /** Its last deed, and the line of that if the trace has it. */
+  /** Its last operation, and the line of that if the trace has it. */
   readonly last: Moment | undefined;
   readonly line: number | undefined;
   /** The line of its first call of `cloud`, which may be still to come. */
   readonly firstLine: number | undefined;
-  /** False if the trace lacks the line of a deed, as an old one does. */
+  /** False if the trace lacks the line of an operation, as an old one does. */
   readonly hasLines: boolean;
 }
 
@@ -53,8 +53,8 @@ export function callViewOf(
   const start = own.findLast((one) => isStart(one) && isPast(one)) ?? own.find(isStart) ?? own[0];
   const since = own.slice(start === undefined ? 0 : own.indexOf(start));
   const next = since.findIndex((one, at) => at > 0 && isStart(one));
-  const deeds = since.slice(0, next < 0 ? undefined : next).filter(isDeed);
-  const done = [...deeds.filter(isPast), ...(head && deeds.includes(head) ? [head] : [])];
+  const operations = since.slice(0, next < 0 ? undefined : next).filter(isOperation);
+  const done = [...operations.filter(isPast), ...(head && operations.includes(head) ? [head] : [])];
   const end = done.find(({ record }) => record.kind === 'function.finished');
   // A write that nobody awaits can follow the return.
   const last = end && done.at(-1) !== head ? end : done.at(-1);
@@ -82,9 +82,9 @@ export function callViewOf(
     ),
     last,
     line: last && lineOf(last),
-    firstLine: deeds.map(lineOf).find(Boolean),
+    firstLine: operations.map(lineOf).find(Boolean),
     hasLines:
-      deeds.some(lineOf) ||
-      deeds.every((operation) => operation.record.kind === 'function.finished'),
+      operations.some(lineOf) ||
+      operations.every((operation) => operation.record.kind === 'function.finished'),
   };
 }

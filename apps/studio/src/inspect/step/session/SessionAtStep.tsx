@@ -44,13 +44,13 @@ export function SessionAtStep({ timeline, head, followed, edge, onFollow }: Sess
         <ValuedVersion version={entry.version} of={versionsAt(timeline, head, key, session)} />
       );
     const source = sourceOf(session.past, entry);
-    const deed = { 'Read set': 'read by', Dependencies: 'from a read of', Writes: 'written by' }[
+    const verb = { 'Read set': 'read by', Dependencies: 'from a read of', Writes: 'written by' }[
       entry.part
     ];
     return (
       source && (
         <small>
-          {deed} {nodeOf(source)}
+          {verb} {nodeOf(source)}
         </small>
       )
     );

@@ -4,7 +4,7 @@ import type { Moment } from '@stormglass/contract';
 import { valueText } from '@stormglass/contract/text/short-value';
 import { Lock, RotateCcw } from 'lucide-react';
 import { FoldedRun } from '../../../base/step-picture/CodePane.tsx';
-import { DeedTag, RunBadge, type State, StateTag } from '../../../base/step-picture/Tags.tsx';
+import { AnnotationTag, RunBadge, type State, StateTag } from '../../../base/step-picture/Tags.tsx';
 import { type CallView, callViewOf } from '../../../inspect/step/code/call-view.ts';
 import { CallPane, tagOf } from '../../../inspect/step/code/CallPane.tsx';
 import { Outline } from '../../../inspect/step/code/Outline.tsx';
@@ -15,7 +15,7 @@ import { ActorButton, type Controls } from './Go.tsx';
 import { isBlockCall } from '../../../inspect/step/code/block-lines.tsx';
 import styles from './Picture.module.css';
 
-const DEEDS_MAX = 3;
+const ANNOTATIONS_MAX = 3;
 
 export const Letter = ({
   play,
@@ -99,7 +99,7 @@ export function ActorPane({ controls, actor, head }: ActorPaneProps) {
   );
 }
 
-function Deeds({
+function Annotations({
   play,
   actor: { run, node },
   count,
@@ -115,7 +115,9 @@ function Deeds({
     .slice(-count)
     .map(({ seq = 0 }) => {
       const moment = timelineOfRun(play, run.name).bySeq.get(seq);
-      return moment && <DeedTag key={seq} {...tagOf(moment, false, run.status === 'succeeded')} />;
+      return (
+        moment && <AnnotationTag key={seq} {...tagOf(moment, false, run.status === 'succeeded')} />
+      );
     });
 }
 
@@ -160,7 +162,7 @@ export function FoldedRuns({ controls, actors, onUnfold }: FoldedRunsProps) {
               </button>
             )}
             {(isAlone || !isWaiting(actor)) && (
-              <Deeds play={play} actor={actor} count={isAlone ? DEEDS_MAX : 1} />
+              <Annotations play={play} actor={actor} count={isAlone ? ANNOTATIONS_MAX : 1} />
             )}
             <ActorButton controls={controls} actor={actor} />
           </div>

@@ -32,9 +32,9 @@ function lossOf(play: PlayResult, key: string, serial: PlayResult | undefined): 
     ).size > 2
       ? 'All'
       : 'Both';
-  const deed = haveAdded(play, key) ? 'added' : 'wrote';
+  const verb = haveAdded(play, key) ? 'added' : 'wrote';
   const instead = would === undefined || would === is ? '' : `, and not ${would}`;
-  return [`An update is lost. ${who} ${deed}, but the `, { key }, ` is ${is}${instead}.`];
+  return [`An update is lost. ${who} ${verb}, but the `, { key }, ` is ${is}${instead}.`];
 }
 
 /**

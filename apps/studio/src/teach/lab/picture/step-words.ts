@@ -5,7 +5,7 @@ import { valueText } from '@stormglass/contract/text/short-value';
 import type { TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { namesText } from '../../../base/text/phrases.ts';
-import { deedOf } from '../../../inspect/step/code/deeds.ts';
+import { operationText } from '../../../inspect/step/code/operations.ts';
 import { type HeadlineSentence, headlineText } from '../../../inspect/step/HeadlineBand.tsx';
 import { markOnTrack } from '../../../inspect/step/views.tsx';
 import { timelineOfRun } from '../play/play-timeline.ts';
@@ -36,10 +36,10 @@ function factsOf(
   );
   const isOther = ({ record: { kind } }: Moment) => kind !== 'function.finished';
   return {
-    deed:
+    operation:
       accesses.findLast((access) => access.key === key) ??
       accesses.at(-1) ??
-      moments.filter(isOther).find((moment) => deedOf(moment)),
+      moments.filter(isOther).find((moment) => operationText(moment)),
     isCommit: records.some(({ kind }) => kind === 'storage.merged'),
     isRestart: records.some((record) => record.kind === 'invocation.started' && record.attempt > 1),
     hasFailed: records.some(
@@ -73,11 +73,13 @@ export function stopOf(
   const title = `Step ${index + 1}, ${sentenceText(moveSentence(withLetter(play, step.move)))}`;
   if (step.status === 'skipped')
     return { text: undefined, title: `${title}: does not happen`, mark: 'left' };
-  const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
+  const { operation, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
   if (isRestart) return { text: 'starts again', title, mark: 'refused', tone: 'warn' };
   if (hasFailed) return { text: 'fails', title, mark: 'left', tone: 'bad' };
   const ending = isSuspended ? 'waits' : isCommit ? 'commits' : undefined;
-  const text = [deed && deedOf(deed), ending].filter(Boolean).join(', ') || outsideText(step.move);
+  const text =
+    [operation && operationText(operation), ending].filter(Boolean).join(', ') ||
+    outsideText(step.move);
   if (verdict?.status === 'broken' && verdict.step === index + 1)
     return {
       text: `${text ?? 'returns'}: ${breachOf(verdict)[1]}`,
@@ -89,7 +91,7 @@ export function stopOf(
   return {
     text,
     title,
-    mark: deed ? markOnTrack(deed) : isCommit ? 'write' : isUpdate ? 'update' : undefined,
+    mark: operation ? markOnTrack(operation) : isCommit ? 'write' : isUpdate ? 'update' : undefined,
   };
 }
 
@@ -110,7 +112,7 @@ function stepHeadline(
     return described;
   const letter = { letter: letterOf(play, run), index: indexOfRun(play, run) };
   if (step.move.kind === 'start') return [letter, ' starts.'];
-  const { deed, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
+  const { operation, isCommit, isRestart, hasFailed, isSuspended } = factsOf(play, step, key);
   const isOfNode = 'node' in step.move && headlineText(described).startsWith(`${step.move.node} `);
   const other = play.runs.length > 1 ? [letter, isOfNode ? '’s ' : ' · ', ...described] : described;
   if (step.move.kind !== 'node' || isRestart || hasFailed || isSuspended) return other;
@@ -121,7 +123,7 @@ function stepHeadline(
       : [name];
   const isBroken = verdict?.status === 'broken' && verdict.step === play.steps.length;
   const breach = isBroken ? ` ${breachSentence(verdict)}` : undefined;
-  if (isCommit && deed === undefined) {
+  if (isCommit && operation === undefined) {
     const waiting = play.choices.flatMap(({ move, sentAtStep }) =>
       move.kind === 'push' && sentAtStep === play.steps.length ? move.worker : [],
     );
@@ -134,19 +136,19 @@ function stepHeadline(
           : ''),
     ];
   }
-  if (deed?.key === undefined) return [...other, ...(breach ? ['.', breach] : [])];
-  const isRead = deed.record.kind === 'cache.read';
-  const access = play.accesses.find(({ seq }) => seq === deed.record.seq);
+  if (operation?.key === undefined) return [...other, ...(breach ? ['.', breach] : [])];
+  const isRead = operation.record.kind === 'cache.read';
+  const access = play.accesses.find(({ seq }) => seq === operation.record.seq);
   // A track has room for `a list`, and the headline for the list.
   const said =
     typeof access?.value === 'object' && access.siblings.length < 2 && access.operation !== 'merge'
       ? `${isRead ? 'gets' : 'puts'} ${valueText(access.value)}`
-      : deedOf(deed);
-  const where = [...play.accesses, ...play.keys].some((one) => one.key !== deed.key)
-    ? [isRead ? ' from ' : ' in ', { key: deed.key }]
+      : operationText(operation);
+  const where = [...play.accesses, ...play.keys].some((one) => one.key !== operation.key)
+    ? [isRead ? ' from ' : ' in ', { key: operation.key }]
     : [];
-  const stored = play.keys.find((candidate) => candidate.key === deed.key);
-  const stale = deed.isStale
+  const stored = play.keys.find((candidate) => candidate.key === operation.key);
+  const stale = operation.isStale
     ? `, which is stale. The store has ${valueText(stored?.value)}.`.replace(/…\.$/u, '…')
     : '.';
   return [...who, ` ${said}`, ...where, isCommit ? ' and commits' : '', stale, breach ?? ''];
@@ -173,8 +175,8 @@ export function headlineOf(
   const result = play.isOver ? resultOf(play, verdict, key, serial) : undefined;
   if (step === undefined || result === undefined)
     return stepHeadline(experiment, play, key, described, verdict);
-  const { deed, isCommit } = factsOf(play, step, key);
-  if (run !== undefined && isCommit && deed === undefined && play.runs.length > 1)
+  const { operation, isCommit } = factsOf(play, step, key);
+  if (run !== undefined && isCommit && operation === undefined && play.runs.length > 1)
     return [{ letter: letterOf(play, run), index: indexOfRun(play, run) }, ' commits. ', ...result];
   const own = stepHeadline(experiment, play, key, described, verdict);
   const isBroken = verdict?.status === 'broken';

@@ -156,7 +156,7 @@ export const leadAccess = (accesses: readonly LabAccess[], followed: string | un
   accesses[0];
 
 /** The writes of a whole call, or else its reads. The followed key must not change a step's name. */
-function deedsOf(accesses: readonly LabAccess[]): [verb: string, keys: string[]][] {
+function operationsOf(accesses: readonly LabAccess[]): [verb: string, keys: string[]][] {
   const writes = accesses.filter((access) => !isRead(access));
   const named = Map.groupBy(writes.length > 0 ? writes : accesses, ({ operation }) =>
     verbOf(operation),
@@ -183,9 +183,9 @@ function cellOfStep(
     mark: markOfAccess(play, lead),
   };
   if (move.operation !== 'call') return played;
-  const deeds = deedsOf(accesses);
-  const label = `${cell.name} ${namesText(deeds.map(([verb, keys]) => `${verb} ${keysText(keys)}`))}`;
-  return { ...played, label, verb: deeds.length === 1 ? deeds[0]?.[0] : undefined };
+  const operations = operationsOf(accesses);
+  const label = `${cell.name} ${namesText(operations.map(([verb, keys]) => `${verb} ${keysText(keys)}`))}`;
+  return { ...played, label, verb: operations.length === 1 ? operations[0]?.[0] : undefined };
 }
 
 export function cellsOf(play: PlayResult, followed?: string): Cell[] {

@@ -8,7 +8,7 @@ import { changeQuery, useAddressQuery } from '../../../base/address/use-address-
 import { Button } from '../../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
-import { gotText } from '../../../inspect/step/code/deeds.ts';
+import { gotText } from '../../../inspect/step/code/operations.ts';
 import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
 import { focusReason, focusRule, moveCommands } from '../../../inspect/step/move-commands.ts';
 import { MovesBar } from '../../../inspect/step/MovesBar.tsx';

@@ -5,7 +5,7 @@ import { StoreTile } from '../../../base/step-picture/Cards.tsx';
 import { Floors } from '../../../base/step-picture/Floors.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
 import { chipsOf, UpdateCards } from '../../../base/step-picture/Race.tsx';
-import { DeedTag, RunBadge } from '../../../base/step-picture/Tags.tsx';
+import { AnnotationTag, RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { updateOf } from './updates.ts';
 import styles from './Buy.module.css';
 
@@ -52,7 +52,7 @@ export function TapPicture({
         {taps.map(({ status, wrote }, at) => (
           <li key={at} data-anchor={`buyer-${at}`}>
             <RunBadge index={at} name={at === 0 ? 'You' : 'A classmate'} />{' '}
-            <DeedTag
+            <AnnotationTag
               text={`put ${wrote}${status === 'lost' ? ', lost' : ''}`}
               mark={status === 'lost' ? 'lost' : 'write'}
             />

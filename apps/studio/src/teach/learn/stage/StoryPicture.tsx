@@ -6,7 +6,7 @@ import { CodePane, FoldedRun } from '../../../base/step-picture/CodePane.tsx';
 import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import { OutcomeMark } from '../../../base/step-picture/LevelStrip.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
-import { DeedTag, RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
+import { AnnotationTag, RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
 import { staleVerdict } from '../../../base/step-picture/verdict.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { cutOf } from './cut.ts';
@@ -241,7 +241,7 @@ export function StoryPicture(props: StoryPictureProps) {
   const isInHeading = room.isSlide === true && isCompared;
   const foldedRuns = folded.length > 0 && (
     <div data-folded className={isInHeading ? styles['brief'] : undefined}>
-      {folded.map(({ name, index, deeds, lines }) => (
+      {folded.map(({ name, index, annotations, lines }) => (
         <FoldedRun
           key={name}
           isBrief={isInHeading}
@@ -249,8 +249,8 @@ export function StoryPicture(props: StoryPictureProps) {
           detail={`on ${[...new Set(lines.map(({ machine }) => machine))].join(', ')}`}
           onUnfold={rule ? undefined : () => setPick({ name, event: scene.event })}
         >
-          {deeds.map((deed, at) => (
-            <DeedTag key={at} {...deed} />
+          {annotations.map((annotation, at) => (
+            <AnnotationTag key={at} {...annotation} />
           ))}
         </FoldedRun>
       ))}

@@ -3,7 +3,7 @@ import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { type Track, Tracks, type TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
-import { deedText, peopleIn } from './people.ts';
+import { annotationText, peopleIn } from './people.ts';
 import { isDifferent, personOf, type Row } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 import { handOverAfter } from './story-events.ts';
@@ -66,7 +66,11 @@ export function StoryTracks({ scene, onEvent, onSession }: StoryTracksProps) {
       if (cell === undefined) return [];
       const isRestart = cell.event?.kind === 'conflict';
       const words =
-        cell.run === undefined ? cell.text : isRestart ? 'starts again' : deedText(story, cell);
+        cell.run === undefined
+          ? cell.text
+          : isRestart
+            ? 'starts again'
+            : annotationText(story, cell);
       return {
         track: tracks.findIndex((track) => track.lane === lane) + side,
         text: isMinor ? undefined : words,

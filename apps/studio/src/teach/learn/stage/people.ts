@@ -1,7 +1,7 @@
 /** The people of a story at one event: each with their own lines, and what became of those. Pure. */
 import type { PlayedStory } from '@stormglass/lessons';
 import type { CodeLine, Pieces } from '../../../base/step-picture/CodePane.tsx';
-import type { Deed, State } from '../../../base/step-picture/Tags.tsx';
+import type { LineAnnotation, State } from '../../../base/step-picture/Tags.tsx';
 import type { Cell } from './rows.ts';
 import { isReadLine } from './script.ts';
 import type { Scene } from './use-scene.ts';
@@ -19,7 +19,7 @@ export interface Person {
   })[];
   readonly state: State;
   /** The writes so far, or the reads of somebody who has written nothing. */
-  readonly deeds: readonly Deed[];
+  readonly annotations: readonly LineAnnotation[];
   /** The position of the last event among those so far; -1 before the first. */
   readonly lastAt: number;
 }
@@ -35,7 +35,7 @@ const attemptOf = ({ event }: Cell): number =>
   event === undefined || event.kind === 'stage' ? 0 : event.attempt;
 
 /** `gets baby`, and `got baby` once it is past. */
-export function deedText(
+export function annotationText(
   { lines }: PlayedStory,
   { event, value, lineIndex, mark }: Cell,
   isPast = false,
@@ -90,8 +90,8 @@ export function peopleOf(
     const isKept = (cell: Cell) =>
       cell.event === undefined ||
       own.every((one) => one.run !== cell.run || attemptOf(one) <= attemptOf(cell));
-    const tagOf = (cell: Cell): Deed => ({
-      text: deedText(story, cell, cell !== past.at(-1)),
+    const tagOf = (cell: Cell): LineAnnotation => ({
+      text: annotationText(story, cell, cell !== past.at(-1)),
       mark: cell.mark,
       title: cell.key,
     });
@@ -122,7 +122,7 @@ export function peopleOf(
             : cell === own.at(-1)
               ? ('here' as const)
               : undefined,
-        deed: cell && {
+        annotation: cell && {
           ...tagOf(cell),
           was,
           tone: other && other.value !== cell.value ? ('differs' as const) : undefined,
@@ -146,7 +146,7 @@ export function peopleOf(
       route: [...new Set(nodes)].join(', ') + session,
       lines,
       state: stateOf(own, past, endings),
-      deeds: (writes.length > 0 ? writes : kept).slice(-2).map(tagOf),
+      annotations: (writes.length > 0 ? writes : kept).slice(-2).map(tagOf),
       lastAt: past.findLastIndex((cell) => own.includes(cell)),
     };
   });

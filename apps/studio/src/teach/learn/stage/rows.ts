@@ -92,10 +92,11 @@ function maskedCell(story: PlayedStory, event: StoryEvent): Cell {
   if (event.kind === 'stage' || event.key === undefined) return { ...place, value: '' };
   const [, condition] = line.split(' if ');
   const isRead = isReadLine(line);
-  const deed = `${personOf(story, event.run)} ${isRead ? 'reads' : 'writes'} ${event.key}`;
+  const accessText = `${personOf(story, event.run)} ${isRead ? 'reads' : 'writes'} ${event.key}`;
   return {
     ...place,
-    text: condition === undefined ? deed : `If ${condition.replace('=', ' is ')}, ${deed}`,
+    text:
+      condition === undefined ? accessText : `If ${condition.replace('=', ' is ')}, ${accessText}`,
     value: / put [^\s=]+=([^\s+]+)(?: if |$)/u.exec(line)?.[1] ?? MASKED_VALUE,
     mark: isRead ? undefined : 'write',
   };

@@ -1,4 +1,4 @@
-/** A function's deed in one event, in the few words of a tag beside its line or on a track. Pure. */
+/** A function's operation in one event, in the few words of a tag beside its line or on a track. Pure. */
 import type { Moment, ReadRecord } from '@stormglass/contract';
 import { accessPreview } from '../../../base/run/marks/read-outcome.ts';
 import { countText } from '../../../base/text/format-amount.ts';
@@ -31,7 +31,7 @@ export const gotText = (read: ReadRecord): string | undefined =>
       ? 'nothing'
       : `${read.siblings} values`;
 
-const DEEDS = new Set([
+const OPERATION_KINDS = new Set([
   'cache.read',
   'cache.refused',
   'cache.write',
@@ -43,10 +43,10 @@ const DEEDS = new Set([
   'function.finished',
 ]);
 
-export const isDeed = ({ record }: Moment): boolean => DEEDS.has(record.kind);
+export const isOperation = ({ record }: Moment): boolean => OPERATION_KINDS.has(record.kind);
 
-/** `gets 4855`, and `got 4855` once it is past. `undefined` for an event that is no deed of a function. */
-export function deedOf({ record }: Moment, isPast = false): string | undefined {
+/** `gets 4855`, and `got 4855` once it is past. `undefined` for an event that is not an operation. */
+export function operationText({ record }: Moment, isPast = false): string | undefined {
   const say = ([now, past]: readonly [string, string], what: string | undefined = '') =>
     `${isPast ? past : now} ${what}`.trim();
   switch (record.kind) {

@@ -11,7 +11,7 @@ import {
 import type { Condition, Form, FormOf } from '../../base/document/forms.ts';
 import { useIsPointed } from '../example/pointed-store.ts';
 import {
-  type Deed,
+  type PreviewOperation,
   readable,
   RUN_KEY,
   type SentRequest,
@@ -172,28 +172,28 @@ export function answerWords(answer: unknown): string | undefined {
   return 'choice' in answer && typeof answer.choice === 'string' ? answer.choice : undefined;
 }
 
-interface DeedProps {
+interface OperationProps {
   readonly card: string;
   readonly form: Form | undefined;
-  readonly deed: Deed;
+  readonly operation: PreviewOperation;
   /** It stands among those of other blocks, so a line only parts two blocks. */
   readonly isBrief?: boolean;
 }
 
-export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
+export function OperationLines({ card, form, operation, isBrief = false }: OperationProps) {
   const show = (pieces: readonly Piece[]) => <Pieces card={card} pieces={pieces} />;
-  if (deed.kind === 'request')
+  if (operation.kind === 'request')
     return (
       <RequestLines
         card={card}
         form={form?.block === 'request' ? form : undefined}
-        sent={deed}
+        sent={operation}
         isBrief={isBrief}
       />
     );
-  if (deed.kind === 'resume') {
+  if (operation.kind === 'resume') {
     const own = form?.block === 'resume' ? form : undefined;
-    if (deed.dag === '' || deed.wait === '')
+    if (operation.dag === '' || operation.wait === '')
       return (
         <div>
           <i>Choose a DAG and its wait.</i>
@@ -201,25 +201,25 @@ export function DeedLines({ card, form, deed, isBrief = false }: DeedProps) {
       );
     // The foot asks for the name.
     if (own !== undefined && isEmpty(own.name)) return null;
-    const words = answerWords(deed.answer);
-    const isAll = words !== undefined && Object.keys(deed.answer ?? {}).length === 1;
+    const words = answerWords(operation.answer);
+    const isAll = words !== undefined && Object.keys(operation.answer ?? {}).length === 1;
     return (
       <div>
-        <b>{words ?? 'A value'}</b> to {deed.dag} {show(textPieces(String(deed.name), own?.name))}{' '}
-        at {deed.wait}
-        {!isAll && <div>{show(jsonPieces(deed.answer, own?.answer))}</div>}
+        <b>{words ?? 'A value'}</b> to {operation.dag}{' '}
+        {show(textPieces(String(operation.name), own?.name))} at {operation.wait}
+        {!isAll && <div>{show(jsonPieces(operation.answer, own?.answer))}</div>}
       </div>
     );
   }
-  const value = jsonPieces(deed.value, form?.block === 'put' ? form.value : undefined);
+  const value = jsonPieces(operation.value, form?.block === 'put' ? form.value : undefined);
   const isLong = value.some(({ text }) => text.includes('\n'));
   return (
     <div>
-      <b>{deed.kind === 'get' ? 'Get' : 'Put'}</b>{' '}
-      {show(textPieces(deed.key, form && 'key' in form ? form.key : undefined))}{' '}
-      {deed.kind === 'get' ? '→' : '='}
+      <b>{operation.kind === 'get' ? 'Get' : 'Put'}</b>{' '}
+      {show(textPieces(operation.key, form && 'key' in form ? form.key : undefined))}{' '}
+      {operation.kind === 'get' ? '→' : '='}
       {isLong ? '\n' : ' '}
-      {deed.kind === 'get' && (deed.value ?? undefined) === undefined ? (
+      {operation.kind === 'get' && (operation.value ?? undefined) === undefined ? (
         <i>nothing is there yet</i>
       ) : (
         show(value)
