@@ -88,7 +88,7 @@ export class TestNetwork {
     return ['nsenter', `--net=/proc/${this.#holders.get(place)?.pid}/ns/net`];
   }
 
-  /** Drops all packets between two places, silently. Returns a function that mends the cut. */
+  /** Drops all packets between two places, silently. Returns a function that heals the cut. */
   cut(a: Place, b: Place): () => void {
     const both = (command: (address: string) => string): void => {
       this.#ip(a, command(addressOf(b)));

@@ -45,7 +45,7 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
   const load = await CountingLoad.start(client);
 
   await test.step('two machines cannot reach each other', async () => {
-    const mend = network.cut(0, 1);
+    const heal = network.cut(0, 1);
     const cutAtMs = performance.now();
     await expect.poll(() => cluster.running.length, { timeout: 40_000, intervals: [50] }).toBe(2);
     reportWait('a machine has left after', performance.now() - cutAtMs);
@@ -53,14 +53,14 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
     expect([left < 2, cluster.machine(left).exitCode]).toEqual([true, 75]);
     await load.progress();
     reportWait('longest wait', client.longestWaitMs);
-    mend();
+    heal();
     await cluster.machine(left).start({ wrapper: network.wrapperFor(left) });
     await cluster.whenSettled();
   });
 
   await test.step('a machine that reaches no other is not ready, leaves, and waits for its links', async () => {
     const [machine, { http }] = [cluster.machine(0), cluster.api(0)];
-    const mends = [1, 2].map((other) => network.cut(0, other));
+    const heals = [1, 2].map((other) => network.cut(0, other));
     const cutAtMs = performance.now();
     const readiness = async () => (await http.get('/readyz').catch(() => undefined))?.status;
     await expect.poll(readiness, { timeout: 15_000, intervals: [50] }).toBe(503);
@@ -73,7 +73,7 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
         timeout: 25_000,
       })
       .toMatchObject({ conditions: [{ type: 'machine-unreachable' }] });
-    for (const mend of mends) mend();
+    for (const heal of heals) heal();
     await restarted;
     await cluster.whenSettled();
   });
@@ -83,7 +83,7 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
     const [there, elsewhere] = [cluster.api(alone), cluster.api(alone + 1)];
     const keys = Array.from({ length: 12 }, (_, at) => `cut-off/${at}`);
     for (const key of keys) await there.putKey(key, 'old');
-    const mends = (['engine', (alone + 1) % 3, (alone + 2) % 3] as const).map((other) =>
+    const heals = (['engine', (alone + 1) % 3, (alone + 2) % 3] as const).map((other) =>
       network.cut(alone, other),
     );
     const cutAtMs = performance.now();
@@ -93,7 +93,7 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
       keys.flatMap((key) => [there.http.get(keyPath(key)), there.http.putKey(key, 'late')]),
     );
     expect((await there.http.get('/readyz')).status).toBe(503);
-    for (const mend of mends) mend();
+    for (const heal of heals) heal();
     await expect.poll(() => cluster.machine(alone).exitCode, { timeout: 30_000 }).toBe(75);
     expect(
       (await late).filter((one) => one.status === 'fulfilled' && one.value.status !== 503),

@@ -135,8 +135,8 @@ async function remindsOfCarts({ api, ask, bank, cartExpiresAt }: Shop) {
 }
 
 // Two runs of `bill` have failed, and nobody has been told. One was cancelled. For the other, a dry run of
-// the mended function has sent the invoice.
-async function mendsFailures({ send, ask, bank, runs }: Shop) {
+// the fixed function has sent the invoice.
+async function fixesFailures({ send, ask, bank, runs }: Shop) {
   await ask('DELETE', 'holds/functions/page');
   expect(bodiesOf(await bank.untilBooked('/pages', 1))).toEqual([
     { count: 2, message: 'No address.' },
@@ -228,7 +228,7 @@ export async function shopGoesOn(driver: ApiDriver): Promise<void> {
     hasDefinitions,
     knowsRepeatedRequests,
     remindsOfCarts,
-    mendsFailures,
+    fixesFailures,
     finishesPayouts,
     finishesOrders,
   ])

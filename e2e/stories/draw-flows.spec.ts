@@ -87,7 +87,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await expectLegible(page, 'a mark');
     await studio.pressPublish();
     await expect(at('open-marks')).toContainText('charge does not run when total ≤ 500.');
-    await studio.answer('Mend…');
+    await studio.answer('Fix…');
     await expect(page.getByRole('button', { name: 'Run it then too' })).toBeFocused();
     await studio.press('Escape');
     await drag('output-cart-total', 'port-charge-amount');
@@ -144,7 +144,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await drag('port-cart-result', 'node-approve');
     await drag('output-approve-No', 'port-no-order');
     await drag('output-approve-Timed out', 'port-late-order');
-    await press(page, 'Mend…');
+    await press(page, 'Fix…');
     await press(page, 'Connect Yes…');
     await at('port-yes-order').click();
     await drag('output-approve-Yes', 'node-no');

@@ -103,7 +103,7 @@ test('a pasted command keeps its data, and loses its token and its fixed key', a
   expect(JSON.stringify(saved)).not.toContain(token);
 });
 
-test('a DAG of 1.2.0 opens unchanged, and gets the mends when its author asks', async ({
+test('a DAG of 1.2.0 opens unchanged, and gets the fixes when its author asks', async ({
   api,
   page,
   studio,

@@ -1,5 +1,5 @@
 /**
- * A run that fails says why, and where in the user's own source. The workbench mends it on that run's inputs.
+ * A run that fails says why, and where in the user's own source. The workbench fixes it on that run's inputs.
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { act, headline, part, switchToRun } from '../drivers/run-page-driver.ts';
@@ -44,7 +44,7 @@ test("a function that throws: the node, the words, the user's own line", async (
 
   const key = unique('seen');
   const stored = () => api.http.get(`/api/v1/keys/${key}`);
-  await test.step('the mended node runs alone on that run’s inputs, and writes nothing', async () => {
+  await test.step('the fixed node runs alone on that run’s inputs, and writes nothing', async () => {
     await expect(page.getByLabel('Value of photo')).toHaveText('{"id": 7}');
     await studio.typeSource(
       `export default async (photo, cloud) => {\n  await cloud.put('${key}', photo.id)\n  return photo.id\n}\n`,

@@ -1,5 +1,5 @@
 /**
- * A failed payment is mended. The bank's ledger is the same before and after every button that only tries.
+ * A failed payment is fixed. The bank's ledger is the same before and after every button that only tries.
  */
 import {
   getCluster,

@@ -3,7 +3,7 @@
  */
 import { expect, test } from '../fixtures/studio-fixture.ts';
 
-test('a syntax error is shown at its line and column until it is mended', async ({
+test('a syntax error is shown at its line and column until it is fixed', async ({
   api,
   studio,
   unique,

@@ -135,7 +135,7 @@ export function fileTests(): void {
     expect(readFileSync(join(exported, 'blobs', hash('sha256', first))).equals(first)).toBe(true);
   });
 
-  test('a damaged file is a condition, stays out of backups, and is mended by the next deploy', async ({
+  test('a damaged file is a condition, stays out of backups, and is repaired by the next deploy', async ({
     server,
     api,
   }) => {

@@ -151,9 +151,9 @@ export class FaultyCluster {
   #cut(machine: number, place: Place, lastsMs: number): Promise<void> {
     const link = [String(machine), String(place)].toSorted().join(' to ');
     return this.#holding(`the link from ${link}`, async () => {
-      const mend = this.#network.cut(machine, place);
+      const heal = this.#network.cut(machine, place);
       await delay(lastsMs);
-      mend();
+      heal();
     });
   }
 

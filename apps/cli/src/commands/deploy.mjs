@@ -369,7 +369,7 @@ async function watch(call, folder) {
     const reader = new FolderReader(folder);
     const outcome = await deployOnce(call, reader, told).catch(failureOf);
     const failure = outcome instanceof CommandFailure ? outcome : undefined;
-    // No save mends the command line.
+    // No save fixes the command line.
     if (failure?.problem.type === 'wrong-usage' && told === undefined) throw failure;
     const retries = failure !== undefined && isPassing(failure);
     if (failure !== undefined && failure.problem.type !== waitsFor) {

@@ -273,7 +273,7 @@ describe('renaming', () => {
     ]);
   });
 
-  test('parameters that another DAG uses asks first, and mends both DAGs', async () => {
+  test('parameters that another DAG uses asks first, and fixes both DAGs', async () => {
     const second = `${dag}_second`;
     await api.putDag(second, graphOf());
     await typeSource(pair, RENAMED_SOURCE);

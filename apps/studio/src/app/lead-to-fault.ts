@@ -21,7 +21,7 @@ export function leadToFault(backend: Backend): boolean {
   const [fault] = getFaults(backend);
   if (fault === undefined) return false;
   const { card, row, kind, headline } = fault;
-  // Only the canvas mends these.
+  // Only the canvas fixes these.
   if (row === undefined || kind === 'outcome') {
     selectNode(card);
     focusNode(card);

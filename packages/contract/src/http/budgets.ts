@@ -102,7 +102,7 @@ export const BUDGETS = {
     title: 'Failed runs in To do',
     unit: 'count',
     atLimit: 'To do leaves out the oldest.',
-    remedy: 'Mend what fails, or lower HISTORY_MB.',
+    remedy: 'Fix what fails, or lower HISTORY_MB.',
   },
   'space-keys': quota('Keys of a space', 'count', 'Delete keys.'),
   'space-bytes': quota('Data of a space', 'bytes', 'Delete keys, or functions with packages.'),

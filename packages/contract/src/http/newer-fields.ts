@@ -76,7 +76,7 @@ function withField<T>(sent: T, stored: unknown, field: NewerField): T {
 
 type Saved = Partial<DagShape> & { readonly respondWith?: readonly string[] | undefined };
 
-/** A client that does not know `respondWith` could not mend it after it has changed the sinks. */
+/** A client that does not know `respondWith` could not fix it after it has changed the sinks. */
 function withRespondersLeft<Body extends Saved>(body: Body): Body {
   const { nodes = [], edges = [], respondWith } = body;
   const sinks = new Set(sinksOf({ nodes, edges }));

@@ -66,7 +66,7 @@ const objectiveStatus = z.object({
       storingMs: z.number(),
     })
     .optional(),
-  /** A clause that names the cause, if it is missed and no machine mends that. */
+  /** A clause that names the cause, if it is missed and no machine fixes that. */
   cause: z.string().optional(),
 });
 export type ObjectiveStatus = z.infer<typeof objectiveStatus>;
@@ -76,7 +76,7 @@ export const scalingStatus = z.object({
   machines: z.number(),
   wanted: z.number(),
   why: z.string(),
-  /** One sentence for each thing that no decision mends. */
+  /** One sentence for each thing that no decision fixes. */
   unmet: z.array(z.string()),
   objectives: z.array(objectiveStatus),
   settings: scalingSettings,

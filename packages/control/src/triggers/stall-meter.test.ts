@@ -37,11 +37,11 @@ const broken = () => Promise.reject(new PeerUnreachable());
 
 test.each(['m1-m2', 'm1-m3', 'm2-m3'])('a probe waits while the link %s is cut', async (link) => {
   const { links, probe } = startThree();
-  const mended = Promise.withResolvers<void>();
-  links.set(link, () => mended.promise);
+  const healed = Promise.withResolvers<void>();
+  links.set(link, () => healed.promise);
   const probing = probe();
   expect(await Promise.race([probing, untilIdle().then(() => 'waits')])).toBe('waits');
-  mended.resolve();
+  healed.resolve();
   expect(await probing).toBe(true);
 });
 

@@ -83,7 +83,7 @@ export interface BlobTree {
   /** The folder from which the paths count. `../lib/model.bin` is below `root` too. */
   readonly folder: string;
   readonly remove: () => Promise<void>;
-  /** Resolves if one of its files is found damaged. Mending the blob leaves this tree as it is. */
+  /** Resolves if one of its files is found damaged. Repairing the blob leaves this tree as it is. */
   readonly whenDamaged: Promise<void>;
 }
 

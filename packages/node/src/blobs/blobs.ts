@@ -229,7 +229,7 @@ export class Blobs {
    */
   async trimCache(current: ReadonlySet<string>): Promise<void> {
     if (this.#engine === undefined) return;
-    // A deploy mends the engine's copy through the controller.
+    // A deploy repairs the engine's copy through the controller.
     for (const sha256 of this.#damaged.keys())
       if (!current.has(sha256) || (await this.fetch(sha256))) this.#noteDamage(sha256, false);
     for (const sha256 of new Set(await this.folder.names()).difference(current)) {

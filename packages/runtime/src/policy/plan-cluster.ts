@@ -74,7 +74,7 @@ export interface ClusterPlan {
     readonly add: number;
     readonly why: string;
   }[];
-  /** One sentence for each thing that no decision mends. */
+  /** One sentence for each thing that no decision fixes. */
   readonly unmet: readonly string[];
 }
 
@@ -92,13 +92,13 @@ function waitMsOf(
   return odds <= 1 ? 0 : (Math.log(odds) * serviceMs) / (threadsPerMachine * (1 - load));
 }
 
-const isMendable = ({ floorMs, limitMs }: ObjectiveState): boolean => floorMs < limitMs;
+const isAttainable = ({ floorMs, limitMs }: ObjectiveState): boolean => floorMs < limitMs;
 
 /** The highest load that the objectives allow, and the one that allows least. */
 function targetOf({ workers, storage, objectives }: ClusterSnapshot) {
   let load = LOAD_MAX;
   let strictest: ObjectiveState | undefined;
-  for (const objective of objectives.filter(isMendable)) {
+  for (const objective of objectives.filter(isAttainable)) {
     const { percentile, limitMs, floorMs } = objective;
     const allowedMs = (limitMs - floorMs) * WAITING_SHARE;
     const waitMs = () => waitMsOf(workers, load, percentile) + waitMsOf(storage, load, percentile);
@@ -184,8 +184,8 @@ function unmetOf(
     need.now > wanted ? [`The load needs ${counted(need.now)}, but ${hindrance}.`] : [];
   const missed = objectives.filter(({ nowMs, limitMs }) => nowMs > limitMs);
   const causeOf = (objective: ObjectiveState): string | undefined => {
-    if (!isMendable(objective)) return `${objective.floorCause}. No machine mends that`;
-    if (wanted > machines) return `${counted(wanted - machines)} more should mend that`;
+    if (!isAttainable(objective)) return `${objective.floorCause}. No machine fixes that`;
+    if (wanted > machines) return `${counted(wanted - machines)} more should fix that`;
     if (shortage.length > 0) return undefined;
     return 'calls wait although the machines have room on average, as after a burst, a change of machines or an uneven spread';
   };

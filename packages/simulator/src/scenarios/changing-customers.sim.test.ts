@@ -183,14 +183,20 @@ test("[FIT3] a node's retry around checkpoints knows the equal requests that tho
   });
 });
 
-test('[FIT3] a request that was mended may leave again after its repeat was lost', async () => {
+test('[FIT3] a request that was corrected may leave again after its repeat was lost', async () => {
   const runs = [run(['cy'], 100), run(['cy'])];
-  const step = { shape: PAY, mends: true, faults: [[3, 'lost request']], runs, ...IN_EDITION };
+  const step = {
+    shape: PAY,
+    correctsBody: true,
+    faults: [[3, 'lost request']],
+    runs,
+    ...IN_EDITION,
+  };
   const outcomes = [FAILED, FAILED, 'succeeded'];
   expect(await play(step)).toEqual({ violations: [], outcomes, charged: ['cy'] });
 });
 
-test("[FIT2] a node's next try has not mended a refused request by using its key", async () => {
+test("[FIT2] a node's next try has not corrected a refused request by using its key", async () => {
   const shape = { ...PAY, readsAnew: true, hasRetry: true };
   const runs = [{ ...run([], 100), customers: [['ben'], ['ann']] }, run(['ben'])];
   const played = await play({ shape, faults: [[1, '429']], runs, ...IN_EDITION });

@@ -175,7 +175,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
     top: drawOne(random, shape.kind === 'callees' ? ['node', 'function'] : ['node', 'nodes']),
     workMs: drawOne(random, [1, 10, 40]),
     takesNumbers: drawChance(random, allShapesIn(shape).length > 3 ? 0.1 : 0.25),
-    mends: drawChance(random, 0.2),
+    correctsBody: drawChance(random, 0.2),
     hasOtherServices: drawChance(random, 0.15),
     isServiceStrict: drawChance(random, 0.3),
   };

@@ -60,8 +60,8 @@ export interface ShapeRun {
 
 export interface ShopPlan {
   readonly name: string;
-  /** The service refuses one customer with 400, and the call mends the body under the same key. */
-  readonly mends?: boolean | undefined;
+  /** The service refuses one customer with 400, and the call corrects the body under the same key. */
+  readonly correctsBody?: boolean | undefined;
   /** A known key with another body gets 422, in place of the first response. */
   readonly isServiceStrict?: boolean | undefined;
   /** By the number of the charge that arrives, from 1. */
@@ -77,7 +77,7 @@ export const SHOP_URLS = {
   tokens: 'https://tokens.example/',
 } as const;
 
-/** The service refuses this customer's charge until its body is mended. */
+/** The service refuses this customer's charge until its body is corrected. */
 const MISSPELLED = 'cy';
 
 export interface RequestBody {
@@ -146,7 +146,7 @@ export class Shop {
   }
 
   serve({ url, headers, body: text = '{}' }: FetchRequest): Served {
-    const { name, faults, mends = false, isServiceStrict = false } = this.#step;
+    const { name, faults, correctsBody = false, isServiceStrict = false } = this.#step;
     const sent: RequestBody = JSON.parse(text);
     const key = new Map(headers).get(KEY_HEADER) ?? sent.key;
     const body = { customer: key, ...sent };
@@ -166,7 +166,7 @@ export class Shop {
       this.#failures.set(`${url} ${key}`, FAULTS_BEFORE[fault]);
     const failure = this.#failures.get(`${url} ${key}`);
     if (failure !== undefined) return { ...request, ...failure };
-    if (isCharge && mends && body.customer === MISSPELLED && body.isMended !== true)
+    if (isCharge && correctsBody && body.customer === MISSPELLED && body.isMended !== true)
       return { ...request, status: 400 };
     if (isServiceStrict && known !== undefined && known.item !== request.item)
       return { ...request, status: 422 };

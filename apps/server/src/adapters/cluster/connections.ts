@@ -29,7 +29,7 @@ export interface MachineConnections {
   readonly close: () => Promise<void>;
 }
 
-/** Waits for a primary for any time. Throws {@link CannotStart} for what waiting cannot mend. */
+/** Waits for a primary for any time. Throws {@link CannotStart} for what waiting cannot fix. */
 export async function awaitEngine(
   { url, isDurable }: EngineConfig,
   conditions: Conditions,

@@ -155,7 +155,7 @@ test('the handler after a loop runs once, and leads to no further run', async ()
 
 const FAILS_ONCE = `async (cloud, order = 0) => {
   await post(order + '/' + cloud.invocation.key);
-  if (!(await cloud.get('mended'))) throw new Error('Planned.');
+  if (!(await cloud.get('fixed'))) throw new Error('Planned.');
 }`;
 
 test('the retry of a function keeps its arguments and its key, also after a rename', async () => {
@@ -168,7 +168,7 @@ test('the retry of a function keeps its arguments and its key, also after a rena
   expect(await retry('charge')).toMatchObject({ type: 'function-failed' });
   await send('PATCH', 'functions/charge', { name: 'bill' });
   expect(await retry('bill')).toMatchObject({ type: 'function-failed' });
-  await put('keys/mended', { value: true });
+  await put('keys/fixed', { value: true });
   const last = await retry('bill');
   expect([last.code, (await retry('bill')).invocation]).toEqual([200, last.invocation]);
   expect(await find(last.invocation)).toMatchObject({ arguments: { order: 7 } });
@@ -183,7 +183,7 @@ test('a handler can be retried, and the run that it handles cannot', async () =>
   });
   const { invocation, handledBy } = await ended(await accept('functions/order'));
   await settled();
-  await put('keys/mended', { value: true });
+  await put('keys/fixed', { value: true });
   const retry = (name: string, id: string) =>
     send('POST', `functions/${name}/invocations`, { rerun: { invocation: id } });
   expect(await retry('order', invocation)).toMatchObject({ type: 'already-handled' });

@@ -89,7 +89,7 @@ async function start(settings: object) {
       await put('dags/d', { ...dag, ...settings });
       target = 'dags/d';
     },
-    /** Runs until the planned failure, and mends that. */
+    /** Runs until the planned failure, and fixes that. */
     fail: async (due: string, body?: object): Promise<string> => {
       await setDue(due);
       await put('keys/broken', { value: true });

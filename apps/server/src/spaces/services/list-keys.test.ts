@@ -66,7 +66,7 @@ async function start() {
   const sent = () => service.received.map(({ url }) => url.split('/').slice(-2));
   return {
     ...{ send, put, define, post, run, sent },
-    /** Runs the DAG until `close` fails, and mends that. */
+    /** Runs the DAG until `close` fails, and fixes that. */
     fail: async (dag: object, due: unknown, body?: object): Promise<string> => {
       await put('dags/d', dag);
       await put('keys/due', { value: due });
@@ -328,17 +328,17 @@ const chain = (pays: string | undefined, closes = 'close') => ({
 });
 
 test.each([
-  ['renames the node that has sent', 'd', chain('charge', 'mended'), 'closed'],
-  ['renames it in a sub-DAG', 'inner', chain('charge', 'mended'), 'closed'],
-  ['changes another node', 'd', chain('pay', 'mended'), 'mended'],
-  ['deletes the node that has sent', 'd', chain(undefined, 'mended'), 'mended'],
+  ['renames the node that has sent', 'd', chain('charge', 'fixed'), 'closed'],
+  ['renames it in a sub-DAG', 'inner', chain('charge', 'fixed'), 'closed'],
+  ['changes another node', 'd', chain('pay', 'fixed'), 'fixed'],
+  ['deletes the node that has sent', 'd', chain(undefined, 'fixed'), 'fixed'],
 ])('a retry on hold pays once, if a deploy %s', async (_name, name, changed, result) => {
   const { put, send, define, fail, paid } = await start();
   await put('dags/inner', chain('pay'));
   const outer = { nodes: [{ id: 'close', dag: 'inner' }], edges: [] };
   const invocation = await fail(name === 'd' ? chain('pay') : outer, ANN);
   await define('close', "(cloud) => cloud.put('last', 'closed')");
-  await define('mended', "(cloud) => cloud.put('last', 'mended')");
+  await define('fixed', "(cloud) => cloud.put('last', 'fixed')");
   await send('PUT', 'holds/all');
   const retry = await send('POST', 'dags/d/invocations', { rerun: { invocation } });
   await put(`dags/${name}`, changed);

@@ -29,7 +29,7 @@ async function start(inner: object = round()) {
   await shop.define('open', '(id) => id');
   await shop.define('ask', '() => 1');
   const hear = `async (text, cloud) => {
-    if (text == 'boom' && !(await cloud.get('mended'))) throw new Error('no');
+    if (text == 'boom' && !(await cloud.get('fixed'))) throw new Error('no');
     await post(typeof text == 'string' ? text : JSON.stringify(text?.answer ?? text?.ok ?? null));
     return text;
   }`;
@@ -120,7 +120,7 @@ test('a retry gets the values that the failed run had left', async () => {
   const { run, begin, hook, send, put, sent } = await start();
   await hook('boom', 'next');
   await begin();
-  await put('keys/mended', { value: true });
+  await put('keys/fixed', { value: true });
   await send('POST', 'dags/chat/invocations', { rerun: { invocation: run } });
   await hook('bye');
   expect(sent()).toEqual(['boom', 'next', 'bye']);

@@ -39,18 +39,18 @@ async function start(dag: object = ORDER) {
     ...shop,
     order: (x = 'a') => shop.accept('dags/order', { take: { x } }),
     move: (body: object = {}) => shop.send('POST', 'invocations/move', { dag: 'order', ...body }),
-    mend: () => shop.define('ship', "async (x) => { await post('new/' + x) }"),
+    fix: () => shop.define('ship', "async (x) => { await post('new/' + x) }"),
   };
 }
 
 test('a moved run goes on with the newest code, also after a restart, and starts no handler', async () => {
-  const { order, mend, move, resume, find, sent, restart } = await start({
+  const { order, fix, move, resume, find, sent, restart } = await start({
     ...ORDER,
     onFailure: { function: 'undo' },
   });
   const [first, second] = [await order('a'), await order('b')];
   const { waits } = await find(second);
-  await mend();
+  await fix();
   expect(await move({ dryRun: true })).toEqual({ code: 200, moved: [first, second], unfit: [] });
   await resume(first, 'review');
   expect(await move({ dag: undefined, ids: [first, second, 'none'] })).toMatchObject({
@@ -142,10 +142,10 @@ test.each([
   ['pay has become another kind', changed(ORDER.nodes.with(1, { ...PAY, each: 'x' }))],
   ['check needs a value for x', added({ id: 'check', function: 'take' })],
 ])('a run does not fit, and goes on as before: %s', async (reason, dag) => {
-  const { order, put, mend, move, resume, sent } = await start();
+  const { order, put, fix, move, resume, sent } = await start();
   const id = await order();
   await put('dags/order', dag);
-  await mend();
+  await fix();
   expect(await move()).toMatchObject({
     moved: [],
     unfit: [{ id, detail: expect.stringContaining(reason) }],
@@ -208,14 +208,14 @@ test('a text that is too long for the name of a DAG is refused, and not echoed',
 });
 
 test('the items of an unfinished list go on in their sub-DAG', async () => {
-  const { put, send, accept, mend, resume, sent } = await start();
+  const { put, send, accept, fix, resume, sent } = await start();
   const list = { id: 'all', dag: 'order', each: 'x', eachKey: '.' };
   const putBatch = (more: object = {}) => put('dags/batch', changed([{ ...list, ...more }], []));
   const move = (renamed = {}) => send('POST', 'invocations/move', { dag: 'batch', renamed });
   await putBatch();
   const id = await accept('dags/batch', { all: { x: ['a', 'b', 'c'] } });
   await resume(id, 'all[0]/review');
-  await mend();
+  await fix();
   for (const [more, reason] of [
     [{ eachKey: undefined }, 'eachKey'],
     [{ concurrency: 1 }, 'concurrency'],
@@ -236,7 +236,7 @@ test('the items of an unfinished list go on in their sub-DAG', async () => {
 
 test('runs on hold are moved before their first segment and after a resume, and keep their slots', async () => {
   const limits = [{ key: 'take.x', concurrent: 1, whileSuspended: true }];
-  const { order, put, send, mend, move, resume, find, sent, advance } = await start({
+  const { order, put, send, fix, move, resume, find, sent, advance } = await start({
     ...ORDER,
     limits,
   });
@@ -244,7 +244,7 @@ test('runs on hold are moved before their first segment and after a resume, and 
   await put('holds/dags/order');
   const second = await order();
   await resume(first, 'review');
-  await mend();
+  await fix();
   expect(await move()).toMatchObject({ moved: [first, second] });
   await send('DELETE', 'holds/dags/order');
   await advance(1);

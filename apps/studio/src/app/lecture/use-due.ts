@@ -36,7 +36,7 @@ type LabStage =
   | { readonly status: 'new' | 'searching' | 'found' | 'done' }
   | { readonly status: 'mendable'; readonly level: ConsistencyLevel };
 
-/** An experiment without an order of its own is broken first, and then tried at a level that mends it. */
+/** An experiment without an order of its own is broken first, and then tried at a level that fixes it. */
 export function useLabDue(isLab: boolean): Due | undefined {
   const { open } = useStore(labStore);
   const { search } = useStore(searchStore);

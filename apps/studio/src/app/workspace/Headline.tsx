@@ -1,4 +1,4 @@
-/** The line above the canvas: what the example will do, or what the shown run did, and what needs mending. */
+/** The line above the canvas: what the example will do, or what the shown run did, and what needs fixing. */
 import { PanelLeftOpen, X } from 'lucide-react';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { blockOf } from '../../base/document/block-functions.ts';

@@ -240,7 +240,7 @@ function Sentence({ run }: { readonly run: RunState }) {
   );
 }
 
-/** The run's page retries with the code that is published, so a mended draft is tried from here. */
+/** The run's page retries with the code that is published, so a fixed draft is tried from here. */
 export function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
   const [isAsking, setAsking] = useState(false);
   const isLeft = run.status === 'failed' && (run.retriedBy ?? run.handledBy) === undefined;

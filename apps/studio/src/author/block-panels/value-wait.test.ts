@@ -79,7 +79,7 @@ test('a stored wait is amber only as a copy, or once it has lost the line of Tim
   expect(cut.faults).toContain('paid outcome');
 });
 
-test('the line of Timed out also mends a chip that was there before it', async () => {
+test('the line of Timed out also fixes a chip that was there before it', async () => {
   const drawer = shop();
   const value = offeredChip(drawer.sketch, await drawer.play({}), 'ship', AMOUNT);
   drawer.change('ship', { block: 'put', key: 'shipped', value });

@@ -13,7 +13,7 @@ import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/do
 import { parseStored, printStored } from '../../base/document/stored-document.ts';
 import { currentDocument, perform, startHistory } from '../../base/document/undo-history.ts';
 import { headlineOf } from '../paths/mark.ts';
-import { mendsOf, pathsOf } from '../paths/paths.ts';
+import { quickFixesOf, pathsOf } from '../paths/paths.ts';
 import { CALLEES, canvasWith, drawn, edited, returned, runOf } from './testkit/drawing.ts';
 
 const marksOf = (document: DagDocument) => pathsOf(document, CALLEES).marks;
@@ -24,12 +24,12 @@ const published = (document: DagDocument) => fromDagBody(toDagBody(document));
 const signatureOf = (node: DagDocument['nodes'][number]) => signatureIn(CALLEES)(calleeKey(node));
 
 /** Presses the first button of the first mark, until none is left. */
-function mended(document: DagDocument, left = 3): DagDocument {
+function withFixes(document: DagDocument, left = 3): DagDocument {
   const [mark] = marksOf(document);
-  const mend =
-    mark && mendsOf(document, CALLEES, mark).find((fix) => fix.mend.kind === 'edit')?.mend;
-  return mend?.kind === 'edit' && left > 0
-    ? mended(edited(document, mend.commands), left - 1)
+  const fix =
+    mark && quickFixesOf(document, CALLEES, mark).find((fix) => fix.fix.kind === 'edit')?.fix;
+  return fix?.kind === 'edit' && left > 0
+    ? withFixes(edited(document, fix.commands), left - 1)
     : document;
 }
 
@@ -133,7 +133,7 @@ describe('Tickets', () => {
       expect(marksOf(document).map((mark) => [headlineOf(mark), mark.title])).toEqual([
         [headline, '`order` lacks a value on one path'],
       ]);
-      expect(paymentsOf(mended(document))).toEqual(RIGHT);
+      expect(paymentsOf(withFixes(document))).toEqual(RIGHT);
     },
   );
 
@@ -155,7 +155,7 @@ describe('Tickets', () => {
             { from: 'basket', to: 'pay', when: 'else' },
           ],
         ]);
-        expect(paymentsOf(mended(variant))).toEqual(RIGHT);
+        expect(paymentsOf(withFixes(variant))).toEqual(RIGHT);
       }
     },
   );
@@ -168,21 +168,21 @@ describe('Tickets', () => {
   ])('Yes nowhere, else onto %s, result %j: Yes leads nowhere', (otherwise, hasResult) => {
     const document = drawing('nowhere', otherwise, hasResult);
     expect(headlinesOf(document)).toContain('Nothing follows “Yes” of the wait approve.');
-    expect(paymentsOf(mended(document))).toEqual(RIGHT);
+    expect(paymentsOf(withFixes(document))).toEqual(RIGHT);
   });
 
   test('an approval that is always asked does not stop a small order, which is marked', () => {
     const drags = dragsOf('node', 'node', true).with(0, 'basket -> approve');
     const document = drawn(start, ...drags);
     expect(headlinesOf(document)).toEqual(['pay also runs when approve says No.']);
-    expect(paymentsOf(mended(document))).toEqual(RIGHT);
+    expect(paymentsOf(withFixes(document))).toEqual(RIGHT);
   });
 
-  test('a line that only orders would stand in for the Yes, and its mend keeps the small way open', () => {
+  test('a line that only orders would stand in for the Yes, and its fix keeps the small way open', () => {
     const document = drawn(drawing('node', 'node', true), 'holdSeat -> pay.after');
     expect(headlinesOf(document)).toEqual(['pay also runs when approve says No.']);
-    expect(paymentsOf(mended(document))).toEqual(RIGHT);
-    expect(sentenceOf(mended(document), 'pay')?.text).toBe(
+    expect(paymentsOf(withFixes(document))).toEqual(RIGHT);
+    expect(sentenceOf(withFixes(document), 'pay')?.text).toBe(
       'Runs after holdSeat and when either approve says Yes, or total ≤ 500',
     );
   });
@@ -335,7 +335,7 @@ describe('marks', () => {
     const document = canvasFor(drags);
     const [mark] = marksOf(document);
     expect(mark && headlineOf(mark)).toBe(headline);
-    const after = mended(document, 1);
+    const after = withFixes(document, 1);
     expect(sentenceOf(after, mark!.node)?.text).toBe(sentence);
     expect(marksOf(after).filter(({ kind }) => kind === mark!.kind)).toEqual([]);
   });
@@ -358,14 +358,14 @@ describe('marks', () => {
       'p can never run.',
       'Never runs',
     ]);
-    expect(mendsOf(document, CALLEES, mark!).map(({ mend }) => mend.label)).toEqual([
+    expect(quickFixesOf(document, CALLEES, mark!).map(({ fix }) => fix.label)).toEqual([
       'Give held a default…',
       'Give order a default…',
     ]);
   });
 
   test('a field that would hide the result of a branch can be kept for the other branch', () => {
-    const document = mended(canvasFor(['a:n > 5 -> b', 'a:n -> b', 'b -> c', 'a:n -> c']));
+    const document = withFixes(canvasFor(['a:n > 5 -> b', 'a:n -> b', 'b -> c', 'a:n -> c']));
     const received = (n: number) =>
       runOf(document, (node) => returned(node === 'a' ? { n } : 'less'))?.get('c');
     expect([headlinesOf(document), received(9), received(1)]).toEqual([

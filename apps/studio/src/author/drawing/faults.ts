@@ -43,7 +43,7 @@ export interface Fault {
     | 'row';
   /**
    * For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if only the
-   * canvas mends it.
+   * canvas fixes it.
    */
   readonly row: string | undefined;
   /** The fault, and its remedy. Backticks stand around names. */

@@ -15,6 +15,6 @@ export const useFaults = (): readonly Fault[] =>
 export const getFaults = (backend: Backend): readonly Fault[] =>
   faultsOf(getSketch(backend), documentStore.getState().saved?.document);
 
-/** Shows the card, and gives the focus to the row that mends it. */
+/** Shows the card, and gives the focus to the row that fixes it. */
 export const leadTo = ({ card, row }: Fault): void =>
   row === undefined ? selectNode(card) : openPanel(card, row);

@@ -1,4 +1,4 @@
-/** The headline while no run is shown: the first thing to mend, or else what the example will do. */
+/** The headline while no run is shown: the first thing to fix, or else what the example will do. */
 import { openPanel } from '../../base/document/panel-store.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { commands } from '../../base/ui/commands.ts';

@@ -17,7 +17,7 @@ const READS =
   'keeps every digit of a long id, reads a response in its charset, and keeps a body that is no JSON';
 const LISTS = 'takes fields inside lists';
 
-const MENDS: Readonly<Partial<Record<BlockCode, string>>> = {
+const FIXES: Readonly<Partial<Record<BlockCode, string>>> = {
   request: `${READS}. It also ${LISTS}`,
   'plain-request': READS,
   'put-by-fields': LISTS,
@@ -68,7 +68,7 @@ export function UpdateBlocks() {
             An earlier release has drawn these blocks. They run as before until you publish the
             update.
           </p>
-          <ul className={styles['mends']}>
+          <ul className={styles['fixes']}>
             {shown.respondWith !== undefined && (
               <li>
                 What a block passes on is data, even with a field <code>statusCode</code>.{' '}
@@ -78,7 +78,7 @@ export function UpdateBlocks() {
             )}
             {Array.from(shown.functions, ([name, code]) => (
               <li key={name}>
-                <code>{name}</code> {MENDS[code] ?? 'gets today’s code'}.
+                <code>{name}</code> {FIXES[code] ?? 'gets today’s code'}.
               </li>
             ))}
           </ul>

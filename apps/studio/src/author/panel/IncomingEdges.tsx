@@ -70,7 +70,7 @@ export function IncomingEdges({ card }: { readonly card: Card }) {
           const isOpen = marks.includes(mark);
           const action = (
             <Button size="small" onPress={() => (isOpen ? openMark(mark) : markAgain(mark))}>
-              {isOpen ? 'Mend…' : 'Mark it again'}
+              {isOpen ? 'Fix…' : 'Mark it again'}
             </Button>
           );
           return (

@@ -47,7 +47,7 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
           data-testid="open-marks"
           actions={
             <Button size="small" onPress={() => show(first)}>
-              Mend…
+              Fix…
             </Button>
           }
         >

@@ -17,7 +17,7 @@ export function MarkHeadline({ hasOtherRun }: { readonly hasOtherRun: boolean })
     <div className={styles['marks']} data-testid="marks">
       <Button data-mark onPress={() => openNextMark(marks)}>
         <TriangleAlert size={14} aria-hidden />
-        {isInHeadline && marks.length === 1 ? 'Mend…' : countText(marks.length, 'mark')}
+        {isInHeadline && marks.length === 1 ? 'Fix…' : countText(marks.length, 'mark')}
       </Button>
     </div>
   );

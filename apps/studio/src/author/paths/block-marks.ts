@@ -21,7 +21,7 @@ export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     .filter((wait) => paths.can(possible.runs(node), possible.runs(wait)))
     .slice(0, 1)
     .map((wait) => ({
-      ...{ kind: 'late-response', node, subject: wait, mends: [] },
+      ...{ kind: 'late-response', node, subject: wait, fixes: [] },
       headline: ['Nobody gets this response', `in a run that waits at ${wait}`],
       title: `The caller has 202 from ${wait} on`,
       text: `An endpoint answers 202 as soon as its run waits, so the ${form.status} of ${node} is never sent then. Respond only on a way without a wait.`,
@@ -41,7 +41,7 @@ export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollb
     if (response?.block !== 'respond' || !dropsPuts(rollbacks, response.status)) return [];
     if (!paths.can(isAtOnce, possible.runs(node), possible.runs(id))) return [];
     return {
-      ...{ kind: 'dropped', node, subject: id, mends: [], status: response.status },
+      ...{ kind: 'dropped', node, subject: id, fixes: [], status: response.status },
       headline: [`What ${node} does is dropped`, `if the run responds ${response.status}`],
       title: `A ${response.status} rolls the run back`,
       text: `With a status of ${String(response.status).charAt(0)}xx, the endpoint keeps none of the run’s puts and resumes. You can turn that off.`,
@@ -79,7 +79,7 @@ export function stalePutMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     );
     if (wait === undefined || JSON.stringify(key) !== JSON.stringify(form.key)) return [];
     return {
-      ...{ kind: 'stale-put', node, subject: get, mends: [] },
+      ...{ kind: 'stale-put', node, subject: get, fixes: [] },
       headline: [`${node} loses updates`, `that other runs make while this one waits at ${wait}`],
       title: `${get} reads the key before the wait`,
       text: `${node} then writes over whatever has changed since, at every level. Get the key again after ${wait}, and make the value from that.`,

@@ -1,5 +1,5 @@
 /**
- * A mark says where a drawing may not do what it looks like, and how to mend that. In its texts, backticks
+ * A mark says where a drawing may not do what it looks like, and how to fix that. In its texts, backticks
  * stand around the name of a port or a field. Pure.
  */
 import type { DagEdge, Formula, Intent, NodeId } from '@stormglass/core';
@@ -13,7 +13,7 @@ import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { carriedText, originsOf } from './value-origins.ts';
 
-export type Mend = { readonly label: string } & (
+export type QuickFix = { readonly label: string } & (
   | {
       readonly kind: 'edit';
       readonly commands: readonly Command[];
@@ -48,14 +48,14 @@ export interface Mark extends Intent {
   readonly text: string;
   /** Later nodes that it concerns too. */
   readonly behind?: readonly NodeId[];
-  /** The line that would mend it. */
+  /** The line that would fix it. */
   readonly missing?: DagEdge | undefined;
   /** That of the response which drops the puts. */
   readonly status?: number;
   /** The server refuses such a DAG, so it cannot be intended. */
   readonly isRefused?: boolean;
   /** The likeliest first. Not all of them have to work. */
-  readonly mends: readonly Mend[];
+  readonly fixes: readonly QuickFix[];
 }
 
 export const headlineOf = ({ headline }: Mark): string => `${headline.join(' ').trim()}.`;
@@ -69,7 +69,7 @@ export const removeCommand = (edges: readonly DagEdge[]): Command => ({
   edges: edges.map(edgeKey),
 });
 
-export const defaultMend = (parameter: string): Mend => ({
+export const defaultValueFix = (parameter: string): QuickFix => ({
   kind: 'default',
   label: `Give ${parameter} a default…`,
   parameter,
@@ -104,7 +104,7 @@ export const broughtText = (lines: readonly DagEdge[]): string | undefined =>
     ? undefined
     : `${capital(namesText(lines.map((line) => `\`${line.parameter}\` then gets ${carriedText(line)}`)))}.`;
 
-/** The lines from the edge's outcome that the node lacks in these runs, and the mend that draws them. */
+/** The lines from the edge's outcome that the node lacks in these runs, and the fix that draws them. */
 export function waysToRun(
   paths: PathAnalysis,
   edge: DagEdge,
@@ -125,6 +125,6 @@ export function waysToRun(
   const dashed = edgeBetween(document, sourceOf(paths, edge), { node, parameter: undefined });
   const lines = isUntold || solid.length === 0 ? [dashed, ...solid] : solid;
   const commands = [...requireCommands(required), ...drawCommands(lines)];
-  const mend: Mend = { kind: 'edit', label, commands, note: broughtText(solid) };
-  return { missing: lines[0], ports, mend };
+  const fix: QuickFix = { kind: 'edit', label, commands, note: broughtText(solid) };
+  return { missing: lines[0], ports, fix };
 }

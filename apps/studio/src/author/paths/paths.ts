@@ -5,7 +5,7 @@ import type { Callees } from '../../base/document/callees.ts';
 import { applyGesture } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import { type Rollbacks, ROLLS_BACK } from '../triggers/rollbacks.ts';
-import type { Mark, Mend } from './mark.ts';
+import type { Mark, QuickFix } from './mark.ts';
 import { PathAnalysis } from './path-analysis.ts';
 import { notNeededMarks, replacedMarks, twoValuesMarks } from './rival-marks.ts';
 import { type Sentence, sentenceOf } from './sentence.ts';
@@ -38,7 +38,7 @@ const FINDERS: readonly (readonly Finder[])[] = [
 ];
 
 const uncheckedMark = (node: NodeId): Mark => ({
-  ...{ kind: 'unchecked', node, subject: node, mends: [] },
+  ...{ kind: 'unchecked', node, subject: node, fixes: [] },
   headline: ['Not every path is checked', ''],
   title: 'The DAG has too many branches',
   text: `${node} and later nodes may lack marks. Move a part into a sub-DAG.`,
@@ -94,35 +94,39 @@ export function pathsOf(
   return last.paths;
 }
 
-export interface TriedMend {
-  readonly mend: Mend;
-  /** The sentence that the mend gives a node, if it changes one. */
+export interface TriedQuickFix {
+  readonly fix: QuickFix;
+  /** The sentence that the fix gives a node, if it changes one. */
   readonly after?: { readonly node: NodeId; readonly sentence: Sentence } | undefined;
 }
 
-const MENDS_MAX = 3;
+const FIXES_MAX = 3;
 
-/** The mends that work: each edit is tried, and must take the mark away and leave the node able to run. */
-export function mendsOf(document: DagDocument, callees: Callees, mark: Mark): readonly TriedMend[] {
+/** The fixes that work: each edit is tried, and must take the mark away and leave the node able to run. */
+export function quickFixesOf(
+  document: DagDocument,
+  callees: Callees,
+  mark: Mark,
+): readonly TriedQuickFix[] {
   const before = analyse(document, callees).sentences;
-  const tried = (mend: Mend): TriedMend | [] => {
-    if (mend.kind !== 'edit') return { mend };
-    const mended = applyGesture(document, mend);
-    if (mended === document || findCycles(mended).length > 0) return [];
-    const { sentences, marks } = analyse(mended, callees);
+  const tried = (fix: QuickFix): TriedQuickFix | [] => {
+    if (fix.kind !== 'edit') return { fix };
+    const fixed = applyGesture(document, fix);
+    if (fixed === document || findCycles(fixed).length > 0) return [];
+    const { sentences, marks } = analyse(fixed, callees);
     // A port with three lines keeps its mark when one of them goes.
     const isLeft =
       mark.kind !== 'two-values' &&
       marks.some((other) => intentName(other) === intentName(mark) && other.text === mark.text);
-    if (isLeft || new PathAnalysis(mended, callees).possible.runs(mark.node) === NEVER) return [];
+    if (isLeft || new PathAnalysis(fixed, callees).possible.runs(mark.node) === NEVER) return [];
     const node = [mark.node, ...sentences.keys()].find(
       (id) => sentences.get(id)?.text !== before.get(id)?.text,
     );
     const sentence = node === undefined ? undefined : sentences.get(node);
     return {
-      mend,
+      fix,
       after: node === undefined || sentence === undefined ? undefined : { node, sentence },
     };
   };
-  return mark.mends.flatMap(tried).slice(0, MENDS_MAX);
+  return mark.fixes.flatMap(tried).slice(0, FIXES_MAX);
 }

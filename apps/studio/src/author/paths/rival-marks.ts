@@ -3,7 +3,7 @@ import { type DagEdge, hasDefault, isErrorEdge, type NodeId, outvotedOf } from '
 import { drawCommands, edgeBetween, isDashed } from '../../base/document/lines.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { situationText } from './edge-words.ts';
-import { type Mark, type Mend, removeCommand, sourceOf } from './mark.ts';
+import { type Mark, type QuickFix, removeCommand, sourceOf } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { carriedText, originKey, originsOf } from './value-origins.ts';
@@ -26,8 +26,8 @@ function clashOf(paths: PathAnalysis, node: NodeId, lines: readonly DagEdge[]) {
   return [];
 }
 
-/** The mend that limits a line to an outcome of its node in which the other line brings nothing. */
-function narrowingMends(paths: PathAnalysis, line: DagEdge, other: DagEdge): Mend[] {
+/** The fix that limits a line to an outcome of its node in which the other line brings nothing. */
+function narrowingFixes(paths: PathAnalysis, line: DagEdge, other: DagEdge): QuickFix[] {
   if (line.when !== undefined || paths.node(line.from)?.wait !== undefined) return [];
   return paths.possible
     .edgesFrom(line.from)
@@ -50,7 +50,7 @@ export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     const isRefused = paths.document.edges.every(({ when }) => when === undefined);
     const [first, second] = isRefused ? lines : clashOf(paths, node, lines);
     if (first === undefined || second === undefined) return [];
-    const keep = (kept: DagEdge, other: DagEdge): Mend => ({
+    const keep = (kept: DagEdge, other: DagEdge): QuickFix => ({
       kind: 'edit',
       label: `Keep only ${kept.from === other.from ? paths.labelOf(kept) : kept.from}`,
       commands: [removeCommand([other])],
@@ -61,9 +61,9 @@ export function twoValuesMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       headline: [`${node} gets two values`, `for \`${parameter}\``],
       title: `Two lines lead to \`${parameter}\``,
       text: `One run can bring both ${carriedText(first)} and ${carriedText(second)}. ${effect}`,
-      mends: [
-        ...narrowingMends(paths, first, second),
-        ...narrowingMends(paths, second, first),
+      fixes: [
+        ...narrowingFixes(paths, first, second),
+        ...narrowingFixes(paths, second, first),
         keep(first, second),
         keep(second, first),
       ],
@@ -90,7 +90,7 @@ export function replacedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       headline: [`${node} loses its \`${parameter}\``, situationText(paths, line)],
       title: `${paths.labelOf(line)} replaces the fixed value of \`${parameter}\``,
       text: `The line ends on the dot of \`${parameter}\`, which therefore gets ${carriedText(line)}.`,
-      mends: [{ kind: 'edit', label: 'Only say when', commands }],
+      fixes: [{ kind: 'edit', label: 'Only say when', commands }],
     };
   });
 }
@@ -122,7 +122,7 @@ export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
         parameter === undefined
           ? `Any one line is enough, and ${node} also runs ${situationText(paths, by)}.`
           : `If that line brings nothing, ${node} runs with the default of \`${parameter}\`.`,
-      mends: [
+      fixes: [
         {
           kind: 'edit',
           label: `Run it only ${situation}`,

@@ -6,9 +6,9 @@ import { capital, namesText } from '../../base/text/phrases.ts';
 import { situationText } from './edge-words.ts';
 import {
   broughtText,
-  defaultMend,
+  defaultValueFix,
   type Mark,
-  type Mend,
+  type QuickFix,
   portsText,
   removeCommand,
   solidLineOf,
@@ -58,13 +58,13 @@ export function noLineMarks(paths: PathAnalysis, loose: DagEdge): Mark[] {
     .filter(({ node }) => !later.has(node))
     .map(({ node, ports, wait }): Mark => {
       const skipped = [...withAllBehind([node], document)].filter(isSkipped);
-      const { missing, mend } = waysToRun(paths, loose, node, runs, RUN_THEN);
+      const { missing, fix } = waysToRun(paths, loose, node, runs, RUN_THEN);
       const effect =
         ports.length > 0
           ? `${node} gets ${portsText([...new Set(ports)])}, and yet is skipped`
           : `${wait} is not asked, and ${node} is skipped`;
       return {
-        ...{ kind: 'no-line', node, subject: loose.from, missing, mends: [mend] },
+        ...{ kind: 'no-line', node, subject: loose.from, missing, fixes: [fix] },
         headline: [notRunText(skipped), situation],
         title: `No line leads from ${paths.labelOf(loose)} to ${node}`,
         text: `${capital(situation)}, ${effect}.`,
@@ -114,14 +114,14 @@ export function noValueMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       headline: [isAsking ? `${node} has nothing to pass on` : notRunText([node]), situation],
       title: `\`${parameter}\` lacks a value on one path`,
       text: `${capital(situation)}, ${node} is told to run, but no line brings its \`${parameter}\`.`,
-      mends: [
+      fixes: [
         {
           kind: 'edit',
           label: `Bring it from ${teller.from}`,
           commands,
           note: broughtText([line]),
         },
-        defaultMend(parameter),
+        defaultValueFix(parameter),
       ],
     };
   });
@@ -137,8 +137,8 @@ export function unusedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     .filter((edge) => runs !== NEVER && !paths.can(runs, possible.taken(edge)));
   return unused.map((edge): Mark => {
     const situation = situationText(paths, edge);
-    const { missing, ports, mend } = waysToRun(paths, edge, node, possible.taken(edge), RUN_THEN);
-    const defaults = ports.map(defaultMend);
+    const { missing, ports, fix } = waysToRun(paths, edge, node, possible.taken(edge), RUN_THEN);
+    const defaults = ports.map(defaultValueFix);
     return {
       ...{ kind: 'unused', node, subject: edge.from, missing },
       headline: [notRunText([node]), situation],
@@ -148,7 +148,7 @@ export function unusedMarks(paths: PathAnalysis, node: NodeId): Mark[] {
         (ports.length > 0
           ? `nothing brings ${portsText(ports)}.`
           : `no other line lets ${node} run.`),
-      mends: [...defaults, mend],
+      fixes: [...defaults, fix],
     };
   });
 }
@@ -171,16 +171,16 @@ export function neverMarks(paths: PathAnalysis, node: NodeId): Mark[] {
   const senders = new Set(
     rivals.flatMap(({ edges }) => edges.map((edge) => situationText(paths, edge))),
   );
-  const mends: Mend[] = [
+  const fixes: QuickFix[] = [
     { kind: 'edit', label: 'Let any one be enough', commands: requireCommands(required) },
     { kind: 'edit', label: 'Remove that line', commands: [removeCommand(dead)] },
-    ...ports.map(defaultMend),
+    ...ports.map(defaultValueFix),
   ];
   const [first] = dead;
   const ways = senders.size > 1 ? `: those ${namesText([...senders])}` : '';
   return [
     {
-      ...{ kind: 'never', node, subject: node, mends },
+      ...{ kind: 'never', node, subject: node, fixes },
       headline: [`${node} can never run`, ''],
       title:
         first === undefined

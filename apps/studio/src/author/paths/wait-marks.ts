@@ -10,7 +10,7 @@ import { drawCommands, edgeBetween, isDashed } from '../../base/document/lines.t
 import { outputKindOf } from '../../base/text/conditions.ts';
 import { declaredWhensOf } from '../../base/text/wait-outcomes.ts';
 import { situationText } from './edge-words.ts';
-import { type Mark, type Mend, removeCommand, sourceOf, waysToRun } from './mark.ts';
+import { type Mark, type QuickFix, removeCommand, sourceOf, waysToRun } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 import { requireCommands } from './sentence.ts';
 import { originKey, originsOf, questionLinesOf, questionPartOf } from './value-origins.ts';
@@ -18,7 +18,7 @@ import { originKey, originsOf, questionLinesOf, questionPartOf } from './value-o
 const FOLLOWERS_MAX = 4;
 
 /** @param culprits the lines that let the node run after No */
-function afterNoMends(paths: PathAnalysis, yes: DagEdge, culprits: readonly DagEdge[]): Mend[] {
+function afterNoFixes(paths: PathAnalysis, yes: DagEdge, culprits: readonly DagEdge[]): QuickFix[] {
   const { possible, formulas, document } = paths;
   const { from: wait, to: node } = yes;
   const askOnly = paths.loose
@@ -28,7 +28,7 @@ function afterNoMends(paths: PathAnalysis, yes: DagEdge, culprits: readonly DagE
         !withAllBehind([wait], document).has(loose.from),
     )
     .filter((loose) => culprits.some(({ from, when }) => from === loose.from && when !== undefined))
-    .map((loose): Mend => {
+    .map((loose): QuickFix => {
       const line = edgeBetween(document, sourceOf(paths, loose), {
         node: wait,
         parameter: undefined,
@@ -80,7 +80,7 @@ export function afterNoMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       const [culprit] = culprits;
       const cause = culprit === undefined ? 'without it' : situationText(paths, culprit);
       return {
-        ...{ kind: 'after-no', node, subject: wait, mends: afterNoMends(paths, yes, culprits) },
+        ...{ kind: 'after-no', node, subject: wait, fixes: afterNoFixes(paths, yes, culprits) },
         headline: [`${node} also runs`, `when ${wait} says No`],
         title: `${node} does not need the Yes of ${wait}`,
         text: `Any one line is enough, and ${node} also runs ${cause}.`,
@@ -143,8 +143,8 @@ export function noYesMarks(paths: PathAnalysis, wait: NodeId): Mark[] {
       headline: [`Nothing follows “${label}”`, `of the wait ${wait}`],
       title: `No line leaves ${label}`,
       text: `${wait} asks, but no node waits for its ${label}.`,
-      mends: [
-        ...drawn.map(({ mend }) => mend),
+      fixes: [
+        ...drawn.map(({ fix }) => fix),
         { kind: 'connect', label: `Connect ${label}…`, source: sourceOf(paths, answer) },
       ],
     },

@@ -179,7 +179,7 @@ async function confirmAndSend(
   const changed = parts.dag?.document.triggers ?? [];
   if (!preview.ok) {
     if (isConflict(preview)) return 'changed-meanwhile';
-    // A DAG that the renames do not mend stays as it is, and the dialog names it as broken.
+    // A DAG that the renames do not fix stays as it is, and the dialog names it as broken.
     const followers = parts.followers.filter(({ name }) => name !== preview.problem['dag']);
     return followers.length < parts.followers.length
       ? confirmAndSend(backend, { ...parts, followers }, dags)

@@ -7,7 +7,7 @@ import type { BlockSentence } from './sentence.ts';
 /** The `code` with which a block refuses a field. The error's cause has the field's name. */
 const BAD_FIELD = 'bad-field';
 
-/** Whether a block has refused a field, which a retry seldom mends. */
+/** Whether a block has refused a field, which a retry seldom fixes. */
 export const hasBadField = ({ error }: InvocationStatus): boolean =>
   thrownError.safeParse(error?.['error']).data?.code === BAD_FIELD;
 

@@ -63,7 +63,7 @@ export const commands = {
   'edit-port': { title: 'Ports', scope: 'canvas', keys: ['e'] },
   options: { title: 'If it fails', scope: 'canvas', keys: ['r'] },
   mock: { title: 'Mock a result', scope: 'canvas', keys: ['p'] },
-  'next-mark': { title: 'Next mark, to mend it', scope: 'canvas', keys: ['m'] },
+  'next-mark': { title: 'Next mark, to fix it', scope: 'canvas', keys: ['m'] },
   disconnect: { title: 'Delete the lines into it', scope: 'canvas', keys: ['x'] },
   remove: { title: 'Delete the selection', scope: 'canvas', keys: ['Delete', 'Backspace'] },
   'select-all': { title: 'Select everything', scope: 'canvas', keys: ['$mod+a'] },

@@ -19,19 +19,19 @@ const isObject = (value: unknown): value is Record<PropertyKey, unknown> =>
 /** The copies that have been visited, each with what takes its place. */
 type Replaced = Map<unknown, unknown>;
 
-function mendMembers(original: object, copy: Record<string, unknown>, replaced: Replaced): void {
+function repairMembers(original: object, copy: Record<string, unknown>, replaced: Replaced): void {
   for (const key of copy instanceof Error ? ['cause'] : Object.keys(copy)) {
     const inner = copy[key];
     if (!isObject(inner)) continue;
     const member = Object.getOwnPropertyDescriptor(original, key);
     // A getter runs again only if its copy may be that of a web class, which has no members.
     if (member?.get !== undefined && Object.keys(inner).length > 0) continue;
-    const mended = mend(Reflect.get(original, key), inner, replaced);
-    if (mended !== inner) Object.defineProperty(copy, key, { value: mended });
+    const repaired = repair(Reflect.get(original, key), inner, replaced);
+    if (repaired !== inner) Object.defineProperty(copy, key, { value: repaired });
   }
 }
 
-function mend(original: unknown, copy: unknown, replaced: Replaced): unknown {
+function repair(original: unknown, copy: unknown, replaced: Replaced): unknown {
   if (!isObject(original) || !isObject(copy) || ArrayBuffer.isView(copy)) return copy;
   if (replaced.has(copy)) return replaced.get(copy);
   const [clone, tag] = [original[CLONE], original[Symbol.toStringTag]];
@@ -46,11 +46,11 @@ function mend(original: unknown, copy: unknown, replaced: Replaced): unknown {
     ];
     copy.clear();
     for (const [index, entry] of entries.entries()) {
-      const [key, value] = entry.map((one, part) => mend(sources[index]?.[part], one, replaced));
+      const [key, value] = entry.map((one, part) => repair(sources[index]?.[part], one, replaced));
       if (copy instanceof Map) copy.set(key, value);
       else copy.add(key);
     }
-  } else mendMembers(original, copy, replaced);
+  } else repairMembers(original, copy, replaced);
   return copy;
 }
 
@@ -78,7 +78,7 @@ export function cloneWith(
   if (new Set(buffers).size < buffers.length || buffers.some(({ detached }) => detached))
     throw refusal('An ArrayBuffer can be transferred only once.');
   const [copy, ...ofMoved] = copiesOf([value, ...moved]);
-  const clone = mend(value, copy, new Map(ofMoved.map((one, index) => [one, moved[index]])));
+  const clone = repair(value, copy, new Map(ofMoved.map((one, index) => [one, moved[index]])));
   // The copy already has their bytes.
   for (const buffer of buffers) buffer.transfer();
   return clone;

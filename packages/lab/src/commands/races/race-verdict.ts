@@ -57,7 +57,7 @@ function against({ rival, experiment: { level, runs } }: Pairing): string {
 }
 
 /**
- * Each key of `--key` must matter. A saved test may have keys that its mended code only writes, or no longer
+ * Each key of `--key` must matter. A saved test may have keys that its fixed code only writes, or no longer
  * needs, but not only those of other code, nor while it looks in vain for other keys.
  */
 function unreadKeysOf({ pairings, givenKeys }: Judged, results: readonly SearchResult[]): string[] {

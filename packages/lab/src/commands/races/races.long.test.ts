@@ -56,7 +56,7 @@ const BUY = `export default async function buy(item, cloud) {
   if (!(stock > 0)) return 'sold out';
   await cloud.put('stock:' + item, stock - 1);
 }`;
-const MENDED_BUY = `export default (item, cloud) =>
+const FIXED_BUY = `export default (item, cloud) =>
   cloud.update('stock:' + item, (stock) => {
     if (stock < 1) throw new Error('sold out');
     return stock - 1;
@@ -66,7 +66,7 @@ const LOSES = `await cloud.put('n', ((await cloud.get('n')) ?? 0) + 1);`;
 const COUNTS = `await cloud.update('n', (n = 0) => n + 1);`;
 
 describe('a find', () => {
-  test('is saved as a test, which fails until the code is mended', async () => {
+  test('is saved as a test, which fails until the code is fixed', async () => {
     const shop = folderOf({ 'functions/buy.js': BUY, 'functions/other.py': 'def main(): pass' });
     expect(await shop.races(...TEA, '--save', 'test/buy.json')).toEqual(
       says(
@@ -80,11 +80,11 @@ describe('a find', () => {
     expect(steps.map(({ status }) => status)).not.toContain('skipped');
     expect(await shop.races('test/buy.json')).toEqual(says(1, 'functions/buy.js:4'));
 
-    shop.write({ 'functions/buy.js': MENDED_BUY });
+    shop.write({ 'functions/buy.js': FIXED_BUY });
     expect(await shop.races('test/buy.json')).toEqual(
       says(0, /^No race[^]*sold out[^]*--level lww/u),
     );
-    shop.write({ 'functions/buy.js': MENDED_BUY.replace('stock:', 'left:') });
+    shop.write({ 'functions/buy.js': FIXED_BUY.replace('stock:', 'left:') });
     expect(await shop.races('test/buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
   });
 
@@ -138,7 +138,7 @@ export async function take(deps: { store: any }, item: string) {
 
   test('is made against each rival in turn, where an update meets a plain put', async () => {
     const shop = folderOf({
-      'functions/buy.js': MENDED_BUY,
+      'functions/buy.js': FIXED_BUY,
       'functions/refill.js': `export default async (by, cloud) => {
   const stock = await cloud.get('stock:tea');
   await cloud.put('stock:tea', stock + by);
@@ -157,7 +157,7 @@ export async function take(deps: { store: any }, item: string) {
     expect(output).toMatch(/stock:tea = 6 \(functions\/refill.js:3\)/u);
   });
 
-  test('through an index is mended by the level of its DAG, and tells of its limits', async () => {
+  test('through an index is fixed by the level of its DAG, and tells of its limits', async () => {
     const dag = { nodes: [{ id: 'book', function: 'book' }], limits: [{ concurrent: 1 }] };
     const shop = folderOf({
       'indexes/slots.json': { prefix: 'slot:', fields: ['day'] },
@@ -358,7 +358,7 @@ describe('no verdict', () => {
 
   test('for a failure that starts a trigger', async () => {
     const shop = folderOf({
-      'functions/buy.js': MENDED_BUY,
+      'functions/buy.js': FIXED_BUY,
       'functions/undo.js': fn(LOSES),
       'triggers/undo.json': { function: 'undo', failure: { function: 'buy' } },
     });

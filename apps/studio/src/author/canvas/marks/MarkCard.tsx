@@ -1,4 +1,4 @@
-/** The card of one mark, beside its node: what is wrong, and the buttons that mend it. */
+/** The card of one mark, beside its node: what is wrong, and the buttons that fix it. */
 import { intentName } from '@stormglass/core';
 import { type Rect, useViewport } from '@xyflow/react';
 import { TriangleAlert, X } from 'lucide-react';
@@ -8,8 +8,8 @@ import { useCallees } from '../../../base/document/callee-store.ts';
 import { performGesture, useDocument } from '../../../base/document/document-store.ts';
 import { Button, IconButton } from '../../../base/ui/Button.tsx';
 import { closeMark, openNextMark } from '../../paths/mark-store.ts';
-import type { Mark, Mend } from '../../paths/mark.ts';
-import { mendsOf } from '../../paths/paths.ts';
+import type { Mark, QuickFix } from '../../paths/mark.ts';
+import { quickFixesOf } from '../../paths/paths.ts';
 import { SentenceBox, withCode } from '../../paths/Words.tsx';
 import { useKeepPuts } from '../../triggers/use-rollbacks.ts';
 import { focusNode } from '../focus-node.ts';
@@ -38,8 +38,8 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
   const card = useRef<HTMLDivElement>(null);
   const [sizes, setSizes] = useState<{ readonly card: Rect; readonly room: Rect }>();
   const { x, y, zoom } = useViewport();
-  const mends = useMemo(
-    () => (callees ? mendsOf(drawn, callees, mark) : []),
+  const fixes = useMemo(
+    () => (callees ? quickFixesOf(drawn, callees, mark) : []),
     [drawn, callees, mark],
   );
   const keepPuts = useKeepPuts(mark.status);
@@ -57,7 +57,7 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
   useEffect(() => {
     if (isAsked && hasRoom)
       card.current
-        ?.querySelector<HTMLElement>('[data-mends] button')
+        ?.querySelector<HTMLElement>('[data-fixes] button')
         ?.focus({ preventScroll: true });
   }, [isAsked, hasRoom, name]);
   useEffect(() => {
@@ -72,17 +72,17 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
     closeMark();
     focusNode(mark.node);
   }
-  function apply(mend: Mend) {
+  function apply(fix: QuickFix) {
     close();
-    if (mend.kind === 'edit') {
-      performGesture(mend.label, ...mend.commands);
+    if (fix.kind === 'edit') {
+      performGesture(fix.label, ...fix.commands);
       announce(`Changed the lines of ${mark.node}.`);
-    } else if (mend.kind === 'default') openPanel(mark.node, `port:${mend.parameter}`);
-    else if (!startPicking(backend, mark.node, mend.source, ['after']))
+    } else if (fix.kind === 'default') openPanel(mark.node, `port:${fix.parameter}`);
+    else if (!startPicking(backend, mark.node, fix.source, ['after']))
       interact({
         kind: 'adding',
         anchor: { x: at.left, y: at.top },
-        to: { link: { ...mend.source, kind: 'result' } },
+        to: { link: { ...fix.source, kind: 'result' } },
       });
   }
   function intend() {
@@ -98,7 +98,7 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
   const at = sizes
     ? cardPlaceOf(onScreen(box), boxes.map(onScreen), sizes.card, sizes.room, ends.map(onScreen))
     : { left: 0, top: 0 };
-  const [{ mend: first, after } = { mend: undefined, after: undefined }] = mends;
+  const [{ fix: first, after } = { fix: undefined, after: undefined }] = fixes;
   const subject = after?.node === mark.node ? 'it' : after?.node;
   return (
     <div
@@ -127,18 +127,18 @@ export function MarkCard({ mark, marks, box, boxes, ends, isAsked }: MarkCardPro
       </div>
       <p>
         {withCode(mark.text)}
-        {after && ` ${mark.missing ? 'With the missing line' : 'Mended,'} ${subject} would say:`}
+        {after && ` ${mark.missing ? 'With the missing line' : 'Fixed,'} ${subject} would say:`}
       </p>
       {after && <SentenceBox sentence={after.sentence} />}
       {first?.kind === 'edit' && first.note !== undefined && <p>{withCode(first.note)}</p>}
-      <div className={styles['buttons']} data-mends>
-        {mends.map(({ mend }, index) => (
+      <div className={styles['buttons']} data-fixes>
+        {fixes.map(({ fix }, index) => (
           <Button
-            key={mend.label}
+            key={fix.label}
             variant={index === 0 ? 'primary' : 'outline'}
-            onPress={() => apply(mend)}
+            onPress={() => apply(fix)}
           >
-            {mend.label}
+            {fix.label}
           </Button>
         ))}
         {keepPuts !== undefined && (

@@ -71,7 +71,7 @@ function useOpenAtEdit(marks: readonly Mark[]): void {
     // The panel of a Respond has the same warning, and the card would only cover the drawing.
     if (fresh.kind !== 'no-yes' && fresh.kind !== 'dropped') openMark(fresh, false);
     interactionStore.setState(({ announcement }) => ({
-      announcement: `${announcement} Marked: ${headlineOf(fresh).replaceAll('`', '')} Press M to mend it.`,
+      announcement: `${announcement} Marked: ${headlineOf(fresh).replaceAll('`', '')} Press M to fix it.`,
     }));
   }, [marks]);
   useEffect(() => closeMark, []);

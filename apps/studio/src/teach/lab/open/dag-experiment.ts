@@ -73,7 +73,7 @@ export async function dagExperiment(backend: Backend, subject: Subject): Promise
     ),
   );
   const inputs = await inputsOf(backend, subject, fields);
-  // People find a bug, mend it in Edit, and come back to search again.
+  // People find a bug, fix it in Edit, and come back to search again.
   const last = takeLastExperiment(name);
   const mayFetch = functions.some(({ source }) => /\bfetch\b/u.test(source));
   const fresh = checkedExperiment({
