@@ -7,7 +7,7 @@ import { drawTickets } from '../drivers/draw-tickets.ts';
 import { expect, spaceTest, test } from '../fixtures/studio-fixture.ts';
 import { writePython } from '../drivers/write-python.ts';
 
-test('the editor knows cloud, is wide, and marks mistakes while typing', async ({
+test('the editor knows cloud, is wide, and marks errors while typing', async ({
   api,
   page,
   studio,

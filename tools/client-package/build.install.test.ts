@@ -49,8 +49,8 @@ test('the examples print what their comments say', async () => {
 });
 
 test('the declarations accept the examples and reject a mistake', () => {
-  const mistake = `// @ts-expect-error\nawait invokeFunction(client, 'f', { consistency: 'strong' });`;
-  writeFileSync(join(project, 'typed.mts'), readmeExamples() + mistake);
+  const wrongCall = `// @ts-expect-error\nawait invokeFunction(client, 'f', { consistency: 'strong' });`;
+  writeFileSync(join(project, 'typed.mts'), readmeExamples() + wrongCall);
   const args = ['--strict', '--noEmit', '--module', 'nodenext', '--target', 'es2023', 'typed.mts'];
   const tsc = spawnSync(join(projectRoot, 'node_modules/.bin/tsc'), args, inProject);
   expect(tsc).toMatchObject({ status: 0, stdout: '' });

@@ -3,12 +3,12 @@ import { folderOf, optionsTakenByNpm } from './package/command-line.mjs';
 import { projectRoot } from './toolchain.mjs';
 
 /**
- * Ends the process after a mistake, or after printing the usage.
+ * Ends the process after a usage error, or after printing the usage.
  *
  * @template {{ kind: string, env: NodeJS.ProcessEnv }} Command
  * @param {(args: string[], env: NodeJS.ProcessEnv) => Command
  *   | { kind: 'help' | 'version' }
- *   | { kind: 'mistake', message: string }} read
+ *   | { kind: 'usage-error', message: string }} read
  * @param {NodeJS.ProcessEnv} inherited
  * @param {string} usage
  * @returns {Command}
@@ -23,9 +23,9 @@ export function readInCheckout(read, inherited, usage) {
   process.chdir(projectRoot);
   const [taken] = optionsTakenByNpm(inherited);
   const ofNpm = taken && `npm took '--${taken}' for itself. Put -- before the options.`;
-  const mistake = ofNpm ?? ('message' in command ? command.message : undefined);
-  if (mistake !== undefined) {
-    console.error(`${mistake}\n\n${usage}`);
+  const usageError = ofNpm ?? ('message' in command ? command.message : undefined);
+  if (usageError !== undefined) {
+    console.error(`${usageError}\n\n${usage}`);
     process.exit(2);
   }
   if ('env' in command) return command;

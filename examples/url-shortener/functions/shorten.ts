@@ -21,7 +21,7 @@ export default async function shorten(
   expiresIn: unknown = '',
   request = NO_REQUEST,
 ) {
-  const refuse = (mistake: string) => refusal(request, { url, expiresIn, mistake });
+  const refuse = (error: string) => refusal(request, { url, expiresIn, error });
   const address = addressOf(url);
   if (address === undefined)
     return refuse(

@@ -180,17 +180,17 @@ const LIFETIMES = { Never: '', 'In a minute': 60, 'In a day': 86_400, 'In 30 day
 interface Form {
   url?: unknown;
   expiresIn?: unknown;
-  mistake?: string;
+  error?: string;
 }
 
-function formOf(home: string, { url, expiresIn, mistake }: Form) {
+function formOf(home: string, { url, expiresIn, error }: Form) {
   const options = Object.entries(LIFETIMES).map(
     ([name, seconds]) =>
       html`<option value="${seconds}" ${String(seconds) === expiresIn && 'selected'}>
         ${name}
       </option>`,
   );
-  const marks = mistake !== undefined && html`aria-invalid="true" aria-describedby="mistake"`;
+  const marks = error !== undefined && html`aria-invalid="true" aria-describedby="mistake"`;
   return html`<form method="post" action="${home}/links">
     <label>
       Long address
@@ -203,7 +203,7 @@ function formOf(home: string, { url, expiresIn, mistake }: Form) {
       </select></label
     >
     <button>Shorten</button>
-    ${mistake !== undefined && html`<p id="mistake" role="alert">${mistake}</p>`}
+    ${error !== undefined && html`<p id="mistake" role="alert">${error}</p>`}
   </form>`;
 }
 
@@ -256,7 +256,7 @@ export function linkPage(request: HttpRequest, link: CountedLink) {
 export const refusal = (request: HttpRequest, form: Form) =>
   wantsPage(request)
     ? page(400, 'Shorten a link', formOf(homeOf(request), form))
-    : { statusCode: 400, body: { error: form.mistake } };
+    : { statusCode: 400, body: { error: form.error } };
 
 export function notFound(request: HttpRequest) {
   const error = 'It has expired, or never existed.';

@@ -97,7 +97,7 @@ export const optionsTakenByNpm = (env) =>
  * @param {string[]} args
  * @param {NodeJS.ProcessEnv} inherited
  * @returns {{ kind: 'help' | 'version' }
- *   | { kind: 'mistake', message: string }
+ *   | { kind: 'usage-error', message: string }
  *   | { kind: 'serve', env: NodeJS.ProcessEnv }}
  */
 export function readCommandLine(args, inherited) {
@@ -109,7 +109,7 @@ export function readCommandLine(args, inherited) {
     const message = error instanceof Error ? error.message : String(error);
     const isMistyped = !isClass && /^[a-z]+$/u.test(args[0] ?? '');
     return {
-      kind: 'mistake',
+      kind: 'usage-error',
       message: isMistyped ? `There is no command '${args[0]}' here` : message,
     };
   }
@@ -120,7 +120,7 @@ export function readCommandLine(args, inherited) {
   for (const [option, variable] of Object.entries(variables)) {
     const value = values[option];
     // An empty value is usually an unset shell variable. Using the default could open the wrong data.
-    if (value === '') return { kind: 'mistake', message: `Option '--${option}' is empty` };
+    if (value === '') return { kind: 'usage-error', message: `Option '--${option}' is empty` };
     if (typeof value === 'string') env[variable] = value;
   }
   // The server runs in the cache folder, where no data may end up.
@@ -134,7 +134,7 @@ export function readCommandLine(args, inherited) {
  * @param {string[]} args `backup` or `restore`, and what follows it
  * @param {NodeJS.ProcessEnv} inherited
  * @returns {{ kind: 'help' | 'version' }
- *   | { kind: 'mistake', message: string }
+ *   | { kind: 'usage-error', message: string }
  *   | { kind: 'backup' | 'restore', file: string, env: NodeJS.ProcessEnv }}
  */
 export function readBackupCommandLine([verb, ...args], inherited) {
@@ -148,9 +148,12 @@ export function readBackupCommandLine([verb, ...args], inherited) {
   if (command.kind !== 'serve') return command;
   const [file = '', ...more] = files.map(({ value }) => value);
   if (file === '' || file === '-')
-    return { kind: 'mistake', message: `The ${kind} needs the name of a file` };
+    return { kind: 'usage-error', message: `The ${kind} needs the name of a file` };
   if (more.length > 0)
-    return { kind: 'mistake', message: `The ${kind} takes one file, and '${more[0]}' is a second` };
+    return {
+      kind: 'usage-error',
+      message: `The ${kind} takes one file, and '${more[0]}' is a second`,
+    };
   return { kind, file: resolve(withHome(file)), env: command.env };
 }
 
@@ -163,12 +166,12 @@ export function readBackupCommandLine([verb, ...args], inherited) {
  */
 
 /** @param {string} message */
-const mistake = (message) => /** @type {const} */ ({ kind: 'mistake', message });
+const usageError = (message) => /** @type {const} */ ({ kind: 'usage-error', message });
 
 /**
  * @param {string[]} args what follows `cluster`
  * @param {NodeJS.ProcessEnv} inherited
- * @returns {{ kind: 'help' | 'version' } | { kind: 'mistake', message: string } | ClusterCommand}
+ * @returns {{ kind: 'help' | 'version' } | { kind: 'usage-error', message: string } | ClusterCommand}
  */
 export function readClusterCommandLine(args, inherited) {
   let parsed;
@@ -177,7 +180,7 @@ export function readClusterCommandLine(args, inherited) {
     const all = { ...options, machines: number, min: number, max: number };
     parsed = parseArgs({ args, options: all, allowPositionals: true });
   } catch (error) {
-    return mistake(error instanceof Error ? error.message : String(error));
+    return usageError(error instanceof Error ? error.message : String(error));
   }
   const { machines, min, max, ...others } = parsed.values;
   const given = Object.entries({ machines, min, max }).filter(([, value]) => value !== undefined);
@@ -189,16 +192,16 @@ export function readClusterCommandLine(args, inherited) {
   const [verb = '', ...folders] = parsed.positionals;
   if (verb === 'local') {
     if (folders.length > 0)
-      return mistake(`'cluster local' takes options only, not '${folders[0]}'`);
+      return usageError(`'cluster local' takes options only, not '${folders[0]}'`);
     const argument = readMachines(new Map(given));
     return typeof argument === 'string'
       ? { kind: 'cluster', verb, argument, env: command.env }
       : argument;
   }
-  if (verb !== 'import' && verb !== 'export') return mistake('Say local, import or export');
+  if (verb !== 'import' && verb !== 'export') return usageError('Say local, import or export');
   const [folder = ''] = folders;
-  if (folder === '' || folders.length > 1) return mistake(`The ${verb} needs one folder`);
-  if (given.length > 0) return mistake(`Only 'cluster local' takes '--${given[0]?.[0]}'`);
+  if (folder === '' || folders.length > 1) return usageError(`The ${verb} needs one folder`);
+  if (given.length > 0) return usageError(`Only 'cluster local' takes '--${given[0]?.[0]}'`);
   return { kind: 'cluster', verb, argument: resolve(withHome(folder)), env: command.env };
 }
 
@@ -210,12 +213,12 @@ export function readClusterCommandLine(args, inherited) {
 function readMachines(given) {
   for (const [name, value] of given) {
     if (!/^[1-9]\d*$/u.test(String(value)) || Number(value) > MACHINES.max)
-      return mistake(`Option '--${name}' takes a number from 1 to ${MACHINES.max}`);
+      return usageError(`Option '--${name}' takes a number from 1 to ${MACHINES.max}`);
   }
   if (!given.has('min') && !given.has('max'))
     return `${Number(given.get('machines') ?? MACHINES.usual)}`;
-  if (given.has('machines')) return mistake("Give either '--machines', or '--min' and '--max'");
+  if (given.has('machines')) return usageError("Give either '--machines', or '--min' and '--max'");
   const min = Number(given.get('min') ?? 1);
   const max = Number(given.get('max') ?? Math.max(min, MACHINES.usualMax));
-  return min > max ? mistake("Option '--min' is above '--max'") : `${min}-${max}`;
+  return min > max ? usageError("Option '--min' is above '--max'") : `${min}-${max}`;
 }

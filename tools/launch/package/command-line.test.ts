@@ -34,7 +34,7 @@ test.each([
   ['deplyo', "no command 'deplyo'"],
 ])('%s is refused by name', (arg, name) => {
   const message = expect.stringContaining(name);
-  expect(readCommandLine([arg], {})).toEqual({ kind: 'mistake', message });
+  expect(readCommandLine([arg], {})).toEqual({ kind: 'usage-error', message });
 });
 
 test.each([
@@ -56,7 +56,7 @@ test.each([
   [['backup', 'f', '--datadir', 'd'], '--datadir'],
 ])('%j is refused', (args, cause) => {
   const message = expect.stringContaining(cause);
-  expect(readBackupCommandLine(args, {})).toEqual({ kind: 'mistake', message });
+  expect(readBackupCommandLine(args, {})).toEqual({ kind: 'usage-error', message });
 });
 
 test.each([

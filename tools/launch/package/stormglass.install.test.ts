@@ -84,7 +84,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(home, { recursive: true }));
 
-test('help, the version and a mistake are answered without installing', async () => {
+test('help, the version and a usage error are answered without installing', async () => {
   const cache = { XDG_CACHE_HOME: join(home, 'untouched') };
   expect((await run(command, ['--version'], cache)).stdout).toBe(`${manifest.version}\n`);
   expect((await run(command, ['--help'], cache)).stdout).toContain('--data-dir');

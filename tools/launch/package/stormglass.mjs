@@ -66,7 +66,7 @@ async function main() {
   }
   if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));
   const { command, usage } = read(process.argv.slice(2));
-  if (command.kind === 'mistake') {
+  if (command.kind === 'usage-error') {
     console.error(`${command.message}\n\n${usage}`);
     return 2;
   }

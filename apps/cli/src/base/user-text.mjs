@@ -53,11 +53,11 @@ function beginsJson(text) {
 }
 
 /**
- * Searches the offset of the first mistake, because `JSON.parse` tells it only for some kinds.
+ * Searches the offset of the first error, because `JSON.parse` tells it only for some kinds.
  *
  * @param {string} text
  */
-function offsetOfMistake(text) {
+function offsetOfSyntaxError(text) {
   let [good, bad] = [0, text.length + 1];
   while (bad - good > 1) {
     const middle = (good + bad) >>> 1;
@@ -71,7 +71,7 @@ function offsetOfMistake(text) {
  * @param {string} before
  * @param {string} rest
  */
-function describeMistake(before, rest) {
+function describeSyntaxError(before, rest) {
   if (rest === '') return before.trim() === '' ? 'it is empty' : 'it ends too early';
   if (/^(?:\/[/*]|#)/u.test(rest)) return 'JSON has no comments';
   if (/^['‘’“”„]/u.test(rest)) return 'JSON takes straight double quotes';
@@ -94,8 +94,8 @@ function parseJson(text, file, advice = '') {
   try {
     return JSON.parse(text);
   } catch {
-    const offset = offsetOfMistake(text);
-    const what = describeMistake(text.slice(0, offset), text.slice(offset));
+    const offset = offsetOfSyntaxError(text);
+    const what = describeSyntaxError(text.slice(0, offset), text.slice(offset));
     throw unreadable(`This is not JSON: ${what}.${advice}`, { file, ...placeAt(text, offset) });
   }
 }

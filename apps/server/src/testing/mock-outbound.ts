@@ -56,11 +56,11 @@ export function mockOutbound(
     }
     const response: unknown = await mock(requestOf(sent, valueOf));
     if (!(response instanceof Response)) {
-      const mistake = new TypeError(
+      const error = new TypeError(
         `The test's fetch gave no Response for ${sent.method} ${sent.url}.`,
       );
-      clock.fail(mistake);
-      throw mistake;
+      clock.fail(error);
+      throw error;
     }
     const { status, statusText, headers } = response;
     const body = new Uint8Array(await response.arrayBuffer());

@@ -2,7 +2,7 @@
  * Indexes, and the bodies and answers of `POST /query` and `POST /count` (docs/reference/http.md#queries).
  */
 import * as z from 'zod';
-import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, mistakeOfFields } from '@stormglass/core';
+import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, findFieldsError } from '@stormglass/core';
 import { declarationWarning, edition } from './settings.ts';
 
 const prefix = z.string().max(KEY_LENGTH_MAX).refine(isPrefix, 'expected well-formed text');
@@ -12,7 +12,7 @@ export const indexBody = z.strictObject({
   prefix,
   /** One to four dotted paths, or `$value` for the whole value. */
   fields: z.array(z.string()).superRefine((fields, context) => {
-    const message = mistakeOfFields(fields);
+    const message = findFieldsError(fields);
     if (message !== undefined) context.addIssue({ code: 'custom', message });
   }),
   /** It is not stored, and only decides whether a deploy refuses an index that can never work. */

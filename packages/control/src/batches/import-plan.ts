@@ -42,7 +42,7 @@ export interface Drafts {
   readonly removed?: Names | undefined;
   readonly onConflict?: ConflictChoice | undefined;
   readonly enableTriggers?: boolean | undefined;
-  /** A deploy refuses new mistakes in conditions. An export or a rollback may have those of a release. */
+  /** A deploy refuses new warnings in conditions. An export or a rollback may have those of a release. */
   readonly isDeploy?: boolean | undefined;
 }
 

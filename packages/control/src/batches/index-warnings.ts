@@ -7,7 +7,7 @@ import {
   hasBrackets,
   ineffectiveOfIndex,
   type KeyIndex,
-  mistakeOfPath,
+  findPathError,
 } from '@stormglass/core';
 import type { ControlCluster } from '../ports/cluster.ts';
 
@@ -42,7 +42,7 @@ export async function warningsOfIndex(
   const keys =
     values.length < 2 * SAMPLE_SIZE ? 'No key' : `None of the first and last ${SAMPLE_SIZE} keys`;
   const missing = (values.length === 0 ? [] : index.fields)
-    .filter((field) => mistakeOfPath(field) === undefined)
+    .filter((field) => findPathError(field) === undefined)
     .filter((field) => values.every((value) => fieldOf(value, field) === null))
     .map((field) => ({
       detail: `${keys} under ${JSON.stringify(index.prefix)} has a value at ${field}. Without one, rows come in the order of their keys.`,

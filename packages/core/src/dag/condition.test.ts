@@ -11,9 +11,9 @@ function valueOf(text: string, result: unknown): unknown {
   return value.ok ? value.value : value.failure;
 }
 
-function mistakeOf(text: string) {
+function warningOf(text: string) {
   const condition = conditionOf(text);
-  return condition.about === 'else' ? undefined : condition.mistake;
+  return condition.about === 'else' ? undefined : condition.warning;
 }
 
 test.each([
@@ -107,7 +107,7 @@ test('a text means what it means in JavaScript, in each of its spellings', () =>
     fc.property(fc.array(fc.oneof(spelled, short)), (parts) => {
       const text = `"${parts.map(([spelling]) => spelling).join('')}"`;
       expect(valueOf(text, undefined)).toBe(parts.map(([, meant]) => meant).join(''));
-      expect(mistakeOf(text)).toBeUndefined();
+      expect(warningOf(text)).toBeUndefined();
     }),
   );
 });
@@ -119,8 +119,8 @@ test.each([
   [String.raw`'\u{110000}'`, 1, 'no valid escape'],
   ['error && error.status == 429', 9, 'No error has `status`'],
   ['error.message.text', 0, 'No error has `message.text`'],
-])('%s still runs, but has a mistake', (text, at, reason) => {
-  expect(mistakeOf(text)).toEqual({ at, reason: expect.stringContaining(reason) });
+])('%s still runs, but has a warning', (text, at, reason) => {
+  expect(warningOf(text)).toEqual({ at, reason: expect.stringContaining(reason) });
 });
 
 test('an expression over numbers means what it means in JavaScript', () => {

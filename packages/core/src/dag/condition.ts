@@ -28,7 +28,7 @@ export type Condition =
       /** It names neither result nor error, and counts as one about the result. */
       readonly isConstant: boolean;
       /** The condition runs, but probably not as meant. Saving a DAG warns of it. */
-      readonly mistake: Fault | undefined;
+      readonly warning: Fault | undefined;
     };
 
 type ParsedCondition =
@@ -99,7 +99,7 @@ class Parser {
   readonly #tokens: readonly Token[];
   #next = 0;
   #root: 'result' | 'error' | undefined;
-  #mistake: Fault | undefined;
+  #warning: Fault | undefined;
 
   constructor(text: string) {
     this.#text = text;
@@ -116,7 +116,7 @@ class Parser {
       expression,
       source: this.#text.trim(),
       isConstant: this.#root === undefined,
-      mistake: this.#mistake,
+      warning: this.#warning,
     };
   }
 
@@ -203,7 +203,7 @@ class Parser {
     } of inside.matchAll(ESCAPE)) {
       if (other !== undefined && /[\dux]/u.test(other)) {
         const reason = `\`${whole}\` begins no valid escape. Write \`\\\\\` for a backslash`;
-        this.#mistake ??= { reason, at: at + 1 + index };
+        this.#warning ??= { reason, at: at + 1 + index };
       }
       const meant =
         other === undefined
@@ -241,7 +241,7 @@ class Parser {
       : member === 'hasCommitted' && below.length === 0;
     if (root === 'error' && !isKnown) {
       const reason = `No error has \`${path.slice(1).join('.')}\`. It has the texts ${ERROR_TEXTS.join(', ')}, and hasCommitted`;
-      this.#mistake ??= { reason, at: first.at };
+      this.#warning ??= { reason, at: first.at };
     }
     return { kind: 'path', names: path };
   }

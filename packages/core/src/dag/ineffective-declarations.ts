@@ -4,12 +4,12 @@
  */
 import { msOfIsoTime } from '../text/iso-time.ts';
 import { VALUE_FIELD, type KeyIndex } from '../query/key-index.ts';
-import { mistakeOfPath } from '../text/value-path.ts';
+import { findPathError } from '../text/value-path.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { FunctionDefinition } from './dag.ts';
 import { type Edition, settingOf } from './editions.ts';
 import type { DagSettings, FunctionSettings } from './settings.ts';
-import { describeCondition, describeDagProblem, mistakesIn } from './validate-dag.ts';
+import { describeCondition, describeDagProblem, findConditionWarnings } from './validate-dag.ts';
 import { warningOfWhen } from './on-failure.ts';
 
 interface Row {
@@ -75,10 +75,10 @@ export const isRefusedIn = ({ edition }: DagSettings, { id }: DeclarationWarning
 
 /** @param what names the field that has the path, and begins a sentence */
 export function warningsOfPath(what: string, path: string | undefined): DeclarationWarning[] {
-  const mistake = path === undefined ? undefined : mistakeOfPath(path);
-  return mistake === undefined
+  const error = path === undefined ? undefined : findPathError(path);
+  return error === undefined
     ? []
-    : [ineffective('unreadable-path', `${what} is ${JSON.stringify(path)}, but ${mistake}.`)];
+    : [ineffective('unreadable-path', `${what} is ${JSON.stringify(path)}, but ${error}.`)];
 }
 
 /** A glob, a parameter as in Firestore, a regular expression, or SQL's LIKE. */
@@ -121,7 +121,7 @@ const warningsOfSettings = ({
 export const ineffectiveOfDag = (
   dag: DagSettings & DagShape,
 ): (DeclarationWarning & { readonly node?: string; readonly plain?: string | undefined })[] => [
-  ...mistakesIn(dag).map((error) => ({
+  ...findConditionWarnings(dag).map((error) => ({
     ...ineffective('invalid-condition', describeDagProblem(error)),
     plain: describeCondition(dag, error),
   })),

@@ -51,10 +51,10 @@ function refusalOfWhen(when: string): Failure | undefined {
 /** The warning of a `when` that runs, but probably not as meant. */
 export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined {
   const parsed = parseCondition(when);
-  const mistake = parsed.ok && 'mistake' in parsed.condition ? parsed.condition.mistake : undefined;
+  const warning = parsed.ok && 'warning' in parsed.condition ? parsed.condition.warning : undefined;
   return (
-    mistake &&
-    `The condition of the onFailure handler is doubtful at position ${mistake.at}. ${mistake.reason}.`
+    warning &&
+    `The condition of the onFailure handler is doubtful at position ${warning.at}. ${warning.reason}.`
   );
 }
 

@@ -62,15 +62,18 @@ const conditionsIn = ({ nodes, edges }: DagShape): readonly (string | undefined)
  * The conditions that run, but probably not as meant. They do not keep a DAG from being saved.
  * @param stored the conditions of this DAG are passed over
  */
-export function mistakesIn({ nodes, edges }: DagShape, stored?: DagShape): readonly DagProblem[] {
+export function findConditionWarnings(
+  { nodes, edges }: DagShape,
+  stored?: DagShape,
+): readonly DagProblem[] {
   const known = new Set(stored && conditionsIn(stored));
   const of = (place: Place, field: Field, text: string | undefined): readonly DagProblem[] => {
     const parsed = text === undefined || known.has(text) ? undefined : parseCondition(text);
     if (parsed?.ok !== true || !('expression' in parsed.condition)) return [];
-    const { mistake } = parsed.condition;
-    return mistake === undefined
+    const { warning } = parsed.condition;
+    return warning === undefined
       ? []
-      : [{ type: 'invalid-condition', ...place, field, ...mistake }];
+      : [{ type: 'invalid-condition', ...place, field, ...warning }];
   };
   return [
     ...nodes.flatMap(({ id: node, retry, repeat }) => [

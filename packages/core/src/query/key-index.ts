@@ -51,7 +51,7 @@ export const isSameIndex = (a: KeyIndex, b: KeyIndex): boolean =>
 export const isPrefix = (text: unknown): text is string =>
   typeof text === 'string' && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
 
-function mistakeOfField(field: unknown): string | undefined {
+function findFieldError(field: unknown): string | undefined {
   if (field === KEY_FIELD) return `${KEY_FIELD} is no field: ties go by key anyway`;
   const isPath =
     typeof field === 'string' &&
@@ -63,9 +63,9 @@ function mistakeOfField(field: unknown): string | undefined {
 }
 
 /** Why these are not the fields of an index, as the end of a sentence; `undefined` if they are. */
-export function mistakeOfFields(fields: unknown): string | undefined {
+export function findFieldsError(fields: unknown): string | undefined {
   if (!Array.isArray(fields) || fields.length === 0 || fields.length > INDEX_FIELDS_MAX)
     return `an index has one to ${INDEX_FIELDS_MAX} fields`;
   if (new Set(fields).size < fields.length) return 'a field may come only once';
-  return fields.map(mistakeOfField).find((mistake) => mistake !== undefined);
+  return fields.map(findFieldError).find((error) => error !== undefined);
 }

@@ -19,7 +19,7 @@ import {
   type Bounds,
   type FieldValue,
   isBounds,
-  mistake,
+  invalidQuery,
   type Query,
   shownValue,
 } from './query.ts';
@@ -38,7 +38,7 @@ function rangeOfKeys({ prefix }: KeyIndex, where: Query['where']): Result<Positi
   const other = Object.keys(where).find((field) => field !== KEY_FIELD);
   if (other !== undefined)
     return fail(
-      mistake(
+      invalidQuery(
         `where has ${shownValue(other)}, but a prefix has only the field ${KEY_FIELD}. Other fields need an index.`,
       ),
     );
@@ -46,7 +46,7 @@ function rangeOfKeys({ prefix }: KeyIndex, where: Query['where']): Result<Positi
   if (condition === undefined) return succeed({ prefix });
   if (!valuesOf(condition).every(isPrefix))
     return fail(
-      mistake(`where.${KEY_FIELD} takes well-formed strings that are no longer than a key.`),
+      invalidQuery(`where.${KEY_FIELD} takes well-formed strings that are no longer than a key.`),
     );
   const only = String(valuesOf(condition)[0]);
   const { gt, gte, lt, lte } = isBounds(condition)
@@ -73,17 +73,17 @@ function rangeOfBounds(prefix: string, { gt, gte, lt, lte }: Bounds): PositionRa
   };
 }
 
-function mistakeOfWhere({ fields }: KeyIndex, { index, where }: Query): Failure | undefined {
+function findWhereError({ fields }: KeyIndex, { index, where }: Query): Failure | undefined {
   const has = (field: string): boolean => Object.hasOwn(where, field);
   const named = `the index ${shownValue(index)} has ${fields.join(', ')}`;
   for (const [field, condition] of Object.entries(where)) {
     const at = fields.indexOf(field);
-    if (at === -1) return mistake(`where has ${shownValue(field)}, but ${named}.`);
+    if (at === -1) return invalidQuery(`where has ${shownValue(field)}, but ${named}.`);
     for (const earlier of fields.slice(0, at)) {
       if (!has(earlier))
-        return mistake(`where has ${field} and skips ${earlier}; ${named}, in this order.`);
+        return invalidQuery(`where has ${field} and skips ${earlier}; ${named}, in this order.`);
       if (isBounds(where[earlier] ?? null))
-        return mistake(
+        return invalidQuery(
           `where has a range for ${earlier}, so it cannot have ${field}; ${named}, in this order.`,
         );
     }
@@ -92,7 +92,7 @@ function mistakeOfWhere({ fields }: KeyIndex, { index, where }: Query): Failure 
         (value) => typeof value === 'string' && value.length >= INDEXED_LENGTH_MAX,
       )
     )
-      return mistake(
+      return invalidQuery(
         `where.${field} is too long: an index has the first ${INDEXED_LENGTH_MAX} characters of a string, and a query's must be shorter.`,
       );
   }
@@ -100,7 +100,7 @@ function mistakeOfWhere({ fields }: KeyIndex, { index, where }: Query): Failure 
 }
 
 function rangeOfFields(index: KeyIndex, query: Query): Result<PositionRange> {
-  const failure = mistakeOfWhere(index, query);
+  const failure = findWhereError(index, query);
   if (failure !== undefined) return fail(failure);
   let prefix = '';
   for (const field of index.fields.slice(0, Object.keys(query.where).length)) {
@@ -146,7 +146,7 @@ export function rangeOfQuery(index: KeyIndex, query: Query): Result<QueryRange> 
   return last !== undefined && isInRange(range, last)
     ? succeed(rangeBehind(range, last))
     : fail(
-        mistake(
+        invalidQuery(
           'cursor is not from a page of this query. Keep index, prefix, where and order as they were.',
         ),
       );

@@ -40,7 +40,7 @@ export function shownValue(value: unknown): string {
 }
 
 /** The failure of a query that is wrong. A function gets it as a `TypeError`. */
-export const mistake = (detail: string): Failure => ({ type: 'invalid-request', detail });
+export const invalidQuery = (detail: string): Failure => ({ type: 'invalid-request', detail });
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -52,28 +52,32 @@ function parseBounds(place: string, given: Readonly<Record<string, unknown>>): R
   const bounds: { -readonly [Name in keyof Bounds]: Bounds[Name] } = {};
   for (const [name, bound] of Object.entries(given)) {
     if (name !== 'gt' && name !== 'gte' && name !== 'lt' && name !== 'lte')
-      return fail(mistake(`${place} has ${shownValue(name)}; a range has gt, gte, lt or lte.`));
+      return fail(
+        invalidQuery(`${place} has ${shownValue(name)}; a range has gt, gte, lt or lte.`),
+      );
     if (!isBound(bound))
       return fail(
-        mistake(`${place}.${name} is ${shownValue(bound)}; a bound is a number or a string.`),
+        invalidQuery(`${place}.${name} is ${shownValue(bound)}; a bound is a number or a string.`),
       );
     bounds[name] = bound;
   }
   const types = new Set(Object.values(bounds).map((bound) => typeof bound));
   if (types.size === 0)
-    return fail(mistake(`${place} is an empty range; give gt, gte, lt or lte.`));
+    return fail(invalidQuery(`${place} is an empty range; give gt, gte, lt or lte.`));
   if (types.size > 1)
-    return fail(mistake(`${place} has a number and a string as bounds, so nothing could match.`));
+    return fail(
+      invalidQuery(`${place} has a number and a string as bounds, so nothing could match.`),
+    );
   for (const name of ['gt', 'lt'])
     if (name in bounds && `${name}e` in bounds)
-      return fail(mistake(`${place} has both ${name} and ${name}e; give one of them.`));
+      return fail(invalidQuery(`${place} has both ${name} and ${name}e; give one of them.`));
   return succeed(bounds);
 }
 
 function parseWhere(where: unknown): Result<Query['where']> {
   if (!isObject(where))
     return fail(
-      mistake(
+      invalidQuery(
         `where is ${shownValue(where)}; it is an object, with a value or a range for each field.`,
       ),
     );
@@ -88,7 +92,7 @@ function parseWhere(where: unknown): Result<Query['where']> {
       conditions.push([field, given]);
     else
       return fail(
-        mistake(
+        invalidQuery(
           `${place} is ${shownValue(given)}; it is a string, a number, true, false, null or a range.`,
         ),
       );
@@ -99,26 +103,30 @@ function parseWhere(where: unknown): Result<Query['where']> {
 function parseSource(index: unknown, prefix: unknown): Result<Pick<Query, 'index' | 'prefix'>> {
   if ((index === undefined) === (prefix === undefined))
     return fail(
-      mistake(`Name either an index or a prefix${index === undefined ? '' : ', not both'}.`),
+      invalidQuery(`Name either an index or a prefix${index === undefined ? '' : ', not both'}.`),
     );
   if (index === undefined)
     return isPrefix(prefix)
       ? succeed({ prefix })
-      : fail(mistake(`prefix is a well-formed string of at most ${KEY_LENGTH_MAX} characters.`));
+      : fail(
+          invalidQuery(`prefix is a well-formed string of at most ${KEY_LENGTH_MAX} characters.`),
+        );
   return isPrefix(index) && index !== ''
     ? succeed({ index })
-    : fail(mistake(`index is ${shownValue(index)}; it is the name of an index.`));
+    : fail(invalidQuery(`index is ${shownValue(index)}; it is the name of an index.`));
 }
 
 /** @param options decoded JSON. An option that is `null` counts as absent. */
 export function parseQuery(method: QueryMethod, options: unknown): Result<Query> {
   const known = OPTIONS[method];
   if (!isObject(options))
-    return fail(mistake(`A ${method} is an object, { ${known.join(', ')} }.`));
+    return fail(invalidQuery(`A ${method} is an object, { ${known.join(', ')} }.`));
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined)
     return fail(
-      mistake(`A ${method} has no option ${shownValue(unknown)}; it takes ${known.join(', ')}.`),
+      invalidQuery(
+        `A ${method} has no option ${shownValue(unknown)}; it takes ${known.join(', ')}.`,
+      ),
     );
   const [index, prefix, given = {}, order, limit, cursor] = OPTIONS.query.map(
     (name) => options[name] ?? undefined,
@@ -128,18 +136,18 @@ export function parseQuery(method: QueryMethod, options: unknown): Result<Query>
   const where = parseWhere(given);
   if (!where.ok) return where;
   if (order !== undefined && order !== 'asc' && order !== 'desc')
-    return fail(mistake(`order is ${shownValue(order)}; it is "asc" or "desc".`));
+    return fail(invalidQuery(`order is ${shownValue(order)}; it is "asc" or "desc".`));
   const limitMax = method === 'query' ? KEY_PAGE_SIZE_MAX : Number.MAX_SAFE_INTEGER;
   if (
     limit !== undefined &&
     !(typeof limit === 'number' && limit % 1 === 0 && limit >= 1 && limit <= limitMax)
   ) {
     const range = method === 'query' ? `from 1 to ${limitMax}` : 'of 1 or more';
-    return fail(mistake(`limit is ${shownValue(limit)}; it is a whole number ${range}.`));
+    return fail(invalidQuery(`limit is ${shownValue(limit)}; it is a whole number ${range}.`));
   }
   if (cursor !== undefined && typeof cursor !== 'string')
     return fail(
-      mistake(`cursor is ${shownValue(cursor)}; it is the string that the last page had.`),
+      invalidQuery(`cursor is ${shownValue(cursor)}; it is the string that the last page had.`),
     );
   return succeed({ ...source.value, where: where.value, order, limit, cursor });
 }

@@ -4,7 +4,7 @@
  */
 import { type DecodedText, type Decoder, decodeText } from './decode-text.ts';
 import { isRounded } from './exact-json.ts';
-import { findJsonMistake } from './json-mistake.ts';
+import { findJsonSyntaxError } from './json-syntax-error.ts';
 import { placeIn } from './text-place.ts';
 
 /** `reason` is a predicate to which the caller adds a subject: "The body" + " is empty." */
@@ -74,7 +74,7 @@ function scan(text: string, depthMax: number): { isTooDeep: boolean; loss: strin
 
 function syntaxReason(text: string): string {
   if (text.trim() === '') return 'is empty.';
-  const { offset, what } = findJsonMistake(text);
+  const { offset, what } = findJsonSyntaxError(text);
   return `does not parse as JSON: ${placeIn(text, offset)} has ${what}.`;
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { itemNameOf } from '../dag/list-items.ts';
 import { newIndexOf } from '../query/key-index.ts';
 import { positionOfValue } from '../query/position.ts';
-import { mistakeOfPath, valueAtSteps } from './value-path.ts';
+import { findPathError, valueAtSteps } from './value-path.ts';
 
 const ORDER = {
   items: [{ sku: 'tea' }, { sku: 'mug' }],
@@ -27,7 +27,7 @@ test.each([
   ['items[2].sku', undefined],
   ['constructor', undefined],
 ])('the path %s is read', (path, value) => {
-  expect([valueAtSteps(ORDER, path.split('.')), mistakeOfPath(path)]).toEqual([value, undefined]);
+  expect([valueAtSteps(ORDER, path.split('.')), findPathError(path)]).toEqual([value, undefined]);
 });
 
 test.each([
@@ -45,7 +45,7 @@ test.each([
   'a,b',
   'a ',
   'a..b',
-])('the path %s has a mistake', (path) => expect(mistakeOfPath(path)).toBeDefined());
+])('the path %s has an error', (path) => expect(findPathError(path)).toBeDefined());
 
 test('eachKey and a new index read brackets, and a stored index keeps its positions', () => {
   const text = JSON.stringify(ORDER);

@@ -60,9 +60,9 @@ const FOREIGN: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Why the text is not the path that its author means, as a clause; `undefined` if it can be read. */
-export function mistakeOfPath(path: string): string | undefined {
+export function findPathError(path: string): string | undefined {
   const plain = path.replaceAll(QUOTED, '[0]');
-  const [, mistake] = FOREIGN.find(([pattern]) => pattern.test(plain)) ?? [];
+  const [, error] = FOREIGN.find(([pattern]) => pattern.test(plain)) ?? [];
   const hasOddBracket = /[[\]]/u.test(plain.replaceAll(/\[[\w-]+\](?=[.[]|$)/gu, ''));
-  return mistake ?? (hasOddBracket ? 'brackets hold a position, or a name in quotes' : undefined);
+  return error ?? (hasOddBracket ? 'brackets hold a position, or a name in quotes' : undefined);
 }

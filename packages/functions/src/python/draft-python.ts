@@ -44,8 +44,8 @@ export async function draftPython(
   const { source, files = {} } = body;
   const modules = Object.entries(files).filter(([path]) => path.endsWith('.py'));
   const texts = new Map([['', source], ...modules]);
-  const mistake = await interpreter.checkSyntax(texts);
-  if (mistake !== undefined) return fail(mistake);
+  const syntaxError = await interpreter.checkSyntax(texts);
+  if (syntaxError !== undefined) return fail(syntaxError);
   const entry = readPython(source, body);
   if (!entry.ok) return entry;
   const locked = await interpreter.lock(body);

@@ -25,7 +25,7 @@ import {
   type TestCloudOptions,
 } from '../javascript/testing/memory-call.ts';
 import { MemoryKeys } from '../javascript/testing/memory-keys.ts';
-import { mistakeOfIndexes } from '../javascript/testing/memory-queries.ts';
+import { findIndexesError } from '../javascript/testing/memory-queries.ts';
 import { MemoryRun } from '../javascript/testing/memory-run.ts';
 
 interface PythonOptions {
@@ -151,11 +151,11 @@ function openTest(path: string, ofFolder: number | undefined): void {
       edition: stated,
     }: PythonOptions = Object(sent);
     const edition = stated ?? ofFolder;
-    const mistake = allLevels.includes(consistency)
-      ? mistakeOfIndexes(indexes)
+    const optionsError = allLevels.includes(consistency)
+      ? findIndexesError(indexes)
       : `consistency is one of ${allLevels.join(', ')}`;
-    if (mistake !== undefined) {
-      new OutgoingFrame().send(control, JSON.stringify(`${mistake}.`), 'null');
+    if (optionsError !== undefined) {
+      new OutgoingFrame().send(control, JSON.stringify(`${optionsError}.`), 'null');
       return;
     }
     new OutgoingFrame().send(

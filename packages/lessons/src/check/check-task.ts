@@ -8,7 +8,7 @@ import { listInterleavings } from '../play/list-interleavings.ts';
 import { countBrokenRuns } from '../play/ordinary-runs.ts';
 import { parseProgram } from '../play/program.ts';
 import type { PlayedInterleavings } from '../play/search-program.ts';
-import { applySolution, firstMistakeIn } from '../solution/apply-solution.ts';
+import { applySolution, findSolutionError } from '../solution/apply-solution.ts';
 import { applyVariant } from '../solution/apply-variant.ts';
 import type { SearchResult } from '../story/search-result.ts';
 import type { Findings } from './findings.ts';
@@ -59,7 +59,7 @@ export async function checkTask(
   for (const variant of variants) {
     for (const rule of variant.rules)
       findings.checkNames(rule.claim, rule.lineNumber, [...lines, ...variant.lines]);
-    // Read by itself, so that a mistake is reported at its own line.
+    // Read by itself, so that an error is reported at its own line.
     const varied = applyVariant(withoutLevel(program), variant);
     const parsed = await findings.play(varied, lineNumber, async (own) => parseProgram(own));
     if (parsed === undefined) return { tries: [], assumptions: [] };
@@ -74,7 +74,7 @@ export async function checkTask(
     lines: [],
     lineNumber,
   };
-  // A mistake in the program would come up again in every try.
+  // An error in the program would come up again in every try.
   if ((await checkTry(check, given, 0)) === undefined) return { tries: [], assumptions };
   const checked: CheckedTry[] = [];
   for (const each of tries) {
@@ -94,9 +94,9 @@ async function checkTry(
   const add = (detail: string): void => findings.add(lineNumber, `"${title}" ${detail}`);
   const applied = applySolution(task, tried.lines.join('\n'));
   if (applied.verdict !== 'allowed') {
-    const mistake = firstMistakeIn(task, tried.lines.join('\n'));
-    if (mistake === undefined) add(`cannot be applied. ${applied.reason}`);
-    else findings.addAt(tried.lines[mistake.line - 1], lineNumber, mistake.detail);
+    const error = findSolutionError(task, tried.lines.join('\n'));
+    if (error === undefined) add(`cannot be applied. ${applied.reason}`);
+    else findings.addAt(tried.lines[error.line - 1], lineNumber, error.detail);
     return undefined;
   }
   const rules = searchRulesOf(task);

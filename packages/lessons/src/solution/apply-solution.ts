@@ -23,11 +23,11 @@ export interface AllowedSolution {
   readonly lines: readonly string[];
 }
 
-export function firstMistakeIn(task: Task, solution: string): LessonProblem | undefined {
+export function findSolutionError(task: Task, solution: string): LessonProblem | undefined {
   const typed = readSolution(task, solution);
   const own = typed.map(({ text }) => text);
   for (const [index, { text, lineNumber }] of typed.entries()) {
-    const detail = mistakeIn(task, text, own.slice(0, index));
+    const detail = findLineError(task, text, own.slice(0, index));
     if (detail !== undefined) return { line: lineNumber, detail };
   }
   return undefined;
@@ -38,9 +38,9 @@ export function applySolution(task: Task, solution: string): AllowedSolution | R
     const reason = `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Keep only the changed lines.`;
     return { verdict: 'unreadable', reason };
   }
-  const mistake = firstMistakeIn(task, solution);
-  if (mistake !== undefined)
-    return { verdict: 'unreadable', reason: `Line ${mistake.line}: ${mistake.detail}` };
+  const error = findSolutionError(task, solution);
+  if (error !== undefined)
+    return { verdict: 'unreadable', reason: `Line ${error.line}: ${error.detail}` };
   const own = readSolution(task, solution).map(({ text }) => text);
   const changes = changesOf(task, own);
   const parts = new Set(changes.flatMap((line) => partOf(line) ?? []));
@@ -108,7 +108,7 @@ function remedyFor({ program, mayChange }: Task, line: string): string {
   return 'Write "level LEVEL", "RUN.FUNCTION@WORKER get KEY" or the like. Begin a comment with #.';
 }
 
-function mistakeIn(task: Task, line: string, before: readonly string[]): string | undefined {
+function findLineError(task: Task, line: string, before: readonly string[]): string | undefined {
   if (partOf(line) === undefined)
     return `${quoted(line)} is no line of a program. ${remedyFor(task, line)}`;
   const level = levelNameIn(line);

@@ -56,7 +56,7 @@ async function refusalOfPackages(packages: FunctionBody['packages']): Promise<Fa
 
 async function refusalOfProject(project: FunctionBody['project']): Promise<Failure | undefined> {
   if (project?.lock === undefined && project?.packages === undefined) return undefined;
-  const wrong = (await import('@stormglass/functions/packages')).mistakeOfLock(project);
+  const wrong = (await import('@stormglass/functions/packages')).findLockError(project);
   return wrong === undefined
     ? undefined
     : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);

@@ -69,7 +69,7 @@ test('a bad condition, and a join without any, show on their card', () => {
   expect(dataOf(twice, 'b').mark).toMatchObject({ kind: 'two-values', isRefused: true });
 });
 
-test('a mistake in a condition is a problem only if the published DAG lacks it', () => {
+test('a warning about a condition is a problem only if the published DAG lacks it', () => {
   const drawn = documentWith({ from: 'a', to: 'b', when: 'error.status == 503' });
   expect(flowProblemsOf(drawn, CALLEES, documentWith(edge)).edges.size).toBe(1);
   expect(flowProblemsOf(drawn, CALLEES, drawn).edges.size).toBe(0);

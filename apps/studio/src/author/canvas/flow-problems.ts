@@ -1,7 +1,12 @@
 /**
  * The problems of a DAG's conditions by node and edge, with its sentences and marks. Pure.
  */
-import { describeCondition, mistakesIn, type NodeId, validateDag } from '@stormglass/core';
+import {
+  describeCondition,
+  findConditionWarnings,
+  type NodeId,
+  validateDag,
+} from '@stormglass/core';
 import type { Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { type Paths, pathsOf } from '../paths/paths.ts';
@@ -26,7 +31,7 @@ export function flowProblemsOf(
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
   for (const problem of [
     ...validateDag(document, () => undefined),
-    ...mistakesIn(document, published),
+    ...findConditionWarnings(document, published),
   ]) {
     if (problem.type !== 'invalid-condition') continue;
     const text = describeCondition(document, problem);

@@ -202,7 +202,7 @@ export function CodeEditor(props: CodeEditorProps) {
   return (
     <div className={styles['frame']}>
       <div ref={host} />
-      <p role="status" className={styles['mistake']} data-testid="code-mistake">
+      <p role="status" className={styles['sourceError']} data-testid="code-mistake">
         {summary}
       </p>
       <p id={hintId} className={styles['hint']}>

@@ -1,11 +1,11 @@
 /**
- * The editor's marks: the problem that the server or a run reported, and mistakes found while typing.
+ * The editor's marks: the problem that the server or a run reported, and errors found while typing.
  */
 import { type Diagnostic, forceLinting, forEachDiagnostic, linter } from '@codemirror/lint';
 import { type EditorState, StateEffect, StateField } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { FunctionBody } from '@stormglass/contract';
-import type { Mistake } from '@stormglass/functions/check';
+import type { SourceError } from '@stormglass/functions/check';
 import type { Language } from '../../base/document/function-store.ts';
 import { offsetOf, type SourceProblem } from './source-problem.ts';
 import type { Python } from './use-python.ts';
@@ -33,8 +33,8 @@ const subjectField = StateField.define<Subject | undefined>({
 });
 
 /** Without a length, the mark is on one character, or at the end of the line. */
-function diagnosticOf({ doc }: EditorState, mistake: Mistake, markClass = ''): Diagnostic {
-  const { line, column, length = 1, message, meant } = mistake;
+function diagnosticOf({ doc }: EditorState, error: SourceError, markClass = ''): Diagnostic {
+  const { line, column, length = 1, message, meant } = error;
   const from = offsetOf(doc, line, column);
   const to = Math.min(from + length, doc.lineAt(from).to);
   const apply = (editor: EditorView, start: number, end: number) =>
@@ -43,11 +43,14 @@ function diagnosticOf({ doc }: EditorState, mistake: Mistake, markClass = ''): D
   return { from, to, severity: 'error', message, actions, markClass };
 }
 
-async function mistakesIn(state: EditorState, subject: Subject): Promise<readonly Mistake[]> {
+async function findSourceErrors(
+  state: EditorState,
+  subject: Subject,
+): Promise<readonly SourceError[]> {
   if (state.readOnly || state.doc.length > CHECKED_LENGTH_MAX) return [];
   if (subject.language === 'python') {
     const isSyntaxKnown = subject.isAccepted || subject.problem !== undefined;
-    return subject.python?.mistakesIn(state.doc.toString(), isSyntaxKnown) ?? [];
+    return subject.python?.findSourceErrors(state.doc.toString(), isSyntaxKnown) ?? [];
   }
   // Loaded only now, because its parsers are large. Without a connection the editor works unchecked.
   const checks = await import('@stormglass/functions/check').catch(() => undefined);
@@ -58,19 +61,19 @@ async function mistakesIn(state: EditorState, subject: Subject): Promise<readonl
 }
 
 /** The class of marks that were found while typing. */
-const TYPED = 'cm-mistake';
+const TYPED = 'cm-source-error';
 
 async function lint(editor: EditorView): Promise<readonly Diagnostic[]> {
   const { state } = editor;
   const subject = state.field(subjectField);
   if (subject === undefined) return [];
-  const found = await mistakesIn(state, subject);
+  const found = await findSourceErrors(state, subject);
   // The first check waits longest for the parsers, and must not wipe a problem that has come meanwhile.
   const { problem } = editor.state.field(subjectField) ?? subject;
-  const mistakes = found.filter(({ line, meant }) => line !== problem?.line || meant !== undefined);
+  const errors = found.filter(({ line, meant }) => line !== problem?.line || meant !== undefined);
   return [
     ...(problem === undefined ? [] : [diagnosticOf(state, problem)]),
-    ...mistakes.map((mistake) => diagnosticOf(state, mistake, TYPED)),
+    ...errors.map((error) => diagnosticOf(state, error, TYPED)),
   ];
 }
 
@@ -88,7 +91,7 @@ export function checkAgainst(editor: EditorView, subject: Subject): void {
   forceLinting(editor);
 }
 
-/** The first mistake in words, for those who cannot point at its mark. */
+/** The first error in words, for those who cannot point at its mark. */
 export function summaryOf(state: EditorState): string | undefined {
   const texts: string[] = [];
   forEachDiagnostic(state, ({ message, markClass }, from) => {

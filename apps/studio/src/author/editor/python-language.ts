@@ -16,7 +16,7 @@ import {
   pythonLatticeMembers,
   type PythonMember,
 } from '@stormglass/core';
-import type { Mistake } from '@stormglass/functions/check';
+import type { SourceError } from '@stormglass/functions/check';
 import { readPython } from '@stormglass/functions/python';
 import type { Callee } from '../../base/document/callees.ts';
 import { cloudCompletion } from './completion.ts';
@@ -57,7 +57,7 @@ export const extensionFor = (source: string): Extension => [
   memberHover(members),
 ];
 
-function mistakeAt(source: string, offset: number, message: string): Mistake {
+function errorAt(source: string, offset: number, message: string): SourceError {
   const lines = source.slice(0, offset).split('\n');
   return { message, line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
@@ -69,21 +69,21 @@ const letters = (name: string): string => name.replaceAll('_', '').toLowerCase()
  *
  * @param isSyntaxKnown whether CPython has judged this text. The editor's parser rejects some valid code.
  */
-export function mistakesIn(source: string, isSyntaxKnown: boolean): readonly Mistake[] {
-  const unknown: Mistake[] = [];
+export function findSourceErrors(source: string, isSyntaxKnown: boolean): readonly SourceError[] {
+  const unknown: SourceError[] = [];
   let hasCloud = false;
   const cursor = pythonLanguage.parser.parse(source).cursor();
   while (cursor.next()) {
     const { type, from, to, node } = cursor;
     if (type.isError && !isSyntaxKnown)
-      return [mistakeAt(source, from, 'This looks like a syntax error.')];
+      return [errorAt(source, from, 'This looks like a syntax error.')];
     const word = type.name.endsWith('Name') ? source.slice(from, to) : '';
     hasCloud ||= word === 'cloud' && node.parent?.name === 'ParamList';
     if (!hasCloud || type.name !== 'PropertyName' || Object.hasOwn(members.cloud, word)) continue;
     if (source.slice(node.parent?.from, from) !== 'cloud.') continue;
     const meant = Object.keys(members.cloud).find((name) => letters(name) === letters(word));
-    const mistake = mistakeAt(source, from, `cloud has no ${word}.`);
-    unknown.push({ ...mistake, length: word.length, ...(meant && { meant }) });
+    const error = errorAt(source, from, `cloud has no ${word}.`);
+    unknown.push({ ...error, length: word.length, ...(meant && { meant }) });
   }
   return unknown;
 }

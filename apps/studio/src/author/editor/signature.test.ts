@@ -2,7 +2,7 @@ import { ensureSyntaxTree } from '@codemirror/language';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { mistakesIn, signatureOf } from './python-language.ts';
+import { findSourceErrors, signatureOf } from './python-language.ts';
 import { parametersOf } from './signature.ts';
 
 function parametersIn(doc: string) {
@@ -45,10 +45,10 @@ test('Python has ports and marks without the server, which has the last word on 
     optional: ['n'],
     usesCloud: true,
   });
-  expect(mistakesIn(source, false)).toMatchObject([
+  expect(findSourceErrors(source, false)).toMatchObject([
     { line: 2, column: 11, meant: 'put_if_absent' },
   ]);
   const broken = 'def main(x):\n    return x +* 2\n';
-  expect(mistakesIn(broken, false)).toMatchObject([{ line: 2 }]);
-  expect(mistakesIn(broken, true)).toEqual([]);
+  expect(findSourceErrors(broken, false)).toMatchObject([{ line: 2 }]);
+  expect(findSourceErrors(broken, true)).toEqual([]);
 });

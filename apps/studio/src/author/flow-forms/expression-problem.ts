@@ -1,7 +1,7 @@
 /**
  * The server's error or warning for one typed condition or part, unless that is published.
  */
-import { type DagEdge, type DagNode, mistakesIn, validateDag } from '@stormglass/core';
+import { type DagEdge, type DagNode, findConditionWarnings, validateDag } from '@stormglass/core';
 import { documentStore } from '../../base/document/document-store.ts';
 import type { NodeOptions } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
@@ -22,10 +22,12 @@ export const isRefusal = (problem: ExpressionProblem | string | undefined): bool
 const problemsOf = (nodes: readonly DagNode[], edges: readonly DagEdge[]) =>
   [
     ...validateDag({ nodes, edges }, () => undefined),
-    ...mistakesIn({ nodes, edges }, documentStore.getState().saved?.document).map((error) => ({
-      ...error,
-      isWarning: true as const,
-    })),
+    ...findConditionWarnings({ nodes, edges }, documentStore.getState().saved?.document).map(
+      (error) => ({
+        ...error,
+        isWarning: true as const,
+      }),
+    ),
   ].filter((problem) => problem.type === 'invalid-condition');
 
 export const outputProblem = (output: Output, field: keyof Output): ExpressionProblem | undefined =>

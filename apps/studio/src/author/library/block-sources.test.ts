@@ -32,7 +32,7 @@ test.each(BLOCK_CODES)('the code of %s is known as today’s, until a user chang
   expect(blockOfSource(source.replace('export', 'console.log(1)\nexport'))).toBeUndefined();
 });
 
-test.each(BLOCK_CODES)('the editor finds no mistake in the code of %s', (code) => {
+test.each(BLOCK_CODES)('the editor finds no error in the code of %s', (code) => {
   expect(checkFunction({ source: sourceOfCode(code), language: 'javascript' })).toEqual([]);
 });
 

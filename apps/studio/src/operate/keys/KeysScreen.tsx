@@ -192,8 +192,8 @@ export function KeysScreen() {
           )}
         </div>
         <div className={styles['table']}>
-          {view.mistake !== undefined && (
-            <Notice tone="warning">The address’s filter is left out: {view.mistake}</Notice>
+          {view.whereError !== undefined && (
+            <Notice tone="warning">The address’s filter is left out: {view.whereError}</Notice>
           )}
           {!isBuilding(index) && <RetryNotice problem={loaded.problem} />}
           <div key={loaded.rowsBefore} className={styles['scroller']}>

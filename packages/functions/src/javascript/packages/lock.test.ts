@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitsLock, mistakeOfLock, treeOf } from './lock.ts';
+import { fitsLock, findLockError, treeOf } from './lock.ts';
 
 const lock = {
   'a@1.0.0': { dependencies: { b: 'b@1.0.0', c: 'c@1.0.0', other: 'c@2.0.0' } },
@@ -34,6 +34,6 @@ test.each([
   [{ lock: { 'a@1.0.0': { dependencies: { '../b': 'a@1.0.0' } } } }, '../b'],
   [{ packages: { a: 'a@1.0.0' } }, 'a'],
   [{ packages: { a: 'a@1.0.0' }, lock }, undefined],
-])('the lock %j has the mistake %s', (project, mistake) => {
-  expect(mistakeOfLock(project)).toBe(mistake);
+])('the lock %j has the error %s', (project, error) => {
+  expect(findLockError(project)).toBe(error);
 });

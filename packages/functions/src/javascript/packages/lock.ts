@@ -27,7 +27,7 @@ export function parseId(id: string): { readonly name: string; readonly version: 
 }
 
 /** The first wrong name or id. npm would read anything but a name and a version as a path or a URL. */
-export function mistakeOfLock({ packages = {}, lock = {} }: Project): string | undefined {
+export function findLockError({ packages = {}, lock = {} }: Project): string | undefined {
   for (const [id, { integrity }] of Object.entries(lock)) {
     const { version } = parseId(id);
     const isVersion = validVersion(version) === version && !/\.(?:tgz|tar|gz)$/iu.test(version);

@@ -7,7 +7,7 @@ import { checkFunction, checkSyntax } from './check-source.ts';
 const LANGUAGES = ['javascript', 'typescript'] as const;
 const within = (body: string) => `export default async function f(left, cloud) {\n${body}\n}`;
 
-/** Each mistake as the marked text and its message. */
+/** Each error as the marked text and its message. */
 const marksIn = (source: string, language: (typeof LANGUAGES)[number]) =>
   checkFunction({ source, language }).map(({ line, column, length = 1, message }) => [
     source.split('\n')[line - 1]?.slice(column - 1, column - 1 + length),
@@ -154,7 +154,7 @@ test('types in JavaScript are a syntax error that names the remedy', () => {
 test.each([
   'enum Size { Small }\nexport default () => Size.Small;',
   'const rate = await Promise.resolve(2);\nexport default () => rate;',
-])('%j is a mistake only outside a project', (source) => {
+])('%j is an error only outside a project', (source) => {
   const input = { source, language: 'typescript' } as const;
   expect(checkFunction({ ...input, project: {} })).toEqual([]);
   expect(checkFunction(input)).toMatchObject([{ line: 1 }]);

@@ -1,5 +1,5 @@
 /**
- * Finds mistakes in a source without running it, for an editor. A separate entry of the package, so that a
+ * Finds errors in a source without running it, for an editor. A separate entry of the package, so that a
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
@@ -9,17 +9,17 @@ import { findAnyEntry } from '../source/platform-entry.ts';
 import { LISTENING, platformGlobalsIn } from '../source/platform-globals.ts';
 import { SourceFiles } from '../source/source-files.ts';
 import { parseSource, type SourceText } from '../source/source-module.ts';
-import type { Mistake } from './mistake.ts';
+import type { SourceError } from './source-error.ts';
 import { misusedCalls } from './misused-calls.ts';
 import { stripTypes } from './strip-types.ts';
 import { followCloud, unknownGlobals } from './unknown-names.ts';
 
-export type { Mistake };
+export type { SourceError };
 
 type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env' | 'export' | 'form'>;
 
 /** A failure without a place, such as a missing default export, is what unfinished code looks like. */
-const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
+const sourceErrorsOf = ({ detail, file, line, column = 1 }: Failure): readonly SourceError[] =>
   line === undefined || file !== undefined ? [] : [{ message: detail, line, column }];
 
 /** As on the server, only a project may have JSX, and its TypeScript enums and parameter properties. */
@@ -29,15 +29,15 @@ function parse(input: Source) {
   return parseSource({ ...input, source: lowered ?? source }, stripTypes);
 }
 
-export function checkSyntax(input: Source): readonly Mistake[] {
+export function checkSyntax(input: Source): readonly SourceError[] {
   const parsed = parse(input);
-  return parsed.ok ? [] : mistakesOf(parsed.failure);
+  return parsed.ok ? [] : sourceErrorsOf(parsed.failure);
 }
 
 /** The first syntax error, or else what is wrong with the signature, each unknown name and each call. */
-export function checkFunction(input: Source): readonly Mistake[] {
+export function checkFunction(input: Source): readonly SourceError[] {
   const parsed = parse(input);
-  if (!parsed.ok) return mistakesOf(parsed.failure);
+  if (!parsed.ok) return sourceErrorsOf(parsed.failure);
   const { program } = parsed.value;
   const names = namesOf(program);
   const entry = findAnyEntry(
@@ -63,7 +63,7 @@ export function checkFunction(input: Source): readonly Mistake[] {
     ...(isScript ? ['global'] : []),
   ];
   return [
-    ...(entry.ok ? [] : mistakesOf(entry.failure)),
+    ...(entry.ok ? [] : sourceErrorsOf(entry.failure)),
     ...unknownGlobals(names, ofForm, isScript),
     ...cloud.unknown,
     ...misusedCalls(names, cloud.uses),

@@ -6,7 +6,7 @@ import { cloudMembers } from '@stormglass/core';
 import type { AnyNode, CallExpression } from 'acorn';
 import type { Names } from '../source/names.ts';
 import { isFunctionNode, keyOf, placeOf } from '../source/parse-module.ts';
-import type { Mistake } from './mistake.ts';
+import type { SourceError } from './source-error.ts';
 
 /** A place where the source names a member of `cloud`, or the global `fetch`. */
 export interface MemberUse {
@@ -79,12 +79,12 @@ function enclosingFunction(names: Names, node: AnyNode): AnyNode | undefined {
   return parent === undefined || isFunctionNode(parent) ? parent : enclosingFunction(names, parent);
 }
 
-function mistakeAt(node: AnyNode, message: string): Mistake {
+function errorAt(node: AnyNode, message: string): SourceError {
   const { line = 1, column = 1 } = placeOf(node);
   return { message, line, column, length: node.end - node.start };
 }
 
-function missingAwait(names: Names, name: string, call: CallExpression): readonly Mistake[] {
+function missingAwait(names: Names, name: string, call: CallExpression): readonly SourceError[] {
   const isFloating = names.parentOf(call)?.type === 'ExpressionStatement';
   if (isFloating ? MAY_FLOAT.has(name) : !isTakenForValue(names, call)) return [];
   const owner = enclosingFunction(names, call);
@@ -92,18 +92,18 @@ function missingAwait(names: Names, name: string, call: CallExpression): readonl
   const callee = name === 'fetch' ? name : `cloud.${name}`;
   const remedy = isAsync ? 'Put await before it.' : 'Make the function async, and await it.';
   const fault = isFloating ? `Nothing waits for ${callee}.` : `${callee} returns a promise.`;
-  return [mistakeAt(call.callee, `${fault} ${remedy}`)];
+  return [errorAt(call.callee, `${fault} ${remedy}`)];
 }
 
-function mergeOfNoLattice(names: Names, call: CallExpression): readonly Mistake[] {
+function mergeOfNoLattice(names: Names, call: CallExpression): readonly SourceError[] {
   const [, given] = call.arguments;
   if (given === undefined || !NO_LATTICE.test((names.valueOf(given) ?? given).type)) return [];
   const message =
     'cloud.merge takes a lattice. Make one with cloud.lattice.counter, set, map or max, or use cloud.put.';
-  return [mistakeAt(given, message)];
+  return [errorAt(given, message)];
 }
 
-export function misusedCalls(names: Names, ofCloud: readonly MemberUse[]): readonly Mistake[] {
+export function misusedCalls(names: Names, ofCloud: readonly MemberUse[]): readonly SourceError[] {
   const fetches = names.undeclared
     .filter(({ identifier }) => identifier.name === 'fetch')
     .map(({ identifier }) => ({ name: 'fetch', node: identifier }));

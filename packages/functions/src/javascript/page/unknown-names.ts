@@ -7,7 +7,7 @@ import { distance } from 'fastest-levenshtein';
 import { globalNames, memberNames } from '../calls/known-names.ts';
 import { insteadOf } from '../calls/missing-names.ts';
 import { placeOf } from '../source/parse-module.ts';
-import type { Mistake } from './mistake.ts';
+import type { SourceError } from './source-error.ts';
 import type { MemberUse } from './misused-calls.ts';
 import type { Names } from '../source/names.ts';
 
@@ -17,7 +17,7 @@ const UNKNOWN_NAMES_MAX = 100;
 const nearest = (typed: string, names: readonly string[]): string | undefined =>
   nearestName(typed, names, distance);
 
-function mistakeAt(node: Node, fault: string, meant: string | undefined, advice = ''): Mistake {
+function errorAt(node: Node, fault: string, meant: string | undefined, advice = ''): SourceError {
   const { line = 1, column = 1 } = placeOf(node);
   const message = `${fault} ${meant === undefined ? advice : `Did you mean ${meant}?`}`.trim();
   const isReplaceable = node.type === 'Identifier';
@@ -51,7 +51,7 @@ export function unknownGlobals(
   names: Names,
   ofForm: readonly string[],
   isSloppy: boolean,
-): readonly Mistake[] {
+): readonly SourceError[] {
   const known = new Set([
     ...globalNames,
     ...ofForm,
@@ -76,7 +76,7 @@ export function unknownGlobals(
     const { name } = identifier;
     const advice = insteadOf.get(name);
     const meant = advice === undefined ? nearest(name, [...visible(), ...globalNames]) : undefined;
-    return mistakeAt(identifier, `${name} is not defined.`, meant, advice);
+    return errorAt(identifier, `${name} is not defined.`, meant, advice);
   });
 }
 
@@ -95,13 +95,13 @@ class MemberCheck {
     this.#names = names;
   }
 
-  mistakes(): readonly Mistake[] {
+  errors(): readonly SourceError[] {
     return this.#unknown
       .filter(({ name }) => !this.#askedOrSet.has(name))
       .map(({ node, owner, name }) => {
         const members = memberNames[owner];
         const advice = `It has ${members.join(', ')}.`;
-        return mistakeAt(node, `${owner} has no ${name}.`, nearest(name, members), advice);
+        return errorAt(node, `${owner} has no ${name}.`, nearest(name, members), advice);
       });
   }
 
@@ -157,8 +157,8 @@ class MemberCheck {
 export function followCloud(
   names: Names,
   cloud: AnyNode | undefined,
-): { readonly uses: readonly MemberUse[]; readonly unknown: readonly Mistake[] } {
+): { readonly uses: readonly MemberUse[]; readonly unknown: readonly SourceError[] } {
   const check = new MemberCheck(names);
   if (cloud) check.bind(cloud.type === 'AssignmentPattern' ? cloud.left : cloud, 'cloud');
-  return { uses: check.uses, unknown: check.mistakes() };
+  return { uses: check.uses, unknown: check.errors() };
 }

@@ -3,7 +3,7 @@ import {
   isInRange,
   isPrefix,
   type KeyIndex,
-  mistakeOfFields,
+  findFieldsError,
   newIndexOf,
   parseQueryText,
   positionOfValue,
@@ -22,18 +22,18 @@ import type { MemoryKeys } from './memory-keys.ts';
 type Indexes = Readonly<Record<string, KeyIndex>> | undefined;
 
 /** Why a server would refuse one of the definitions, as the end of a sentence. */
-export function mistakeOfIndexes(indexes: Indexes = {}): string | undefined {
+export function findIndexesError(indexes: Indexes = {}): string | undefined {
   if (Array.isArray(indexes)) return 'indexes is an object, { name: { prefix, fields } }';
   for (const [name, { prefix, fields }] of Object.entries(indexes)) {
-    const mistake = isPrefix(prefix) ? mistakeOfFields(fields) : 'prefix is a string';
-    if (mistake !== undefined) return `in the index ${name}, ${mistake}`;
+    const error = isPrefix(prefix) ? findFieldsError(fields) : 'prefix is a string';
+    if (error !== undefined) return `in the index ${name}, ${error}`;
   }
   return undefined;
 }
 
 export function checkIndexes(indexes: Indexes): void {
-  const mistake = mistakeOfIndexes(indexes);
-  if (mistake !== undefined) throw new TypeError(`testCloud: ${mistake}.`);
+  const error = findIndexesError(indexes);
+  if (error !== undefined) throw new TypeError(`testCloud: ${error}.`);
 }
 
 /** All positions that the query asks for, in its order. A wrong query has none, and its plan says why. */

@@ -43,8 +43,8 @@ const replyOfFailure = (failure: Failure): CloudReply =>
     ? { status: 'threw', error: failure.error }
     : { status: 'refused', failure };
 
-/** A wrong name or argument is a mistake of the caller's code. Uncaught, it must not blame the run's request. */
-function replyOfMistake(failure: Failure): CloudReply {
+/** A wrong name or argument is an error in the caller's code. Uncaught, it must not blame the run's request. */
+function callerErrorReply(failure: Failure): CloudReply {
   if (failure.type === 'no-placement' || failure.type === 'nested-wait')
     return { status: 'refused', failure };
   const error = { name: 'Error', message: failure.detail, stack: '', code: failure.type };
@@ -90,7 +90,7 @@ export class Invokes implements Callings {
           ? misfitOf(request, parametersOf(invoked.value.callees, invoked.value.node))
           : invoked.failure;
         const id = nestedCallId(call, `/${name}[${count}]`);
-        if (failure !== undefined) answer(replyOfMistake(failure));
+        if (failure !== undefined) answer(callerErrorReply(failure));
         else if (invoked.ok) this.#inTurn(() => this.#run(id, invoked.value, request, answer));
       });
     if ((call.nesting?.depth ?? 0) >= FLOW_LIMITS.nestingMax)
@@ -112,7 +112,7 @@ export class Invokes implements Callings {
     this.#starts.start(request, (started) => {
       if (started.ok) answer(replyOfResult(JSON.stringify(started.value)));
       else if (started.failure.type === 'value-too-large') answer(replyOfFailure(started.failure));
-      else answer(replyOfMistake(started.failure));
+      else answer(callerErrorReply(started.failure));
     });
   }
 

@@ -48,7 +48,7 @@ function ConditionForm({
     gte: textOf(bounds.gte),
     lt: textOf(bounds.lt),
   });
-  const [mistake, setMistake] = useState<string>();
+  const [error, setError] = useState<string>();
   const apply = (chosen: Condition | undefined): void => {
     changeQuery(withCondition(view, field, chosen));
     onClose();
@@ -63,7 +63,7 @@ function ConditionForm({
       where: typed.length === 0 ? {} : { [field]: given },
     });
     if (query.ok) apply(Object.values(query.value.where)[0]);
-    else setMistake(query.failure.detail);
+    else setError(query.failure.detail);
   }
   const offered = [...new Set(samples)].filter(
     (one) => typeof one === 'string' || typeof one === 'boolean',
@@ -112,7 +112,7 @@ function ConditionForm({
           Times compare as text: <code>{samples.find(isTime)?.slice(0, 10)}</code>
         </p>
       )}
-      {mistake !== undefined && <Notice tone="danger">{mistake}</Notice>}
+      {error !== undefined && <Notice tone="danger">{error}</Notice>}
       <div className={page['line']}>
         <Button type="submit" variant="primary">
           Filter

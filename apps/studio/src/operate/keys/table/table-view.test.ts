@@ -45,9 +45,9 @@ test('an address with a search, or with a broken filter, still gives a view', ()
   expect(at({ status: 'open' }, { contains: 'a', prefix: 'o' })).toMatchObject({
     prefix: 'o',
     index: undefined,
-    mistake: undefined,
+    whereError: undefined,
   });
-  expect(at({ status: [] }).mistake).toContain('where.status');
+  expect(at({ status: [] }).whereError).toContain('where.status');
   expect(codeOf(at({ 'a.b': 1 }, { order: 'desc' })).replaceAll(/\s+/gu, ' ')).toContain(
     '({ index: "by-status", where: { "a.b": 1 }, order: "desc" });',
   );

@@ -22,7 +22,7 @@ export interface TableView {
   readonly where: Readonly<Record<string, Condition>>;
   readonly isDescending: boolean;
   /** Why the address's `where` was left out. */
-  readonly mistake: string | undefined;
+  readonly whereError: string | undefined;
 }
 
 export function viewOf(address: AddressQuery, indexes: readonly IndexDetail[]): TableView {
@@ -38,7 +38,7 @@ export function viewOf(address: AddressQuery, indexes: readonly IndexDetail[]): 
     index,
     where: query.ok ? query.value.where : {},
     isDescending: order === 'desc' && contains === undefined,
-    mistake: query.ok ? undefined : query.failure.detail,
+    whereError: query.ok ? undefined : query.failure.detail,
   };
 }
 

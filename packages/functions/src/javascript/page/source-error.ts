@@ -1,7 +1,7 @@
 /**
- * A mistake at a place in a source.
+ * An error at a place in a source.
  */
-export interface Mistake {
+export interface SourceError {
   readonly message: string;
   /** Counted from 1. */
   readonly line: number;

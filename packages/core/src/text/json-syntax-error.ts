@@ -2,7 +2,7 @@
  * Locates and explains a JSON syntax error. Engines word such errors differently, often without a
  * position, and do not recognise common causes such as comments or trailing commas.
  */
-export interface JsonMistake {
+export interface JsonSyntaxError {
   readonly offset: number;
   readonly what: string;
 }
@@ -18,7 +18,7 @@ function endOf(pattern: RegExp, text: string, at: number): number {
   return pattern.test(text) ? pattern.lastIndex : at;
 }
 
-function endOfString(text: string, start: number): number | JsonMistake {
+function endOfString(text: string, start: number): number | JsonSyntaxError {
   for (let offset = start + 1; offset < text.length;) {
     const character = text.charAt(offset);
     if (character === '"') return offset + 1;
@@ -37,7 +37,7 @@ const habits: readonly (readonly [RegExp, string])[] = [
   [/^$/u, 'the end, too early'],
 ];
 
-function unexpected(text: string, offset: number, expected: Expected): JsonMistake {
+function unexpected(text: string, offset: number, expected: Expected): JsonSyntaxError {
   const rest = text.slice(offset, offset + 3);
   const habit = habits.find(([pattern]) => pattern.test(rest));
   if (habit !== undefined) return { offset, what: habit[1] };
@@ -104,8 +104,8 @@ class Grammar {
   }
 }
 
-/** The first mistake of a text that `JSON.parse` has refused. */
-export function findJsonMistake(text: string): JsonMistake {
+/** The first error of a text that `JSON.parse` has refused. */
+export function findJsonSyntaxError(text: string): JsonSyntaxError {
   const grammar = new Grammar();
   for (let at = endOf(SPACE, text, 0); ;) {
     const isString = text[at] === '"';
