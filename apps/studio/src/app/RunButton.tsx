@@ -81,7 +81,7 @@ export function RunButton() {
         data-testid="run-menu"
         disabled={dag.nodes.length === 0}
         data-disabled={dag.nodes.length === 0 || undefined}
-        face={<ChevronDown size={14} aria-hidden />}
+        buttonContent={<ChevronDown size={14} aria-hidden />}
       >
         <MenuCommand
           Icon={Eye}

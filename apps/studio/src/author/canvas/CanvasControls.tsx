@@ -28,7 +28,7 @@ export function CanvasControls() {
         className={styles['zoom']}
         aria-label={`Zoom ${Math.round(zoom * 100)} %`}
         data-testid="zoom"
-        face={`${Math.round(zoom * 100)} %`}
+        buttonContent={`${Math.round(zoom * 100)} %`}
       >
         <MenuCommand Icon={Plus} title="Zoom in" onChoose={() => zoomBy(zoomIn)} />
         <MenuCommand Icon={Minus} title="Zoom out" onChoose={() => zoomBy(zoomOut)} />

@@ -14,7 +14,7 @@ import { bringsValue, labelOf, nameOf, wayOf } from './links.ts';
 import { inReadingOrder } from './placement.ts';
 import { outerCards, type Scene, takesMore } from './scene.ts';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
-import { MEASURES } from './measure/face.ts';
+import { MEASURES } from './measure/card-geometry.ts';
 
 export type Addition = { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName;
 
@@ -70,8 +70,8 @@ function lastOf(scene: Scene): NodeId {
 /** The way out without a line that is nearest to a place, among those above it. */
 function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: string } | undefined {
   const point = { x: place.x + NODE_WIDTH / 2, y: place.y + MEASURES.rail };
-  const ends = outerCards(scene).flatMap(({ id, x, y, card, face }) =>
-    (card?.isReached === true ? (face?.exits ?? []) : [])
+  const ends = outerCards(scene).flatMap(({ id, x, y, card, geometry }) =>
+    (card?.isReached === true ? (geometry?.exits ?? []) : [])
       .filter(
         ({ hasLine, outcome }, at) =>
           !hasLine && (at === 0 || outcome.end === 'ends' || goesOn(outcome)),

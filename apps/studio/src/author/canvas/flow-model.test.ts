@@ -45,7 +45,7 @@ test('a screen reader hears a function with its ports, and a block as its senten
 
 test('an edge to a parameter that is gone keeps its port, and says so', () => {
   const scene = sceneWith(documentWith({ ...edge, parameter: 'z' }));
-  const ports = scene.byId.get('b')?.face?.ports.map(({ name, isGone }) => [name, isGone]);
+  const ports = scene.byId.get('b')?.geometry?.ports.map(({ name, isGone }) => [name, isGone]);
   expect(ports).toEqual([
     ['x', false],
     ['y', false],

@@ -9,7 +9,7 @@ import { edgeKey } from '../../base/document/document.ts';
 import { isUnfilled } from '../../base/document/port-chips.ts';
 import type { Mark } from '../paths/mark.ts';
 import { portPartsOf } from './measure/card-words.ts';
-import type { Face } from './measure/face.ts';
+import type { CardGeometry } from './measure/card-geometry.ts';
 import type { FlowProblems } from './flow-problems.ts';
 import type { Route } from './routing/route-wires.ts';
 import { labelOf, nameOf } from './links.ts';
@@ -43,7 +43,7 @@ export interface Findings {
   readonly flow: FlowProblems | undefined;
 }
 
-function calleeProblemOf(node: DagNode, { ports }: Face, scene: Scene, findings: Findings) {
+function calleeProblemOf(node: DagNode, { ports }: CardGeometry, scene: Scene, findings: Findings) {
   const { callees } = scene.input.sketch;
   if (callees === undefined || (node.dag !== undefined && !findings.hasDags)) return undefined;
   const name = calleeOf(node);
@@ -54,7 +54,7 @@ function calleeProblemOf(node: DagNode, { ports }: Face, scene: Scene, findings:
   return findings.ofCallees.get(calleeKey(node));
 }
 
-function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[] {
+function describe({ input: { sketch } }: Scene, card: Card, geometry: CardGeometry): string[] {
   const { id, node, outcomes, box, isReached } = card;
   const callee =
     node.wait === undefined
@@ -66,14 +66,14 @@ function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[
     .map(({ from, output }) =>
       [labelOf(sketch, { ...output, node: from }), nameOf(from)].filter(Boolean).join(' of '),
     );
-  const ports = face.ports.map((port) => {
+  const ports = geometry.ports.map((port) => {
     const from = port.edges.map((edge) => edge.from).join(' or ');
     const open = isUnfilled(sketch.document, node.id, port.name) ? 'is missing' : 'from the caller';
     const given = port.isOpen ? open : `is ${partsText(portPartsOf(sketch, card, port))}`;
     return `${node.each === port.name ? 'each ' : ''}${port.name} ${from === '' ? given : `from ${from}`}`;
   });
   return [
-    face.isNamed ? named : `${partsText(face.said.parts)}. Named ${id}`,
+    geometry.isNamed ? named : `${partsText(geometry.said.parts)}. Named ${id}`,
     box === undefined ? '' : `In ${box}`,
     before.length === 0 ? '' : `After ${before.join(', ')}`,
     isReached ? '' : 'No line leads to it, so it does not run',
@@ -82,8 +82,8 @@ function describe({ input: { sketch } }: Scene, card: Card, face: Face): string[
       (outcome) =>
         outcome.label && [`Outcome ${outcome.label}`, endText(outcome)].filter(Boolean).join(', '),
     ),
-    face.isNamed && face.aside === calleeOf(node) ? '' : face.aside,
-    ...face.facts,
+    geometry.isNamed && geometry.aside === calleeOf(node) ? '' : geometry.aside,
+    ...geometry.facts,
   ];
 }
 
@@ -91,18 +91,18 @@ export function cardDataOf(scene: Scene, findings: Findings): ReadonlyMap<string
   const { ownerOf } = scene.input.sketch.drawing;
   const marks = findings.flow?.marks ?? [];
   const dataOf = (placed: Placed): CardData => {
-    const { id, card, face } = placed;
+    const { id, card, geometry } = placed;
     const mark =
       marks.find(({ node }) => ownerOf.get(node) === id) ??
       marks.find(({ behind }) => behind?.includes(id));
     const problem =
       findings.faults.get(id) ??
       (card &&
-        face &&
-        (calleeProblemOf(card.node, face, scene, findings) ?? findings.flow?.nodes.get(id)));
+        geometry &&
+        (calleeProblemOf(card.node, geometry, scene, findings) ?? findings.flow?.nodes.get(id)));
     const own =
-      card && face
-        ? describe(scene, card, face)
+      card && geometry
+        ? describe(scene, card, geometry)
         : ['Start', ...scene.input.start.titles.map(({ parts }) => partsText(parts))];
     const texts = [...own, problem, mark && `Marked: ${mark.title.replaceAll('`', '')}`];
     return { placed, mark, problem, label: texts.filter(Boolean).join('. ') };

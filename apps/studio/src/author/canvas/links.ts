@@ -8,7 +8,7 @@ import { shortExpression } from '../../base/text/conditions.ts';
 import { QUESTION } from '../../base/text/wait-outcomes.ts';
 import { connectCommands, outerCard } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { portNamesOf } from './measure/face.ts';
+import { portNamesOf } from './measure/card-geometry.ts';
 import { type Refusal, refusalOfLine } from './connection-rule.ts';
 import type { LinkEnd, TargetKind } from './interaction-store.ts';
 

@@ -11,7 +11,7 @@ test.each([
   for (const output of outputs) {
     const block = output === YES ? 'put' : 'get';
     scene = added(scene, { block }, { link: { ...output, kind: 'result', node: 'if' } });
-    expect(scene.byId.get('if').face.exits.map(({ outcome }) => outcome.label)).toEqual([
+    expect(scene.byId.get('if').geometry.exits.map(({ outcome }) => outcome.label)).toEqual([
       'Yes',
       'No',
     ]);

@@ -7,11 +7,11 @@ import type { DagDocument } from '../../base/document/document.ts';
 import type { Shape } from '../../base/graph/fit-to-shape.ts';
 import { BLOCK_WIDTH, GRID, INDENT, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { stackLayout } from '../../base/graph/stack-layout.ts';
-import { keepsFirstWay, MEASURES } from './measure/face.ts';
+import { keepsFirstWay, MEASURES } from './measure/card-geometry.ts';
 import { startHeightOf } from './measure/start-rows.ts';
 import { frameAround, holds } from './note-geometry.ts';
 import {
-  facesOf,
+  cardMeasurer,
   gapBelow,
   outerCards,
   type Placed,
@@ -111,13 +111,13 @@ export function stackedPlaces(
   shape: Shape | undefined,
   order?: readonly string[],
 ): Places {
-  const [facesAt, members] = [facesOf(scene.input), membersOf(scene)];
+  const [measureCard, members] = [cardMeasurer(scene.input), membersOf(scene)];
   const ids = order ?? inReadingOrder(outerCards(scene)).map(({ id }) => id);
   const cards = [...new Set([START, ...ids])].map((id) => {
     const card = scene.byId.get(id)?.card;
     const roomAt = (width: number): number => {
-      const face = card && facesAt(card, width).face;
-      return (face?.height ?? startHeightOf(scene.input.start, width)) + gapBelow(face);
+      const geometry = card && measureCard(card, width).geometry;
+      return (geometry?.height ?? startHeightOf(scene.input.start, width)) + gapBelow(geometry);
     };
     return { id, roomAt, frame: members.get(id) };
   });
@@ -221,7 +221,7 @@ function roomInColumn(before: Scene, after: Scene, added: Placed, source: Placed
   const { lines } = after.input.sketch.drawing;
   const isBranch = lines.some(({ from, to }) => from === source.id && to !== added.id);
   const x = source.x + (isBranch ? INDENT : 0);
-  const y = source.y + source.height + gapBelow(after.byId.get(source.id)?.face);
+  const y = source.y + source.height + gapBelow(after.byId.get(source.id)?.geometry);
   const below = outerCards(before).filter(
     (card) =>
       card.id !== added.id &&
@@ -229,7 +229,7 @@ function roomInColumn(before: Scene, after: Scene, added: Placed, source: Placed
       card.x < x + NODE_WIDTH &&
       x < card.x + card.width,
   );
-  const end = y + added.height + gapBelow(added.face);
+  const end = y + added.height + gapBelow(added.geometry);
   const shift = Math.max(0, end - Math.min(...below.map((one) => one.y)));
   return new Map([
     ...outerCards(before).map(

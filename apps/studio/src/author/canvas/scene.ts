@@ -13,7 +13,7 @@ import {
   NODE_WIDTH,
 } from '../../base/graph/node-geometry.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { type Face, faceOf, hasPills, MEASURES } from './measure/face.ts';
+import { type CardGeometry, geometryOf, hasPills, MEASURES } from './measure/card-geometry.ts';
 import { wordsOf } from './measure/card-words.ts';
 import { type StartRows, startHeightOf } from './measure/start-rows.ts';
 import type { Wire } from './routing/route-wires.ts';
@@ -31,7 +31,7 @@ export interface Placed extends Rect {
   readonly id: string;
   /** Both are absent for the start. */
   readonly card: Card | undefined;
-  readonly face: Face | undefined;
+  readonly geometry: CardGeometry | undefined;
   /** The box that holds it. */
   readonly box: string | undefined;
 }
@@ -53,7 +53,8 @@ const LEVEL = 160;
 const START_WIDTH = 304;
 
 /** The room below a card for its lines. */
-export const gapBelow = (face: Face | undefined): number => (face && hasPills(face) ? 48 : 32);
+export const gapBelow = (geometry: CardGeometry | undefined): number =>
+  geometry && hasPills(geometry) ? 48 : 32;
 
 /** The key under which a card has its place. A start without a node of its own has none. */
 export const placeKeyOf = ({ start }: Drawing, id: string): string | undefined =>
@@ -61,18 +62,18 @@ export const placeKeyOf = ({ start }: Drawing, id: string): string | undefined =
 
 const isStackedOf = ({ hasBlocks, cards }: Drawing): boolean => hasBlocks || cards.length === 0;
 
-/** Returns a function that gives a card's face at a width, with those of the cards that it holds. */
-export function facesOf(input: SceneInput) {
+/** Returns a function that gives a card's geometry at a width, with those of the cards that it holds. */
+export function cardMeasurer(input: SceneInput) {
   const { sketch, hasRun } = input;
   const { document, drawing, callees } = sketch;
   const into = Map.groupBy(document.edges, ({ to }) => to);
   const from = Map.groupBy(drawing.lines, (line) => line.from);
   const placeOf = ({ to }: Line) => document.places.get(to) ?? { x: 0, y: 0 };
-  const measure = (card: Card, width: number, inner?: number): Face => {
+  const measure = (card: Card, width: number, inner?: number): CardGeometry => {
     const lines = (from.get(card.id) ?? []).toSorted(
       (a, b) => placeOf(a).x - placeOf(b).x || placeOf(b).y - placeOf(a).y,
     );
-    return faceOf(
+    return geometryOf(
       {
         ...{ card, width, hasRun, isStacked: isStackedOf(drawing), ...wordsOf(sketch, card) },
         callee: callees?.get(calleeKey(card.node)),
@@ -89,7 +90,7 @@ export function facesOf(input: SceneInput) {
     const row = card.row.map((held) => measure(held, width - IN_BOX.left - IN_BOX.right));
     const heights = row.reduce((sum, { height }) => sum + height + IN_BOX.gap, 0);
     const last = takesMore(card) ? IN_BOX.plus - (row.length > 0 ? IN_BOX.gap : GRID) : GRID;
-    return { row, face: measure(card, width, card.kind === 'each' ? heights + last : 0) };
+    return { row, geometry: measure(card, width, card.kind === 'each' ? heights + last : 0) };
   };
 }
 
@@ -97,17 +98,17 @@ export function facesOf(input: SceneInput) {
 export const takesMore = ({ kind, row }: Card): boolean =>
   kind === 'each' && row.every(({ form }) => form !== undefined);
 
-type Sized = Placed & { readonly row: readonly Face[] };
+type Sized = Placed & { readonly row: readonly CardGeometry[] };
 
 /** Among blocks a card is as wide as its column, less its indent, but stops before a neighbour. */
 function sizedCards(input: SceneInput): Sized[] {
   const { document, drawing } = input.sketch;
-  const facesAt = facesOf(input);
+  const measureCard = cardMeasurer(input);
   const sized = (id: string, place: NodePlace, width: number): Sized => {
     const card = drawing.cardById.get(id);
-    const { face, row = [] } = card ? facesAt(card, width) : {};
-    const height = face?.height ?? startHeightOf(input.start, width);
-    return { id, x: place.x, y: place.y, width, height, card, face, row, box: undefined };
+    const { geometry, row = [] } = card ? measureCard(card, width) : {};
+    const height = geometry?.height ?? startHeightOf(input.start, width);
+    return { id, x: place.x, y: place.y, width, height, card, geometry, row, box: undefined };
   };
   const places = new Map(
     [START, ...drawing.cards.map(({ id }) => id)].flatMap((id) => {
@@ -167,18 +168,18 @@ function looseStart(input: SceneInput, cards: readonly Sized[]): Sized {
     width,
     height,
     card: undefined,
-    face: undefined,
+    geometry: undefined,
     row: [],
     box: undefined,
   };
 }
 
 function heldBy(box: Sized): Placed[] {
-  let y = box.y + (box.face?.factsTop ?? 0) + GRID / 2;
-  return box.row.map((face, at) => {
+  let y = box.y + (box.geometry?.factsTop ?? 0) + GRID / 2;
+  return box.row.map((geometry, at) => {
     const card = box.card?.row[at];
-    const { width, height } = face;
-    const placed = { id: card?.id ?? '', x: box.x + IN_BOX.left, y, width, height, card, face };
+    const { width, height } = geometry;
+    const placed = { id: card?.id ?? '', x: box.x + IN_BOX.left, y, width, height, card, geometry };
     y += height + IN_BOX.gap;
     return { ...placed, box: box.id };
   });
@@ -187,7 +188,7 @@ function heldBy(box: Sized): Placed[] {
 export function sceneOf(input: SceneInput): Scene {
   const sized = sizedCards(input);
   const isStacked = isStackedOf(input.sketch.drawing);
-  const apart = keepApart(sized.map((one) => ({ ...one, gap: gapBelow(one.face) })));
+  const apart = keepApart(sized.map((one) => ({ ...one, gap: gapBelow(one.geometry) })));
   const standing = sized.map((one) => ({ ...one, ...apart.get(one.id) }));
   const all = standing[0]?.id === START ? standing : [looseStart(input, standing), ...standing];
   const cards = all.flatMap((one) => [one, ...heldBy(one)]);
@@ -213,14 +214,14 @@ export function withDragged(scene: Scene, dragged: ReadonlyMap<string, NodePlace
 
 /** The room that lines go round: a card with its pills. */
 export const obstaclesOf = (scene: Scene): Rect[] =>
-  outerCards(scene).map(({ x, y, width, height, face }) => ({
+  outerCards(scene).map(({ x, y, width, height, geometry }) => ({
     ...{ x, y, width },
-    height: height + (face && hasPills(face) ? 2 * GRID : 0),
+    height: height + (geometry && hasPills(geometry) ? 2 * GRID : 0),
   }));
 
 /** Where a card's lines from one outcome begin, if they go down. */
-export function exitOf({ x, y, height, face }: Placed, outcome: string) {
-  const exit = face?.exits.find((candidate) => candidate.outcome.id === outcome);
+export function exitOf({ x, y, height, geometry }: Placed, outcome: string) {
+  const exit = geometry?.exits.find((candidate) => candidate.outcome.id === outcome);
   return exit === undefined
     ? { point: { x: x + MEASURES.rail, y: y + height }, side: 'bottom', isFree: true }
     : {
@@ -249,8 +250,11 @@ export function wireOf({ byId, isStacked }: Scene, line: Line): SceneWire | unde
   const exit = exitOf(from, outputId(line.output));
   const isBelow = to.y >= from.y + from.height + 2 * GRID && to.x < from.x + from.width;
   const turnsRight = exit.side === 'right' || (exit.isFree && !isBelow);
-  const sideways = { x: from.x + from.width, y: from.y + (from.face?.loop ?? 0) + MEASURES.rail };
-  const port = to.face?.ports.find(({ name }) => name === portOfLine(line));
+  const sideways = {
+    x: from.x + from.width,
+    y: from.y + (from.geometry?.loop ?? 0) + MEASURES.rail,
+  };
+  const port = to.geometry?.ports.find(({ name }) => name === portOfLine(line));
   const isFromAbove = isBelow && (port === undefined || (isStacked && !turnsRight));
   return {
     id: line.key,

@@ -22,7 +22,7 @@ export function ThemeSwitch({ isInMenu = false }: { readonly isInMenu?: boolean 
       aria-label="Theme"
       title="Theme"
       data-testid="theme"
-      face={
+      buttonContent={
         <>
           <ThemeIcon size={16} aria-hidden />
           {isInMenu && 'Theme'}

@@ -36,7 +36,7 @@ export function DagMenu({ dag, children }: DagMenuProps) {
         label="This DAG"
         aria-label="Commands of this DAG"
         data-testid="dag-menu"
-        face={<ChevronDown size={14} aria-hidden />}
+        buttonContent={<ChevronDown size={14} aria-hidden />}
       >
         <MenuCommand Icon={Pencil} title="Rename" onChoose={opener('rename')} />
         <MenuCommand Icon={Settings} title="Settings of the DAG" onChoose={opener('settings')} />

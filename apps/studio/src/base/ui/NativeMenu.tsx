@@ -25,12 +25,12 @@ interface NativeMenuProps extends ComponentProps<'button'> {
   /** The name of the menu. */
   readonly label: string;
   /** The content of the button. */
-  readonly face: ReactNode;
+  readonly buttonContent: ReactNode;
   /** Buttons with the role `menuitem` or `menuitemradio`. */
   readonly children: ReactNode;
 }
 
-export function NativeMenu({ label, face, children, ...button }: NativeMenuProps) {
+export function NativeMenu({ label, buttonContent, children, ...button }: NativeMenuProps) {
   const id = useId();
   const menu = useRef<HTMLDivElement>(null);
   // The menu opens towards the middle of the window.
@@ -55,7 +55,7 @@ export function NativeMenu({ label, face, children, ...button }: NativeMenuProps
   return (
     <>
       <button type="button" {...button} aria-haspopup="menu" popoverTarget={id} onClick={place}>
-        {face}
+        {buttonContent}
       </button>
       <div
         id={id}

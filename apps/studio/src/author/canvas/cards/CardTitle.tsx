@@ -11,7 +11,7 @@ import type { CardData } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
 import { isCramped, isFar, isFarther, leastPrintAt } from '../viewport.ts';
 import { CardSentence } from './CardSentence.tsx';
-import { type Face, hasPills, MEASURES, type Said } from '../measure/face.ts';
+import { type CardGeometry, hasPills, MEASURES, type Said } from '../measure/card-geometry.ts';
 import { NodeName } from './NodeName.tsx';
 import { emsOf, linesOf, PRINT_MIN, SENTENCE_SIZE } from '../measure/text-width.ts';
 import styles from './Card.module.css';
@@ -62,7 +62,7 @@ function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
 
 interface CardTitleProps extends Pick<CardData, 'mark' | 'problem'> {
   readonly card: Card;
-  readonly face: Face;
+  readonly geometry: CardGeometry;
   /** A run's rows stand at the card's foot. */
   readonly hasRun: boolean;
   readonly children?: ReactNode;
@@ -70,14 +70,14 @@ interface CardTitleProps extends Pick<CardData, 'mark' | 'problem'> {
 
 export function CardTitle({
   card: { id, kind },
-  face,
+  geometry,
   mark,
   problem,
   hasRun,
   children,
 }: CardTitleProps) {
   const { said, isNamed, isWide, aside, title, loop, width, height, foot, ports, exits, facts } =
-    face;
+    geometry;
   const { print, far, cramped, size, line, indent } = usePrint();
   const isRenaming = useInteraction(
     ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
@@ -87,7 +87,9 @@ export function CardTitle({
   const farther = useViewportStore(({ transform }) => isFarther(transform[2]));
   const keepsFoot = hasRun && !(isWide ? cramped : farther);
   const grows = kind !== 'each' && (cramped || (far && !hasRows));
-  const room = grows ? height - loop - (keepsFoot ? foot : 0) - (hasPills(face) ? 8 : 0) : title;
+  const room = grows
+    ? height - loop - (keepsFoot ? foot : 0) - (hasPills(geometry) ? 8 : 0)
+    : title;
   const roomy = Math.max(1, Math.floor((room - (far ? 4 : 16)) / line));
   const free = width - indent - 12 - (isNamed || !isWide ? 0 : print * emsOf(aside));
   const count = (some: readonly Part[]) => linesOf(some, free, size, print);

@@ -26,7 +26,7 @@ import { pointedCardStore } from './CardSentence.tsx';
 import { CardTitle, usePrint } from './CardTitle.tsx';
 import { exampleLineOf } from './example-line.ts';
 import { Exits, Next } from './Exits.tsx';
-import { type Face, MEASURES } from '../measure/face.ts';
+import { type CardGeometry, MEASURES } from '../measure/card-geometry.ts';
 import { LinkEnds, PickNumber } from './link-state.tsx';
 import { PortRow } from './PortRow.tsx';
 import styles from './Card.module.css';
@@ -35,15 +35,15 @@ const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunB
 
 interface PartProps {
   readonly card: Card;
-  readonly face: Face;
+  readonly geometry: CardGeometry;
 }
 
-function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>) {
+function Example({ card, geometry, problem }: PartProps & Pick<CardData, 'problem'>) {
   const preview = useCardPreview(card.id);
   const { print, far, indent } = usePrint();
   if (far) return null;
   const room = Math.floor(
-    (face.width - (face.isWide ? indent : 12) - 12) / (0.58 * Math.max(12.5, print)),
+    (geometry.width - (geometry.isWide ? indent : 12) - 12) / (0.58 * Math.max(12.5, print)),
   );
   const unreached =
     card.isReached || card.box !== undefined
@@ -56,7 +56,7 @@ function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>)
   return (
     <p
       className={styles['shows']}
-      style={{ top: face.footTop - 4 }}
+      style={{ top: geometry.footTop - 4 }}
       title={pieces.map(({ text }) => text).join('')}
       data-tone={warning !== undefined && unreached === undefined ? 'amber' : undefined}
       data-testid={`example-${card.id}`}
@@ -74,17 +74,19 @@ function Example({ card, face, problem }: PartProps & Pick<CardData, 'problem'>)
   );
 }
 
-function Ran({ card, face }: PartProps) {
+function Ran({ card, geometry }: PartProps) {
   const body = useRunBody();
   const print = useViewportStore(({ transform }) => printAt(transform[2]));
   const { node, kind } = card;
   const edges = useDocument().edges.filter(({ from }) => from === node.id);
   const isSink = edges.every((edge) => isErrorEdge(edge));
   const place =
-    kind === 'each' ? { bottom: 16, left: 64 } : { top: face.footTop - (face.isWide ? 4 : 0) };
-  const width = face.isWide ? 0.6 * face.width : face.width;
+    kind === 'each'
+      ? { bottom: 16, left: 64 }
+      : { top: geometry.footTop - (geometry.isWide ? 4 : 0) };
+  const width = geometry.isWide ? 0.6 * geometry.width : geometry.width;
   return (
-    <div className={styles['ran']} style={place} data-rows={face.isWide ? 'one' : 'two'}>
+    <div className={styles['ran']} style={place} data-rows={geometry.isWide ? 'one' : 'two'}>
       {body && (
         <body.NodeRunBody node={node} edges={edges} isSink={isSink} width={width} print={print} />
       )}
@@ -105,7 +107,7 @@ function Count({ card }: Pick<PartProps, 'card'>) {
 }
 
 /** The lines between the cards in a box, and the plus after them. */
-function Row({ card, face, hasRun }: PartProps & { readonly hasRun: boolean }) {
+function Row({ card, geometry, hasRun }: PartProps & { readonly hasRun: boolean }) {
   const byId = useStore(sceneStore, ({ scene }) => scene.byId);
   const [box, held] = [byId.get(card.id), card.row.flatMap(({ id }) => byId.get(id) ?? [])];
   if (box === undefined) return null;
@@ -122,7 +124,7 @@ function Row({ card, face, hasRun }: PartProps & { readonly hasRun: boolean }) {
           to={{ box: card.id }}
           label={`Add a block to ${card.id}, for each item`}
           testId={`into-${card.id}`}
-          at={{ x, y: face.height - 48, stem: held.length === 0 ? 0 : 20 }}
+          at={{ x, y: geometry.height - 48, stem: held.length === 0 ? 0 : 20 }}
         >
           {!hasRun && 'for each item'}
         </Next>
@@ -160,13 +162,13 @@ function useIsLit(id: string): boolean {
 
 function DrawnCard({
   card,
-  face,
+  geometry,
   mark,
   problem,
   isSelected,
 }: PartProps & Pick<CardData, 'mark' | 'problem'> & { readonly isSelected: boolean }) {
   const { id, kind, node, box, isReached } = card;
-  const { width, height, isWide, loop, ports, exits, facts, factsTop, foot } = face;
+  const { width, height, isWide, loop, ports, exits, facts, factsTop, foot } = geometry;
   const isMocked = useStore(runFormStore, (forms) =>
     forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
   );
@@ -203,7 +205,7 @@ function DrawnCard({
           <div className={styles['held']} style={{ top: loop }} />
         </>
       )}
-      <CardTitle card={card} face={face} mark={mark} problem={problem} hasRun={hasRun}>
+      <CardTitle card={card} geometry={geometry} mark={mark} problem={problem} hasRun={hasRun}>
         {kind === 'each' && !isRunShown && <Count card={card} />}
       </CardTitle>
       {ports.map((port) => (
@@ -228,10 +230,10 @@ function DrawnCard({
           </button>
         </div>
       ))}
-      {kind === 'each' && <Row card={card} face={face} hasRun={hasRun} />}
-      {hasRun && <Ran card={card} face={face} />}
-      {!isRunShown && foot > 0 && <Example card={card} face={face} problem={problem} />}
-      <Exits card={id} face={face} hasRoom={hasRoom} />
+      {kind === 'each' && <Row card={card} geometry={geometry} hasRun={hasRun} />}
+      {hasRun && <Ran card={card} geometry={geometry} />}
+      {!isRunShown && foot > 0 && <Example card={card} geometry={geometry} problem={problem} />}
+      <Exits card={id} geometry={geometry} hasRoom={hasRoom} />
     </div>
   );
 }
@@ -240,15 +242,21 @@ function DrawnCard({
 export const CardView = memo(
   ({
     data: {
-      placed: { card, face },
+      placed: { card, geometry },
       mark,
       problem,
     },
     selected,
   }: NodeProps<FlowNode>) =>
     card &&
-    face && (
-      <DrawnCard card={card} face={face} mark={mark} problem={problem} isSelected={selected} />
+    geometry && (
+      <DrawnCard
+        card={card}
+        geometry={geometry}
+        mark={mark}
+        problem={problem}
+        isSelected={selected}
+      />
     ),
   (a, b) => a.data === b.data && a.selected === b.selected,
 );

@@ -16,7 +16,12 @@ import { addFrom, usePressLink } from '../interactions/dragged-link.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
 import { useIsTaken } from './use-is-taken.ts';
 import { focusNode } from '../focus-node.ts';
-import { type ExitFace, type Face, hasPills, MEASURES } from '../measure/face.ts';
+import {
+  type ExitGeometry,
+  type CardGeometry,
+  hasPills,
+  MEASURES,
+} from '../measure/card-geometry.ts';
 import tiny from '../../../base/ui/TinyButtons.module.css';
 import styles from './Card.module.css';
 
@@ -82,7 +87,7 @@ export function ExitDot({ source, name }: { readonly source: LinkSource; readonl
 
 interface ExitProps {
   readonly card: string;
-  readonly exit: ExitFace;
+  readonly exit: ExitGeometry;
 }
 
 function Pill({ card, exit: { outcome, hasLine, side } }: ExitProps) {
@@ -152,14 +157,14 @@ function SideExit({ card, exit }: ExitProps) {
 /** @param hasRoom nothing stands right below the card */
 export function Exits({
   card,
-  face,
+  geometry,
   hasRoom,
 }: {
   readonly card: string;
-  readonly face: Face;
+  readonly geometry: CardGeometry;
   readonly hasRoom: boolean;
 }) {
-  const { exits, height } = face;
+  const { exits, height } = geometry;
   const selected = useStore(selectionStore, (now) =>
     now.selectedNode === card ? now.output : undefined,
   );
@@ -175,7 +180,7 @@ export function Exits({
         outcome.isOpen ||
         (isLast && at === 0)),
   );
-  const stem = hasRoom ? (hasPills(face) ? 28 : 20) : hasPills(face) ? 18 : 4;
+  const stem = hasRoom ? (hasPills(geometry) ? 28 : 20) : hasPills(geometry) ? 18 : 4;
   return (
     <>
       {offered.map(({ outcome: { id, label, output }, x }) => (

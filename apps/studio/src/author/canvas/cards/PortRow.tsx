@@ -17,7 +17,7 @@ import { portOfLine } from '../scene.ts';
 import { portPartsOf } from '../measure/card-words.ts';
 import { CardSentence } from './CardSentence.tsx';
 import { briefValue } from './example-line.ts';
-import { MEASURES, type PortFace } from '../measure/face.ts';
+import { MEASURES, type PortGeometry } from '../measure/card-geometry.ts';
 import { PickNumber, useIsAimedAt, useLinkFit } from './link-state.tsx';
 import styles from './Card.module.css';
 import { usePrint } from './CardTitle.tsx';
@@ -25,7 +25,7 @@ import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 
 interface PortRowProps {
   readonly card: Card;
-  readonly port: PortFace;
+  readonly port: PortGeometry;
   readonly isWide: boolean;
   /** The plain result stands in its row. */
   readonly isShared: boolean;

@@ -18,7 +18,7 @@ import type { FlowNode } from '../flow-model.ts';
 import { sceneStore } from '../scene-store.ts';
 import { usePrint } from './CardTitle.tsx';
 import { ExitDot, Next } from './Exits.tsx';
-import { MEASURES, WIDE_MIN } from '../measure/face.ts';
+import { MEASURES, WIDE_MIN } from '../measure/card-geometry.ts';
 import { LinkEnds } from './link-state.tsx';
 import {
   footRowsOf,

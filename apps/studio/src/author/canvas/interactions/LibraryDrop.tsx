@@ -7,7 +7,7 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { BLOCKS, isTrigger } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
-import { MEASURES } from '../measure/face.ts';
+import { MEASURES } from '../measure/card-geometry.ts';
 import { behind, completed, destinationText } from '../destination.ts';
 import { nodeElement } from '../focus-node.ts';
 import { type Destination, markDropLine } from '../interaction-store.ts';

@@ -8,7 +8,7 @@ import type { Line } from '../../../base/blocks/drawing.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { removeLineCommands } from '../../drawing/line-edits.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
-import { MEASURES } from '../measure/face.ts';
+import { MEASURES } from '../measure/card-geometry.ts';
 import { drawLink } from '../gestures.ts';
 import {
   clearRefusal,

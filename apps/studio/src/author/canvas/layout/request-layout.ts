@@ -7,7 +7,7 @@ import type { Shape } from '../../../base/graph/fit-to-shape.ts';
 import { edgesByPort } from '../../../base/graph/graph-model.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
-import { facesOf, type Scene } from '../scene.ts';
+import { cardMeasurer, type Scene } from '../scene.ts';
 import type { Route, RouteRequest } from '../routing/route-wires.ts';
 import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
 
@@ -26,11 +26,11 @@ export function canvasShape(): Shape {
 /** For a DAG without blocks. Each function gets room for a run, and the start some above them. */
 export function layoutRequestOf({ input, cards: [start] }: Scene, shape: Shape): LayoutRequest {
   const { document, drawing, callees } = input.sketch;
-  const facesAt = facesOf({ ...input, hasRun: true });
+  const measureCard = cardMeasurer({ ...input, hasRun: true });
   return {
     nodes: drawing.cards.map((card) => ({
       id: card.id,
-      height: facesAt(card, NODE_WIDTH).face.height,
+      height: measureCard(card, NODE_WIDTH).geometry.height,
     })),
     edges: edgesByPort(document, (node) => callees?.get(calleeKey(node))?.parameters),
     shape: { ...shape, height: shape.height - (start?.height ?? 0) / 2 },

@@ -5,7 +5,7 @@ import { outputId } from '../../../base/document/outputs.ts';
 import { useSelectedNode } from '../../../base/document/selection-store.ts';
 import { usePointedChip } from '../../example/pointed-store.ts';
 import { sourceCardOf } from '../measure/card-words.ts';
-import { MEASURES } from '../measure/face.ts';
+import { MEASURES } from '../measure/card-geometry.ts';
 import { fieldMiddleOf } from '../measure/start-rows.ts';
 import { pointedCardStore } from '../cards/CardSentence.tsx';
 import { useInteraction } from '../interaction-store.ts';
@@ -23,7 +23,7 @@ export function DraggedLine({ scene }: { readonly scene: Scene }) {
   const card = scene.byId.get(from?.node ?? '');
   if (from === undefined || card === undefined || point === undefined) return null;
   const exit = from.kind === 'result' ? exitOf(card, outputId(from)) : undefined;
-  const port = card.face?.ports.find(
+  const port = card.geometry?.ports.find(
     ({ name }) => from.kind === 'parameter' && name === from.parameter,
   );
   const leaves = exit?.side === 'bottom' ? 'down' : 'right';

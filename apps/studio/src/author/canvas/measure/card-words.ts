@@ -14,7 +14,7 @@ import {
 import { isRecord } from '../../../base/document/stored-document.ts';
 import { shortExpression } from '../../../base/text/conditions.ts';
 import type { Sketch } from '../../drawing/sketch.ts';
-import type { PortFace } from './face.ts';
+import type { PortGeometry } from './card-geometry.ts';
 
 /** `said` is absent for a card with code of its own. The filter of a *For each* begins a line. */
 export function wordsOf({ program }: Sketch, card: Card) {
@@ -44,7 +44,7 @@ function broughtBy({ program }: Sketch, edge: DagEdge): Part {
 export function portPartsOf(
   sketch: Sketch,
   { node, box }: Card,
-  { name, edges }: Pick<PortFace, 'name' | 'edges'>,
+  { name, edges }: Pick<PortGeometry, 'name' | 'edges'>,
 ): Part[] {
   if (box !== undefined && node.each === name) return [chipPartOf({ $item: '' }, sketch.program)];
   const chips = new Map(

@@ -2,7 +2,7 @@
 import { type Part, partsText, verb } from '../../../base/blocks/parts.ts';
 import { type Chip, chipId } from '../../../base/document/form-values.ts';
 import type { TriggerKind } from '../../triggers/trigger-texts.ts';
-import { MEASURES, upToGrid, WIDE_MIN } from './face.ts';
+import { MEASURES, upToGrid, WIDE_MIN } from './card-geometry.ts';
 import { emsOf, linesOf } from './text-width.ts';
 
 export interface StartTitle {

@@ -11,7 +11,7 @@ import { shortExpression } from '../../../base/text/conditions.ts';
 import { countText, ttlText } from '../../../base/text/format-amount.ts';
 import { emsOf, linesOf } from './text-width.ts';
 
-/** The style sheet takes these from the face. `rail` is the middle of the icon, where lines come and go. */
+/** The style sheet gets these from the card. `rail` is the middle of the icon, where lines come and go. */
 export const MEASURES = { rail: 24, title: 48, row: 24, indent: 46, foot: 56, loop: 40, pill: 12 };
 
 /** A narrower card has its run in two rows, and its outcomes at its side. */
@@ -25,7 +25,7 @@ export interface Said {
   readonly brief: readonly Part[];
 }
 
-export interface PortFace {
+export interface PortGeometry {
   readonly name: string;
   /** From the card's top, as all measures here. */
   readonly y: number;
@@ -38,7 +38,7 @@ export interface PortFace {
   readonly isGone: boolean;
 }
 
-export interface ExitFace {
+export interface ExitGeometry {
   readonly outcome: Outcome;
   readonly hasLine: boolean;
   readonly side: 'bottom' | 'right';
@@ -49,7 +49,7 @@ export interface ExitFace {
   readonly left: number;
 }
 
-export interface Face {
+export interface CardGeometry {
   readonly width: number;
   readonly height: number;
   readonly isWide: boolean;
@@ -61,8 +61,8 @@ export interface Face {
   readonly title: number;
   /** A few words at the title's right end. */
   readonly aside: string;
-  readonly ports: readonly PortFace[];
-  readonly exits: readonly ExitFace[];
+  readonly ports: readonly PortGeometry[];
+  readonly exits: readonly ExitGeometry[];
   /** Options that have a row each, from `factsTop` on. */
   readonly facts: readonly string[];
   readonly factsTop: number;
@@ -71,7 +71,7 @@ export interface Face {
   readonly footTop: number;
 }
 
-export interface FaceInput {
+export interface GeometryInput {
   readonly card: Card;
   readonly look: Look;
   /** Absent for a card with code of its own. */
@@ -95,7 +95,7 @@ const hasPorts = ({ form, kind }: Card): boolean => form === undefined && kind !
 export const portNamesOf = (card: Card, callee: Callee | undefined): readonly string[] =>
   hasPorts(card) ? offeredPorts(callee?.parameters ?? []) : [];
 
-function portsOf({ card, callee, edges }: FaceInput, top: number): PortFace[] {
+function portsOf({ card, callee, edges }: GeometryInput, top: number): PortGeometry[] {
   if (!hasPorts(card)) return [];
   const named = portsNamedBy(card.node).map(([, port]) => port);
   const used = [...edges.flatMap(({ parameter }) => parameter ?? []), ...offeredPorts(named)];
@@ -133,7 +133,7 @@ export const keepsFirstWay = (card: Card | undefined): boolean =>
   card?.outcomes[0]?.end !== undefined;
 
 /** The first line goes straight down, and each further one where a side branch has its icon. */
-function pillsOf({ card, leaving, leadsAside }: FaceInput) {
+function pillsOf({ card, leaving, leadsAside }: GeometryInput) {
   const kept = leadsAside ? card.outcomes[0]?.id : undefined;
   const rank = ({ id, label }: Outcome) =>
     leaving.includes(id) ? leaving.indexOf(id) : label === '' || id === kept ? -1 : leaving.length;
@@ -153,7 +153,7 @@ function pillsOf({ card, leaving, leadsAside }: FaceInput) {
 }
 
 /** @param inner the height of what a box holds */
-export function faceOf(input: FaceInput, inner = 0): Face {
+export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
   const { card, width, isStacked, hasRun, leaving } = input;
   const { node, outcomes, box, kind } = card;
   const [isWide, isNamed] = [width >= WIDE_MIN, input.said === undefined];
@@ -190,8 +190,8 @@ export function faceOf(input: FaceInput, inner = 0): Face {
     (loop > 0 ? GRID : 0);
   const height = upToGrid(factsTop + facts.length * MEASURES.row + inner + foot + below + 4);
   const exits = isBelow
-    ? pills.map((pill): ExitFace => ({ ...pill, side: 'bottom', y: height }))
-    : outcomes.map((outcome, at): ExitFace => ({
+    ? pills.map((pill): ExitGeometry => ({ ...pill, side: 'bottom', y: height }))
+    : outcomes.map((outcome, at): ExitGeometry => ({
         ...{ outcome, hasLine: leaving.includes(outcome.id), side: 'right', left: 0 },
         ...{ x: width, y: top + (rowOf(at) + 0.5) * MEASURES.row },
       }));
@@ -213,5 +213,5 @@ export function faceOf(input: FaceInput, inner = 0): Face {
   };
 }
 
-export const hasPills = ({ exits }: Pick<Face, 'exits'>): boolean =>
+export const hasPills = ({ exits }: Pick<CardGeometry, 'exits'>): boolean =>
   exits.some(({ side, outcome }) => side === 'bottom' && outcome.label !== '');
