@@ -24,17 +24,17 @@ beforeAll(async () => {
   await unwrap(putSecret(api.client, 'PAY_KEY', { value: VARIABLES.PAY_KEY, hosts: [host] }));
 });
 
-const aimed = (command: string): string => command.replaceAll('HOST', host);
+const withHost = (command: string): string => command.replaceAll('HOST', host);
 
 async function byCurl(command: string): Promise<Arrived | undefined> {
   const env = { PATH: process.env['PATH'], LC_ALL: 'C.UTF-8', ...VARIABLES };
-  await promisify(execFile)('bash', ['-c', aimed(command)], { env });
+  await promisify(execFile)('bash', ['-c', withHost(command)], { env });
   return ledger.pop();
 }
 
 /** The user keeps each likely token as a secret. */
 async function byBlock(command: string) {
-  const read = readCurl(aimed(command));
+  const read = readCurl(withHost(command));
   assert(typeof read !== 'string', JSON.stringify(read));
   const pasted = formOfCurl(read);
   expect(warningsOf(pasted).filter(({ subject }) => subject !== '{id}')).toEqual([]);

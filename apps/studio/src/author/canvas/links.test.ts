@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { YES } from '../../base/blocks/outcomes.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import { refusalOf } from './connection-rule.ts';
-import { type Aim, linkOf, linkText, refusalOfLink, targetsOf } from './links.ts';
+import { type PointerTarget, linkOf, linkText, refusalOfLink, targetsOf } from './links.ts';
 import { CALLEES, canvasWith, drawn } from './testkit/drawing.ts';
 import { added, sceneWith } from './testkit/scenes.ts';
 
@@ -16,16 +16,17 @@ const [a, c] = [{ node: 'a' }, { node: 'c' }];
 const result = { ...a, kind: 'result' } as const;
 
 describe('where a link ends', () => {
-  test.each<[Aim, string]>([
+  test.each<[PointerTarget, string]>([
     [c, '`y` will get the result of a.'],
     [{ ...c, port: 'x' }, '`x` will get the result of a.'],
     [{ ...c, port: '' }, 'c will run after a.'],
-  ])('a value on %j: %s', (aim, text) => {
-    expect(linkText(sketch, linkOf(sketch, result, aim))).toBe(text);
+  ])('a value on %j: %s', (pointerTarget, text) => {
+    expect(linkText(sketch, linkOf(sketch, result, pointerTarget))).toBe(text);
   });
 
   test('an outcome brings a value only on a port’s dot, and that of an If never does', () => {
-    const portOf = (aim: Aim) => linkOf(sketch, { ...result, when: 'else' }, aim).target.parameter;
+    const portOf = (pointerTarget: PointerTarget) =>
+      linkOf(sketch, { ...result, when: 'else' }, pointerTarget).target.parameter;
     const [row, dot] = [
       { ...c, port: 'y' },
       { ...c, port: 'y', isOnDot: true },

@@ -13,7 +13,7 @@ import { type Refusal, refusalOfLine } from './connection-rule.ts';
 import type { LinkEnd, TargetKind } from './interaction-store.ts';
 
 /** The card under the pointer, with the port or the id of the outcome if the pointer is on one. */
-export interface Aim {
+export interface PointerTarget {
   readonly node: NodeId;
   /** Empty for the card's way in, which takes no value. */
   readonly port?: string | undefined;
@@ -54,7 +54,7 @@ export function bringsValue(sketch: Sketch, { node, when }: LinkSource): boolean
   return when === undefined && !GIVE_NOTHING.has(sketch.card(node)?.kind ?? '');
 }
 
-/** The port that a value gets unless it is aimed at one: the only one, or else the first that is empty. */
+/** The port that a value gets unless the pointer is on one: the only one, or else the first that is empty. */
 function likelyPortOf(sketch: Sketch, card: Card, source: LinkSource): string | undefined {
   const { document, drawing } = sketch;
   if (card.kind === 'wait')
@@ -67,17 +67,24 @@ function likelyPortOf(sketch: Sketch, card: Card, source: LinkSource): string | 
   return ports.length === 1 && !drawing.hasBlocks ? ports[0] : ports.find(isEmpty);
 }
 
-export function linkOf(sketch: Sketch, from: LinkEnd, aim: Aim): Link {
-  const card = outerCard(sketch, aim.node);
-  const node = card?.id ?? aim.node;
+export function linkOf(sketch: Sketch, from: LinkEnd, pointerTarget: PointerTarget): Link {
+  const card = outerCard(sketch, pointerTarget.node);
+  const node = card?.id ?? pointerTarget.node;
   if (from.kind === 'parameter') {
-    const output = aim.outcome === undefined ? card?.outcomes[0]?.output : outputOfId(aim.outcome);
+    const output =
+      pointerTarget.outcome === undefined
+        ? card?.outcomes[0]?.output
+        : outputOfId(pointerTarget.outcome);
     return { source: { node, ...output }, target: from };
   }
-  const takesPort = from.when === undefined || aim.isOnDot === true || aim.port === '';
-  const isAimed =
-    aim.port !== undefined && takesPort && node === aim.node && hasValue(sketch, from);
-  const parameter = isAimed ? aim.port : card && likelyPortOf(sketch, card, from);
+  const takesPort =
+    from.when === undefined || pointerTarget.isOnDot === true || pointerTarget.port === '';
+  const isOnPort =
+    pointerTarget.port !== undefined &&
+    takesPort &&
+    node === pointerTarget.node &&
+    hasValue(sketch, from);
+  const parameter = isOnPort ? pointerTarget.port : card && likelyPortOf(sketch, card, from);
   return { source: from, target: { node, parameter: parameter === '' ? undefined : parameter } };
 }
 

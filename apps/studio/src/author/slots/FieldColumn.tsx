@@ -21,7 +21,7 @@ import { stayingOf } from '../example/shown-item.ts';
 import { hostOf } from '../library/request-hosts.ts';
 import { AddButton } from '../panel-parts/parts.tsx';
 import { useDrawnTriggers } from '../triggers/use-drawn-triggers.ts';
-import { putClickedField } from './aim.ts';
+import { putClickedField } from './target-slot.ts';
 import { useCardFields, zoneStore } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { dragField } from '../example/field-drag.ts';

@@ -15,7 +15,7 @@ import type { SlotPath } from '../../base/document/forms.ts';
 import { endTyping } from '../../base/document/typed-gesture.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { AddButton } from '../panel-parts/parts.tsx';
-import { aimAt, takeClickedFields } from './aim.ts';
+import { setTargetSlot, takeClickedFields } from './target-slot.ts';
 import { useCardFields } from './card-fields.ts';
 import { useFieldDrop } from '../example/field-drag.ts';
 import { type Edit, FormSlot, type How, useFilling } from './FormSlot.tsx';
@@ -78,7 +78,7 @@ export function RowTarget({ label, value, isHeaders = false, onEdit, children }:
   const drop = useFieldDrop({
     takes,
     onDrop(chip) {
-      aimAt(box.current);
+      setTargetSlot(box.current);
       add(offer(chip));
     },
     onOver(chip, point) {
@@ -155,7 +155,7 @@ function RowName({ label, name, placeholder, errorOf, onRename, children }: RowN
           autoCapitalize="off"
           spellCheck={false}
           value={typed ?? name}
-          onFocus={({ currentTarget }) => aimAt(slotBeside(currentTarget))}
+          onFocus={({ currentTarget }) => setTargetSlot(slotBeside(currentTarget))}
           onChange={({ target: { value } }) => {
             // An object sorts such names first, so the row would move while it is typed.
             const isKept = errorOf(value.trim()) === undefined && !/^\d+$/u.test(value.trim());

@@ -17,7 +17,7 @@ import {
 } from '../../base/document/form-values.ts';
 import { endTyping } from '../../base/document/typed-gesture.ts';
 import { useAskedRow } from '../panel-parts/use-asked-row.ts';
-import { aimAt, takeClickedFields } from './aim.ts';
+import { setTargetSlot, takeClickedFields } from './target-slot.ts';
 import { useCardFields } from './card-fields.ts';
 import { ChipChoices } from './ChipChoices.tsx';
 import { type Point, useFieldDrop } from '../example/field-drag.ts';
@@ -144,8 +144,8 @@ export function Slot(props: SlotProps) {
       put(chip, mode === 'field' || isOneValue(spliced(slot, span).text) ? whole : span),
   });
 
-  const spanFor = (chip: Chip, aimed: Span): Span =>
-    spanForField(slot, mode, aimed, chip, typeof value === 'string' && isSample(value));
+  const spanFor = (chip: Chip, targetSpan: Span): Span =>
+    spanForField(slot, mode, targetSpan, chip, typeof value === 'string' && isSample(value));
 
   function spanUnder(chip: Chip, point: Point): Span {
     const hit = box.current ? spanAt(box.current, point) : end;
@@ -167,8 +167,10 @@ export function Slot(props: SlotProps) {
     if (frame.current === null) return;
     drop.ref(frame.current);
     takeClickedFields(frame.current, (chip) => {
-      const aimed = (document.activeElement === box.current ? selection() : left.current) ?? end;
-      if (takes?.(chip) !== false) take(chip, spanFor(chip, aimed[1] > text.length ? end : aimed));
+      const targetSpan =
+        (document.activeElement === box.current ? selection() : left.current) ?? end;
+      if (takes?.(chip) !== false)
+        take(chip, spanFor(chip, targetSpan[1] > text.length ? end : targetSpan));
     });
   });
   useDocumentUndo(box);
@@ -204,7 +206,7 @@ export function Slot(props: SlotProps) {
   }
 
   function enter({ target, currentTarget }: FocusEvent<HTMLElement>) {
-    aimAt(frame.current);
+    setTargetSlot(frame.current);
     if (target === currentTarget && !isPressed.current)
       select(currentTarget, text === CHIP || isOneValue(text) ? whole : end);
   }
@@ -319,7 +321,7 @@ export function Slot(props: SlotProps) {
         onPaste={paste}
         onDrop={(event) => event.preventDefault()}
       />
-      <span style={{ display: 'contents' }} onFocus={() => aimAt(frame.current)}>
+      <span style={{ display: 'contents' }} onFocus={() => setTargetSlot(frame.current)}>
         <SlotChips
           {...{ card, chips, hosts }}
           replaced={

@@ -93,19 +93,19 @@ export function isOneValue(text: string): boolean {
 
 /**
  * The span that a field replaces when it is dropped or clicked into the slot.
- * @param aimed the selection, or the place under the pointer
+ * @param targetSpan the selection, or the place under the pointer
  * @param isSample the text came with a pasted command or pasted JSON
  */
 export function spanForField(
   { text, chips }: SlotText,
   mode: SlotMode,
-  aimed: Span,
+  targetSpan: Span,
   chip: Chip,
   isSample: boolean,
 ): Span {
   if (mode === 'field' || text === CHIP || isSample || isOneValue(text)) return [0, text.length];
   const secret = chips.findIndex((candidate) => '$token' in candidate);
-  if (!('$secret' in chip) || secret === -1 || aimed[0] !== aimed[1]) return aimed;
+  if (!('$secret' in chip) || secret === -1 || targetSpan[0] !== targetSpan[1]) return targetSpan;
   return spanOfChip(text, secret);
 }
 

@@ -18,7 +18,7 @@ import { portPartsOf } from '../measure/card-words.ts';
 import { CardSentence } from './CardSentence.tsx';
 import { briefValue } from './example-line.ts';
 import { MEASURES, type PortGeometry } from '../measure/card-geometry.ts';
-import { PickNumber, useIsAimedAt, useLinkFit } from './link-state.tsx';
+import { PickNumber, useIsTargeted, useLinkFit } from './link-state.tsx';
 import styles from './Card.module.css';
 import { usePrint } from './CardTitle.tsx';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
@@ -43,7 +43,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
       if (refusal !== undefined) showNote(refusal);
     },
   });
-  const [fit, isAimedAt] = [useLinkFit(target), useIsAimedAt(target)];
+  const [fit, isTargeted] = [useLinkFit(target), useIsTargeted(target)];
   const line = sketch.drawing.lines.findLast(
     (candidate) => candidate.to === card.id && portOfLine(candidate) === name,
   );
@@ -79,7 +79,7 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
       style={{ top: y - MEASURES.row / 2 }}
       data-port={name}
       data-shared={isShared || undefined}
-      data-aimed={isAimedAt || isOver || undefined}
+      data-targeted={isTargeted || isOver || undefined}
       data-fit={dragged === undefined ? fit : 'fits'}
       data-gone={isGone || undefined}
     >

@@ -26,7 +26,7 @@ export function useLinkFit(target: LinkTarget): 'fits' | 'refused' | undefined {
     : 'fits';
 }
 
-export const useIsAimedAt = ({ node, parameter }: LinkTarget): boolean =>
+export const useIsTargeted = ({ node, parameter }: LinkTarget): boolean =>
   useStore(
     linkStore,
     ({ hint }) => hint?.target.node === node && hint.target.parameter === parameter,

@@ -15,7 +15,7 @@ import { wireThrough } from '../routing/wires.ts';
 import { getScene, sceneStore } from '../scene-store.ts';
 import { keepFitted, middleAnchor } from '../viewport.ts';
 import { pointInCanvas } from './dragged-link.ts';
-import { aimOf, pointOf } from './pointer-targets.ts';
+import { pointerTargetOf, pointOf } from './pointer-targets.ts';
 import { additionOf, useTakeEntry } from './use-take-entry.ts';
 import styles from './LibraryDrop.module.css';
 
@@ -29,10 +29,11 @@ function destinationAt(
   { x, y }: NodePlace,
   zoom: number,
 ): Destination {
-  const [scene, what, aim] = [getScene(), additionOf(entry), aimOf(event)];
-  const card = scene.byId.get(aim?.node ?? '')?.card;
-  if (card?.kind === 'each' && aim?.outcome === undefined) return { box: card.id };
-  if (aim !== undefined) return behind(scene, what, aim.node, aim.outcome);
+  const [scene, what, pointerTarget] = [getScene(), additionOf(entry), pointerTargetOf(event)];
+  const card = scene.byId.get(pointerTarget?.node ?? '')?.card;
+  if (card?.kind === 'each' && pointerTarget?.outcome === undefined) return { box: card.id };
+  if (pointerTarget !== undefined)
+    return behind(scene, what, pointerTarget.node, pointerTarget.outcome);
   const reach = REACH / zoom;
   const around = { x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach };
   const line = wireThrough(around, sceneStore.getState().routes);

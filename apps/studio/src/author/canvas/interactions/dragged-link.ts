@@ -23,7 +23,7 @@ import {
 import { type Link, linkOf, linkText, refusalOfLink } from '../links.ts';
 import { getScene } from '../scene-store.ts';
 import { canvasElement } from '../viewport.ts';
-import { aimOf, isOverPane, type PointerLike, pointOf } from './pointer-targets.ts';
+import { pointerTargetOf, isOverPane, type PointerLike, pointOf } from './pointer-targets.ts';
 
 interface DraggedLink {
   /** The pointer, in canvas pixels. */
@@ -46,16 +46,18 @@ export function pointInCanvas(event: PointerLike): NodePlace {
 
 /** `undefined` beside all cards, and on the link's own card unless it is on a port there. */
 function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
-  const aim = aimOf(event);
-  const isOnEnd = from.kind === 'result' ? Boolean(aim?.port) : aim?.outcome !== undefined;
-  if (aim === undefined || (aim.node === from.node && !isOnEnd)) return undefined;
+  const pointerTarget = pointerTargetOf(event);
+  const isOnEnd =
+    from.kind === 'result' ? Boolean(pointerTarget?.port) : pointerTarget?.outcome !== undefined;
+  if (pointerTarget === undefined || (pointerTarget.node === from.node && !isOnEnd))
+    return undefined;
   const [{ movedLine }, now] = [interactionStore.getState(), getSketch(backend)];
   const sketch =
     movedLine === undefined ? now : now.after(removeLineCommands(now, new Set([movedLine])));
-  const link = linkOf(sketch, from, aim);
+  const link = linkOf(sketch, from, pointerTarget);
   return {
     ...link,
-    node: aim.node,
+    node: pointerTarget.node,
     text: linkText(sketch, link),
     refusal: refusalOfLink(sketch, link),
   };

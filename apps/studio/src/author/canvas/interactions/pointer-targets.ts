@@ -2,7 +2,7 @@
  * Hit testing for the end of a dragged link: a port, an outcome, a card, or the empty pane.
  */
 import type { NodeId } from '@stormglass/core';
-import type { Aim } from '../links.ts';
+import type { PointerTarget } from '../links.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 
@@ -26,7 +26,7 @@ export const isOverPane = (event: PointerLike): boolean =>
   elementUnder(event)?.classList.contains('react-flow__pane') === true;
 
 /** An element with `data-port` stands for that port, or if that is empty for the card's way in. */
-export function aimOf(event: PointerLike): Aim | undefined {
+export function pointerTargetOf(event: PointerLike): PointerTarget | undefined {
   const [node, element] = [nodeUnder(event), elementUnder(event)];
   const valueOf = (name: string) => element?.closest(`[${name}]`)?.getAttribute(name) ?? undefined;
   return node === undefined

@@ -66,8 +66,8 @@ function drag(document: DagDocument, text: string): DagDocument {
   );
   const link = { kind: 'result', node: from, ...(output ?? { value: `result.${label}` }) } as const;
   const sketch = new Sketch(document, CALLEES, []);
-  const aim = { node, port: port === 'after' ? '' : port, isOnDot: port !== undefined };
-  const { source, target } = linkOf(sketch, link, aim);
+  const pointerTarget = { node, port: port === 'after' ? '' : port, isOnDot: port !== undefined };
+  const { source, target } = linkOf(sketch, link, pointerTarget);
   const commands = connectCommands(sketch, wayOf(source), target.node, target.parameter);
   assert(typeof commands !== 'string', JSON.stringify(commands));
   return edited(document, commands);

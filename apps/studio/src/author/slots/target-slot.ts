@@ -3,19 +3,19 @@ import type { Chip } from '../../base/document/form-values.ts';
 
 const takers = new WeakMap<Element, (chip: Chip) => void>();
 
-let aimed: Element | undefined;
+let targetSlot: Element | undefined;
 
 export const takeClickedFields = (element: Element, take: (chip: Chip) => void): void =>
   void takers.set(element, take);
 
-export function aimAt(element: Element | null | undefined): void {
-  aimed = element ?? undefined;
+export function setTargetSlot(element: Element | null | undefined): void {
+  targetSlot = element ?? undefined;
 }
 
 /** Into the slot that last had the focus, else the first empty one, else a new row. False without any. */
 export function putClickedField(chip: Chip): boolean {
   const places = [
-    ...(aimed?.isConnected === true ? [aimed] : []),
+    ...(targetSlot?.isConnected === true ? [targetSlot] : []),
     ...document.querySelectorAll('[data-slot][data-empty="true"]'),
     ...document.querySelectorAll('[data-takes-rows]'),
   ];
