@@ -10,7 +10,7 @@ import {
 import { levelWords, lostUpdateRemedy } from '@stormglass/contract/text/level-words';
 import { countText, listText } from '@stormglass/contract/text/phrases';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
-import { doubtsOf } from './doubts.ts';
+import { inconclusiveReasonsOf } from './inconclusive-reasons.ts';
 import type { Race, RaceReport } from './race-finder.ts';
 
 interface Find {
@@ -108,7 +108,9 @@ export function racesHeadline(report: RaceReport): string {
   if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
     return 'No race found, but runs failed.';
   const causes = new Set(
-    trials.flatMap(({ result }) => (result ? doubtsOf(result) : [])).map(({ cause }) => cause),
+    trials
+      .flatMap(({ result }) => (result ? inconclusiveReasonsOf(result) : []))
+      .map(({ cause }) => cause),
   );
   if (causes.has('blind-spot') || causes.has('missing-callee') || causes.has('missing-response'))
     return 'No race found, but not all was judged.';

@@ -11,7 +11,10 @@ import {
 import { levelWords } from '@stormglass/contract/text/level-words';
 import { namesText } from '@stormglass/contract/text/phrases';
 import { type ConsistencyLevel, must } from '@stormglass/core';
-import { type Doubt, doubtsOf } from '../../races/doubts.ts';
+import {
+  type InconclusiveReason,
+  inconclusiveReasonsOf,
+} from '../../races/inconclusive-reasons.ts';
 import type { Pairing } from '../../races/pairings.ts';
 import { NO_ANOMALY } from '../../races/race-finder.ts';
 import type { RaceFindings, ToldRace } from '../isolated/find-races.ts';
@@ -23,7 +26,7 @@ export interface RaceVerdict {
   readonly verdict: 'holds' | 'race' | 'no-verdict';
   readonly level: ConsistencyLevel;
   readonly races: readonly (Omit<ToldRace, 'pairing' | 'order'> & { readonly rival: string })[];
-  readonly causes: readonly (Doubt & { readonly rival: string })[];
+  readonly causes: readonly (InconclusiveReason & { readonly rival: string })[];
   readonly remarks: readonly string[];
   /** All of it, for a person. */
   readonly lines: readonly string[];
@@ -41,7 +44,7 @@ interface Judged {
   readonly folder: Folder;
 }
 
-const advice: Readonly<Partial<Record<Doubt['cause'], string>>> = {
+const advice: Readonly<Partial<Record<InconclusiveReason['cause'], string>>> = {
   'cut-off': 'Search a part of it, or give it fewer items and keys.',
   'nothing-concurrent': 'A race needs two runs that use the store. --with names another rival.',
   'missing-response': '--responses FILE gives it one.',
@@ -161,19 +164,19 @@ function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
   const trials = pairings.map((pairing, index) => {
     const found = findings.trials.find((trial) => trial.pairing === index)?.result;
     const { result, remarks } = withBlindSpots(must(found, 'the result of each pairing'), judged);
-    return { pairing, result, remarks, doubts: doubtsOf(result, allowed) };
+    return { pairing, result, remarks, reasons: inconclusiveReasonsOf(result, allowed) };
   });
   const unread = unreadKeysOf(
     judged,
     trials.map(({ result }) => result),
   );
   if (unread.length > 0)
-    for (const { doubts } of trials)
-      doubts.push({ cause: 'unread-key', text: `No run ever reads ${namesText(unread)}.` });
-  const causes = trials.flatMap(({ pairing: { rival }, doubts }) =>
-    doubts.map((doubt) => ({ ...doubt, rival })),
+    for (const { reasons } of trials)
+      reasons.push({ cause: 'unread-key', text: `No run ever reads ${namesText(unread)}.` });
+  const causes = trials.flatMap(({ pairing: { rival }, reasons }) =>
+    reasons.map((reason) => ({ ...reason, rival })),
   );
-  const holding = trials.filter(({ doubts }) => doubts.length === 0);
+  const holding = trials.filter(({ reasons }) => reasons.length === 0);
   const remarks = [
     ...new Set(trials.flatMap((trial) => trial.remarks)),
     ...new Set(holding.flatMap(({ result }) => remarksOn(result))),
@@ -183,14 +186,14 @@ function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
     ...plan.remarks,
   ];
   const holds = plan.rule === undefined ? 'No race' : `The rule “${plan.rule.title}” holds`;
-  const lines = trials.flatMap(({ pairing, result, doubts }) => {
-    if (doubts.length === 0) return `${holds}${against(pairing)}. ${triedText(result)}.`;
+  const lines = trials.flatMap(({ pairing, result, reasons }) => {
+    if (reasons.length === 0) return `${holds}${against(pairing)}. ${triedText(result)}.`;
     const spots = result.blindSpots?.filter((spot) => !allowed.includes(spot)).join(',');
-    const adviceOn = ({ cause }: Doubt) =>
+    const adviceOn = ({ cause }: InconclusiveReason) =>
       cause === 'blind-spot' ? `--allow ${spots} accepts that.` : advice[cause];
     return [
       `No verdict${against(pairing)}:`,
-      ...doubts.map((doubt) => [doubt.text, adviceOn(doubt) ?? []].flat().join(' ')),
+      ...reasons.map((reason) => [reason.text, adviceOn(reason) ?? []].flat().join(' ')),
     ];
   });
   const verdict = causes.length === 0 ? 'holds' : 'no-verdict';

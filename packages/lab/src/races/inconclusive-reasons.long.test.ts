@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { searchExperiment } from '../search/search-experiment.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
-import { doubtsOf } from './doubts.ts';
+import { inconclusiveReasonsOf } from './inconclusive-reasons.ts';
 import { NO_ANOMALY } from './race-finder.ts';
 
 const MERGE = `await cloud.merge('n', cloud.lattice.counter(1));`;
@@ -13,7 +13,7 @@ test.for([
   [`${MERGE} await cloud.invoke('gone').catch(() => {});`, ['missing-callee']],
   [`await cloud.put('k', 1, { ttlMs: 60_000 });`, ['blind-spot']],
 ] as const)(
-  'a search of two runs of `%s` without a find leaves the doubts %j',
+  'a search of two runs of `%s` without a find is inconclusive for the reasons %j',
   async ([body, causes]) => {
     const twice = experimentOf({ f: `(cloud) => { ${body} }` }, [], {
       runs: [{ name: 'run2', dag: 'test' }],
@@ -23,6 +23,9 @@ test.for([
       rule: NO_ANOMALY,
     });
     const result = await searchExperiment(twice, code);
-    expect([result.broken, doubtsOf(result).map(({ cause }) => cause)]).toEqual([0, causes]);
+    expect([result.broken, inconclusiveReasonsOf(result).map(({ cause }) => cause)]).toEqual([
+      0,
+      causes,
+    ]);
   },
 );

@@ -8,7 +8,7 @@ import {
 } from '@stormglass/contract/lab';
 import { countText, namesText } from '@stormglass/contract/text/phrases';
 
-export interface Doubt {
+export interface InconclusiveReason {
   readonly cause:
     | 'cut-off'
     | 'nothing-concurrent'
@@ -32,15 +32,18 @@ const lacksData = ({ coverage }: SearchResult): boolean =>
  * Empty only if every order holds. A cause comes before those that it brings about.
  * @param allowed the blind spots that the user accepts
  */
-export function doubtsOf(result: SearchResult, allowed: readonly BlindSpot[] = []): Doubt[] {
+export function inconclusiveReasonsOf(
+  result: SearchResult,
+  allowed: readonly BlindSpot[] = [],
+): InconclusiveReason[] {
   const { status, tried, unjudged, unfinishedReason, coverage, missing, missingKeys } = result;
-  const doubts: Doubt[] = coverageCaveats(result);
-  const add = (cause: Doubt['cause'], text: string) => doubts.push({ cause, text });
-  if (unjudged > 0 && doubts.length === 0) {
+  const reasons: InconclusiveReason[] = coverageCaveats(result);
+  const add = (cause: InconclusiveReason['cause'], text: string) => reasons.push({ cause, text });
+  if (unjudged > 0 && reasons.length === 0) {
     const reason = unfinishedReason === undefined ? '' : ` ${unfinishedReason}`;
     add('unjudged', `${unjudged} of ${tried} orders did not get far enough to be judged.${reason}`);
   }
-  const hasRun = doubts.length === 0;
+  const hasRun = reasons.length === 0;
   if (status !== 'complete')
     add('cut-off', `The search was cut off after ${countText(tried, 'order')}. There are more.`);
   if (hasRun && conclusionOf(result) === 'nothing-concurrent')
@@ -55,5 +58,5 @@ export function doubtsOf(result: SearchResult, allowed: readonly BlindSpot[] = [
     add('missing-name', `The rule asks for ${namesText(names)}, which no order has.`);
   const blindSpots = result.blindSpots?.filter((spot) => !allowed.includes(spot)) ?? [];
   if (blindSpots.length > 0) add('blind-spot', blindSpotsText(blindSpots));
-  return doubts;
+  return reasons;
 }
