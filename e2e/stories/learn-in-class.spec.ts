@@ -1,11 +1,11 @@
-/** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is handed in. */
+/** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is submitted. */
 import { startBadWifi } from '../drivers/bad-wifi.ts';
 import { makeOldPhone } from '../fixtures/old-phone.ts';
 import { callAs, joinClass, test } from '../fixtures/room-fixture.ts';
 import { expect } from '../fixtures/studio-fixture.ts';
 import { expectWithinBudget } from '../fixtures/byte-budgets.ts';
 
-test('an old phone loads little, votes twice and hands in @bytes', async ({
+test('an old phone loads little, votes twice and submits @bytes', async ({
   eva,
   newPhone,
   room,

@@ -1,4 +1,4 @@
-/** `/api/v1/lessons`: lesson files, and the solutions that people hand in. */
+/** `/api/v1/lessons`: lesson files, and the solutions that people submit. */
 import {
   lessonBody,
   lessonDetail,

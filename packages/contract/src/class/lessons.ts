@@ -1,5 +1,5 @@
 /**
- * Lessons on a server, and the solutions that people hand in.
+ * Lessons on a server, and the solutions that people submit.
  */
 import * as z from 'zod';
 
@@ -30,7 +30,7 @@ export const lessonDetail = lessonSummary.extend({
 });
 export const lessonList = z.array(
   lessonSummary.extend({
-    /** True if the caller has handed in a solution with `isDone`. */
+    /** True if the caller has submitted a solution with `isDone`. */
     isDone: z.boolean().optional(),
   }),
 );
@@ -59,7 +59,7 @@ export const solutionBody = z.strictObject({
   ways: z.number().int().min(0).default(0),
   /** How many hints the person has opened. */
   hints: z.number().int().min(0).optional(),
-  /** The person's first try. It is fixed by the first hand-in, and absent while it equals `solution`. */
+  /** The person's first try. It is fixed by the first submission, and absent while it equals `solution`. */
   firstSolution: z.string().optional(),
   /** The lesson has its tick, which the person then sees on every device. It stays for later hand-ins. */
   isDone: z.boolean().optional(),

@@ -65,7 +65,7 @@ const storageCollect = z.object({
   isRecall: z.boolean(),
 });
 
-/** The owner has saved what a recalled replica handed in. Answered when the replica has forgotten the key. */
+/** The owner has saved what a recalled replica returned. Answered when the replica has forgotten the key. */
 const storageDismiss = z.object({ type: z.literal('storage.dismiss'), ...ofTenure });
 
 /** Answers the five messages above. */

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/lessons`: lesson files, and the solutions that people hand in.
+ * `/api/v1/lessons`: lesson files, and the solutions that people submit.
  */
 import {
   lessonBody,
@@ -228,7 +228,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     path: `${path}/mine`,
     needs: 'follow',
     tag,
-    summary: 'Hand in your solution',
+    summary: 'Submit your solution',
     body: solutionBody,
     answers: { 200: { description: 'It replaces your earlier one.', schema: solutionDetail } },
     problems: ['lesson-not-found', 'body-too-large', 'class-full', 'storage-full'],

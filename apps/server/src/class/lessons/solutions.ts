@@ -29,8 +29,8 @@ export class Solutions {
     return this.#records.flush();
   }
 
-  async put(lesson: string, handedIn: SolutionDetail): Promise<Result<SolutionDetail>> {
-    const { firstSolution: reported = '', ...newest } = handedIn;
+  async put(lesson: string, submission: SolutionDetail): Promise<Result<SolutionDetail>> {
+    const { firstSolution: reported = '', ...newest } = submission;
     if (Math.max(newest.solution.length, reported.length) > SOLUTION_LENGTH_MAX) {
       return fail({
         type: 'body-too-large',
@@ -38,7 +38,7 @@ export class Solutions {
       });
     }
     const key = `${lesson}/${newest.person}`;
-    const earliest = this.#records.get(key)?.detail ?? handedIn;
+    const earliest = this.#records.get(key)?.detail ?? submission;
     const firstSolution = earliest.firstSolution ?? earliest.solution;
     const detail = {
       ...newest,

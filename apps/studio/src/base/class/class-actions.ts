@@ -42,6 +42,6 @@ export const openQuestion = (body: QuestionBody) =>
 export const setQuestionStatus = (status: QuestionStatus) =>
   changeQuestion('PATCH', () => `/questions/${getState().question?.id}`, { status });
 
-export function handIn(lesson: string, work: SolutionBody): void {
+export function submitSolution(lesson: string, work: SolutionBody): void {
   sendReliably(`/lessons/${encodeURIComponent(lesson)}/mine`, work);
 }

@@ -138,7 +138,7 @@ export class HeldReplicas {
       this.#adoptions.get(adoptionOf(message))?.();
       this.#adoptions.delete(adoptionOf(message));
     }
-    if (message.isRecall && replica !== undefined) replica.handIn(answer);
+    if (message.isRecall && replica !== undefined) replica.returnToOwner(answer);
     else answer(replica?.durable);
   }
 

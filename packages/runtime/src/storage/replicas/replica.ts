@@ -23,8 +23,8 @@ export interface ReplicaOptions {
   readonly tenure: string;
   readonly nodes: readonly StorageId[];
   readonly value: Capsule;
-  /** `new`: not saved yet. `recalled`: it only keeps its promises. `handed-in`: it takes nothing. */
-  readonly stage: 'new' | 'active' | 'recalled' | 'handed-in';
+  /** `new`: not saved yet. `recalled`: it only keeps its promises. `returned`: it takes nothing. */
+  readonly stage: 'new' | 'active' | 'recalled' | 'returned';
 }
 
 export class Replica {
@@ -71,8 +71,8 @@ export class Replica {
 
   /** A recall waits until the promise is released. Returns false if that is too late. */
   promise(commit: string): boolean {
-    if (this.#stage !== 'handed-in') this.#promises.add(commit);
-    return this.#stage !== 'handed-in';
+    if (this.#stage !== 'returned') this.#promises.add(commit);
+    return this.#stage !== 'returned';
   }
 
   release(commit: string): void {
@@ -93,10 +93,10 @@ export class Replica {
   }
 
   /** Calls back with all that the replica will ever have acknowledged. After a refused save it does not. */
-  handIn(then: (value: Capsule) => void): void {
-    if (this.#stage !== 'handed-in') this.#stage = 'recalled';
+  returnToOwner(then: (value: Capsule) => void): void {
+    if (this.#stage !== 'returned') this.#stage = 'recalled';
     const save = (): void => {
-      this.#stage = 'handed-in';
+      this.#stage = 'returned';
       this.save((failure) => failure === undefined && then(this.durable));
     };
     if (this.#promises.size === 0) save();
@@ -114,7 +114,7 @@ export class Replica {
     const batch = this.#unsaved.splice(0);
     if (this.#isClosed) return;
     const entries = [records.valueEntry(key, id, newest), ...batch.flatMap((one) => one.records)];
-    const isRecalled = this.#stage === 'recalled' || this.#stage === 'handed-in';
+    const isRecalled = this.#stage === 'recalled' || this.#stage === 'returned';
     if (isRecalled !== this.#savedAsRecalled)
       entries.push(records.listEntry(key, { tenure, nodes: [...this.#nodes], isRecalled }));
     this.#isSaving = true;

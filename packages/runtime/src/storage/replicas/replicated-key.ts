@@ -151,7 +151,7 @@ export class ReplicatedKey {
   }
 
   #isRecalling(): boolean {
-    return this.tenure?.stage === 'recalling' || this.tenure?.stage === 'handed-in';
+    return this.tenure?.stage === 'recalling' || this.tenure?.stage === 'returned';
   }
 
   #count(): number {

@@ -26,7 +26,7 @@ export class Tenure {
   readonly id: string;
   readonly nodes: readonly StorageId[];
   readonly gossip: Gossip;
-  stage: 'promoting' | 'active' | 'recalling' | 'handed-in' = 'promoting';
+  stage: 'promoting' | 'active' | 'recalling' | 'returned' = 'promoting';
   readonly #context: ReplicaContext;
   readonly #options: TenureOptions;
   #invitations: readonly Cancel[] = [];
@@ -71,7 +71,7 @@ export class Tenure {
     for (const cancel of this.#invitations) cancel();
     this.gossip.close();
     this.#askAll({ type: 'storage.collect', ...this.#name(), isRecall: true }, () => {
-      this.stage = 'handed-in';
+      this.stage = 'returned';
       this.#askAll({ type: 'storage.dismiss', ...this.#name() }, then);
     });
   }
@@ -79,7 +79,7 @@ export class Tenure {
   /** Saves what a replica has sent. */
   take(from: string, value: Capsule, done: Saved, isCollected = false): void {
     const { key, nodes, durable, join } = this.#options;
-    if (this.stage === 'handed-in' || isApplied(durable(), value)) done();
+    if (this.stage === 'returned' || isApplied(durable(), value)) done();
     else {
       join(value, (failure) => {
         if (failure === undefined)

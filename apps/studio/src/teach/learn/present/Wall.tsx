@@ -50,13 +50,13 @@ interface WallProps {
 
 export function Wall({ lesson, presentation }: WallProps) {
   const solutions = usePolled<SolutionDetail>(`/lessons/${lesson.id}/solutions`) ?? [];
-  const handedIn = solutions.filter(({ hasLeft }) => hasLeft !== true);
+  const submissions = solutions.filter(({ hasLeft }) => hasLeft !== true);
   const here = useClass(({ people }) => people?.here ?? 0);
   const [chosen, choose] = useState<string>();
   const [showsNames, setShowsNames] = useState(false);
-  const hasPhones = here > 0 || handedIn.length > 0;
+  const hasPhones = here > 0 || submissions.length > 0;
   const rows = hasPhones
-    ? wallRowsOf(lesson, handedIn)
+    ? wallRowsOf(lesson, submissions)
     : shuffledTries(lesson).map((each): WallRow => ({ ...each, names: [], triedFirstBy: [] }));
   const index = Math.max(
     0,
@@ -72,9 +72,9 @@ export function Wall({ lesson, presentation }: WallProps) {
   useLayoutEffect(() =>
     presentation.onWallMove((offset) => choose((rows[index + offset] ?? selected)?.solution)),
   );
-  const thinking = Math.max(0, here - handedIn.length);
-  const showsFirst = handedIn.some(({ firstSolution }) => firstSolution !== undefined);
-  const hints = hintWords(handedIn);
+  const thinking = Math.max(0, here - submissions.length);
+  const showsFirst = submissions.some(({ firstSolution }) => firstSolution !== undefined);
+  const hints = hintWords(submissions);
   return (
     <>
       <main>

@@ -1,4 +1,4 @@
-/** Groups the solutions that were handed in. Pure. */
+/** Groups the solutions that were submitted. Pure. */
 import type { NodeStatus, SolutionDetail } from '@stormglass/contract';
 import { canonicalSolution, isSolved, type Lesson, type Prose } from '@stormglass/lessons';
 import type { Search } from '../task/search.ts';
@@ -19,10 +19,12 @@ export interface WallRow {
 const peakOf = (row: WallRow): number => Math.max(row.names.length, row.triedFirstBy.length);
 
 /** Equal solutions share a row, and the most frequent one comes first. */
-export function wallRowsOf(lesson: Lesson, handedIn: readonly SolutionDetail[]): WallRow[] {
+export function wallRowsOf(lesson: Lesson, submissions: readonly SolutionDetail[]): WallRow[] {
   const tries = shuffledTries(lesson);
   const groupBy = (field: 'solution' | 'firstSolution') =>
-    Map.groupBy(handedIn, (each) => canonicalSolution(lesson.task, each[field] ?? each.solution));
+    Map.groupBy(submissions, (each) =>
+      canonicalSolution(lesson.task, each[field] ?? each.solution),
+    );
   const [newest, first] = [groupBy('solution'), groupBy('firstSolution')];
   return [...new Set([...newest.keys(), ...first.keys()])]
     .map((solution) => ({
@@ -35,9 +37,9 @@ export function wallRowsOf(lesson: Lesson, handedIn: readonly SolutionDetail[]):
 }
 
 /** Names the furthest hint that anybody needed; empty if nobody opened one. */
-export function hintWords(handedIn: readonly SolutionDetail[]): string {
-  const furthest = Math.max(0, ...handedIn.map(({ hints = 0 }) => hints));
-  const { length } = handedIn.filter(({ hints }) => hints === furthest);
+export function hintWords(submissions: readonly SolutionDetail[]): string {
+  const furthest = Math.max(0, ...submissions.map(({ hints = 0 }) => hints));
+  const { length } = submissions.filter(({ hints }) => hints === furthest);
   return furthest === 0
     ? ''
     : `hint ${furthest} was opened ${length === 1 ? 'once' : `${length} times`}`;

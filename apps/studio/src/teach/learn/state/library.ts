@@ -8,7 +8,7 @@ import { embeddedLessons } from '../page-parts.ts';
 export interface ListedLesson extends Pick<Lesson, 'id' | 'title' | 'minutes' | 'number'> {
   readonly digest: string;
   readonly isBuiltIn: boolean;
-  /** From the server, which also knows what the person handed in on another device. */
+  /** From the server, which also knows what the person submitted on another device. */
   readonly isDone?: boolean;
 }
 

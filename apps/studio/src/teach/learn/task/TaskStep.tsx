@@ -12,7 +12,7 @@ import { ProgramEditor, ProgramListing } from './Program.tsx';
 import { shuffledTries } from './shuffled-tries.ts';
 import { SolutionCard } from './SolutionCard.tsx';
 import { ruleWords } from './task-words.ts';
-import { handInLastTry, type TaskWork } from './use-task.ts';
+import { submitLastTry, type TaskWork } from './use-task.ts';
 import cards from '../Cards.module.css';
 import layout from '../Player.module.css';
 import styles from './Task.module.css';
@@ -29,7 +29,7 @@ export function TaskText({ lesson, task }: TaskProps) {
   const showHint = () => {
     if (nextHint === undefined) return;
     changeProgress(lesson, () => ({ hintsShown: hintsShown + 1 }));
-    handInLastTry(lesson);
+    submitLastTry(lesson);
     announce(plainText(nextHint));
   };
   const toggleWriting = () => task.select({ isWriting: !task.isWriting });

@@ -2,7 +2,7 @@
 import { canonicalSolution, type Grade, isSolved, type Lesson } from '@stormglass/lessons';
 import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../../base/class/announce.ts';
-import { handIn } from '../../../base/class/class-actions.ts';
+import { submitSolution } from '../../../base/class/class-actions.ts';
 import { grade as gradeSolution } from '../engine/engine-client.ts';
 import { digestOfLesson } from '../state/library.ts';
 import { changeProgress, progressOf, useProgress } from '../state/progress.ts';
@@ -28,8 +28,8 @@ function keepTry(lesson: Lesson, solution: string, grade: Grade): void {
   }));
 }
 
-/** The first try goes along, because only the last hand-in is sent after a time without a network. */
-export function handInLastTry(lesson: Lesson): void {
+/** The first try goes along, because only the last submission is sent after a time without a network. */
+export function submitLastTry(lesson: Lesson): void {
   const { tries, hintsShown, firstSolution, isDone } = progressOf(
     lesson.id,
     digestOfLesson(lesson),
@@ -37,7 +37,7 @@ export function handInLastTry(lesson: Lesson): void {
   const last = tries.at(-1);
   if (last === undefined || 'reason' in last.grade) return;
   const { verdict, ways } = last.grade;
-  handIn(lesson.id, {
+  submitSolution(lesson.id, {
     solution: last.solution,
     verdict,
     ways,
@@ -100,7 +100,7 @@ export function useTask(lesson: Lesson) {
       if ('reason' in grade) return show(done);
       keepTry(lesson, solution, grade);
       show();
-      handInLastTry(lesson);
+      submitLastTry(lesson);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       announce(reason, 'search');
