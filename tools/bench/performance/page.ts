@@ -1,5 +1,5 @@
 /** Puts a run's figures into docs/results/performance.md. */
-import { circumstancesList, withBlock } from '../report/markdown.ts';
+import { metadataList, withBlock } from '../report/markdown.ts';
 import type { Outcome, Part, Report } from '../report/report.ts';
 import { refusalsText } from '../report/wording.ts';
 import type { PagePart } from './parts.ts';
@@ -12,7 +12,7 @@ export function performancePage(
   report: Report<BenchSection>,
   parts: readonly Omit<PagePart, 'measure'>[],
 ): string {
-  let text = withBlock(page, 'run', [circumstancesList(report)]);
+  let text = withBlock(page, 'run', [metadataList(report)]);
   for (const { name, paragraphsOf } of parts) {
     const section = report.sections.find((candidate) => candidate.name === name);
     if (section === undefined) throw new Error(`The page is unchanged: the run lacks ${name}.`);

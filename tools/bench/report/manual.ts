@@ -3,8 +3,8 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from '../harness/evaluation.ts';
-import { bullets, circumstancesList, table, withBlock } from './markdown.ts';
-import { circumstancesOf, type Report, type Section } from './report.ts';
+import { bullets, metadataList, table, withBlock } from './markdown.ts';
+import { metadataOf, type Report, type Section } from './report.ts';
 import { firstCallsTables, warmUpsText } from './warm-ups.ts';
 import { listOf, refusalsText } from './wording.ts';
 
@@ -73,14 +73,14 @@ async function save(file: string, page: string, sections: readonly Measured[]): 
 export async function updateManual(file: string, report: Report, required: Named): Promise<void> {
   const measured = measuredOf(file, report, required);
   const page = await readFile(file, 'utf8');
-  const blocks = [circumstancesList(report), ...measured.map((section) => textOf(section, page))];
+  const blocks = [metadataList(report), ...measured.map((section) => textOf(section, page))];
   await save(file, withBlock(page, 'results', blocks), measured);
 }
 
 /** Replaces only the sections that have a result. Each names its run, since the page's head names another. */
 export async function updateSections(file: string, report: Report): Promise<void> {
   const measured = measuredOf(file, report, []);
-  const { Machine, Versions, Run } = Object.fromEntries(circumstancesOf(report));
+  const { Machine, Versions, Run } = Object.fromEntries(metadataOf(report));
   const note = `*Measured again in a later run: ${Run} ${Machine}. ${Versions}.*`;
   const page = await readFile(file, 'utf8');
   const parts = page.split(/^(?=## |<!-- end of results)/mu);

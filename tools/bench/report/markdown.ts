@@ -1,12 +1,12 @@
 /** The parts of the manual that a command writes, each between two marks. */
-import { circumstancesOf, type Part, type Report } from './report.ts';
+import { metadataOf, type Part, type Report } from './report.ts';
 import { ABSENT } from './wording.ts';
 
 export const bullets = (items: readonly string[]): string =>
   items.map((item) => `- ${item}`).join('\n');
 
-export const circumstancesList = (report: Report<Part>): string =>
-  bullets(circumstancesOf(report).map(([label, text]) => `**${label}:** ${text}`));
+export const metadataList = (report: Report<Part>): string =>
+  bullets(metadataOf(report).map(([label, text]) => `**${label}:** ${text}`));
 
 const isFigure = (cell = ''): boolean => cell === '' || cell === ABSENT || /^\d/u.test(cell);
 

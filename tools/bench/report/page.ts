@@ -4,7 +4,7 @@ import type { Table } from '../harness/evaluation.ts';
 import type { Plot } from '../harness/plot.ts';
 import { colours } from './palette.ts';
 import { describePlot, type Layout } from './plot-spec.ts';
-import { circumstancesOf, type Report, type Section } from './report.ts';
+import { metadataOf, type Report, type Section } from './report.ts';
 import { firstCallsTables, warmUpsText } from './warm-ups.ts';
 import { refusalsText } from './wording.ts';
 
@@ -89,7 +89,7 @@ export async function pageOf(report: Report): Promise<string> {
         `<section id="${escaped(section.name)}"><h2>${escaped(section.title)}</h2>${await bodyOf(section)}</section>`,
     ),
   );
-  const circumstances = circumstancesOf(report).map(
+  const metadata = metadataOf(report).map(
     ([label, text]) => `<dt>${label}</dt><dd>${escaped(text)}</dd>`,
   );
   const links = report.sections.map(
@@ -107,7 +107,7 @@ export async function pageOf(report: Report): Promise<string> {
 <code>npm run evaluate</code>. Clients and servers share one machine. Contestants take turns after a warm-up,
 and their answers are checked. The published figures come from far larger machines and clusters, so compare
 only their ratios with these.</p>
-<dl>${circumstances.join('')}</dl>
+<dl>${metadata.join('')}</dl>
 <nav>${links.join('')}</nav>
 ${sections.join('\n')}
 </main>

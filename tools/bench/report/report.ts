@@ -115,7 +115,7 @@ export async function readReport<S extends Part = Section>(file: string): Promis
 }
 
 /** The machine, the versions and the kind of run, each with its label. */
-export function circumstancesOf(report: Report<Part>): (readonly [string, string])[] {
+export function metadataOf(report: Report<Part>): (readonly [string, string])[] {
   const { cores, cpu, memoryGb, system, load } = report.machine;
   const seconds = report.sections.reduce((sum, section) => sum + section.seconds, 0);
   const versions = Object.entries(report.versions).map((entry) => entry.join(' '));

@@ -81,7 +81,7 @@ import { nameUnder } from './run-names.ts';
 import type { RunRecords } from './run-records.ts';
 import { RunStore } from './run-store.ts';
 import { RunTable, type Take } from './run-table.ts';
-import type { Binding, Circumstances, Effect, RunEvent } from './step.ts';
+import type { Binding, StepContext, Effect, RunEvent } from './step.ts';
 import { countSuspended } from './suspended-store.ts';
 import { lostSecretIn, lostSecretOf, mapGiven, openWaitsOf, withState } from './waiting-record.ts';
 
@@ -144,26 +144,26 @@ export class AcceptedRuns {
     this.dispatch = new Dispatch({ ...deps, space: cluster.space }, (id) => this.#carry(id));
     const { hasRoom } = this.dispatch;
     const random = (): number => cluster.ports.random.next();
-    const handlerOf: Circumstances['handlerOf'] = (...end) => this.handlers.ofAccepted(...end);
+    const handlerOf: StepContext['handlerOf'] = (...end) => this.handlers.ofAccepted(...end);
     const isHeld = (run: Run): boolean => this.limits.isHeld(run);
     const isShielded = (run: Run): boolean =>
       !this.handlers.isStopped && deps.facts?.shieldOf(segmentIdOfRun(run)) !== undefined;
-    const requestLogOf: Circumstances['requestLogOf'] = (run, answer) => {
+    const requestLogOf: StepContext['requestLogOf'] = (run, answer) => {
       const log = this.handlers.requestLogAfter(run, answer);
       return log && masking.seal(log);
     };
-    const keyedRequestsOf: Circumstances['keyedRequestsOf'] = (run, answer) => {
+    const keyedRequestsOf: StepContext['keyedRequestsOf'] = (run, answer) => {
       const text = this.#accountOf(run, answer)?.text();
       return text && masking.seal(text);
     };
     this.notices = new FailureNotices(cluster);
-    const noticeOf: Circumstances['noticeOf'] = (run, last) =>
+    const noticeOf: StepContext['noticeOf'] = (run, last) =>
       this.notices.ofAccepted(run, () => ({
         ...recordOf(masking, run),
         answer: masking.inAnswer(last),
       }));
     this.concerns = new Concerns(deps, this);
-    const settingsOf: Circumstances['settingsOf'] = ({ saved: { target } }) =>
+    const settingsOf: StepContext['settingsOf'] = ({ saved: { target } }) =>
       target.kind === 'dag' ? target.dag : (deps.catalog.lookup().function(target.name) ?? {});
     const { isOnHold } = this;
     const asked = {
@@ -182,7 +182,7 @@ export class AcceptedRuns {
     };
     this.table = new RunTable({
       ...{ store: this.store, scope, onBug },
-      circumstances: () => ({ nowMs: nowMs(), ...asked }),
+      stepContext: () => ({ nowMs: nowMs(), ...asked }),
       onStep: (before, after, effects) => this.#onStep(before, after, effects),
     });
     this.limits = new RunLimits({
@@ -586,7 +586,7 @@ export class AcceptedRuns {
     return marked;
   }
 
-  readonly #openMarksOf: Circumstances['openMarksOf'] = (run, answer, end) => {
+  readonly #openMarksOf: StepContext['openMarksOf'] = (run, answer, end) => {
     const { id, request, target, related, isDryRun } = run.saved;
     if (request === undefined || isDryRun === true) return [];
     if (!this.handlers.leavesRequests({ ...request, target, related }, end, true)) return [];
@@ -615,7 +615,7 @@ export class AcceptedRuns {
   }
 
   /** Masked now, since the next controller does not know the caller's credentials. */
-  readonly #forRetryOf: Circumstances['forRetryOf'] = (run, last, committed) => {
+  readonly #forRetryOf: StepContext['forRetryOf'] = (run, last, committed) => {
     const { masking } = this.#deps;
     const { id, request, waiting, isDryRun } = run.saved;
     if (request?.trace !== true || isDryRun === true) return undefined;

@@ -8,7 +8,7 @@ import { type Cancel, type InvocationAnswer, StoreRefusal } from '@stormglass/ru
 import type { Scope } from '../service/repeat.ts';
 import { type Run, segmentOf } from './run.ts';
 import type { RunStore } from './run-store.ts';
-import { type Circumstances, type Effect, type RunEvent, type Step, step } from './step.ts';
+import { type StepContext, type Effect, type RunEvent, type Step, step } from './step.ts';
 
 /** A segment's end is its run's answer, or its checkpoint. `dropped` is the end of the controller's term. */
 export type News =
@@ -33,7 +33,7 @@ interface Entry {
 export interface TableDependencies {
   readonly store: RunStore;
   readonly scope: Scope;
-  readonly circumstances: () => Circumstances;
+  readonly stepContext: () => StepContext;
   /** The run has changed durably. This carries out the effects that reach beyond the table. */
   readonly onStep: (
     before: Run | undefined,
@@ -194,8 +194,8 @@ export class RunTable {
   }
 
   async #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
-    const { store, circumstances, onBug } = this.#deps;
-    let next = step(before, event, circumstances());
+    const { store, stepContext, onBug } = this.#deps;
+    let next = step(before, event, stepContext());
     while (next.write !== undefined) {
       entry.saving = next.run;
       try {

@@ -43,8 +43,8 @@ const answered = (answer) => ({ type: 'answered', answer });
 const CANCELLED = { type: 'cancelled', isDurable: true };
 
 /** The next state, then the write, then the effects. */
-function outline(before, event, circumstances = now) {
-  const { run, write, effects = [], refusal } = step(before, event, circumstances);
+function outline(before, event, stepContext = now) {
+  const { run, write, effects = [], refusal } = step(before, event, stepContext);
   if (refusal !== undefined) return refusal.type;
   if (run === before && write === undefined && effects.length === 0) return '-';
   const saved = write === undefined ? [] : `(${write.type})`;

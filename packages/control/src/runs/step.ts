@@ -212,7 +212,7 @@ export interface RunEnd {
   readonly hasHandler: boolean;
 }
 
-export interface Circumstances {
+export interface StepContext {
   /** Milliseconds since 1970. */
   readonly nowMs: number;
   /** From 0 to 1. */
@@ -261,7 +261,7 @@ const KEPT_MOVES_MAX = 20;
 const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
 
 /** An event that means nothing in the run's state changes nothing, since it may have been overtaken. */
-export function step(run: Run, event: RunEvent, now: Circumstances): Step {
+export function step(run: Run, event: RunEvent, now: StepContext): Step {
   const next = decide(run, event, now);
   const state = next.run?.state;
   if (next.run === undefined || state?.status !== 'queued') return next;
@@ -288,7 +288,7 @@ function putOnHold(next: Step & { readonly run: Run }, segment: Segment, isRecal
   };
 }
 
-function decide(run: Run, event: RunEvent, now: Circumstances): Step {
+function decide(run: Run, event: RunEvent, now: StepContext): Step {
   const { state } = run;
   const isSendable = state.status === 'queued' || state.status === 'running';
   switch (event.type) {
@@ -384,7 +384,7 @@ function telling(
   run: Run,
   last: InvocationAnswer | undefined,
   handler: Run | undefined,
-  now: Circumstances,
+  now: StepContext,
 ) {
   const [failed, answer] = handler === undefined ? [run, last] : [handler, handler.saved.answer];
   const told = answer?.failure && now.noticeOf(failed, answer);
@@ -394,7 +394,7 @@ function telling(
 function accept(
   run: Run,
   { entries, pin, isSaved = false, handler }: Extract<RunEvent, { type: 'accepted' }>,
-  now: Circumstances,
+  now: StepContext,
 ): Step {
   const { saved, state } = run;
   const { nowMs } = now;
@@ -426,7 +426,7 @@ function dispatch(
   run: Run,
   segment: Segment,
   { machine, binding }: Extract<RunEvent, { type: 'dispatched' }>,
-  { nowMs, isHeld, isOnHold }: Circumstances,
+  { nowMs, isHeld, isOnHold }: StepContext,
 ): Step {
   // The run may have followed its name to another definition, whose limits it has not passed.
   const toSend = { ...run, ...(binding && { program: binding.program }) };
@@ -454,7 +454,7 @@ function dispatch(
 function move(
   run: Run,
   { target, program, pin, fitted, name, actor }: Extract<RunEvent, { type: 'moved' }>,
-  { nowMs }: Circumstances,
+  { nowMs }: StepContext,
 ): Step {
   const { saved: before } = run;
   if (!isAtRest(run) || !isWaitingRun(before)) return { run };
@@ -470,7 +470,7 @@ function move(
   return pinned(withSegment({ ...run, saved, program }, { values: undefined }), pin, nowMs);
 }
 
-function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Circumstances): Step {
+function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: StepContext): Step {
   const { failure, attempts, lostValidations } = answer;
   if (failure === undefined || !isPlatformFault(failure)) return conclude(run, before, answer, now);
   const segment = withFault(before, { failure, attempts, lostValidations }, now);
@@ -482,7 +482,7 @@ function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: Ci
 }
 
 /** Ends a run that no scheduler has. A commit whose reply was lost has taken effect, so storage is asked. */
-function withdraw(run: Run, segment: Segment, otherwise: Failure, now: Circumstances): Step {
+function withdraw(run: Run, segment: Segment, otherwise: Failure, now: StepContext): Step {
   if (segment.retry === undefined && !segment.isRepeated)
     return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
   return {
@@ -495,7 +495,7 @@ function withdraw(run: Run, segment: Segment, otherwise: Failure, now: Circumsta
  * Carries out the cancellation of a segment. One that is busy meets it at its next event, and one that is
  * shielded at its end. The scheduler that has a segment knows of its shield first, so that decides.
  */
-function stop(run: Run, segment: Segment, now: Circumstances): Step {
+function stop(run: Run, segment: Segment, now: StepContext): Step {
   const { status } = run.state;
   const { machine, retry } = segment;
   if (status === 'recalling' || status === 'saving') return { run };
@@ -509,7 +509,7 @@ function stop(run: Run, segment: Segment, now: Circumstances): Step {
 }
 
 /** The scheduler learns of a shield a moment before the controller. */
-function mayBeShielded(run: Run, now: Circumstances): boolean {
+function mayBeShielded(run: Run, now: StepContext): boolean {
   const { target } = run.saved;
   return (
     now.isShielded(run) || (target.kind === 'dag' && target.dag.nodes.some(({ shield }) => shield))
@@ -517,7 +517,7 @@ function mayBeShielded(run: Run, now: Circumstances): boolean {
 }
 
 /** The failure with which a run ends. Its scheduler may not have heard of a cancellation. */
-function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: Circumstances): Failure {
+function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: StepContext): Failure {
   const isPending = segment.isCancelled && now.isShielded(run);
   const last = isPending
     ? withPendingCancellation(failure, now.settingsOf(run), mayHaveSucceeded(failure))
@@ -528,7 +528,7 @@ function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: Circum
 function cancel(
   before: Run,
   { isDurable, caller }: Extract<RunEvent, { type: 'cancelled' }>,
-  now: Circumstances,
+  now: StepContext,
 ): Step {
   const { saved, state } = before;
   if (state.status === 'ended' || hasSavedCancellation(saved)) return { run: before };
@@ -561,7 +561,7 @@ function conclude(
   run: Run,
   segment: Segment,
   answer: InvocationAnswer,
-  now: Circumstances,
+  now: StepContext,
   isRecalled = false,
 ): Step {
   const { saved } = run;
@@ -667,7 +667,7 @@ function afterTimeOutOfCall(
   run: Run,
   before: Segment,
   answer: InvocationAnswer,
-  now: Circumstances,
+  now: StepContext,
 ): Step | undefined {
   const { request } = run.saved;
   const { failure, attempts } = answer;
@@ -697,7 +697,7 @@ function withOpenMarks(
 }
 
 /** Whoever has sent a value early has had an answer, and will not send it to the retry again. */
-function unusedValuesOf({ saved }: Run, { nowMs }: Circumstances): readonly WaitEnd[] | undefined {
+function unusedValuesOf({ saved }: Run, { nowMs }: StepContext): readonly WaitEnd[] | undefined {
   const { kept } = saved.waiting ?? {};
   if (kept === undefined || kept.size === 0) return undefined;
   return [{ node: UNUSED_VALUES, by: 'request', atMs: Math.floor(nowMs), kept }];
@@ -720,7 +720,7 @@ function passCheckpoint(
   saved: WaitingRun,
   answer: InvocationAnswer,
   checkpoint: GivenOutcomes,
-  now: Circumstances,
+  now: StepContext,
 ): Step {
   const segment = saved.waiting.segment + 1;
   const request = {
@@ -757,13 +757,13 @@ function passCheckpoint(
 }
 
 /** The time by which the run's waits are overdue. None is on hold, so a resume that comes then wins. */
-export const timeOfWaits = (run: Run, now: Pick<Circumstances, 'nowMs' | 'isOnHold'>): number =>
+export const timeOfWaits = (run: Run, now: Pick<StepContext, 'nowMs' | 'isOnHold'>): number =>
   now.isOnHold(run) ? -Infinity : now.nowMs;
 
 function resume(
   run: Run,
   { node, resume: value, request, early }: Extract<RunEvent, { type: 'resumed' }>,
-  now: Circumstances,
+  now: StepContext,
 ): Step {
   const { saved, state } = run;
   if (!isWaitingRun(saved) || segmentOf(run)?.isCancelled === true)
@@ -789,7 +789,7 @@ function resume(
   return { ...next, write: { ...next.write, ends: [...ends, ...(next.write.ends ?? [])] } };
 }
 
-function wake(run: Run, now: Circumstances): Step {
+function wake(run: Run, now: StepContext): Step {
   const { saved } = run;
   const mayGoOn = now.hasRoom(lineOfRun(run)) && !now.isOnHold(run);
   return isWaitingRun(saved) && mayGoOn ? goOn(run, saved, now) : { run };
@@ -799,7 +799,7 @@ function wake(run: Run, now: Circumstances): Step {
 function goOn(
   run: Run,
   saved: WaitingRun,
-  { nowMs, hasRoom, isOnHold }: Circumstances,
+  { nowMs, hasRoom, isOnHold }: StepContext,
 ): Step & { readonly write: Extract<Write, { type: 'record' }> } {
   const progress = progressOf(saved);
   const next = nextSegment(progress, nowMs);

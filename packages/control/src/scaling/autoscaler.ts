@@ -218,7 +218,7 @@ export class Autoscaler {
 
   #judge(load: Load): readonly Judged[] {
     const { client, machines } = this.#deps.cluster;
-    const circumstances = {
+    const context = {
       isCrowded:
         this.#last.hasMoves ||
         this.#open.hasMoves ||
@@ -227,7 +227,7 @@ export class Autoscaler {
     };
     return subjectsOf(client.registry, this.#records.settings.objective).map((subject) => {
       const call = callAt([this.#last, this.#open], subject.of, percentileOf(subject.objective));
-      return { subject, ...judge(subject, call, circumstances) };
+      return { subject, ...judge(subject, call, context) };
     });
   }
 

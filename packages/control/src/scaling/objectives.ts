@@ -40,7 +40,7 @@ export const msOf = (us: number): number => Math.round(us) / 1_000;
 
 const figure = (us: number): number => Number((us / 1_000).toFixed(us < 10_000 ? 1 : 0));
 
-export interface Circumstances {
+export interface ObjectiveContext {
   /** Reads and saves then stand in queues, which more machines shorten or which end with a move. */
   readonly isCrowded: boolean;
   /** The median time of a save in the engine; absent without one. */
@@ -48,7 +48,7 @@ export interface Circumstances {
 }
 
 /** The time that no machine shortens, and its largest part in words. */
-function floorOf(call: CallTimes, { isCrowded, saveMs = 0 }: Circumstances) {
+function floorOf(call: CallTimes, { isCrowded, saveMs = 0 }: ObjectiveContext) {
   const share = (us: number): string => `${figure(us)} of the ${figure(call.elapsedUs)} ms`;
   const { computingUs, outsideUs, heaviest, heaviestUs } = call;
   const saveUs = saveMs * 1_000;
@@ -86,7 +86,7 @@ export interface Judgement {
 export function judge(
   { of, title, objective }: Subject,
   call: CallTimes | undefined,
-  circumstances: Circumstances,
+  context: ObjectiveContext,
 ): Judgement {
   const terms = { percentile: percentileOf(objective), limitMs: limitOf(objective) };
   const nowMs = msOf(call?.elapsedUs ?? 0);
@@ -94,7 +94,7 @@ export function judge(
   const status = { of, ...terms, rate: objective.rate, nowMs, isMet };
   if (call === undefined) return { status, state: undefined };
   const { elapsedUs, computingUs, readingUs, storingUs } = call;
-  const floor = floorOf(call, circumstances);
+  const floor = floorOf(call, context);
   const time = {
     waitingMs: msOf(Math.max(0, elapsedUs - computingUs - readingUs - storingUs)),
     computingMs: msOf(computingUs),

@@ -10,7 +10,7 @@ import { deadlineUsOf, requestedDeadlineUs } from '../state/run-time.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { freeWaitUs, type Occasion, type TimeFacts } from './judge-time-out.ts';
 
-export interface Circumstances {
+export interface FaultContext {
   readonly ports: Pick<Ports, 'clock'>;
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
@@ -21,7 +21,7 @@ export interface Circumstances {
 export function timeFactsOf(
   invocation: Invocation,
   occasion: Occasion,
-  { ports, fleet, history, hadOutageSince }: Circumstances,
+  { ports, fleet, history, hadOutageSince }: FaultContext,
 ): TimeFacts {
   const { attempt, request, time } = invocation;
   const nowUs = ports.clock.nowUs();

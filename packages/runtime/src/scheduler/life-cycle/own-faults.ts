@@ -8,7 +8,7 @@ import { isUnansweredMail } from '../../protocol/values/failure.ts';
 import { placementUnderWay, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
-import type { Circumstances } from './late-runs.ts';
+import type { FaultContext } from './late-runs.ts';
 
 const UNEXPLAINED_MAX = 10;
 /** As many as may be accepted. Forgetting a count only grants a run more tries. */
@@ -17,13 +17,13 @@ const COUNTED_RUNS_MAX = 10_000;
 const NEIGHBOUR_US_MIN = 1_000_000;
 
 export class OwnFaults {
-  readonly #circumstances: Circumstances;
+  readonly #context: FaultContext;
   readonly #inFlight: () => Iterable<Invocation>;
   /** The unexplained faults of each run on this scheduler, the run with the oldest first. */
   readonly #counts = new Map<InvocationId, number>();
 
-  constructor(circumstances: Circumstances, inFlight: () => Iterable<Invocation>) {
-    this.#circumstances = circumstances;
+  constructor(context: FaultContext, inFlight: () => Iterable<Invocation>) {
+    this.#context = context;
     this.#inFlight = inFlight;
   }
 
@@ -45,7 +45,7 @@ export class OwnFaults {
   }
 
   #isUnexplained(invocation: Invocation, node: NodeId, failure: Failure): boolean {
-    if (this.#circumstances.hadOutageSince?.(invocation.time.startedUs) === true) return false;
+    if (this.#context.hadOutageSince?.(invocation.time.startedUs) === true) return false;
     // A node is `overloaded` only for want of an instance.
     if (failure.type === 'overloaded') return !this.#hasNeighbour(invocation, node);
     // A node reports `no-placement` only from `cloud.invoke`, and no further try is placed for the callee.
@@ -56,7 +56,7 @@ export class OwnFaults {
   #hasNeighbour({ id, attempt }: Invocation, node: NodeId): boolean {
     const worker = scheduleOf(attempt).get(node)?.worker;
     if (worker === undefined) return true;
-    const untilUs = this.#circumstances.ports.clock.nowUs() - NEIGHBOUR_US_MIN;
+    const untilUs = this.#context.ports.clock.nowUs() - NEIGHBOUR_US_MIN;
     for (const other of this.#inFlight()) {
       const placement = placementUnderWay(other.attempt);
       if (other.id === id || placement === undefined || placement.placedUs > untilUs) continue;

@@ -6,9 +6,9 @@ import { timeScaleOf } from './time-scale.ts';
 
 type Line = readonly [ms: number, kind: string, fields?: object];
 
-function timeOf(lines: readonly Line[], circumstances = {}): RunTime {
+function timeOf(lines: readonly Line[], options = {}): RunTime {
   const records = lines.map(([ms, kind, fields], seq) => ({ seq, at: ms * 1e3, kind, ...fields }));
-  const time = runTimeOf(records as EventRecord[], circumstances);
+  const time = runTimeOf(records as EventRecord[], options);
   return time ?? expect.unreachable('the run has calls');
 }
 

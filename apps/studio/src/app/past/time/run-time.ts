@@ -223,7 +223,7 @@ function queueBars(records: readonly EventRecord[], queuedUs: number): Bar[] {
   return bars;
 }
 
-interface Circumstances {
+interface RunTimeOptions {
   readonly nodes?: Nodes | undefined;
   /** The time before a scheduler got the run. */
   readonly queuedUs?: number | undefined;
@@ -234,7 +234,7 @@ interface Circumstances {
 /** `undefined` unless the trace has a call or a wait. @param records those of one run, in order */
 export function runTimeOf(
   records: readonly EventRecord[],
-  { nodes = [], queuedUs = 0, nowAt = 0 }: Circumstances = {},
+  { nodes = [], queuedUs = 0, nowAt = 0 }: RunTimeOptions = {},
 ): RunTime | undefined {
   const end = records.find(({ kind }) => kind === 'invocation.finished');
   const to = end?.at ?? Math.max(nowAt, records.at(-1)?.at ?? 0);
