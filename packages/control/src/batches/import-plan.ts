@@ -27,7 +27,7 @@ import { refusalOfLimits } from '../catalog/limit-paths.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { invokes, starts } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
-import { reviewOfTrigger, type Surroundings } from '../triggers/trigger-warnings.ts';
+import { reviewOfTrigger, type SpaceContext } from '../triggers/trigger-warnings.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
@@ -407,18 +407,18 @@ export class ImportPlan {
       const names = new Set([...own.map(({ name }) => name), ...gone]);
       return all.filter(({ name }) => !names.has(name));
     };
-    const surroundings = {
+    const context = {
       dags: without(catalog.dags.all(), dags, removed?.dags),
       functions: without(catalog.functions.all(), saved, removed?.functions),
       calleeNamed: (name: string) => this.#functionAfter(name) ?? this.#dagAfter(name),
     };
     return saved.flatMap((fn) =>
-      warningsOfFunction(fn, surroundings).map((warning) => ({ function: fn.name, ...warning })),
+      warningsOfFunction(fn, context).map((warning) => ({ function: fn.name, ...warning })),
     );
   }
 
   /** The space as the bundle leaves it. */
-  #surroundings(): Surroundings {
+  #spaceContext(): SpaceContext {
     const { catalog } = this.#deps;
     const { removed } = this.#drafts;
     const namesIn = (list: 'functions' | 'dags', changed: Iterable<string>): string[] =>
@@ -442,7 +442,7 @@ export class ImportPlan {
 
   /** Also of the unchanged triggers, whose targets may have changed. */
   async #triggerNotes(): Promise<Pick<BundleImported, 'triggerWarnings' | 'closedPorts'>> {
-    const space = this.#surroundings();
+    const space = this.#spaceContext();
     const reviews = await mapInSlices(
       this.#deps.cluster.ports.turns,
       [...this.#changedTriggers(), ...this.#triggers.equal],
@@ -466,9 +466,9 @@ export class ImportPlan {
       functions: this.#functions.changes.values(),
       dags: this.#dags.changes.values(),
       triggers: this.#triggers.changes.values(),
-      find: this.#surroundings(),
+      find: this.#spaceContext(),
       hasPortsWithValue: (body) =>
-        reviewOfTrigger({ ...body, open: [] }, this.#surroundings()).closed.length > 0,
+        reviewOfTrigger({ ...body, open: [] }, this.#spaceContext()).closed.length > 0,
     });
   }
 

@@ -67,7 +67,7 @@ export function warningsOfWatching(
   return [{ detail }];
 }
 
-interface Surroundings {
+interface WarningContext {
   /** The definitions that may use the function, apart from those that get warnings of their own. */
   readonly dags: readonly DagDraft[];
   readonly functions: readonly FunctionDraft[];
@@ -76,7 +76,7 @@ interface Surroundings {
 
 export function warningsOfFunction(
   saved: FunctionDraft,
-  { dags, functions, calleeNamed }: Surroundings,
+  { dags, functions, calleeNamed }: WarningContext,
 ): { readonly detail: string }[] {
   const { name, limits, onFailure } = saved;
   const ofNodes = ((limits ?? onFailure) === undefined ? [] : dags).flatMap((dag) =>

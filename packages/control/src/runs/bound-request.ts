@@ -31,7 +31,7 @@ import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
 import { nominalStartOf } from '../protocol/run-record.ts';
 
-interface Surroundings {
+interface RequestContext {
   readonly cluster: ControlCluster;
   readonly masking: RunMasking;
 }
@@ -201,13 +201,13 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
 
 /** @param program the definitions that the run keeps, if it is pinned */
 export function segmentRequestOf(
-  surroundings: Surroundings,
+  context: RequestContext,
   run: Run,
   program: BroughtDefinitions | undefined,
 ): InvocationRequest {
   const { target, consistency } = run.saved;
   const request = must(run.saved.request, 'a segment has a request');
-  const values = valuesOf(surroundings.masking, run);
+  const values = valuesOf(context.masking, run);
   // A function runs as a single node that has the function's name, which may have changed.
   const args: ArgumentMap =
     target.kind === 'dag'
@@ -218,23 +218,17 @@ export function segmentRequestOf(
   // Without attempts there is nothing to go on from, and the trace begins with the first one.
   const { attempts = 0, failure, lostValidations } = segmentOf(run)?.retry ?? {};
   return {
-    ...requestOf(
-      surroundings,
-      segmentIdOfRun(run),
-      bound,
-      request.identity,
-      nominalStartOf(run.saved),
-    ),
+    ...requestOf(context, segmentIdOfRun(run), bound, request.identity, nominalStartOf(run.saved)),
     program,
     isAccepted: true,
-    keyedRequests: request.keyedRequests && surroundings.masking.unseal(request.keyedRequests),
+    keyedRequests: request.keyedRequests && context.masking.unseal(request.keyedRequests),
     earlier:
       failure && attempts > 0 ? { attempts, cause: failure.detail, lostValidations } : undefined,
   };
 }
 
 export function requestOf(
-  { cluster, masking }: Surroundings,
+  { cluster, masking }: RequestContext,
   invocation: InvocationId,
   request: BoundRequest,
   identity: RequestIdentity | undefined,

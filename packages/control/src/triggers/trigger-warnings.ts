@@ -24,7 +24,7 @@ import { fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
 type Body = Omit<TriggerDetail, 'name' | 'etag' | 'enabled'>;
 
 /** The definitions of a space, as they are or as a bundle leaves them. */
-export interface Surroundings extends Lookup {
+export interface SpaceContext extends Lookup {
   readonly all: () => readonly (FunctionDraft | DagDraft)[];
 }
 
@@ -202,7 +202,7 @@ function portsIn(body: Body, find: Lookup): OpenPorts | undefined {
 /** The trigger's warnings, and its closed ports as `open` would name them. */
 export function reviewOfTrigger(
   body: Body,
-  space: Surroundings,
+  space: SpaceContext,
 ): { readonly warnings: DeclarationWarning[]; readonly closed: string[] } {
   const { http, key, schedule, failure } = body;
   const open = portsIn(body, space);

@@ -57,7 +57,7 @@ import { machinesOf, SimServices } from './sim-services.ts';
 
 const SERVER: Address = 'server';
 
-/** The surroundings that all machines of a simulation share. */
+/** The context that all machines of a simulation share. */
 export interface MachineWorld {
   readonly queue: EventQueue;
   readonly random: SimEnvironment['random'];

@@ -10,7 +10,7 @@ import {
   playConditions,
   playForm,
   recordingScope,
-  type Surroundings,
+  type PlayContext,
 } from './play-form.ts';
 import {
   type CardPreview,
@@ -27,7 +27,7 @@ const ITEMS_MAX = 300;
 
 interface Given {
   /** For the filter, and for the row. */
-  readonly around: readonly [list: Surroundings, row: Surroundings];
+  readonly around: readonly [list: PlayContext, row: PlayContext];
   readonly answerOf: (card: string) => Pick<CardPreview, 'result' | 'origin'>;
   /** The values at the other ports of the function that it holds. */
   readonly ports: ReadonlyMap<string, unknown>;

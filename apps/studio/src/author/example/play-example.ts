@@ -29,7 +29,7 @@ import { playParts } from '../library/block-code/form-parts.ts';
 import receive from '../library/block-code/receive.ts';
 import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
-import { playForm, playReleasedAdd, type Surroundings } from './play-form.ts';
+import { playForm, playReleasedAdd, type PlayContext } from './play-form.ts';
 import {
   type CardPreview,
   hasUnknown,
@@ -44,7 +44,7 @@ import {
 import { shownItemOf } from './shown-item.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 
-export interface Example extends Pick<Surroundings, 'read' | 'startedAtMs'> {
+export interface Example extends Pick<PlayContext, 'read' | 'startedAtMs'> {
   readonly label: string;
   /** The caller's value for a port; `undefined` if there is none. */
   readonly given: (node: NodeId, port: string) => unknown;
@@ -234,7 +234,7 @@ class Play {
     ]);
   }
 
-  #around(node: DagNode, way: Way, answer?: unknown): Surroundings {
+  #around(node: DagNode, way: Way, answer?: unknown): PlayContext {
     const { from, ofCaller } = storedFormOf(node) ?? {};
     const results = new Map(
       this.#edgesInto(node.id, way).map((edge) => [

@@ -35,7 +35,7 @@ import {
   UNKNOWN,
 } from './preview.ts';
 
-export interface Surroundings extends Pick<Scope, 'item' | 'results' | 'ofCaller'> {
+export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'> {
   readonly startedAtMs: number;
   /** The value of a key: `undefined` for a new one, and `UNKNOWN` while it loads. */
   readonly read: (key: string) => unknown;
@@ -62,7 +62,7 @@ function bodyText(body: BodyInit | null): string | undefined {
 }
 
 export function recordingScope(
-  { item, results, ofCaller, startedAtMs, read }: Surroundings,
+  { item, results, ofCaller, startedAtMs, read }: PlayContext,
   operations: PreviewOperation[],
 ): Scope {
   const cloud: FormCloud = {
@@ -147,7 +147,7 @@ export async function playConditions(form: Form & Conditions, scope: Scope) {
 
 export async function playForm(
   form: Exclude<Form, { block: 'each' }>,
-  around: Surroundings,
+  around: PlayContext,
 ): Promise<PlayedForm> {
   const operations: PreviewOperation[] = [];
   const scope = recordingScope(around, operations);

@@ -74,18 +74,18 @@ function pointsTo(from: NodePlace, to: NodePlace): NodePlace[] {
   });
 }
 
-interface Surroundings {
+interface RoutingContext {
   readonly boxes: readonly Placed[];
   /** The stretches of the lines that are drawn already. */
   readonly taken: readonly Stretch[];
 }
 
-const nearby = ({ boxes, taken }: Surroundings, left: number, right: number): Surroundings => ({
+const nearby = ({ boxes, taken }: RoutingContext, left: number, right: number): RoutingContext => ({
   boxes: boxes.filter(({ x, width }) => x + width > left && x < right),
   taken: taken.filter((one) => one.right > left && one.left < right),
 });
 
-function forward(start: NodePlace, end: NodePlace, around: Surroundings, isFork: boolean): Way {
+function forward(start: NodePlace, end: NodePlace, around: RoutingContext, isFork: boolean): Way {
   const begin = `M${start.x} ${start.y}`;
   const direct = (): Way => ({
     path: begin + curveTo(start, end),
@@ -124,7 +124,7 @@ function forward(start: NodePlace, end: NodePlace, around: Surroundings, isFork:
 }
 
 /** In a DAG that is wrapped into rows. */
-function backward(start: NodePlace, end: NodePlace, around: Surroundings): Way {
+function backward(start: NodePlace, end: NodePlace, around: RoutingContext): Way {
   const { boxes, taken } = nearby(around, end.x, start.x);
   const stretchAt = (y: number): Stretch => ({ y, left: end.x, right: start.x, ends: [] });
   const lanes = lanesOf(boxes, taken, start.y, end.y);

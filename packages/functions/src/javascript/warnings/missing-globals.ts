@@ -65,7 +65,7 @@ const metaIn = (module: SourceModule): readonly Value[] =>
       )
     : [];
 
-export interface Surroundings {
+export interface GlobalsContext {
   readonly modules: readonly SourceModule[];
   readonly exports: ModuleExports;
   /** The globals that this function has beside the usual ones. One such as `Deno.env` is only that member. */
@@ -76,7 +76,7 @@ export interface Surroundings {
   readonly mayHaveOthers: boolean;
 }
 
-function detailOf({ name, node, module }: Use, { isServiceWorker }: Surroundings): string {
+function detailOf({ name, node, module }: Use, { isServiceWorker }: GlobalsContext): string {
   const member = keyOf(namesOf(module.program).parentOf(node) ?? node);
   if (/^(?:Deno|Bun|Netlify)$/u.test(name) && member !== undefined)
     return `${name}.${member} does not exist here. ${insteadOf.get(name) ?? ''}`.trim();
@@ -84,8 +84,8 @@ function detailOf({ name, node, module }: Use, { isServiceWorker }: Surroundings
   return `${name} does not exist here. ${advice}`.trim();
 }
 
-export function missingGlobals(surroundings: Surroundings): readonly MissingMember[] {
-  const { modules, exports, provided, mayHaveOthers } = surroundings;
+export function missingGlobals(context: GlobalsContext): readonly MissingMember[] {
+  const { modules, exports, provided, mayHaveOthers } = context;
   const all = modules.flatMap(usesIn);
   const known = new Set([...globalNames, ...provided]);
   for (const use of all)
@@ -109,7 +109,7 @@ export function missingGlobals(surroundings: Surroundings): readonly MissingMemb
     if (!isOfPlatforms && (mayHaveOthers || !uses.some(isBare))) return [];
     const own = uses.filter((use) => !isBare(use) || isTypeOf(use) || !isForOthers(use));
     const first = firstUnguarded(own, (use) => !isBare(use));
-    return first ? { ...first, detail: detailOf(first, surroundings) } : [];
+    return first ? { ...first, detail: detailOf(first, context) } : [];
   });
   const membersOf = (uses: readonly Value[], check: Check): readonly MissingMember[] => {
     const reads = new Reads(exports);

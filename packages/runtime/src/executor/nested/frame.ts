@@ -1,5 +1,5 @@
 /**
- * The surroundings of a nested call, which it hands on to the calls inside it.
+ * The context of a nested call, which it hands on to the calls inside it.
  */
 import type { CallId, Failure, Key, Session } from '@stormglass/core';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
