@@ -165,8 +165,8 @@ export class CloudApi {
     if (request.type === 'get') noteEarlyReads(call.local, request.keys);
     else if (request.type === 'siblings') noteEarlyReads(call.local, [request.key]);
     if (mustTakeTurn(call, request)) {
-      const means = { ...this.#options, pieces: this.#pieces, flushes: this.#flushes };
-      takeTurn(call, { request, reply }, means, (inTurn) =>
+      const turnOptions = { ...this.#options, pieces: this.#pieces, flushes: this.#flushes };
+      takeTurn(call, { request, reply }, turnOptions, (inTurn) =>
         this.#afterPuts(call, request, inTurn, line),
       );
     } else this.#afterPuts(call, request, reply, line);

@@ -13,7 +13,7 @@ import type { OutboundCalls } from './outbound-calls.ts';
 
 type Reply = (reply: CloudReply) => void;
 
-interface Means {
+interface TurnOptions {
   readonly pieces: Pieces;
   readonly outbound: OutboundCalls;
   readonly flushes: Flushes;
@@ -60,7 +60,7 @@ export function mustTakeTurn(call: Call, request: CloudRequest): boolean {
 export function takeTurn(
   call: Call,
   { request, reply }: { readonly request: CloudRequest; readonly reply: Reply },
-  { pieces, outbound, flushes }: Means,
+  { pieces, outbound, flushes }: TurnOptions,
   serve: (reply: Reply) => void,
 ): void {
   (call.inTurn ??= new StepQueue(pieces)).add((next) => {

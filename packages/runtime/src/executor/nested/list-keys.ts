@@ -21,7 +21,7 @@ import { failedAt } from './frame.ts';
 
 const NAMED_MAX = 5;
 
-interface Means {
+interface ListKeyOptions {
   /** Asks what this run's attempts have sent of the list. */
   readonly askSent: (tag: string, then: (sent: SentList | undefined) => void) => void;
   readonly warn: (text: string) => void;
@@ -58,7 +58,7 @@ function refusalOfPlaces(step: ListCall['step'], items: readonly string[]): Fail
 export function checkKeys(
   { step, whole, mayUseKeys }: ListCall,
   items: readonly string[],
-  { askSent, warn }: Means,
+  { askSent, warn }: ListKeyOptions,
   then: (refusal?: CallOutcome) => void,
 ): void {
   const { id, frame } = step;

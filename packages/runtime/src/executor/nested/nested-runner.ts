@@ -273,8 +273,8 @@ export class NestedRunner {
     if (repeat === undefined) return this.#runList(node, step, outer);
     outer.start();
     const { clock } = this.#options.ports;
-    const means = { runRound: this.#nestedCall(node), wallMs: () => latestMsOf(clock) };
-    return runRounds(step, repeat, means, outer.before, outer.end);
+    const roundOptions = { runRound: this.#nestedCall(node), wallMs: () => latestMsOf(clock) };
+    return runRounds(step, repeat, roundOptions, outer.before, outer.end);
   }
 
   #withRetries(node: DagNode, step: Step, session: Session, then: Then): Abort {
@@ -388,7 +388,7 @@ export class NestedRunner {
           else outer.end(withState(end, step.id.path + STATE.outline, outlineTextOf(list, texts)));
         };
         texts = items.value;
-        checkKeys(list, texts, this.#keyMeansOf(step), (refusal) => {
+        checkKeys(list, texts, this.#listKeyOptionsOf(step), (refusal) => {
           const outcome = steps.isAborted ? STOPPED : refusal;
           if (outcome !== undefined) outer.end({ outcome, session });
           else steps.next(() => new DealtList(options, list, texts, then).start(session));
@@ -398,7 +398,7 @@ export class NestedRunner {
     return steps.abort;
   }
 
-  #keyMeansOf({ frame: { local }, id }: Step): Parameters<typeof checkKeys>[2] {
+  #listKeyOptionsOf({ frame: { local }, id }: Step): Parameters<typeof checkKeys>[2] {
     const { ports, worker, executor } = this.#options;
     return {
       askSent: (tag, then) => this.requests.askSent(local, id, tag, then),

@@ -6,14 +6,14 @@ import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { Aside } from '../present/Notes.tsx';
 import { Prose } from '../prose/Prose.tsx';
 import { restartClock, startedAtMs } from './clock.ts';
-import { isPlayable, kindWordOf, type Means, paceOf, startMinuteOf } from './outline.ts';
+import { isPlayable, kindWordOf, type Capabilities, paceOf, startMinuteOf } from './outline.ts';
 import notes from '../present/Notes.module.css';
 import styles from './Lecture.module.css';
 
 interface LectureNotesProps {
   readonly lecture: Lecture;
   readonly number: number;
-  readonly means: Means;
+  readonly capabilities: Capabilities;
   readonly due: string;
   readonly onJump: (number: number) => void;
   readonly children: ReactNode;
@@ -49,7 +49,14 @@ function Clock({ lecture, number }: Pick<LectureNotesProps, 'lecture' | 'number'
   );
 }
 
-export function LectureNotes({ lecture, number, means, due, onJump, children }: LectureNotesProps) {
+export function LectureNotes({
+  lecture,
+  number,
+  capabilities,
+  due,
+  onJump,
+  children,
+}: LectureNotesProps) {
   const { items, parts } = lecture;
   const item = items[number - 1];
   return (
@@ -82,14 +89,14 @@ export function LectureNotes({ lecture, number, means, due, onJump, children }: 
             )}
             <button
               type="button"
-              disabled={!isPlayable(entry, means)}
+              disabled={!isPlayable(entry, capabilities)}
               aria-current={at + 1 === number ? 'step' : undefined}
               // A click takes no focus, so that Space still means "next".
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => onJump(at + 1)}
             >
               {at + 1 < number ? <Check size={13} aria-hidden /> : <i />} {entry.title}{' '}
-              <small>{kindWordOf(entry, means)}</small>
+              <small>{kindWordOf(entry, capabilities)}</small>
             </button>
           </Fragment>
         ))}

@@ -230,9 +230,9 @@ export function LecturePresenter({
 }) {
   const { id, items } = lecture;
   const hasClass = useClass(isInClass);
-  const means = { hasServer: !isPacked, hasClass };
-  const number = playableFrom(lecture, Math.max(1, addressed), 1, means) ?? items.length + 1;
-  const around = useLectureAround(lecture, number, means, (to, direction) =>
+  const capabilities = { hasServer: !isPacked, hasClass };
+  const number = playableFrom(lecture, Math.max(1, addressed), 1, capabilities) ?? items.length + 1;
+  const around = useLectureAround(lecture, number, capabilities, (to, direction) =>
     navigate({ id, item: to }, { step: direction > 0 ? FIRST : LAST }),
   );
   const [isInviting, setInviting] = useState(() => hasClass && addressed <= 1 && !hasBegun(id));
@@ -251,7 +251,7 @@ export function LecturePresenter({
     if (!isInviting && !hasBegun(id)) restartClock(id, startMinuteOf(lecture, number));
   }, [isInviting, id, lecture, number]);
   const item = items[number - 1];
-  const link = item && linkOf(item, means);
+  const link = item && linkOf(item, capabilities);
   const props = { lecture, number, around, onLeave };
   const screenOf = () => {
     if (item === undefined) return <End {...props} />;

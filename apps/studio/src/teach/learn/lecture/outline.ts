@@ -8,32 +8,34 @@ import {
   minutesOf,
 } from '@stormglass/lessons';
 
-/** The means with which this page can play an item. */
-export interface Means {
+/** The features that this page has for playing an item. */
+export interface Capabilities {
   readonly hasServer: boolean;
   readonly hasClass: boolean;
 }
 
-const canPlay = ({ kind }: LectureLink, { hasServer, hasClass }: Means): boolean =>
+const canPlay = ({ kind }: LectureLink, { hasServer, hasClass }: Capabilities): boolean =>
   kind === 'lesson' || (kind === 'round' ? hasClass : hasServer);
 
-export const linkOf = ({ links }: LectureItem, means: Means): LectureLink | undefined =>
-  links.find((link) => canPlay(link, means));
+export const linkOf = (
+  { links }: LectureItem,
+  capabilities: Capabilities,
+): LectureLink | undefined => links.find((link) => canPlay(link, capabilities));
 
-export const isPlayable = (item: LectureItem, means: Means): boolean =>
-  item.slides.length > 0 || linkOf(item, means) !== undefined;
+export const isPlayable = (item: LectureItem, capabilities: Capabilities): boolean =>
+  item.slides.length > 0 || linkOf(item, capabilities) !== undefined;
 
 /** The number of the nearest item from `number` on that can play. Items count from 1. */
 export function playableFrom(
   { items }: Lecture,
   number: number,
   direction: 1 | -1,
-  means: Means,
+  capabilities: Capabilities,
 ): number | undefined {
   for (let at = number; ; at += direction) {
     const item = items[at - 1];
     if (item === undefined) return undefined;
-    if (isPlayable(item, means)) return at;
+    if (isPlayable(item, capabilities)) return at;
   }
 }
 
@@ -47,8 +49,8 @@ export const startMinuteOf = ({ items }: Lecture, number: number): number =>
   minutesOf(items.slice(0, number - 1));
 
 /** One word for the outline. */
-export function kindWordOf(item: LectureItem, means: Means): string {
-  const link = linkOf(item, means);
+export function kindWordOf(item: LectureItem, capabilities: Capabilities): string {
+  const link = linkOf(item, capabilities);
   if (link !== undefined)
     return { lesson: 'lesson', round: 'round', lab: 'Lab', live: 'Live' }[link.kind];
   if (item.slides.length === 0) return 'skipped';

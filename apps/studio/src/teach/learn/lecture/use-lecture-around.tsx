@@ -5,14 +5,14 @@ import { classStore } from '../../../base/class/class-store.ts';
 import type { InLecture } from '../present/in-lecture.ts';
 import { useNotesWindow } from '../present/use-notes-window.ts';
 import { LectureNotes } from './LectureNotes.tsx';
-import { type Means, playableFrom } from './outline.ts';
+import { type Capabilities, playableFrom } from './outline.ts';
 import { Rail } from './Rail.tsx';
 
 /** @param jump goes to an item's beginning, or with -1 to its end */
 export function useLectureAround(
   lecture: Lecture,
   number: number,
-  means: Means,
+  capabilities: Capabilities,
   jump: (number: number, direction: 1 | -1) => void,
 ): InLecture {
   const [notes, openNotes] = useNotesWindow();
@@ -21,7 +21,8 @@ export function useLectureAround(
   const reached = lecture.items.slice(0, number).filter((item) => item.part === part);
   const share =
     minutesOf(own) > 0 ? minutesOf(reached) / minutesOf(own) : reached.length / own.length;
-  const beside = (direction: 1 | -1) => playableFrom(lecture, number + direction, direction, means);
+  const beside = (direction: 1 | -1) =>
+    playableFrom(lecture, number + direction, direction, capabilities);
   const next = lecture.items[(beside(1) ?? 0) - 1];
   const go = (direction: 1 | -1) => {
     // One past the last item is the end of the lecture.
@@ -49,7 +50,7 @@ export function useLectureAround(
       notes &&
       createPortal(
         <LectureNotes
-          {...{ lecture, number, means }}
+          {...{ lecture, number, capabilities }}
           due={due || (next ? `Next: ${next.title}` : 'The end')}
           onJump={(to) => jump(to, 1)}
         >
