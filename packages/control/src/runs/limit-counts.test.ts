@@ -167,18 +167,24 @@ test('a caller learns which limit is in its way, behind how many, and for how lo
     { key: 'k', runs: 2, perMs: 1_000 },
     { concurrent: 9 },
   ]);
-  const obstaclesOf = (id: string) => counts.obstaclesOf(claimOf(id));
+  const blockingLimitsOf = (id: string) => counts.blockingLimitsOf(claimOf(id));
   expect(counts.nextDueMs()).toBe(Infinity);
   expect([wait('a1'), at(300), wait('a2 b3 b4 a5 a6 a7 b8'), at(400)].join('')).toBe('a1a2 b3 b4');
-  expect(obstaclesOf('a99')).toMatchObject([{ index: 0, key: 'a', waiting: 3, waitMs: 1_600 }]);
-  expect([obstaclesOf('c99'), counts.nextDueMs(), counts.longestLine()]).toEqual([[], 1_000, 3]);
+  expect(blockingLimitsOf('a99')).toMatchObject([
+    { index: 0, key: 'a', waiting: 3, waitMs: 1_600 },
+  ]);
+  expect([blockingLimitsOf('c99'), counts.nextDueMs(), counts.longestLine()]).toEqual([
+    [],
+    1_000,
+    3,
+  ]);
 });
 
 test('a run that waits at one limit is in the way of later ones at its other limit', () => {
   const byKey = { key: 'k', concurrent: 1 };
   const { wait, counts, claimOf } = makeCounts([byKey, byKey]);
   expect(wait('ax1 bx2')).toBe('ax1');
-  const indexesOf = (id: string) => counts.obstaclesOf(claimOf(id)).map(({ index }) => index);
+  const indexesOf = (id: string) => counts.blockingLimitsOf(claimOf(id)).map(({ index }) => index);
   expect(['bx2', 'by3', 'bx3'].map(indexesOf)).toEqual([[1], [0], [1, 0]]);
 });
 

@@ -22,7 +22,7 @@ export interface Claim {
 }
 
 /** The limit that keeps a claim from running. */
-export interface Obstacle {
+export interface BlockingLimit {
   readonly index: number;
   readonly limit: RunLimit;
   readonly key: LimitKey;
@@ -209,7 +209,7 @@ export class LimitCounts {
    * The limits that are full for the claim, then those at which others wait before it, and then the rates
    * whose timer has yet to give it its place.
    */
-  obstaclesOf(claim: Claim): readonly Obstacle[] {
+  blockingLimitsOf(claim: Claim): readonly BlockingLimit[] {
     const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
     const full = counts.filter((count) => !this.#fits(claim, count));
     const behind = counts.filter((count) => positionIn(count.line, claim) > 0);

@@ -146,20 +146,21 @@ export class RunLimits {
   /** @param mayBeHeld the request is answered with 202, so its run can wait */
   refusalOf(id: string, args: ArgumentMap, mayBeHeld: boolean): TooManyRuns | undefined {
     const target = this.#targets.get(id);
-    const all = target?.counts.obstaclesOf(claimOfCall(target, { id: '', arguments: args })) ?? [];
+    const all =
+      target?.counts.blockingLimitsOf(claimOfCall(target, { id: '', arguments: args })) ?? [];
     const { heldMax } = this.#deps;
-    const obstacle = all.find(({ waiting }) => !mayBeHeld || waiting >= heldMax);
-    if (obstacle === undefined) return undefined;
+    const blocking = all.find(({ waiting }) => !mayBeHeld || waiting >= heldMax);
+    if (blocking === undefined) return undefined;
     this.#refused += 1;
     const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
     const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
     const reason = mayBeHeld
       ? `, and ${heldMax.toLocaleString('en')} runs wait for it already`
       : '';
-    const limit = describeLimit(obstacle.limit);
-    const { key: path } = obstacle.limit;
+    const limit = describeLimit(blocking.limit);
+    const { key: path } = blocking.limit;
     const missing =
-      path !== undefined && obstacle.key === undefined ? ` ${missingKeyText(path)}` : '';
+      path !== undefined && blocking.key === undefined ? ` ${missingKeyText(path)}` : '';
     const detail = `The limit of ${limit} is reached${reason}.${missing} Try again in ${retryAfterSeconds} s.`;
     return { type: 'too-many-runs', detail, retryAfterSeconds };
   }
@@ -240,9 +241,9 @@ export class RunLimits {
     const target = run.state.status === 'held' ? this.#targetOf(run) : undefined;
     if (target === undefined || !this.isHeld(run)) return undefined;
     const claim = this.#claimOf(target, run);
-    // Without an obstacle the suspended runs are still being counted.
+    // Without a blocking limit the suspended runs are still being counted.
     const kept = target.counts.limits.findIndex(({ whileSuspended }) => whileSuspended);
-    const limit = target.counts.obstaclesOf(claim)[0]?.index ?? Math.max(0, kept);
+    const limit = target.counts.blockingLimitsOf(claim)[0]?.index ?? Math.max(0, kept);
     return { limit, key: claim.keys[limit] };
   }
 

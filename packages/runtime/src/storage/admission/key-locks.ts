@@ -86,7 +86,7 @@ export class KeyLocks {
    * A key for which the request waits, and the path of waiting runs that begins with the first in its queue.
    * `undefined` if the request does not wait.
    */
-  obstacleOf(id: string): { readonly key: Key; readonly behind: LockWaiters } | undefined {
+  blockerOf(id: string): { readonly key: Key; readonly behind: LockWaiters } | undefined {
     const place = this.#claims.get(id)?.place;
     const taken = place?.keys.filter((key) => this.#firstOf(key) !== place) ?? [];
     const key = taken.find((one) => this.#firstOf(one)?.waiters !== undefined) ?? taken[0];

@@ -72,7 +72,7 @@ export class ReplicatedKey {
   /** Why the key has the replicas that it has; `undefined` if nobody has asked for any. */
   why(): string | undefined {
     const isLacking = this.tenure === undefined && (this.wanted?.count ?? 1) > 1;
-    return (isLacking ? this.#obstacle() : undefined) ?? this.wanted?.why;
+    return (isLacking ? this.#whyNoReplicas() : undefined) ?? this.wanted?.why;
   }
 
   /** Saves the wish. The replicas follow. */
@@ -123,7 +123,7 @@ export class ReplicatedKey {
         const isOtherNumber = this.#count() !== this.tenure.nodes.length;
         const why = isOtherNumber
           ? (this.wanted?.why ?? 'Its number is left to the policy.')
-          : this.#obstacle();
+          : this.#whyNoReplicas();
         if (why !== undefined) this.recall(why);
         else if (this.tenure.stage === 'active') this.#onSteady();
       }
@@ -158,7 +158,7 @@ export class ReplicatedKey {
     return Math.min(this.wanted?.count ?? 1, this.#owner.context.ring.nodes.length);
   }
 
-  #obstacle(): string | undefined {
+  #whyNoReplicas(): string | undefined {
     const { values, whyNone } = this.#owner;
     const value = values.newest(this.key);
     const ofValue = value && hasValue(value) ? whyOwnerOnly(value) : 'It has no value.';
@@ -174,7 +174,7 @@ export class ReplicatedKey {
       this.#save(undefined, () => undefined);
       return;
     }
-    if (this.#count() > 1 && this.#obstacle() === undefined) {
+    if (this.#count() > 1 && this.#whyNoReplicas() === undefined) {
       const whys = values.promised(key).map((write) => whyNotJoinable(values.newest(key), write));
       const why = whys.find((reason) => reason !== undefined);
       if (why === undefined) {

@@ -165,8 +165,8 @@ export class Validation {
     const asked = { id: `${from} ${request}`, holder: invocation, keys: names, waiters, onHeld };
     if (ifFree !== true) {
       locks.lock(asked);
-      const obstacle = waiters && locks.obstacleOf(asked.id);
-      if (obstacle) ports.transport.send(from, { type: 'scheduler.blocked', request, ...obstacle });
+      const blocker = waiters && locks.blockerOf(asked.id);
+      if (blocker) ports.transport.send(from, { type: 'scheduler.blocked', request, ...blocker });
       return;
     }
     const taken = locks.lockIfFree(asked);
