@@ -17,7 +17,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
 import { RawStream } from '../drivers/raw-stream.ts';
-import { type JsonSchema, misfits } from './schema-misfits.ts';
+import { type JsonSchema, incompatibilities } from './schema-incompatibilities.ts';
 
 interface Operation {
   parameters?: { name: string }[];
@@ -125,7 +125,9 @@ for (const { contract, released, exceptions } of [
         const now = (mayHaveFlows ? filtered : whole).get(name);
         const isWithheld = (branch: JsonSchema) =>
           isNewerEvent(branch) || (mayHaveFlows && isFlowShape(branch));
-        return now === undefined ? [`${name} is gone`] : misfits(now, schema, name, isWithheld);
+        return now === undefined
+          ? [`${name} is gone`]
+          : incompatibilities(now, schema, name, isWithheld);
       }),
     ).toEqual([]);
   });
@@ -134,7 +136,12 @@ for (const { contract, released, exceptions } of [
 test('the comparison of schemas sees a new value, kind or type, and a field that may be missing', () => {
   const frames = contract11.get(FRAMES)!;
   const changed = (from: string, to: string) =>
-    misfits(JSON.parse(JSON.stringify(frames).replace(from, to)), frames, '', () => false);
+    incompatibilities(
+      JSON.parse(JSON.stringify(frames).replace(from, to)),
+      frames,
+      '',
+      () => false,
+    );
   expect(changed('"worker-joined"', '"worker-joined","machine-joined"')).toHaveLength(1);
   expect(changed('"const":"plan.made"', '"const":"flow.rested"')).toHaveLength(1);
   expect(changed('"oldest":{"type":"number"}', '"oldest":{"type":"string"}')).toHaveLength(1);

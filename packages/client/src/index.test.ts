@@ -115,8 +115,8 @@ test.each([
 
 test.each([{ status: undefined }, { status: 7 }, { attempts: 'one' }])(
   'an unknown value does not excuse %o',
-  async (misfit) => {
-    stubFetch(Response.json({ invocations: [{ ...run, ...misfit }] }));
+  async (malformed) => {
+    stubFetch(Response.json({ invocations: [{ ...run, ...malformed }] }));
     expect(await listInvocations(client)).toMatchObject({ problem: { type: 'unexpected-answer' } });
   },
 );

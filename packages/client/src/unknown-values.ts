@@ -1,16 +1,16 @@
 /**
  * A later server may send values of an enumeration that this client does not know. An answer passes with such
- * a value as it came. An event that has one is skipped, because a view cannot fold it. Any other misfit is an
- * error.
+ * a value as it came. An event that has one is skipped, because a view cannot fold it. Any other schema
+ * violation is an error.
  */
 import { eventRecord } from '@stormglass/contract';
 
-/** The part of zod's report of one misfit that tells an unknown value from a malformed one. */
+/** The part of zod's report of one issue that tells an unknown value from a malformed one. */
 interface Issue {
   readonly code: string;
   readonly input?: unknown;
   readonly discriminator?: string | undefined;
-  /** For a union: the misfits of each branch. */
+  /** For a union: the issues of each branch. */
   readonly errors?: readonly (readonly Issue[])[];
 }
 

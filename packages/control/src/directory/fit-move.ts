@@ -78,7 +78,7 @@ const isNulled = (renamed: Renamed, path: string): boolean =>
   [path, ...outerPathsOf(path)].some((one) => renamed[one] === null);
 
 /** The sentence for an open wait or a node that has run, if the new DAG lacks it. */
-function misfitOfGone({ run, now, renamed, pathOf }: Move): string | undefined {
+function incompatibilityOfGone({ run, now, renamed, pathOf }: Move): string | undefined {
   const all = [...progressOf(run).given].filter(([, { status }]) => status !== 'skipped');
   for (const [earlier, { status }] of all) {
     const [node, path] = [nodePathOf(earlier), pathOf(earlier)];
@@ -144,7 +144,11 @@ const readsResult = (edge: DagEdge): boolean =>
   (edge.parameter !== undefined || (edge.when !== undefined && !isTimeoutEdge(edge)));
 
 /** The sentence for an outcome that the rest of the run could not use as the new DAG wants to. */
-function misfitOfOutcomes(move: Move, { outcomes, calls }: Passage, unsaved: ReadonlySet<string>) {
+function incompatibilityOfOutcomes(
+  move: Move,
+  { outcomes, calls }: Passage,
+  unsaved: ReadonlySet<string>,
+) {
   const { before, now, target } = move;
   const ports = target.handlerPortsOf(now.dag);
   const isHandled = ports.includes('results') || ports.includes('event');
@@ -179,7 +183,7 @@ function misfitOfOutcomes(move: Move, { outcomes, calls }: Passage, unsaved: Rea
 }
 
 /** The sentence for an open wait, also an item of a list, that would take other answers. */
-function misfitOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undefined {
+function incompatibilityOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undefined {
   const [path] =
     [...outcomes].find(
       ([call, outcome]) =>
@@ -190,7 +194,7 @@ function misfitOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undef
   return path && `The "answer" of its wait "${path}" has changed.`;
 }
 
-function misfitOfSettings({ run, before, now, target }: Move): string | undefined {
+function incompatibilityOfSettings({ run, before, now, target }: Move): string | undefined {
   const { consistency: level, request } = run;
   const [was, is] = [before, now].map(({ dag }) => invocationLevel(undefined, dag));
   if (was !== is && is !== level)
@@ -217,7 +221,7 @@ function misfitOfSettings({ run, before, now, target }: Move): string | undefine
 }
 
 /** A link names its wait by a path, which must not come to mean two waits. */
-function misfitOfLinks({ now }: Move, family: string): string | undefined {
+function incompatibilityOfLinks({ now }: Move, family: string): string | undefined {
   const waitsAt = (path: string): boolean => {
     const node = nodeAt(now, path);
     return node !== undefined && hasWaits({ nodes: [node] }, now.dagOf);
@@ -300,7 +304,7 @@ export function fitMove(
     Object.entries(renamed).flatMap(([from, to]) => (to === null ? [] : [[from, to] as const])),
   );
   const move = { run, target, renamed, before, now, moves, pathOf: named.value.pathOf };
-  const early = misfitOfGone(move) ?? misfitOfSettings(move);
+  const early = incompatibilityOfGone(move) ?? incompatibilityOfSettings(move);
   if (early !== undefined) return early;
   const fitted = fit(progressOf(run).given, request.family);
   if (!fitted.ok) return fitted.failure.detail;
@@ -312,12 +316,12 @@ export function fitMove(
   const passage = passageThrough(move, remaining);
   const { outcomes } = passage;
   const unsaved = unsavedIn(move).flatMap((path) => move.pathOf(path) ?? []);
-  const misfit =
-    passage.misfit ??
-    misfitOfAnswers(move, outcomes) ??
-    misfitOfOutcomes(move, passage, new Set(unsaved)) ??
-    misfitOfLinks(move, family);
-  if (misfit !== undefined) return misfit;
+  const incompatibility =
+    passage.incompatibility ??
+    incompatibilityOfAnswers(move, outcomes) ??
+    incompatibilityOfOutcomes(move, passage, new Set(unsaved)) ??
+    incompatibilityOfLinks(move, family);
+  if (incompatibility !== undefined) return incompatibility;
   const [kept, args] = [keptAfter(move), argumentsAfter(move, outcomes)];
   if (typeof kept === 'string') return kept;
   if (typeof args === 'string') return args;

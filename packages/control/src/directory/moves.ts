@@ -84,9 +84,9 @@ export class Moves {
     const found = await accepted.table.withRun(id, async (run, take) =>
       run === undefined || run.state.status === 'ended'
         ? undefined
-        : { misfit: await this.#inTurn(run, take, options) },
+        : { incompatibility: await this.#inTurn(run, take, options) },
     );
-    if (found !== undefined) return found.misfit;
+    if (found !== undefined) return found.incompatibility;
     const status = await statusOf(id);
     if (status === undefined) return 'No such run is known here.';
     return status === 'running' ? RUNNING : 'It has ended.';
@@ -100,7 +100,7 @@ export class Moves {
       return 'It runs a draft or a part of a DAG, which has no newer version.';
     const pinned = await accepted.programs.definitionsOf(run);
     if (pinned === undefined || !isWaitingRun(saved))
-      return isAtRest(run) ? this.#misfitOfUnpinned(run) : RUNNING;
+      return isAtRest(run) ? this.#incompatibilityOfUnpinned(run) : RUNNING;
     // Nothing is awaited from here on, so the run gets the very versions that it was fitted to.
     const target = catalog.targetOf(run.program);
     if (target === undefined) return DELETED;
@@ -126,7 +126,7 @@ export class Moves {
   }
 
   /** A run that has fixed no versions yet takes the newest by itself, if its arguments fit them. */
-  async #misfitOfUnpinned(run: Run): Promise<string | undefined> {
+  async #incompatibilityOfUnpinned(run: Run): Promise<string | undefined> {
     const { catalog } = this.#deps;
     if (catalog.targetOf(run.program) === undefined) return DELETED;
     const followed = await follow(catalog, run, { senders: this.#deps.accepted.sendersOf(run) });

@@ -98,7 +98,13 @@ const kindOf = ({ wait, dag, each, repeat }: DagNode): string =>
   [wait, dag, each, repeat].map((field) => field !== undefined).join();
 
 /** Why the run cannot count this node, which it has begun or ended, as passed. */
-function misfitOfPassed(change: DagChange, dag: Dag, node: DagNode, path: string, stage: Stage) {
+function incompatibilityOfPassed(
+  change: DagChange,
+  dag: Dag,
+  node: DagNode,
+  path: string,
+  stage: Stage,
+) {
   const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? '');
   if (earlier === undefined)
     return `The run has passed the place of the new node ${path}, and would skip it.`;
@@ -116,7 +122,7 @@ function misfitOfPassed(change: DagChange, dag: Dag, node: DagNode, path: string
  * The like for all nodes of a sub-DAG that has ended. Rounds and items that have ended do not count, or no
  * change could reach a run that stays in its loop.
  */
-function misfitOfEndedCall(
+function incompatibilityOfEndedCall(
   change: DagChange,
   { dag: name, each, repeat }: DagNode,
   path: string,
@@ -125,16 +131,17 @@ function misfitOfEndedCall(
     name === undefined || (each ?? repeat) !== undefined ? undefined : change.now.dagOf(name);
   for (const node of dag?.nodes ?? []) {
     const inner = pathIn(path, node.id);
-    const misfit =
+    const incompatibility =
       dag &&
-      (misfitOfPassed(change, dag, node, inner, 'ended') ?? misfitOfEndedCall(change, node, inner));
-    if (misfit !== undefined) return misfit;
+      (incompatibilityOfPassed(change, dag, node, inner, 'ended') ??
+        incompatibilityOfEndedCall(change, node, inner));
+    if (incompatibility !== undefined) return incompatibility;
   }
   return undefined;
 }
 
 /** Why a list or a loop that is under way cannot go on. @param begun how many of its calls are under way */
-function misfitOfUnfinished(earlier: DagNode, node: DagNode, path: string, begun: number) {
+function incompatibilityOfUnfinished(earlier: DagNode, node: DagNode, path: string, begun: number) {
   const [placesBefore, places] = [earlier, node].map(
     ({ concurrency = FLOW_LIMITS.concurrencyDefault }) => concurrency,
   );
@@ -156,7 +163,7 @@ export interface Passage {
   readonly outcomes: GivenOutcomes;
   /** The calls of DAGs that the next segment walks. */
   readonly calls: readonly DagCall[];
-  readonly misfit: string | undefined;
+  readonly incompatibility: string | undefined;
 }
 
 /** @param given the run's outcomes, by their paths in the new DAG */
@@ -171,7 +178,7 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
     (outcomes.get(call)?.status ?? 'waiting') !== 'waiting';
   const calls: DagCall[] = [{ dag: change.now.dag, prefix: '' }];
 
-  const misfitAt = ({ dag, prefix }: DagCall, node: DagNode): string | undefined => {
+  const incompatibilityAt = ({ dag, prefix }: DagCall, node: DagNode): string | undefined => {
     const call = prefix + node.id;
     const [path, status] = [nodePathOf(call), outcomes.get(call)?.status];
     const undecided = dag.edges.find(({ from, to }) => to === node.id && !hasEnded(prefix + from));
@@ -182,29 +189,29 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
     const stage = status === undefined ? 'open' : status === 'waiting' ? 'waiting' : 'ended';
     const open = (itemsOf.get(call) ?? []).filter((item) => !hasEnded(item));
     const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? '');
-    const misfit =
-      misfitOfPassed(change, dag, node, path, stage) ??
+    const incompatibility =
+      incompatibilityOfPassed(change, dag, node, path, stage) ??
       (undecided &&
         `${undecided.from} has not run, and now lies before ${path}, which the run has reached.`) ??
       (stage === 'open' && earlier
-        ? misfitOfUnfinished(earlier, node, path, open.length)
+        ? incompatibilityOfUnfinished(earlier, node, path, open.length)
         : undefined) ??
-      (stage === 'ended' ? misfitOfEndedCall(change, node, path) : undefined);
+      (stage === 'ended' ? incompatibilityOfEndedCall(change, node, path) : undefined);
     const inner =
       stage === 'open' && node.dag !== undefined ? change.now.dagOf(node.dag) : undefined;
     if (inner !== undefined)
       for (const callPath of (node.each ?? node.repeat) === undefined ? [call] : open)
         calls.push({ dag: inner, prefix: `${callPath}/` });
-    return misfit;
+    return incompatibility;
   };
 
   for (const call of calls) {
     const nodes = new Map(call.dag.nodes.map((node) => [node.id, node]));
     for (const id of topologicalOrder(call.dag)) {
       const node = begun.has(call.prefix + id) ? nodes.get(id) : undefined;
-      const misfit = node && misfitAt(call, node);
-      if (misfit !== undefined) return { outcomes, calls, misfit };
+      const incompatibility = node && incompatibilityAt(call, node);
+      if (incompatibility !== undefined) return { outcomes, calls, incompatibility };
     }
   }
-  return { outcomes, calls, misfit: undefined };
+  return { outcomes, calls, incompatibility: undefined };
 }

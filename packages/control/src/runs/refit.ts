@@ -26,7 +26,12 @@ interface Fitting {
   readonly given?: Pick<ReadonlySet<NodeId>, 'has'> | undefined;
 }
 
-const misfit = (type: Failure['type'], what: string, node: NodeId, parameter: string): Failure => ({
+const argumentFailure = (
+  type: Failure['type'],
+  what: string,
+  node: NodeId,
+  parameter: string,
+): Failure => ({
   type,
   node,
   parameter,
@@ -67,12 +72,16 @@ export function refit<Value>(
       unused.delete(keyOf(id, name));
       if (found !== undefined) own.set(name, found.value);
       else if (required && !hasDefault(node, name) && given?.has(id) !== true)
-        return fail(misfit('missing-argument', `${id} needs a value for ${name}`, id, name));
+        return fail(
+          argumentFailure('missing-argument', `${id} needs a value for ${name}`, id, name),
+        );
     }
     if (own.size > 0 || !('nodes' in definition)) fitted.set(id, own);
   }
   const [left] = unused.values();
   if (left === undefined) return succeed(fitted);
   const { node, name } = left;
-  return fail(misfit('unknown-parameter', `${node} takes no value for ${name}`, node, name));
+  return fail(
+    argumentFailure('unknown-parameter', `${node} takes no value for ${name}`, node, name),
+  );
 }

@@ -175,10 +175,17 @@ export class Waits {
       // It was meant for a question that has ended since.
       if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)
         return fail(withRule(alreadyResumed(node, 'its round has ended'), early));
-      const misfit = refusalOfAnswer(waitAnswersOf(definitions.dags, node).wait?.answer, value);
+      const schemaError = refusalOfAnswer(
+        waitAnswersOf(definitions.dags, node).wait?.answer,
+        value,
+      );
       // An answer that is too late is refused as that, whatever it says.
-      if (misfit !== undefined && this.#isOpen(run, run.saved, node))
-        return fail({ ...misfit, node, detail: `${misfit.detail} The wait is still open.` });
+      if (schemaError !== undefined && this.#isOpen(run, run.saved, node))
+        return fail({
+          ...schemaError,
+          node,
+          detail: `${schemaError.detail} The wait is still open.`,
+        });
       const resume = { value: sealedValue(value, masking), ...source };
       const { refusal } = await take({ type: 'resumed', node, resume, request: identity, early });
       if (refusal === undefined) return succeed('resumed');

@@ -27,7 +27,7 @@ const valuesText = (answer: DeclaredAnswer): string =>
     .map((value) => JSON.stringify(value))
     .join(' or ');
 
-function misfitOf(answer: DeclaredAnswer, value: unknown): string | undefined {
+function schemaErrorOf(answer: DeclaredAnswer, value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return `It is ${shown(value)}`;
   const field = answerFieldOf(answer);
@@ -47,10 +47,10 @@ export function refusalOfAnswer(
   answer: DeclaredAnswer | undefined,
   value: EncodedValue,
 ): Failure | undefined {
-  const misfit = answer && misfitOf(answer, JSON.parse(value));
-  if (answer === undefined || misfit === undefined) return undefined;
+  const schemaError = answer && schemaErrorOf(answer, JSON.parse(value));
+  if (answer === undefined || schemaError === undefined) return undefined;
   const wanted = `{"${answerFieldOf(answer)}": ${valuesText(answer)}}, with an optional "note"`;
-  return { type: 'invalid-request', detail: `The answer has to be ${wanted}. ${misfit}.` };
+  return { type: 'invalid-request', detail: `The answer has to be ${wanted}. ${schemaError}.` };
 }
 
 /**
@@ -94,7 +94,7 @@ function membersOf(part: Expression, { isList }: AnswerSubject): readonly string
   return /^\d+$/u.test(first) ? members.slice(1) : [`.${first}`];
 }
 
-function pathMisfit(members: readonly string[], subject: AnswerSubject, isTested: boolean) {
+function pathError(members: readonly string[], subject: AnswerSubject, isTested: boolean) {
   const field = answerFieldOf(subject.answer);
   const [name, ...below] = members;
   if (name === undefined)
@@ -110,7 +110,7 @@ function pathMisfit(members: readonly string[], subject: AnswerSubject, isTested
   return `${what} has no \`${members.join('.')}\`, only ${listText(fields)}`;
 }
 
-function comparedMisfit(side: Expression, other: Expression, subject: AnswerSubject) {
+function comparisonError(side: Expression, other: Expression, subject: AnswerSubject) {
   const { answer } = subject;
   const field = answerFieldOf(answer);
   if (membersOf(side, subject)?.join() !== field || other.kind !== 'constant') return undefined;
@@ -123,24 +123,24 @@ function comparedMisfit(side: Expression, other: Expression, subject: AnswerSubj
  * Why the expression asks for something that the answer cannot have. It has no full stop.
  * @param isTested it decides something, and does not just travel
  */
-export function misfitOfCondition(
+export function schemaErrorOfCondition(
   part: Expression,
   subject: AnswerSubject,
   isTested: boolean,
 ): string | undefined {
   if (part.kind === 'constant') return undefined;
-  if (part.kind === 'not') return misfitOfCondition(part.operand, subject, true);
+  if (part.kind === 'not') return schemaErrorOfCondition(part.operand, subject, true);
   if (part.kind === 'path') {
     const members = membersOf(part, subject);
-    return members && pathMisfit(members, subject, isTested);
+    return members && pathError(members, subject, isTested);
   }
   const { left, right } = part;
   const isComparison = part.kind === 'comparison';
   return (
-    misfitOfCondition(left, subject, isTested || isComparison) ??
-    misfitOfCondition(right, subject, isTested || isComparison) ??
+    schemaErrorOfCondition(left, subject, isTested || isComparison) ??
+    schemaErrorOfCondition(right, subject, isTested || isComparison) ??
     (isComparison
-      ? (comparedMisfit(left, right, subject) ?? comparedMisfit(right, left, subject))
+      ? (comparisonError(left, right, subject) ?? comparisonError(right, left, subject))
       : undefined)
   );
 }

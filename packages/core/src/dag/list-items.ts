@@ -92,9 +92,10 @@ export function changesOfList(
   before: SentList,
   { eachKey, digests }: { readonly eachKey: string | undefined; readonly digests: () => string },
 ): Result<number[]> {
-  const misfit = (detail: string) => fail({ type: 'retry-does-not-fit', node: path, detail });
+  const failIncompatible = (detail: string) =>
+    fail({ type: 'retry-does-not-fit', node: path, detail });
   if (eachKey !== before.eachKey)
-    return misfit(
+    return failIncompatible(
       `${path} has sent its keys with ${eachKeyText(before.eachKey)}, and now has ${eachKeyText(eachKey)}. ` +
         'Its items would be sent again with other keys. Put that back, and retry.',
     );
@@ -106,7 +107,7 @@ export function changesOfList(
     const [to, from] = [taken.get(old[at] ?? ''), left.get(now[at] ?? '')];
     if (to === undefined && from === undefined) continue;
     const move = to === undefined ? `${from} to ${at}` : `${at} to ${to}`;
-    return misfit(
+    return failIncompatible(
       `An item of ${path} has moved from position ${move}, after the key of position ${at} was sent. ` +
         'Keys follow positions, so one item would get the key of another. Retry with the items in their former places, ' +
         'and give the node an "eachKey" for new runs.',

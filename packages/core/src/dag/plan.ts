@@ -86,8 +86,8 @@ class Planner {
       if (!callee.ok) return callee;
       const fromEdges = new Set(edgesInto.get(id)?.flatMap((edge) => edge.parameter ?? []));
       const planned = { ...callee.value, id, node, fromEdges };
-      const misfit = misfitOf(planned);
-      if (misfit !== undefined) return fail(misfit);
+      const parameterError = parameterErrorOf(planned);
+      if (parameterError !== undefined) return fail(parameterError);
       nodes.set(id, planned);
       if (planned.subDag !== undefined) depth = Math.max(depth, 1 + this.#depthOf(planned.subDag));
     }
@@ -145,7 +145,7 @@ const inside = (id: NodeId, dag: DagName, failure: Failure): Failure => ({
   detail: failure.dag === undefined ? `In the DAG ${dag}: ${failure.detail}` : failure.detail,
 });
 
-function misfitOf(planned: PlannedNode): Failure | undefined {
+function parameterErrorOf(planned: PlannedNode): Failure | undefined {
   const { id, node, fromEdges, definition, subDag } = planned;
   const isLost = (port: string): boolean => parameterOf(planned, port) === undefined;
   const dangling = fromEdges.values().find(isLost);

@@ -4,7 +4,7 @@
 import { isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
 import type { DagEdge, DagNode, DagProblem } from './dag.ts';
-import { type AnswerSubject, misfitOfCondition } from './declared-answer.ts';
+import { type AnswerSubject, schemaErrorOfCondition } from './declared-answer.ts';
 import { edgeText, type NodeWarning } from './edge-warnings.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import type { DagOf } from './signature.ts';
@@ -29,14 +29,14 @@ function waitsBehind({ nodes }: DagShape, dagOf: DagOf) {
   return (node: DagNode) => (node.dag === undefined ? node.wait : bySubDag.get(node.dag));
 }
 
-function misfitIn(text: string | undefined, subject: AnswerSubject, isTested: boolean) {
+function schemaErrorIn(text: string | undefined, subject: AnswerSubject, isTested: boolean) {
   const parsed = text === undefined ? undefined : parseCondition(text);
   return parsed?.ok === true && parsed.condition.about === 'result'
-    ? misfitOfCondition(parsed.condition.expression, subject, isTested)
+    ? schemaErrorOfCondition(parsed.condition.expression, subject, isTested)
     : undefined;
 }
 
-function timeoutMisfit({ id, wait, each }: DagNode): string | undefined {
+function timeoutEdgeError({ id, wait, each }: DagNode): string | undefined {
   const remedy = "For a call that fails by its time-out, say `error.type == 'timeout'`";
   if (wait === undefined)
     return `Only a wait has the edge \`timeout\`, and ${id} is none. ${remedy}`;
@@ -60,19 +60,19 @@ export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[]
   for (const node of dag.nodes) {
     const answer = waitOf(node)?.answer;
     const subject = answer && { answer, isList: false, isTimedOut: false };
-    add({ node: node.id }, 'while', subject && misfitIn(node.repeat?.while, subject, true));
+    add({ node: node.id }, 'while', subject && schemaErrorIn(node.repeat?.while, subject, true));
   }
   for (const [edge, fields] of dag.edges.entries()) {
     const node = nodes.get(fields.from);
     if (node === undefined) continue;
     const isTimedOut = isTimeoutEdge(fields);
-    if (isTimedOut) add({ edge }, 'when', timeoutMisfit(node));
+    if (isTimedOut) add({ edge }, 'when', timeoutEdgeError(node));
     const answer = waitOf(node)?.answer;
     // A failed item has its error in place of its result.
     if (answer === undefined || node.continueOnError === true) continue;
     const subject = { answer, isList: node.each !== undefined, isTimedOut };
-    add({ edge }, 'when', misfitIn(fields.when, subject, true));
-    add({ edge }, 'value', misfitIn(fields.value, subject, false));
+    add({ edge }, 'when', schemaErrorIn(fields.when, subject, true));
+    add({ edge }, 'value', schemaErrorIn(fields.value, subject, false));
   }
   return problems;
 }

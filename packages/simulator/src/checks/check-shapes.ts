@@ -96,7 +96,7 @@ function* ledger(family: Family): Iterable<Wrong> {
 }
 
 /** In the edition, `cloud.invocation.key` leaves with a second request only if a person has said so. */
-function* stopsMisfits({ step, runs, arrived }: Family): Iterable<Wrong> {
+function* stopsMismatchedRequests({ step, runs, arrived }: Family): Iterable<Wrong> {
   const first = runs[0]?.id;
   if (step.edition === undefined || first === undefined) return;
   const sending = new Set(
@@ -294,9 +294,13 @@ export function checkShapes(
       ),
     };
     noteCases(family, meet);
-    const wrong = [ledger, marksTruly, stopsMisfits, reachesPerson, leavesOrdinaryRuns].flatMap(
-      (rule) => [...rule(family)],
-    );
+    const wrong = [
+      ledger,
+      marksTruly,
+      stopsMismatchedRequests,
+      reachesPerson,
+      leavesOrdinaryRuns,
+    ].flatMap((rule) => [...rule(family)]);
     return wrong.map(([kind, what]) => ({
       kind,
       sentence: `${name} ${what}: ${describeShape(step.shape)}`,

@@ -197,7 +197,7 @@ const hasMisspelledYes = (form: object, field: string): boolean =>
   });
 
 /** The refusal of a value that has no place for what the wait's conditions ask. */
-function misfitOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure | undefined {
+function schemaErrorOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Failure | undefined {
   if (as === 'json' && isRecord(value)) return undefined;
   const tested = asked.filter(({ kind, path }) => kind !== 'any' && path.length > 0);
   const missed = tested.find(({ path }) =>
@@ -251,8 +251,8 @@ export async function readAnswer(
     else parsed = await parseText(codec, withLineFeeds(whole));
   }
   if (!parsed.ok) return parsed;
-  const misfit = misfitOf(parsed.value, answers);
-  if (misfit !== undefined) return fail(misfit);
+  const schemaError = schemaErrorOf(parsed.value, answers);
+  if (schemaError !== undefined) return fail(schemaError);
   let { value } = parsed.value;
   for (const asked of answers.asked) {
     const before = valueAt(value, asked.path);

@@ -37,7 +37,7 @@ export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinitio
 };
 
 /** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
-export function misfitOf(
+export function argumentErrorOf(
   { name, values }: Pick<Start, 'name' | 'values'>,
   parameters: readonly Parameter[],
 ): Failure | undefined {

@@ -18,7 +18,7 @@ import { argumentSources } from '../attempt/argument-sources.ts';
 import type { CallEnd } from '../attempt/call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../attempt/call-tally.ts';
-import { misfitOf, parametersOf } from '../attempt/callees.ts';
+import { argumentErrorOf, parametersOf } from '../attempt/callees.ts';
 import { awaited, type Call, type Callings, OUTERMOST } from '../attempt/local-attempt.ts';
 import { type RunStep, Steps } from './frame.ts';
 import type { Invoked } from './scheduler-requests.ts';
@@ -87,7 +87,7 @@ export class Invokes implements Callings {
       this.#options.requests.resolve(call.local, call, name, (invoked) => {
         if (this.#isAborted) return;
         const failure = invoked.ok
-          ? misfitOf(request, parametersOf(invoked.value.callees, invoked.value.node))
+          ? argumentErrorOf(request, parametersOf(invoked.value.callees, invoked.value.node))
           : invoked.failure;
         const id = nestedCallId(call, `/${name}[${count}]`);
         if (failure !== undefined) answer(callerErrorReply(failure));

@@ -21,7 +21,7 @@ import { runLimitsOf } from '../../limits.ts';
 import { noteIdOf } from '../../messaging/note-id.ts';
 import { type Clock, latestMsOf } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
-import { misfitOf } from '../attempt/callees.ts';
+import { argumentErrorOf } from '../attempt/callees.ts';
 import { type Call, controllerMsAt } from '../attempt/local-attempt.ts';
 import type { SchedulerRequests } from './scheduler-requests.ts';
 
@@ -122,7 +122,7 @@ export class Starts {
     const time = at === undefined ? succeed({}) : this.#timeOf(at);
     if (!time.ok) return time;
     const failure =
-      misfitOf(request, parameters) ?? this.#keep(id, { name, values, ...time.value });
+      argumentErrorOf(request, parameters) ?? this.#keep(id, { name, values, ...time.value });
     return failure === undefined ? succeed(id) : fail(failure);
   }
 

@@ -131,9 +131,9 @@ function Value({ scene, row, side }: RowProps & { readonly side: number }) {
   const cell = row.cells[side];
   if (cell === undefined) return <td className={styles['value']}>does not occur</td>;
   const { event, value, outcome } = cell;
-  const misfit =
+  const conflicting =
     event?.kind === 'conflict' ? scene.stories[side]?.events[event.conflictIndex ?? -1] : undefined;
-  const misfitRow = scene.rows.find(({ head }) => head.id === misfit?.id);
+  const conflictingRow = scene.rows.find(({ head }) => head.id === conflicting?.id);
   return (
     <td className={styles['value']} data-mark={cell.mark}>
       {value === MASKED_VALUE ? (
@@ -141,7 +141,7 @@ function Value({ scene, row, side }: RowProps & { readonly side: number }) {
           {value}
         </b>
       ) : (
-        <b>{misfitRow === undefined ? value : `${value} to ${misfitRow.number}`}</b>
+        <b>{conflictingRow === undefined ? value : `${value} to ${conflictingRow.number}`}</b>
       )}{' '}
       {outcome !== undefined && <small>{outcome}</small>}
       {side === 1 && isDifferent(row) && <span className="visually-hidden">, differs</span>}

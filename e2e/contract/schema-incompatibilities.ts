@@ -25,7 +25,7 @@ function surplus(sent: readonly unknown[] | undefined, accepted: readonly unknow
 }
 
 /** @param isWithheld whether a branch of a union is never sent to the reader */
-export function misfits(
+export function incompatibilities(
   sent: JsonSchema,
   accepted: JsonSchema,
   path: string,
@@ -33,9 +33,11 @@ export function misfits(
 ): readonly string[] {
   const sentBranches = branchesOf(sent)?.filter((branch) => !isWithheld(branch));
   if (sentBranches !== undefined) {
-    return sentBranches.flatMap((branch) => misfits(branch, accepted, path, isWithheld));
+    return sentBranches.flatMap((branch) => incompatibilities(branch, accepted, path, isWithheld));
   }
-  const tries = branchesOf(accepted)?.map((branch) => misfits(sent, branch, path, isWithheld));
+  const tries = branchesOf(accepted)?.map((branch) =>
+    incompatibilities(sent, branch, path, isWithheld),
+  );
   if (tries !== undefined) {
     const [closest = []] = tries.toSorted((a, b) => a.length - b.length);
     return closest.slice(0, 1);
@@ -43,7 +45,7 @@ export function misfits(
   const inside = (name: string, part: JsonSchema | undefined, other: JsonSchema | undefined) =>
     part === undefined || other === undefined
       ? []
-      : misfits(part, other, `${path}.${name}`, isWithheld);
+      : incompatibilities(part, other, `${path}.${name}`, isWithheld);
   const allowed = [
     ...surplus(typesOf(sent), typesOf(accepted)),
     ...surplus(valuesOf(sent), valuesOf(accepted)),
