@@ -59,7 +59,7 @@ function write(folder, file, content) {
  * @param {string} folder
  * @param {string} file
  * @param {string | Buffer} content
- * @param {readonly string[]} rivals the files that make it needless
+ * @param {readonly string[]} rivals the files that make it redundant
  */
 async function writeIfMissing(folder, file, content, rivals = [file]) {
   const present = rivals.find((rival) => existsSync(join(folder, rival)));

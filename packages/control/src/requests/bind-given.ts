@@ -70,7 +70,7 @@ const AGAINST_CANCELLATION =
   'This retry goes on with its work all the same.';
 
 /** A retry of a family whose newest run has not failed. It starts nothing. */
-interface NeedlessRetry {
+interface RedundantRetry {
   readonly newest: string;
 }
 
@@ -261,7 +261,7 @@ async function bindGivenOfDag(
   context: RequestServices,
   dag: Dag,
   request: GivenRequest,
-): Promise<Result<BoundGiven | NeedlessRetry>> {
+): Promise<Result<BoundGiven | RedundantRetry>> {
   const { rawBody, rerun, brought } = request;
   const body = new Map(entriesOf(rawBody));
   const mocks = new Map<string, Given>();
@@ -286,7 +286,7 @@ async function bindRetryOfFunction(
   context: RequestServices,
   definition: FunctionDefinition,
   request: GivenRequest & { readonly rerun: Rerun },
-): Promise<Result<BoundGiven | NeedlessRetry>> {
+): Promise<Result<BoundGiven | RedundantRetry>> {
   const { invocation } = request.rerun;
   const past = await findEarlier(context, invocation, joinsFamily(request), 'function');
   if (!past.ok) return past;
@@ -315,7 +315,7 @@ export function bindGiven(
   services: RequestServices,
   { kind, name }: TargetName,
   request: GivenRequest,
-): Promise<Result<BoundGiven | NeedlessRetry>> | undefined {
+): Promise<Result<BoundGiven | RedundantRetry>> | undefined {
   const { catalog } = services;
   const { brought, rerun } = request;
   if (kind === 'dag') {
@@ -331,7 +331,7 @@ function bindEarlier(
   target: InvocationTarget,
   request: GivenRequest,
   { past, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },
-): Result<BoundGiven | NeedlessRetry> {
+): Result<BoundGiven | RedundantRetry> {
   const { rerun, brought } = request;
   const dag = dagOfTarget(target);
   const isInFamily = joinsFamily(request);

@@ -90,11 +90,11 @@ export class Intents {
 
   /** The interrupted requests on which their service may have acted twice. */
   repeated(): Sent[] {
-    return [...this.#interrupted].filter(({ ordinal }) => !this.isNeedless(ordinal));
+    return [...this.#interrupted].filter(({ ordinal }) => !this.isObsolete(ordinal));
   }
 
   /** Whether the run has asked its service anew after this request, and has then sent none in its place. */
-  isNeedless(ordinal: number): boolean {
+  isObsolete(ordinal: number): boolean {
     const sent = this.#sent.get(ordinal);
     if (sent?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
     return !this.#sent

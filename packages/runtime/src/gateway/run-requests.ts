@@ -466,7 +466,7 @@ export class RunRequests {
     const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
       unsafe === undefined ||
       this.#requesters.get(key)?.attempt === attempt ||
-      this.#intents.isNeedless(ordinal)
+      this.#intents.isObsolete(ordinal)
         ? []
         : [{ ...unsafe, ...(isKeyed(ordinal) && { isKeyed: true }) }],
     );

@@ -48,7 +48,7 @@ function mayCount({ history }: Turns, look: HeldRunsEntry, limit: RunLimit, othe
 }
 
 /** A run is held only by a limit that others may have used up, or at which one waits before it. */
-function* needlessHolds(all: Turns): Iterable<string> {
+function* spuriousHolds(all: Turns): Iterable<string> {
   const { step, turns, meet } = all;
   for (const look of looksOf(all))
     for (const turn of turns) {
@@ -183,7 +183,7 @@ function* tooLoose({ step, history, turns, looks, final, meet }: Turns): Iterabl
 }
 
 export const HELD_RULES: readonly Rule[] = [
-  needlessHolds,
+  spuriousHolds,
   resumedFirst,
   fullLines,
   cancelledTogether,

@@ -106,10 +106,10 @@ test('[CAP3] only a new controller begins a rate anew', () => {
 });
 
 test('[CAP4] a run is held only for runs of its own value that have a place', () => {
-  const needless = ['has held x/1, although the limit 0 had a place'];
+  const spurious = ['has held x/1, although the limit 0 had a place'];
   expect(judged(SLOT, [{}, {}], [look([busy(0), held(1)])])).toEqual([]);
-  expect(judged(SLOT, [{ key: 'bob' }, {}], [look([busy(0), held(1)])])).toEqual(needless);
-  expect(judged(SLOT, [{}, {}], [look([held(1)])])).toEqual(needless);
+  expect(judged(SLOT, [{ key: 'bob' }, {}], [look([busy(0), held(1)])])).toEqual(spurious);
+  expect(judged(SLOT, [{}, {}], [look([held(1)])])).toEqual(spurious);
   expect(judged(SLOT, [{}, { key: 'bob' }], [look([held(1)])])).toEqual([
     expect.stringMatching(/^shows x\/1/u),
   ]);
@@ -131,13 +131,13 @@ test('[CAP6] a full line takes no run', () => {
 
 test('[SVC22] [CAP7] [SIM25] only a limit that an earlier run may have reached refuses a caller', () => {
   const refused = { manner: 'synchronous', outcomes: ['too-many-runs'] };
-  const isNeedless = (limit, ...runs) => judged(limit, runs).length > 0;
-  expect(isNeedless(SLOT, {}, refused)).toBe(false);
-  expect(isNeedless(SLOT, { key: 'bob' }, refused)).toBe(true);
-  expect(isNeedless(SLOT, { manner: 'synchronous' }, refused)).toBe(true);
-  expect(isNeedless(RATE, { key: 'bob', manner: 'synchronous' }, refused)).toBe(false);
-  expect(isNeedless(SLOT, {}, { ...refused, manner: 'dry' })).toBe(true);
-  expect(isNeedless(SLOT, {}, { manner: 'keyed', outcomes: ['ok', 'too-many-runs'] })).toBe(true);
+  const isSpurious = (limit, ...runs) => judged(limit, runs).length > 0;
+  expect(isSpurious(SLOT, {}, refused)).toBe(false);
+  expect(isSpurious(SLOT, { key: 'bob' }, refused)).toBe(true);
+  expect(isSpurious(SLOT, { manner: 'synchronous' }, refused)).toBe(true);
+  expect(isSpurious(RATE, { key: 'bob', manner: 'synchronous' }, refused)).toBe(false);
+  expect(isSpurious(SLOT, {}, { ...refused, manner: 'dry' })).toBe(true);
+  expect(isSpurious(SLOT, {}, { manner: 'keyed', outcomes: ['ok', 'too-many-runs'] })).toBe(true);
   const waited = {
     kind: 'waited',
     atUs: 1,
@@ -288,9 +288,9 @@ test('[SIM34] a rate that has room may hold a run only in the instant in which a
         { ...look([held(1, { heldBy: { limit: 0 } })]), atUs },
       ],
     );
-  const needless = ['has held x/1, although the limit 0 had a place'];
+  const spurious = ['has held x/1, although the limit 0 had a place'];
   expect(heldAt(2e6)).toEqual([]);
-  expect(heldAt(2e6, { isProcessPause: false })).toEqual(needless);
-  expect(heldAt(2e6 + 1)).toEqual(needless);
-  expect(heldAt(2e6, { atUs: 1e6 })).toEqual(needless);
+  expect(heldAt(2e6, { isProcessPause: false })).toEqual(spurious);
+  expect(heldAt(2e6 + 1)).toEqual(spurious);
+  expect(heldAt(2e6, { atUs: 1e6 })).toEqual(spurious);
 });

@@ -174,7 +174,7 @@ function* unfinished({ step, history, all, final, meet }: Turns): Iterable<strin
 }
 
 /** Only the runs ahead of a request can have a limit's places. */
-function* needlessRefusals(turns: Turns): Iterable<string> {
+function* spuriousRefusals(turns: Turns): Iterable<string> {
   const { step, all, heldMax, meet } = turns;
   for (const turn of all) {
     const { name, manner, requests } = turn;
@@ -210,7 +210,7 @@ const RULES: readonly Rule[] = [
   overtakings,
   staleReads,
   tooOften,
-  needlessRefusals,
+  spuriousRefusals,
   unfinished,
   retryTimes,
   ...HELD_RULES,

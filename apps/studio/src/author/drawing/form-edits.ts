@@ -140,7 +140,7 @@ function ownFormCommands(
 }
 
 /** A test of emptiness takes a missing field as it is, so its chip does not wait for an *or else*. */
-function withoutNeedlessElse(form: Form): Form {
+function withoutRedundantElse(form: Form): Form {
   if (!('conditions' in form)) return form;
   const conditions = form.conditions.map((condition) => {
     const { left, test } = condition;
@@ -159,7 +159,7 @@ export function formCommands(
 ): Edit {
   const card = sketch.card(id);
   if (card?.form?.block !== form.block) return `${id} is no longer there.`;
-  const commands = ownFormCommands(sketch, card, withoutNeedlessElse(form), functionOf);
+  const commands = ownFormCommands(sketch, card, withoutRedundantElse(form), functionOf);
   return typeof commands === 'string'
     ? commands
     : [...partsCommands(sketch, form, functionOf), ...commands];

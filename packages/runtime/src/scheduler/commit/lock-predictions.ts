@@ -19,7 +19,7 @@ import type { LostValidations } from '../state/contention.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /** A prediction ends after so many runs in a row that had no need of it. */
-const NEEDLESS_RUNS_MAX = 8;
+const UNNEEDED_RUNS_MAX = 8;
 /** For each function queue, the losses of so many different arguments are counted. */
 const ARGUMENT_SETS_MAX = 64;
 /** Longer arguments seldom repeat. */
@@ -32,7 +32,7 @@ interface Streak {
   losses: number;
   /** From so many losses on it predicts. Each wrong prediction doubles that. */
   lossesMin: number;
-  needless: number;
+  unneededRuns: number;
   /** Its predicted runs that have not ended. */
   underWay: number;
 }
@@ -161,8 +161,8 @@ export class LockPredictions {
       const { keys } = streak.lost;
       if (!keys.isSubsetOf(locks)) noteWrong(streak);
       else if (!wasAlone && keys.values().some((key) => written?.has(key) === true))
-        streak.needless = 0;
-      else noteNeedless(streak);
+        streak.unneededRuns = 0;
+      else noteUnneeded(streak);
     }
   }
 
@@ -215,14 +215,14 @@ function withLoss(before: Streak | undefined, lost: LostValidations): Streak {
     lost,
     losses: 0,
     lossesMin: PREDICTION_LOSSES_MIN,
-    needless: 0,
+    unneededRuns: 0,
     underWay: 0,
   };
   const keys = streak.lost.keys.intersection(lost.keys);
   const goesOn = streak.losses > 0 && keys.has(lost.key);
   streak.lost = goesOn ? { ...lost, keys } : lost;
   streak.losses = goesOn ? streak.losses + 1 : 1;
-  streak.needless = 0;
+  streak.unneededRuns = 0;
   return streak;
 }
 
@@ -231,9 +231,9 @@ function noteWrong(streak: Streak): void {
   streak.losses = 0;
 }
 
-function noteNeedless(streak: Streak): void {
-  streak.needless += 1;
-  if (streak.needless >= NEEDLESS_RUNS_MAX) streak.losses = 0;
+function noteUnneeded(streak: Streak): void {
+  streak.unneededRuns += 1;
+  if (streak.unneededRuns >= UNNEEDED_RUNS_MAX) streak.losses = 0;
 }
 
 function ofArguments({ byArguments }: Contended, invocation: Invocation): Streak | undefined {

@@ -2,7 +2,7 @@
  * Takes and renews the locks of runs that have lost a validation, are about to let something
  * leave, or update a key when they cannot restart (docs/internals/commits.md#validation).
  * Nothing waits for a lock to be given back: one that is not renewed lapses.
- * Each renewal also looks whether another try of the run's request has ended, which makes the locks needless.
+ * Each renewal also looks whether another try of the run's request has ended, making the locks redundant.
  */
 import {
   compareTexts,
