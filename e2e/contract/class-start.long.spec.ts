@@ -15,9 +15,9 @@ test('a class gets a token and a link for its owner, and survives a kill', async
     const token = readFileSync(file, 'utf8').trim();
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(server.output).not.toContain(token);
-    const stranger = sdk.createClient({ url: server.url });
-    expect(await sdk.getPerson(stranger)).toHaveProperty('problem.status', 401);
-    expect(await sdk.signIn(stranger, { secret: ownerLink() })).toHaveProperty(
+    const anonymous = sdk.createClient({ url: server.url });
+    expect(await sdk.getPerson(anonymous)).toHaveProperty('problem.status', 401);
+    expect(await sdk.signIn(anonymous, { secret: ownerLink() })).toHaveProperty(
       'value.role',
       'owner',
     );
@@ -29,7 +29,7 @@ test('a class gets a token and a link for its owner, and survives a kill', async
       addresses: [],
     });
     const { link } = await sdk.unwrap(sdk.createInvitation(owner, { role: 'follow' }));
-    await sdk.signIn(stranger, { secret: link, name: 'Tern' });
+    await sdk.signIn(anonymous, { secret: link, name: 'Tern' });
     const at = { lesson: { id: 'a-cache-hit', step: 2 } };
     const { number } = await sdk.unwrap(sdk.putLead(owner, at));
     await server.killEverything();
@@ -38,7 +38,7 @@ test('a class gets a token and a link for its owner, and survives a kill', async
     expect(lead.at).toEqual(at);
     expect(lead.number).toBeGreaterThan(number);
     expect(await sdk.unwrap(sdk.listPeople(owner))).toMatchObject([{ name: 'Tern' }]);
-    expect(await sdk.signIn(stranger, { secret: ownerLink() })).toHaveProperty(
+    expect(await sdk.signIn(anonymous, { secret: ownerLink() })).toHaveProperty(
       'problem.status',
       401,
     );

@@ -60,7 +60,7 @@ for (const home of ['main', 'ann']) {
     const { url } = server;
     const [name, other] = [unique('hidden'), unique('other')];
     const owner = home === 'main' ? new ApiDriver(url, home) : await newSpace(url, home);
-    const stranger = await newSpace(url, other);
+    const outsider = await newSpace(url, other);
     using stream = await RawStream.open(url);
     stream.subscribe({ space: other, since: 0, protocol: CONTRACT_VERSION });
     const { invocation } = await fill(owner, name, 'classified', ASKING_SWAP);
@@ -82,7 +82,7 @@ for (const home of ['main', 'ann']) {
     }
     expect((await owner.key(name)).value).toBe('classified');
 
-    const own = await fill(stranger, 'mine', 'plain');
+    const own = await fill(outsider, 'mine', 'plain');
     await stream.untilEvent('the end', ({ kind }) => kind === 'invocation.finished');
     stream.subscribe({ space: other, image: true });
     await stream.until('an image', ({ frames }) => frames.some(({ type }) => type === 'image'));

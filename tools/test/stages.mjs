@@ -109,7 +109,7 @@ const END_TO_END_OF_A_CHANGE = new Set([
     'edit-together',
     'hold-an-update',
     'open-in-the-lab',
-    'run-a-strangers-code',
+    'run-untrusted-code',
     'see-a-failure',
     'sign-in',
     'solve-a-lesson',

@@ -4,7 +4,7 @@ import { Ledger } from './retwis-ledger.ts';
 const ledger = new Ledger([[0, [1, 2]]]);
 const post = ledger.draft(1, null);
 const reply = { ...ledger.draft(2, post.id), original: post.text };
-const ofStranger = ledger.draft(3, null);
+const ofUnfollowed = ledger.draft(3, null);
 
 test('a timeline as it was written passes', () => {
   expect(() => ledger.check(0, [reply, post])).not.toThrow();
@@ -18,7 +18,7 @@ test.each([
   ['too few tweets', [reply]],
   ['the oldest tweet first', [post, reply]],
   ['a tweet twice', [post, post]],
-  ["a stranger's tweet", [ofStranger, post]],
+  ["an unfollowed user's tweet", [ofUnfollowed, post]],
   ['a changed text', [reply, { ...post, text: 'other' }]],
   ['a wrong original', [{ ...reply, original: 'other' }, post]],
 ])('a timeline with %s is wrong', (_, timeline) => {

@@ -64,12 +64,12 @@ function headerOf(request: FastifyRequest, name: string): string | undefined {
 }
 
 /** The caller of endpoints that need nothing. No space has its name. */
-const STRANGER: PersonDetail = { person: '', name: '', role: 'follow', space: '-', until: null };
+const ANONYMOUS: PersonDetail = { person: '', name: '', role: 'follow', space: '-', until: null };
 const NO_DIGESTS: ReadonlyMap<string, string> = new Map();
 
 function inputOf(request: FastifyRequest): EndpointInput {
   return {
-    caller: request.caller ?? STRANGER,
+    caller: request.caller ?? ANONYMOUS,
     param: (name) => paramOf(request, name),
     rawBody: request.body,
     rawQuery: request.query,

@@ -83,15 +83,15 @@ export async function makeTestClass(
       follow: (asked = {}) => openStream(url, headers, asked),
     };
   };
-  const stranger = visitor({});
+  const anonymous = visitor({});
   const owner = visitor({ authorization: `Bearer ${token}` });
   const invite = async (role: InvitedRole, fields = {}) =>
     invitationDetail.parse(await owner.json('POST', '/invitations', { role, ...fields }));
-  const signIn = async (secret: string, name?: string, from = stranger) => {
+  const signIn = async (secret: string, name?: string, from = anonymous) => {
     const answer = await from.send('POST', '/sign-in', { secret, name });
     const [cookie = ''] = String(answer.headers['set-cookie']).split(';');
     return { ...personDetail.parse(answer.json()), ...visitor({ cookie }) };
   };
   const join = async (role: InvitedRole, name?: string) => signIn((await invite(role)).link, name);
-  return { ...server, url, visitor, stranger, owner, invite, signIn, join };
+  return { ...server, url, visitor, anonymous, owner, invite, signIn, join };
 }

@@ -84,7 +84,7 @@ test('large and small values cross between two machines whole, in both direction
       links.open(peer, 'ab'.repeat(32), {
         onMessage: (_from, _to, { capsule }) => arrived.add(valueOf(capsule)),
         onLink: linked.resolve,
-        onStranger: () => undefined,
+        onUnknownPeer: () => undefined,
       });
       return { links, peer, arrived, linked: linked.promise, texts: drawTexts() };
     }),

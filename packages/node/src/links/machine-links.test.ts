@@ -23,11 +23,11 @@ async function machine(id: string, { incarnation = 1, key = KEY, silenceMs = 4_0
   const links = await MachineLinks.listen({ host: HOST, port: 0, log, silenceMs });
   onTestFinished(() => links.close());
   const peer: MachinePeer = { id, incarnation, address: `${HOST}:${links.port}` };
-  const seen = { messages: [] as unknown[], links: [] as string[], strangers: 0, problems };
+  const seen = { messages: [] as unknown[], links: [] as string[], unknownPeers: 0, problems };
   links.open(peer, key, {
     onMessage: (from, to, message) => seen.messages.push([from, to, message]),
     onLink: (other, isUp) => seen.links.push(`${other} ${isUp ? 'up' : 'down'}`),
-    onStranger: () => (seen.strangers += 1),
+    onUnknownPeer: () => (seen.unknownPeers += 1),
   });
   return { links, peer, seen };
 }
@@ -131,10 +131,10 @@ test('what a machine sent just before it closed arrives', async () => {
 test.each([
   ['m1', 'm2'],
   ['m2', 'm1'],
-])('%s hears of the stranger %s, and links once that is a member', async (oldId, newId) => {
+])('%s hears of the unknown peer %s, and links once that is a member', async (oldId, newId) => {
   const [old, joiner] = await Promise.all([machine(oldId), machine(newId)]);
   joiner.links.setPeers([old.peer]);
-  await expect.poll(() => old.seen.strangers).toBe(1);
+  await expect.poll(() => old.seen.unknownPeers).toBe(1);
   expect([...old.seen.links, ...joiner.seen.links]).toEqual([]);
   await linked(old, joiner);
 });
@@ -188,7 +188,7 @@ test('[PEER1] who lacks the key is refused, and the members go on', async () => 
   await once(plain, 'close');
   b.links.serve('ask', () => 'yes');
   expect(await a.links.call('m2', 'ask', 1)).toBe('yes');
-  expect(b.seen).toMatchObject({ strangers: 0, links: ['m1 up'] });
+  expect(b.seen).toMatchObject({ unknownPeers: 0, links: ['m1 up'] });
   expect(outsider.seen.links).toEqual([]);
 });
 

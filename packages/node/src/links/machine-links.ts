@@ -65,7 +65,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   readonly #calls: PeerCalls;
   readonly #members = new Map<MachineId, Member>();
   /** Callers that have the key and are not known as members yet. */
-  readonly #strangers = new Set<Caller>();
+  readonly #unknownPeers = new Set<Caller>();
   readonly #linkListeners = new Set<(machine: MachineId, isUp: boolean) => void>();
   readonly #toSelf: FrameRoute = {
     send: (frame) => queueMicrotask(() => this.#calls.receive(frame, this.self.id, this.#toSelf)),
@@ -110,10 +110,10 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     for (const member of ended) this.#forget(member);
     for (const peer of peers)
       if (peer.id !== this.self.id && !this.#members.has(peer.id)) this.#add(peer);
-    for (const caller of this.#strangers) {
+    for (const caller of this.#unknownPeers) {
       const member = this.#memberOf(caller.hello.from);
       if (member === undefined) continue;
-      this.#strangers.delete(caller);
+      this.#unknownPeers.delete(caller);
       this.#admit(caller, member);
     }
     // Last, because a listener may call this method again.
@@ -322,10 +322,10 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
       caller.accept();
       caller.socket.resume().end();
     } else if (member === undefined) {
-      this.#strangers.add(caller);
-      caller.socket.once('close', () => this.#strangers.delete(caller));
+      this.#unknownPeers.add(caller);
+      caller.socket.once('close', () => this.#unknownPeers.delete(caller));
     } else this.#admit(caller, member);
-    if (member === undefined) this.#listener.onStranger();
+    if (member === undefined) this.#listener.onUnknownPeer();
   }
 
   #admit(caller: Caller, member: Member): void {

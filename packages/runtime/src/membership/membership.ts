@@ -326,7 +326,7 @@ export class Membership {
         if (isUp) this.hurry();
         this.#options.onLink(machine, isUp);
       },
-      onStranger: () => this.hurry(),
+      onUnknownPeer: () => this.hurry(),
     };
   }
 

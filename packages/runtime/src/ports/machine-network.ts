@@ -18,7 +18,7 @@ export interface MachineNetworkListener {
   /** The link to a member has come up, or has broken. A broken link is dialled again. */
   readonly onLink: (machine: MachineId, isUp: boolean) => void;
   /** Somebody with the key has dialled who is not among the members known here; the link waits for them. */
-  readonly onStranger: () => void;
+  readonly onUnknownPeer: () => void;
 }
 
 export interface MachineNetwork {

@@ -228,7 +228,7 @@ export class MachineStage {
         for (const other of this.#machines) {
           const isDialled = other.link !== undefined && lists(staged, other.link.self);
           if (isDialled && staged.link !== undefined && !lists(other, staged.link.self))
-            this.#after(other, 0, () => other.link?.listener.onStranger());
+            this.#after(other, 0, () => other.link?.listener.onUnknownPeer());
         }
       },
       send: (machine, to, message) => {

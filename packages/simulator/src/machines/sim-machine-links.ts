@@ -244,7 +244,7 @@ export class SimMachineLinks {
     if (!isRunning(own) || !isRunning(other)) return false;
     if (this.#has('cut', { own, other }) || this.#has('hold', { own, other })) return false;
     if (!lists(other, own)) {
-      other.listener.onStranger();
+      other.listener.onUnknownPeer();
       return false;
     }
     // A new connection tells the other end that its old one is broken.

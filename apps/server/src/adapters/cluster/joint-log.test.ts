@@ -70,7 +70,7 @@ async function machine(id: string, next: string) {
   links.open(view, 'ab', {
     onMessage: (_from, _to, message) => 'request' in message && countDown(message.request),
     onLink: (other) => linked.add(other),
-    onStranger: () => undefined,
+    onUnknownPeer: () => undefined,
   });
   const entries: LogEntry[] = [];
   const replaced: string[] = [];

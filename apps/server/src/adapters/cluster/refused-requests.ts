@@ -1,6 +1,6 @@
 /**
  * Counts the requests that this machine refused before a run began: those of each HTTP endpoint, and the
- * calls of each DAG. They are in memory only, so that a stranger's requests cost no disk.
+ * calls of each DAG. They are in memory only, so that anonymous requests cost no disk.
  */
 import { type Refusals, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
 import type { SpaceId } from '@stormglass/core';

@@ -76,7 +76,7 @@ export function addressOf(url: string, spaces: Spaces): Result<Address> {
     isLink &&
     space !== undefined &&
     waitOfLink(spaces.main.cluster.signer, space.record.id, rest) !== undefined;
-  // A space with a trigger or an API key has started, so a stranger's request starts none.
+  // A space with a trigger or an API key has started, so an anonymous request starts none.
   const services = isSigned ? space.services : space?.openedServices;
   // A link without its space is answered like any other with a wrong signature.
   if (isLink && !isSigned)

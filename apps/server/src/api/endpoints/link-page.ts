@@ -1,6 +1,6 @@
 /**
  * The pages that a wait's link shows to a browser. They have no script and load nothing. Whoever opens them
- * is a stranger, so they name no DAG, node or key.
+ * is anonymous, so they name no DAG, node or key.
  */
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';

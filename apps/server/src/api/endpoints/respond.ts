@@ -1,5 +1,5 @@
 /**
- * Writes the responses of HTTP endpoints. Callers are strangers, so a problem tells nothing of the code
+ * Writes the responses of HTTP endpoints. Callers are untrusted, so a problem tells nothing of the code
  * behind the endpoint, and has no link into the API.
  */
 import type { ServerResponse } from 'node:http';

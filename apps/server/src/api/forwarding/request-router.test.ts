@@ -37,7 +37,7 @@ async function startMachine(id, cluster) {
   links.open(peer, 'ab'.repeat(32), {
     onMessage: () => undefined,
     onLink: (other) => linked.add(other),
-    onStranger: () => undefined,
+    onUnknownPeer: () => undefined,
   });
   const server = createServer();
   const state = {

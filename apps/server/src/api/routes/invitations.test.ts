@@ -30,14 +30,14 @@ test.each([
 
 test('a code shows the class before joining, and admits with a name or a bird', async () => {
   await using room = await makeTestClass();
-  expect(await room.stranger.json('GET', '/sign-in')).toEqual({
+  expect(await room.anonymous.json('GET', '/sign-in')).toEqual({
     hasInvitations: false,
     isStartedForClass: true,
   });
   await room.owner.send('PATCH', '/me', { name: 'Eva' });
   const { code = '', link, until } = await room.invite('follow', { title: 'Systems' });
   expect(link).toBe(`http://class.test:4600/join#${code}`);
-  expect(await room.stranger.json('GET', '/sign-in')).toEqual({
+  expect(await room.anonymous.json('GET', '/sign-in')).toEqual({
     hasInvitations: true,
     isStartedForClass: true,
   });
@@ -47,7 +47,7 @@ test('a code shows the class before joining, and admits with a name or a bird', 
     space: 'class',
     until,
   });
-  expect(await room.stranger.json('POST', '/sign-in/preview', { secret: code })).toEqual({
+  expect(await room.anonymous.json('POST', '/sign-in/preview', { secret: code })).toEqual({
     role: 'follow',
     title: 'Systems',
     by: 'Eva',
@@ -73,7 +73,7 @@ test('a crowd gets exactly the places there are, and scanning twice takes one', 
   const { id, link: secret } = await room.invite('follow', { peopleMax: 3 });
   const first = await room.signIn(secret);
   const crowd = await Promise.all(
-    Array.from({ length: 6 }, () => room.stranger.json('POST', '/sign-in', { secret })),
+    Array.from({ length: 6 }, () => room.anonymous.json('POST', '/sign-in', { secret })),
   );
   expect(crowd.filter(({ type }) => type === 'class-full')).toHaveLength(4);
   expect(await first.json('POST', '/sign-in', { secret })).toMatchObject({ person: first.person });
@@ -87,7 +87,7 @@ test('an ended invitation admits nobody, and signs its people out only on reques
   const { id, link: secret } = await room.invite('follow');
   const [tern, other] = [await room.signIn(secret), await room.join('follow')];
   await room.owner.send('DELETE', `/invitations/${id}`);
-  expect(await room.stranger.json('POST', '/sign-in', { secret })).toMatchObject({
+  expect(await room.anonymous.json('POST', '/sign-in', { secret })).toMatchObject({
     type: 'invitation-over',
     status: 410,
   });
@@ -116,7 +116,7 @@ test('a sign-in ends with its invitation, and a new code brings the same person 
 
 test('the token is taken with the line end of the file that it came from', async () => {
   await using room = await makeTestClass();
-  const preview = await room.stranger.json('POST', '/sign-in/preview', { secret: `${TOKEN}\r\n` });
+  const preview = await room.anonymous.json('POST', '/sign-in/preview', { secret: `${TOKEN}\r\n` });
   expect(preview).toMatchObject({ role: 'owner' });
 });
 
@@ -127,15 +127,15 @@ test('too many wrong tries stop codes for the rest of a minute, but neither link
   vi.useFakeTimers({ toFake: ['performance'] });
   for (let tries = 0; tries < WRONG_TRIES_MAX; tries += 1) {
     const path = tries % 2 === 0 ? '/sign-in' : '/sign-in/preview';
-    const { detail } = await room.stranger.json('POST', path, { secret: 'QQQQ-0000' });
+    const { detail } = await room.anonymous.json('POST', path, { secret: 'QQQQ-0000' });
     expect(detail).toContain('Nobody here knows this code');
   }
   vi.advanceTimersByTime(40_000);
-  const refused = await room.stranger.send('POST', '/sign-in', { secret });
+  const refused = await room.anonymous.send('POST', '/sign-in', { secret });
   expect(refused.json()).toMatchObject({ type: 'too-many-tries', status: 429 });
   expect(refused.headers['retry-after']).toBe('20');
   expect(await inside.json('GET', '/me')).toMatchObject({ role: 'follow' });
-  expect(await room.stranger.json('POST', '/sign-in/preview', { secret: TOKEN })).toMatchObject({
+  expect(await room.anonymous.json('POST', '/sign-in/preview', { secret: TOKEN })).toMatchObject({
     status: 429,
   });
   await Promise.all([room.signIn(OWNER_SECRET), room.join('present')]);
@@ -146,12 +146,12 @@ test('too many wrong tries stop codes for the rest of a minute, but neither link
 test("the owner's link works once, for ten minutes", async () => {
   await using room = await makeTestClass();
   const body = { secret: OWNER_SECRET };
-  await room.stranger.send('POST', '/sign-in/preview', body);
+  await room.anonymous.send('POST', '/sign-in/preview', body);
   expect((await room.signIn(OWNER_SECRET)).role).toBe('owner');
-  expect(await room.stranger.json('POST', '/sign-in', body)).toMatchObject({ status: 410 });
+  expect(await room.anonymous.json('POST', '/sign-in', body)).toMatchObject({ status: 410 });
   await using late = await makeTestClass();
   vi.setSystemTime(Date.now() + 600_000);
-  expect(await late.stranger.json('POST', '/sign-in', body)).toMatchObject({ status: 410 });
+  expect(await late.anonymous.json('POST', '/sign-in', body)).toMatchObject({ status: 410 });
 });
 
 test('invitations are limited in time and number', async () => {
@@ -161,7 +161,7 @@ test('invitations are limited in time and number', async () => {
   expect(await invite('noon')).toMatchObject({ status: 400 });
   vi.setSystemTime(Date.now());
   const { link: secret } = await room.invite('follow', { until: inHours(-1) });
-  expect(await room.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+  expect(await room.anonymous.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
   const far = await room.invite('follow', { until: inHours(31 * 24) });
   expect(far.until).toBe(inHours(30 * 24));
   await room.owner.send('PATCH', `/invitations/${far.id}`, { until: inHours(-1) });
@@ -215,7 +215,7 @@ test("a follower's cookie ends with the invitation, and is renewed for more time
   await using room = await makeTestClass();
   vi.setSystemTime(Date.now());
   const { id, link: secret } = await room.invite('follow', { until: inHours(1) });
-  const { headers } = await room.stranger.send('POST', '/sign-in', { secret });
+  const { headers } = await room.anonymous.send('POST', '/sign-in', { secret });
   expect(headers['set-cookie']).toContain('Max-Age=3600;');
   const tern = await room.signIn(secret);
   const renewed = async () => (await tern.send('GET', '/me')).headers['set-cookie'];
@@ -270,7 +270,9 @@ test.each([
     const secret = String((await eva.json('POST', '/invitations', { role: 'edit' }))['code']);
     const tern = await room.signIn(secret);
     await room.owner.send(method, `/people/${eva.person}`, body);
-    expect(await room.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+    expect(await room.anonymous.json('POST', '/sign-in', { secret })).toMatchObject({
+      status: 410,
+    });
     expect(await tern.json('GET', '/me')).toMatchObject({ role: 'edit' });
   },
 );

@@ -5,8 +5,8 @@ import { makeTestClass } from '../../testkit/test-class.ts';
 type Room = Awaited<ReturnType<typeof makeTestClass>>;
 
 const linkOf = async ({ json }: Room['owner']) => String((await json('PUT', '/me/link'))['link']);
-const tryLink = ({ stranger }: Room, secret: string) =>
-  stranger.json('POST', '/sign-in/preview', { secret });
+const tryLink = ({ anonymous }: Room, secret: string) =>
+  anonymous.json('POST', '/sign-in/preview', { secret });
 
 test('a personal link moves the sign-in to another browser, with its space', async () => {
   await using room = await makeTestClass();
@@ -26,7 +26,7 @@ test('after the end of the sign-in, the link needs a new code', async () => {
   const tern = await room.signIn(first.link);
   const personalLink = await linkOf(tern);
   await room.owner.send('PATCH', `/invitations/${first.id}`, { until: new Date(0).toISOString() });
-  const signIn = (body: object) => room.stranger.json('POST', '/sign-in', body);
+  const signIn = (body: object) => room.anonymous.json('POST', '/sign-in', body);
   expect(await signIn({ secret: personalLink })).toMatchObject({ status: 410, isPersonal: true });
   const { code: secret, until } = await room.invite('edit');
   expect(await signIn({ secret, personalLink: personalLink.slice(0, -1) })).toMatchObject({

@@ -9,7 +9,7 @@ import { makeTestClass } from '../../testkit/test-class.ts';
 /** Calls every route, and returns those that answer against {@link needsOf}. */
 async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: AccessRole | undefined) {
   const other = await room.join('edit');
-  const uninvited = role === undefined ? room.stranger : room.owner;
+  const uninvited = role === undefined ? room.anonymous : room.owner;
   const { headers } = role === undefined || role === 'owner' ? uninvited : await room.join(role);
   const { paths } = (
     await room.send('GET', '/openapi.json', undefined, room.owner.headers)

@@ -255,7 +255,7 @@ test('closing says that the class is over, and deletes what the export held', as
     people: [],
     questions: [],
   });
-  expect(await next.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+  expect(await next.anonymous.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
 });
 
 test.each([

@@ -39,7 +39,7 @@ test('an API key opens its endpoints and nothing else, until it is revoked', asy
     expect(await statusOf(url, bearer(wrong))).toBe(401);
   expect(await statusOf(`${shown.url}/other`, bearer(secret))).toBe(401);
   expect(
-    (await server.stranger.send('GET', '/functions', undefined, bearer(secret))).statusCode,
+    (await server.anonymous.send('GET', '/functions', undefined, bearer(secret))).statusCode,
   ).toBe(401);
 
   expect((await send('DELETE', `/api/v1/api-keys/${shown.id}`)).statusCode).toBe(204);
