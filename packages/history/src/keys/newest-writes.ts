@@ -12,7 +12,7 @@ import { commitsOfBlocks, verdictsOn } from '../marks/key-updates.ts';
 const NEWEST_MAX = 4;
 const LISTED_MAX = 12;
 /** The search goes back until it has this many commits. A cache that is further behind shows its state. */
-const COMMITS_SOUGHT = 40;
+const COMMITS_TARGET = 40;
 const BLOCKS_MAX = 60;
 
 interface HeldState {
@@ -44,7 +44,7 @@ function recentCommits(
     .take(BLOCKS_MAX)) {
     blocks.push(block);
     count += reader.commitsIn(block, keyText).commits.length;
-    if (count >= COMMITS_SOUGHT) break;
+    if (count >= COMMITS_TARGET) break;
   }
   return commitsOfBlocks(reader, keyText, blocks);
 }

@@ -50,7 +50,7 @@ export interface EndedRun {
 }
 
 /** A search term, with the blocks in which it is looked for. */
-export interface SoughtTerm {
+export interface TermQuery {
   readonly term: string;
   readonly first: number;
   readonly last: number;
@@ -262,9 +262,9 @@ export class BlockStore {
   }
 
   /** Like {@link withTerm} for many terms, with one query for each segment. The order is not defined. */
-  withAnyTerm(sought: readonly SoughtTerm[]): ReadonlySet<number> {
+  withAnyTerm(queries: readonly TermQuery[]): ReadonlySet<number> {
     const hashesBySegment = new Map<number, number[]>();
-    for (const { term, first, last } of sought) {
+    for (const { term, first, last } of queries) {
       const hash = crc32(term);
       for (let segment = segmentOf(first); segment <= segmentOf(last); segment += 1) {
         if (!hashesBySegment.has(segment)) hashesBySegment.set(segment, []);
@@ -361,8 +361,8 @@ export class BlockStore {
   /** The recorded runs among these. The ids of notes, which are mostly new, are looked up together. */
   known(ids: readonly InvocationId[]): readonly InvocationId[] {
     const { oldest: first, newest: last } = this;
-    const sought = ids.filter(isNoteId).map((id) => ({ term: endTerm(id), first, last }));
-    const blocks = [...this.withAnyTerm(sought)];
+    const queries = ids.filter(isNoteId).map((id) => ({ term: endTerm(id), first, last }));
+    const blocks = [...this.withAnyTerm(queries)];
     const ofNotes = new Set(blocks.flatMap((block) => this.runsOf(block).map(({ id }) => id)));
     return ids.filter((id) => (isNoteId(id) ? ofNotes.has(id) : this.find(id) !== undefined));
   }

@@ -222,13 +222,13 @@ export interface LocatedRun {
 
 /** The blocks that have events of these runs. */
 export function blocksOfRuns(store: BlockStore, runs: readonly LocatedRun[]): readonly number[] {
-  const sought = [...Map.groupBy(runs, ({ block }) => block)].flatMap(([end, ended]) => {
+  const queries = [...Map.groupBy(runs, ({ block }) => block)].flatMap(([end, ended]) => {
     const last = lastBlockAfter(store, end);
     return ended.flatMap(({ run }) =>
       termsOfRun(run.id).map((term) => ({ term, first: run.firstBlock + 1, last })),
     );
   });
-  return [...new Set(runs.map(({ run }) => run.firstBlock)).union(store.withAnyTerm(sought))];
+  return [...new Set(runs.map(({ run }) => run.firstBlock)).union(store.withAnyTerm(queries))];
 }
 
 /** In the order of the log. */

@@ -53,13 +53,13 @@ export class CoverageTally {
   readonly #missingResponses = new Set<string>();
   readonly #writingRuns = new Set<string>();
   /** Run → the keys and prefixes that it has looked for, spelt as in `absentKeys`. */
-  readonly #sought = new Map<string, Set<string>>();
+  readonly #lookedUp = new Map<string, Set<string>>();
   readonly #blindSpots = new Set<BlindSpot>();
 
   add(interleaving: PlayedInterleaving): void {
     const { end } = interleaving;
     const seek = (run: string, key: string) =>
-      this.#sought.set(run, (this.#sought.get(run) ?? new Set<string>()).add(key));
+      this.#lookedUp.set(run, (this.#lookedUp.get(run) ?? new Set<string>()).add(key));
     for (const { run, key, operation, siblings } of end.accesses) {
       if (isRead(operation)) {
         seek(run, key);
@@ -109,7 +109,7 @@ export class CoverageTally {
       missingCallees: some(this.#missingCallees, MISSING_LISTED_MAX),
       missingResponses: some(this.#missingResponses, MISSING_LISTED_MAX),
       runsWithoutData: allRuns(experiment).flatMap((run) => {
-        const keys = absent.filter((key) => this.#sought.get(run.name)?.has(key) === true);
+        const keys = absent.filter((key) => this.#lookedUp.get(run.name)?.has(key) === true);
         return this.#writingRuns.has(run.name) || keys.length === 0
           ? []
           : { target: targetName(run), keys: some(keys, MISSING_LISTED_MAX) };

@@ -34,7 +34,7 @@ export function listCachedKeys(
   versions: CachedVersions,
   { space, contains, after, limit }: Omit<MessageOf<'cache.list'>, 'type' | 'request' | 'from'>,
 ): Omit<MessageOf<'listed'>, 'type' | 'request'> {
-  const isSought = containing(contains);
+  const matchesSearch = containing(contains);
   let first: Key[] = [];
   /** Names beyond this one cannot be on the page. */
   let bound: Key | undefined;
@@ -43,7 +43,7 @@ export function listCachedKeys(
   for (const qualified of versions.all()) {
     if (spaceOf(qualified) !== space) continue;
     const key = localName(qualified);
-    if (!isSought(key)) continue;
+    if (!matchesSearch(key)) continue;
     total += 1;
     if (after !== undefined && compareTexts(key, after) <= 0) continue;
     remaining += 1;

@@ -196,7 +196,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     problems: ['unavailable'],
     handle: async (_input, { prefix, contains, cursor, limit }) => {
       const keys: KeySummary[] = [];
-      const isSought = containing(contains);
+      const matchesSearch = containing(contains);
       const untilMs = contains === '' ? Infinity : nowMs() + SEARCH_MS_MAX;
       let after = cursor === undefined ? undefined : keyOf(cursor);
       do {
@@ -205,7 +205,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
           after,
           limit: contains === '' ? limit - keys.length : KEY_PAGE_SIZE_MAX,
         });
-        const matching = page.keys.filter(isSought);
+        const matching = page.keys.filter(matchesSearch);
         const taken = matching.slice(0, limit - keys.length);
         keys.push(...(await summariesOf(cluster, taken)));
         if (taken.length < matching.length) after = taken.at(-1);

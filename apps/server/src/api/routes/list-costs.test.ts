@@ -167,7 +167,7 @@ test('the names of keys are listed without reading their values', async () => {
   const listed = await measure(() => api('POST', 'functions/names/invocations', {}));
   expect(listed.answer.result).toEqual(names.slice(1));
   expect(listed.bytes).toBeLessThan(value.length);
-  const sought = await measure(() => api('GET', 'keys?contains=29'));
-  expect(sought.answer.keys).toMatchObject([{ key: 'k29' }]);
-  expect(sought.bytes).toBeLessThan(2 * value.length);
+  const searched = await measure(() => api('GET', 'keys?contains=29'));
+  expect(searched.answer.keys).toMatchObject([{ key: 'k29' }]);
+  expect(searched.bytes).toBeLessThan(2 * value.length);
 });

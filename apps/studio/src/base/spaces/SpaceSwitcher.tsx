@@ -63,9 +63,9 @@ interface OtherSpacesProps {
 }
 
 function OtherSpaces({ spaces, person }: OtherSpacesProps) {
-  const [sought, setSought] = useState('');
-  const isSought = containing(sought);
-  const found = spaces.filter((space) => isSought(spaceTitle(space, person)));
+  const [searchText, setSearchText] = useState('');
+  const matchesSearch = containing(searchText);
+  const found = spaces.filter((space) => matchesSearch(spaceTitle(space, person)));
   return (
     <>
       <h3 className={styles['heading']}>Go to another space</h3>
@@ -74,8 +74,8 @@ function OtherSpaces({ spaces, person }: OtherSpacesProps) {
           label="Find a space"
           placeholder="Find a space"
           isLabelHidden
-          value={sought}
-          onChange={setSought}
+          value={searchText}
+          onChange={setSearchText}
         />
       )}
       <ul className={styles['list']} data-long={spaces.length > UNFILTERED_MAX}>

@@ -21,10 +21,10 @@ export function WorkTogether({ space: { space, people }, onClose }: WorkTogether
     listCandidates(backend, space),
   );
   const [chosen, setChosen] = useState(people);
-  const [sought, setSought] = useState('');
-  const isSought = containing(sought);
+  const [searchText, setSearchText] = useState('');
+  const matchesSearch = containing(searchText);
   const found = candidates
-    ?.filter(({ name }) => isSought(name))
+    ?.filter(({ name }) => matchesSearch(name))
     .toSorted(
       (a, b) =>
         Number(people.includes(b.id)) - Number(people.includes(a.id)) ||
@@ -45,8 +45,8 @@ export function WorkTogether({ space: { space, people }, onClose }: WorkTogether
         placeholder="Find a person"
         isLabelHidden
         autoFocus
-        value={sought}
-        onChange={setSought}
+        value={searchText}
+        onChange={setSearchText}
       />
       {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
       <ul className={styles['list']} data-long aria-label="People">
@@ -66,7 +66,7 @@ export function WorkTogether({ space: { space, people }, onClose }: WorkTogether
         ))}
         {found?.length === 0 && (
           <li className={styles['none']}>
-            {sought === ''
+            {searchText === ''
               ? 'Nobody else has the role Edit yet.'
               : 'Nobody with the role Edit has this name.'}
           </li>

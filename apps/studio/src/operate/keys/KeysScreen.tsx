@@ -34,13 +34,13 @@ const isBuilding = (index: IndexDetail | undefined): boolean => index?.status ==
 
 function NoRows({ view }: { readonly view: TableView }) {
   const mayChange = useMayChange();
-  const sought = view.contains ?? view.prefix;
+  const searchText = view.contains ?? view.prefix;
   if (isFiltered(view)) return 'No key has these values.';
-  if (sought !== '')
+  if (searchText !== '')
     return (
       <>
         No stored key matches. If it was deleted, see{' '}
-        <Link href={keyAddress(sought)}>the past of {sought}</Link>.
+        <Link href={keyAddress(searchText)}>the past of {searchText}</Link>.
       </>
     );
   return (

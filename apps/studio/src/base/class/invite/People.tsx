@@ -21,8 +21,8 @@ export function People({ people }: { readonly people: readonly PersonSummary[] }
   const [hasNames, setHasNames] = useState(false);
   const [search, setSearch] = useState('');
   const others = people.filter(({ id, role }) => id !== ownId && role !== 'owner');
-  const isSought = containing(search);
-  const found = others.filter(({ name }) => isSought(name));
+  const matchesSearch = containing(search);
+  const found = others.filter(({ name }) => matchesSearch(name));
   const count = (status: PersonSummary['status']) =>
     others.filter((person) => person.status === status).length;
   return (
