@@ -8,10 +8,10 @@ let lastTitle = '';
 
 /**
  * @param {string} title
- * @param {string} news
+ * @param {string} detail
  */
-function tell(title, news) {
-  console.log(title === lastTitle ? `    ${news}` : `  ${title}: ${news}`);
+function tell(title, detail) {
+  console.log(title === lastTitle ? `    ${detail}` : `  ${title}: ${detail}`);
   lastTitle = title;
 }
 

@@ -67,10 +67,10 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
   const replacedBy = replacedValuesOf(traced);
 
   // A merge is repeated if its reply was lost, and the first one may then be missing from the trace.
-  const isNews = (merge: Merge): boolean =>
+  const isDistinct = (merge: Merge): boolean =>
     !isRepeatedMerge(merge) ||
     mergesByKey.get(merge.key)?.find(({ incoming }) => isSame(incoming, merge.incoming)) === merge;
-  const committed = merges.filter(isNews).map((merge): WriteEffect => {
+  const committed = merges.filter(isDistinct).map((merge): WriteEffect => {
     const { key, incoming, relation } = merge;
     const write = writesByKey
       .get(key)

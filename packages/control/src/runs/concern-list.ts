@@ -12,13 +12,13 @@ const isSameEntry = (a: Concern, b: Concern): boolean =>
 /** @param hasLostCase its message may name a request that needs nobody any more */
 function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
   const known = new Set(before.cases);
-  const news = (added.cases ?? []).filter((one) => !known.has(one));
-  if (news.length === 0) return hasLostCase ? { ...before, message: added.message } : before;
+  const newCases = (added.cases ?? []).filter((one) => !known.has(one));
+  if (newCases.length === 0) return hasLostCase ? { ...before, message: added.message } : before;
   return {
     ...added,
     // The node is part of the group's id.
     node: before.node,
-    cases: [...known, ...news].slice(-MARKED_CASES_MAX),
+    cases: [...known, ...newCases].slice(-MARKED_CASES_MAX),
     // Whoever has dismissed the entry has to hear of it again.
     isTold: before.isDismissed === true ? undefined : before.isTold,
   };

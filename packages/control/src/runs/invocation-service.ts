@@ -534,10 +534,10 @@ export class InvocationService {
     if (isKeptBack(this.accepted.table.get(id))) return {};
     this.#awaited.add(id);
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
-      const stop = this.accepted.table.watch(id, (news) => {
+      const stop = this.accepted.table.watch(id, (update) => {
         stop();
         this.#awaited.delete(id);
-        resolve(news.answer);
+        resolve(update.answer);
       });
     });
     return { answer };

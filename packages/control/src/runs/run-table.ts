@@ -11,7 +11,7 @@ import type { RunStore } from './run-store.ts';
 import { type StepContext, type Effect, type RunEvent, type Step, step } from './step.ts';
 
 /** A segment's end is its run's answer, or its checkpoint. `dropped` is the end of the controller's term. */
-export type News =
+export type SegmentUpdate =
   | { readonly type: 'checkpoint' | 'end'; readonly answer: InvocationAnswer }
   | { readonly type: 'paused' | 'dropped'; readonly answer?: undefined };
 
@@ -27,7 +27,7 @@ interface Entry {
   turn: Promise<unknown> | undefined;
   cancelTimer: Cancel | undefined;
   settled: Promise<InvocationAnswer | undefined> | undefined;
-  watchers: Set<(news: News) => void> | undefined;
+  watchers: Set<(update: SegmentUpdate) => void> | undefined;
 }
 
 export interface TableDependencies {
@@ -132,7 +132,7 @@ export class RunTable {
   }
 
   /** Tells the listener of the run until the returned function is called, also across its suspensions. */
-  watch(id: InvocationId, listener: (news: News) => void): () => void {
+  watch(id: InvocationId, listener: (update: SegmentUpdate) => void): () => void {
     const entry = this.#entryOf(id);
     (entry.watchers ??= new Set()).add(listener);
     return () => {
@@ -237,6 +237,6 @@ export class RunTable {
   }
 }
 
-function tell({ watchers }: Entry, news: News): void {
-  for (const listener of [...(watchers ?? [])]) listener(news);
+function tell({ watchers }: Entry, update: SegmentUpdate): void {
+  for (const listener of [...(watchers ?? [])]) listener(update);
 }

@@ -5,7 +5,7 @@
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import { createIsolateHost } from '@stormglass/functions';
 import type { Outcome } from '@stormglass/runtime';
-import type { LabCall, LabNews } from './isolated/isolated-lab.ts';
+import type { LabCall, LabProgress } from './isolated/isolated-lab.ts';
 
 const TIMEOUT_MS_DEFAULT = 600_000;
 const MEMORY_MB = 512;
@@ -36,8 +36,8 @@ function threadCpuMs(): number {
 async function callOnce({ definition, input, onProgress }: Call, sliceMs: number) {
   const host = createIsolateHost();
   let running = 'simulator';
-  const onNews = (to: string, text: string): void => {
-    if (to === ('running' satisfies LabNews)) running = text;
+  const onLabProgress = (to: string, text: string): void => {
+    if (to === ('running' satisfies LabProgress)) running = text;
     else onProgress?.(text);
   };
   let pausedAtMs = threadCpuMs();
@@ -51,7 +51,8 @@ async function callOnce({ definition, input, onProgress }: Call, sliceMs: number
       },
       {
         request: (request, reply) => {
-          if (request.type === 'send') onNews(request.to, String(JSON.parse(request.message)));
+          if (request.type === 'send')
+            onLabProgress(request.to, String(JSON.parse(request.message)));
           if (request.type !== 'sleep') return reply({ status: 'done' });
           pausedAtMs = threadCpuMs();
           setImmediate(reply, { status: 'done' });

@@ -218,8 +218,8 @@ export class RunRequests {
       this.#streamed.add(idOf(asked), { ordinal, open: first, outcome, onRead });
     } else this.#unanswered.delete(idOf(asked));
     const got = 'head' in first ? first.head : first;
-    const isNews = !isUnsafe && known === undefined && isResponseBelow500(got);
-    const saving = isNews
+    const isNewLookup = !isUnsafe && known === undefined && isResponseBelow500(got);
+    const saving = isNewLookup
       ? this.#saveClaims(key, this.#judge?.onLookup(fetch.fetch.url, attempt))
       : claiming;
     if (saving !== undefined && !(await saving)) return undefined;

@@ -13,10 +13,10 @@ import { functionBuilderOf } from './build-function.ts';
 const [labFile = '', folder = ''] = process.argv.slice(2);
 
 /** The command line clears the line, also after Ctrl-C. */
-function onProgress(news: string): void {
+function onProgress(progress: string): void {
   const { isTTY, columns } = process.stderr;
   // A terminal of unknown size has no columns.
-  if (isTTY) process.stderr.write(`\r\u001B[K${printable(news).slice(0, (columns || 80) - 1)}`);
+  if (isTTY) process.stderr.write(`\r\u001B[K${printable(progress).slice(0, (columns || 80) - 1)}`);
 }
 
 async function answer(request: RaceRequest) {

@@ -27,7 +27,7 @@ export function ConnectionBadge() {
       className={styles['badge']}
       data-testid="connection"
       data-state={status}
-      data-news={isLost || undefined}
+      data-alert={isLost || undefined}
     >
       {isLost && (
         <>

@@ -15,7 +15,7 @@ export function HoldsBadge() {
       className={styles['holds'] ?? ''}
       title={text}
       aria-label={text}
-      data-news
+      data-alert
     >
       <CirclePause size={15} aria-hidden />
       <span className="ellipsis">{text}</span>

@@ -29,11 +29,11 @@ const TrafficStatus = lazyComponent(
 
 /** Traffic that has ended stays only if it met failures. */
 function TrafficIfSent() {
-  const isNews = useStore(
+  const isShown = useStore(
     trafficStoreOf(useBackend()),
     (traffic) => traffic !== undefined && (traffic.status === 'sending' || traffic.failed > 0),
   );
-  return <Suspense>{isNews && <TrafficStatus />}</Suspense>;
+  return <Suspense>{isShown && <TrafficStatus />}</Suspense>;
 }
 
 const Heading = ({ text }: { readonly text: string }) => (

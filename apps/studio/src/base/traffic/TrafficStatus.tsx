@@ -20,7 +20,7 @@ export function TrafficStatus() {
       className={styles['status']}
       role="group"
       aria-label="Sent traffic"
-      data-news
+      data-alert
       data-status={status}
       data-failed={lastFailure !== undefined || undefined}
     >

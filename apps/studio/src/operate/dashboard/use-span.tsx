@@ -13,7 +13,7 @@ interface Focus {
   readonly id: string;
   readonly label: string;
   /** It is shown until the user chooses something else. */
-  readonly isNews: boolean;
+  readonly isDefault: boolean;
 }
 
 /** @param focus a further choice: the time around one event. With it, `spanMs` is the usual span */
@@ -21,7 +21,7 @@ export function useSpan(focus?: Focus) {
   const [choice, setChoice] = useState<{ id: string; beside: string | undefined }>();
   const isOpen = choice === undefined || choice.beside !== focus?.id;
   const span = SPANS.find(({ id }) => id === choice?.id)?.id ?? USUAL;
-  const isFocused = focus !== undefined && (isOpen ? focus.isNews : choice.id === focus.id);
+  const isFocused = focus !== undefined && (isOpen ? focus.isDefault : choice.id === focus.id);
   const control = (
     <Select
       label="Time shown"

@@ -19,7 +19,7 @@ import { useClusterHistory } from '../dashboard/use-cluster-history.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Budgets } from './Budgets.tsx';
 import { Compact } from './Compact.tsx';
-import { happeningsOf, outageInNews } from './happenings.ts';
+import { happeningsOf, recentOutageOf } from './happenings.ts';
 import { MachineCard, StorageTable } from './MachineCard.tsx';
 import { OverTime } from './OverTime.tsx';
 import { Button } from '../../base/ui/Button.tsx';
@@ -66,14 +66,18 @@ function Nodes({ status, workers, isLive }: NodesProps) {
   const nowMs = useNowMs(true, 500);
   const history = useClusterHistory();
   const happenings = happeningsOf(history.changes);
-  const news = outageInNews(history.outages, happenings, nowMs);
+  const recentOutage = recentOutageOf(history.outages, happenings, nowMs);
   const unheld = unheldNodesOf(moves);
   const keys = storage.reduce((sum, node) => sum + node.keys, 0);
   const calm = `${countText(machines.length, 'machine holds', 'machines hold')} ${countText(storage.length - unheld.length, 'storage node')}`;
   return (
     <>
       <Headline
-        text={news === undefined ? movesText(moves, machines) || calm : outageHeadline(news, nowMs)}
+        text={
+          recentOutage === undefined
+            ? movesText(moves, machines) || calm
+            : outageHeadline(recentOutage, nowMs)
+        }
         figure={`${countText(keys, 'key')}, ${countText(workers.length, 'worker')}`}
         details={
           engine === undefined
@@ -82,7 +86,7 @@ function Nodes({ status, workers, isLive }: NodesProps) {
         }
       />
       <Conditions conditions={conditions} />
-      <OverTime {...{ status, history, happenings, news, nowMs }} />
+      <OverTime {...{ status, history, happenings, recentOutage, nowMs }} />
       <div className={page['line']}>
         <h3 className={`${page['heading']} ${styles['grow']}`}>Now</h3>
         <Latency />

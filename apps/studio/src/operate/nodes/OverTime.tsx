@@ -4,7 +4,7 @@ import { costText, NO_COST, periodAround, silenceOf, takeOverText } from '../das
 import { steadyPeriodOf } from '../dashboard/time-axis.ts';
 import { useSpan } from '../dashboard/use-span.tsx';
 import { timeText } from '../../base/text/time-text.ts';
-import { type Happening, happeningText, lanesOf, newsOf } from './happenings.ts';
+import { type Happening, happeningText, lanesOf, latestChangeText } from './happenings.ts';
 import { Lanes } from './Lanes.tsx';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../../base/page/Page.module.css';
@@ -18,14 +18,18 @@ interface OverTimeProps {
   readonly history: ClusterHistory;
   readonly happenings: readonly Happening[];
   /** The outage that the headline tells of. */
-  readonly news: Outage | undefined;
+  readonly recentOutage: Outage | undefined;
   readonly nowMs: number;
 }
 
-export function OverTime({ status, history, happenings, news, nowMs }: OverTimeProps) {
+export function OverTime({ status, history, happenings, recentOutage, nowMs }: OverTimeProps) {
   const last = history.outages.at(-1);
   const { spanMs, isFocused, control } = useSpan(
-    last && { id: last.silentAt, label: `Outage of ${last.machine}`, isNews: news !== undefined },
+    last && {
+      id: last.silentAt,
+      label: `Outage of ${last.machine}`,
+      isDefault: recentOutage !== undefined,
+    },
   );
   const firstMs = Math.min(
     happenings[0]?.atMs ?? Date.parse(status.startedAt),
@@ -46,7 +50,9 @@ export function OverTime({ status, history, happenings, news, nowMs }: OverTimeP
       <section className={dashboard['panel']} aria-label="Machines over time">
         <div className={page['line']}>
           <h3 className={`${page['heading']} ${styles['grow']}`}>
-            {isFocused && last !== undefined ? takeOverText(last) : (newsOf(listed) ?? 'Over time')}
+            {isFocused && last !== undefined
+              ? takeOverText(last)
+              : (latestChangeText(listed) ?? 'Over time')}
           </h3>
           {control}
         </div>

@@ -6,8 +6,8 @@ import {
   happeningText,
   lanesOf,
   lanesText,
-  newsOf,
-  outageInNews,
+  latestChangeText,
+  recentOutageOf,
 } from './happenings.ts';
 import { barsOf, labelsOf, marksOf } from './lane-layout.ts';
 
@@ -52,8 +52,8 @@ test('the nodes that reach a machine together are one move', () => {
     'm2 took 1 storage node',
     'The store was compacted',
   ]);
-  expect(newsOf(happenings.slice(0, 3))).toBe('m2 was lost, and 2 storage nodes moved');
-  expect(newsOf(happenings)).toBe('m2 joined, and 1 storage node moved');
+  expect(latestChangeText(happenings.slice(0, 3))).toBe('m2 was lost, and 2 storage nodes moved');
+  expect(latestChangeText(happenings)).toBe('m2 joined, and 1 storage node moved');
 });
 
 test('a lane ends at the last sign of life, and a compaction is on the machines that live', () => {
@@ -84,7 +84,7 @@ test('a silence and a waiting call reach until now, while the machine is still a
   ]);
 });
 
-test('the headline has the cost, until something else is the news', () => {
+test('the headline has the cost, until something else happens', () => {
   const texts = [
     outageHeadline(silent, 15_000),
     outageHeadline(over, 30_000),
@@ -97,9 +97,9 @@ test('the headline has the cost, until something else is the news', () => {
     'm2 was lost. No call waited or failed',
     'm2’s keys and the controller were away for 9.0 s',
   ]);
-  expect(outageInNews([over], happenings.slice(0, -1), 95_000)).toBe(over);
-  expect(outageInNews([over], happenings, 95_000)).toBeUndefined();
-  expect(outageInNews([over], [], 3_600_000)).toBeUndefined();
+  expect(recentOutageOf([over], happenings.slice(0, -1), 95_000)).toBe(over);
+  expect(recentOutageOf([over], happenings, 95_000)).toBeUndefined();
+  expect(recentOutageOf([over], [], 3_600_000)).toBeUndefined();
 });
 
 test('the picture of an outage stands still, and no mark hides another', () => {

@@ -59,7 +59,7 @@ const isEnd = ({ change }: Happening): boolean =>
   change === 'machine-left' || change === 'machine-lost';
 
 /** The latest coming or going with the moves that it caused, or `undefined` if there was none. */
-export function newsOf(happenings: readonly Happening[]): string | undefined {
+export function latestChangeText(happenings: readonly Happening[]): string | undefined {
   const at = happenings.findLastIndex((event) => isEnd(event) || event.change === 'machine-joined');
   const cause = happenings[at];
   if (cause === undefined) return undefined;
@@ -68,10 +68,10 @@ export function newsOf(happenings: readonly Happening[]): string | undefined {
 }
 
 /** For this long an outage is the page's headline. */
-const NEWS_MS = 600_000;
+const HEADLINE_MS = 600_000;
 
 /** The latest outage, unless it is old, or somebody has stopped a machine or compacted the store since. */
-export function outageInNews(
+export function recentOutageOf(
   outages: readonly Outage[],
   happenings: readonly Happening[],
   nowMs: number,
@@ -82,7 +82,7 @@ export function outageInNews(
   const isOutdated = happenings.some(
     ({ change, atMs }) => atMs > toMs && (change === 'machine-left' || change === 'compacted'),
   );
-  return isOutdated || nowMs - toMs > NEWS_MS ? undefined : last;
+  return isOutdated || nowMs - toMs > HEADLINE_MS ? undefined : last;
 }
 
 export interface Lane {

@@ -16,10 +16,10 @@ export type LabCall =
   | { readonly name: 'races'; readonly search: RaceSearch };
 
 /** `running` says whose code runs, so that an endless loop can be named. */
-export type LabNews = 'running' | 'progress';
+export type LabProgress = 'running' | 'progress';
 
 interface Cloud {
-  readonly send: (to: LabNews, text: string) => Promise<void>;
+  readonly send: (to: LabProgress, text: string) => Promise<void>;
 }
 
 function answer(call: LabCall, onProgress: (text: string) => void): Promise<unknown> {

@@ -172,10 +172,10 @@ export class RunLocks {
       wait.onVictim(key);
       return;
     }
-    const isNews = path.length !== wait.path?.length;
+    const hasPathChanged = path.length !== wait.path?.length;
     wait.path = path;
     wait.wasVictim = isVictim;
-    if (isNews) this.#renew(locking, pending);
+    if (hasPathChanged) this.#renew(locking, pending);
   }
 
   /** Adds the locks of the keys if nobody has them. `then` gets the conflict otherwise. */
