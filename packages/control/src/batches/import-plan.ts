@@ -50,7 +50,7 @@ interface Named {
   readonly name: string;
 }
 
-/** The fate of one list of a bundle. */
+/** The disposition of one list of a bundle. */
 class ListPlan<Draft extends Named, Present extends Named> {
   readonly changes = new Map<string, Change<Draft, Present>>();
   readonly equal: Draft[] = [];

@@ -16,7 +16,7 @@ export type OpenedPorts = '*' | readonly string[];
 export const annotationRules = ['convert', 'endpoints', 'ignore'] as const;
 export type AnnotationRule = (typeof annotationRules)[number];
 
-/** The fate of a keyed request that does not fit an earlier one of its run: it stays back, or it leaves. */
+/** The disposition of a keyed request that does not fit an earlier one of its run: held back, or sent. */
 export const mismatchRules = ['stop', 'send'] as const;
 export type MismatchRule = (typeof mismatchRules)[number];
 

@@ -61,7 +61,7 @@ function decideEdges(taken: Taken, edges: readonly DagEdge[], outcome: NodeOutco
 }
 
 /** More taken edges never skip a node, so the two extremes of the unknown ones bound its decision. */
-function fateOf(
+function dispositionOf(
   incoming: readonly DagEdge[],
   taken: Taken,
   isNeeded: (port: string) => boolean | undefined,
@@ -99,7 +99,11 @@ function consequenceOf(
       continue;
     }
     const whole = nodes.get(node);
-    const fate = fateOf(incoming, taken, (port) => whole && isPortNeeded(whole, port, signatureOf));
+    const disposition = dispositionOf(
+      incoming,
+      taken,
+      (port) => whole && isPortNeeded(whole, port, signatureOf),
+    );
     // A handler of failures is no consequence of an answer, only of a time-out that fails the wait.
     if (
       incoming.some(
@@ -109,11 +113,11 @@ function consequenceOf(
       )
     ) {
       behind.add(node);
-      consequence[fate].push(node);
+      consequence[disposition].push(node);
     }
     for (const edge of outgoing) {
-      if (fate === 'skips' || isOnError(edge)) taken.set(edge, false);
-      else if (fate === 'runs' && edge.when === undefined) taken.set(edge, true);
+      if (disposition === 'skips' || isOnError(edge)) taken.set(edge, false);
+      else if (disposition === 'runs' && edge.when === undefined) taken.set(edge, true);
     }
   }
   return consequence;

@@ -233,7 +233,7 @@ def main(cloud):
     );
     expect(await f.result()).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
     expect(f.keys.get('n')).toBe('200');
-    expect(f.fate).toBe('keep');
+    expect(f.disposition).toBe('keep');
   });
 
   test('warns of the threads and tasks that a call leaves at work', async () => {
@@ -285,9 +285,9 @@ def main(cloud, waits=False):
     );
     await f.result();
     expect((await f.failure()).error).toMatchObject({ code: 'cancelled' });
-    expect([f.keys.get('a'), f.fate]).toEqual(['1', 'keep']);
+    expect([f.keys.get('a'), f.disposition]).toEqual(['1', 'keep']);
     await f.result({ waits: true });
-    expect(f.fate).toBe('discard');
+    expect(f.disposition).toBe('discard');
   });
 });
 
@@ -367,7 +367,7 @@ loop.append(loop)`;
       '["x" * 1000] * 20_000',
     ])
       expect((await f.failure({ code })).type, code).toBe('value-too-large');
-    expect(f.fate).toBe('keep');
+    expect(f.disposition).toBe('keep');
   });
 
   test('without an edition a Decimal is rounded, and the later of two keys wins, each with a warning', async () => {
@@ -446,7 +446,7 @@ describe.skipIf(isSkipped)('errors and output', slow, () => {
     });
     using exiting = start('import sys\ndef main(): sys.exit(3)');
     expect((await exiting.failure()).error).toMatchObject({ name: 'SystemExit', message: '3' });
-    expect([broken.fate, exiting.fate]).toEqual(['discard', 'keep']);
+    expect([broken.disposition, exiting.disposition]).toEqual(['discard', 'keep']);
   });
 
   test('print and logging keep their levels, and a secret of several lines stays whole', async () => {
@@ -878,7 +878,10 @@ async def main(cloud, urls, seconds=60):
       const steps = f.requests.map(({ type }) => type);
       expect(steps.indexOf('delete')).toBeGreaterThan(0);
       const late = await f.failure({ urls: ['https://api.example/silent'], seconds: 0.5 });
-      expect([late.error?.name, f.fate]).toEqual([expect.stringContaining('Timeout'), 'keep']);
+      expect([late.error?.name, f.disposition]).toEqual([
+        expect.stringContaining('Timeout'),
+        'keep',
+      ]);
       const { detail } = await f.failure({ urls: ['https://refused.example'] });
       expect(detail).toContain('host-not-allowed');
     },

@@ -18,7 +18,7 @@ import type { Violation } from './violation.ts';
 interface Message {
   readonly turn: number;
   /** `taken`: answered with 202, or committed, before the next turn began. */
-  readonly fate: 'taken' | 'refused' | 'unknown';
+  readonly disposition: 'taken' | 'refused' | 'unknown';
   /**
    * Its request was refused, or its sender needs a person. `undefined` if the history has lost the sender.
    */
@@ -33,16 +33,16 @@ function messageOf(history: SimHistory, name: string, turn: number): Message {
   if (last !== undefined) {
     const isRefused = CHAT_REFUSALS.includes(last.outcome);
     // An earlier try may have been taken by a run that is gone without a record.
-    const fate =
+    const disposition =
       last.outcome === 'ok' ? 'taken' : isRefused && tries.length === 1 ? 'refused' : 'unknown';
-    return { turn, fate, isTold: isRefused };
+    return { turn, disposition, isTold: isRefused };
   }
   const seen = history.filter((one) => one.kind === 'looked-up').filter((one) => one.name === name);
   const atRest = seen.find(({ isLast, status }) => isLast && status !== undefined);
   const hasCommitted = seen.some(({ isLast, status }) => !isLast && status === 'succeeded');
   return {
     turn,
-    fate: hasCommitted ? 'taken' : 'unknown',
+    disposition: hasCommitted ? 'taken' : 'unknown',
     isTold: atRest && atRest.needsPerson === true,
   };
 }
@@ -66,16 +66,23 @@ function* wrongMessages(
   const hasLeftValues = runs.some(({ needsPerson }) => needsPerson);
   // A failed run that the history has forgotten gets no retry.
   const mayLackRuns = history.some(({ kind }) => kind === 'history-full');
-  for (const { turn, fate, isTold } of messages) {
+  for (const { turn, disposition, isTold } of messages) {
     const times = heard.filter((one) => one === turn).length;
     if (times > 1) yield `has got the message ${turn} ${times} times`;
-    if (times > 0 && fate === 'refused') yield `has got the message ${turn}, which was refused`;
-    if (times === 0 && fate === 'taken' && isTold === false && !hasLeftValues && !mayLackRuns)
+    if (times > 0 && disposition === 'refused')
+      yield `has got the message ${turn}, which was refused`;
+    if (
+      times === 0 &&
+      disposition === 'taken' &&
+      isTold === false &&
+      !hasLeftValues &&
+      !mayLackRuns
+    )
       yield `has not got the message ${turn}, and nobody was told`;
     meet('a resume for no run or for several is told of', times === 0 && isTold === true);
   }
   const isTaken = (turn: number): boolean =>
-    messages.some((message) => message.turn === turn && message.fate === 'taken');
+    messages.some((message) => message.turn === turn && message.disposition === 'taken');
   for (const log of logs) {
     const taken = log.heard.filter(isTaken);
     if (taken.some((turn, at) => turn < (taken[at - 1] ?? 0)))
@@ -86,8 +93,8 @@ function* wrongMessages(
     // address from its failure until its retry.
     const until = Math.min(taken.at(-1) ?? 0, step.failsAt ?? Infinity);
     const passed = messages.find(
-      ({ turn, fate }) =>
-        turn >= log.turn && turn < until && fate !== 'unknown' && !log.heard.includes(turn),
+      ({ turn, disposition }) =>
+        turn >= log.turn && turn < until && disposition !== 'unknown' && !log.heard.includes(turn),
     );
     if (isAlone && passed !== undefined)
       yield `has not got the message ${passed.turn}, which followed its start`;

@@ -123,10 +123,10 @@ export class LocalMachine {
       if (!this.#isRetired) {
         const pauseMs = backOffMs(failures, REPLACE_AFTER_MS, REPLACE_AFTER_MS_MAX);
         console.log(
-          `  ${this.description} ${this.#fate}. A new one starts in ${pauseMs / 1000} s.`,
+          `  ${this.description} ${this.#exitText}. A new one starts in ${pauseMs / 1000} s.`,
         );
         await delay(pauseMs, undefined, { signal: stopping }).catch(() => undefined);
-      } else if (this.#child !== undefined) console.log(`  ${this.description} ${this.#fate}.`);
+      } else if (this.#child !== undefined) console.log(`  ${this.description} ${this.#exitText}.`);
       this.#child = undefined;
       if (!this.#isWanted && !stopping.aborted) await this.#whenWantedOrStopping();
       const hasStarted = await this.start();
@@ -170,7 +170,7 @@ export class LocalMachine {
     child.send(answer, () => undefined);
   }
 
-  get #fate(): string {
+  get #exitText(): string {
     const code = this.#child?.exitCode ?? null;
     if (code === null) return `was killed by ${this.#child?.signalCode}`;
     if (code === EXIT_CANNOT_START) return 'could not start';

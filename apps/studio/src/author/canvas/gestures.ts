@@ -67,12 +67,12 @@ export function selectedOutcome(backend: Backend): Outcome | undefined {
 
 export function acceptOutcome(card: NodeId, outcome: Outcome): void {
   const { label, end } = outcome;
-  const fate = end === 'ignored' ? 'is ignored' : 'ends here';
+  const outcomeText = end === 'ignored' ? 'is ignored' : 'ends here';
   performGesture(
     `Let ${card} ${goesOn(outcome) ? 'go on' : 'end'} at ${label}`,
     ...acceptCommands(card, outcome),
   );
-  announce(`${label} of ${card} ${goesOn(outcome) ? `${end} with null` : fate}.`);
+  announce(`${label} of ${card} ${goesOn(outcome) ? `${end} with null` : outcomeText}.`);
 }
 
 /** An outcome that its card always has loses only its lines. */

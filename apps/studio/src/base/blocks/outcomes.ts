@@ -31,7 +31,7 @@ export interface Outcome {
   readonly output: Output;
   /** Such as `Yes`, `Failed` or `total > 500`. Empty for the one plain way out. */
   readonly label: string;
-  /** The run's fate there. Absent if it has a line, or no label. */
+  /** The run's disposition there. Absent if it has a line, or no label. */
   readonly end: 'ends' | 'fails' | 'ignored' | 'goes on' | 'goes on at Answered' | undefined;
   /** It is amber: it has no line, and its author has not said that this is meant. */
   readonly isOpen: boolean;

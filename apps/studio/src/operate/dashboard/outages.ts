@@ -30,9 +30,9 @@ export const NO_COST = 'No call waited or failed';
 export function outageHeadline(outage: Outage, nowMs: number): string {
   const { machine, silentAt, lostAt, movedAt } = outage;
   const seconds = Math.max(1, Math.round((nowMs - Date.parse(silentAt)) / 1_000));
-  const fate = lostAt === undefined ? `has been silent for ${seconds}\u00A0s` : 'was lost';
+  const outcomeText = lostAt === undefined ? `has been silent for ${seconds}\u00A0s` : 'was lost';
   const cost = costText(outage) || (movedAt === undefined ? '' : NO_COST);
-  return [`${machine} ${fate}`, cost].filter(Boolean).join('. ');
+  return [`${machine} ${outcomeText}`, cost].filter(Boolean).join('. ');
 }
 
 /** The state of the take-over, as a sentence without its full stop. */

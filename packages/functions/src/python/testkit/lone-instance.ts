@@ -46,7 +46,7 @@ export class LoneInstance implements Disposable {
   readonly requestLines: (number | undefined)[] = [];
   readonly lines: string[] = [];
   /** The last call's verdict on the instance. */
-  fate: 'keep' | 'discard' | undefined;
+  disposition: 'keep' | 'discard' | undefined;
   readonly #options: Options;
   readonly #definition: FunctionDefinition;
   readonly #folder = mkdtempSync(join(tmpdir(), 'stormglass-instance-'));
@@ -119,8 +119,8 @@ export class LoneInstance implements Disposable {
         placeholderOf: unsignedPlaceholderOf,
         socket: this.#socket,
         leftMs: definition.timeoutMs,
-        finished: (finished, fate) => {
-          this.fate = fate;
+        finished: (finished, disposition) => {
+          this.disposition = disposition;
           resolve(finished);
         },
       });

@@ -11,7 +11,7 @@ function expectPlay(script: string): void {
 
 const [NONE, TAKEN, UNSURE, OPEN] = ['no mark', 'uncommitted', 'unanswered', 'open'];
 
-describe('[JUDGE5] each outcome, against each fate of its call', () => {
+describe('[JUDGE5] each outcome, against each disposition of its call', () => {
   // oxfmt-ignore
   const TABLE = [
     // outcomes                                 committed  dropped  cancelled  not in the retry
@@ -26,7 +26,7 @@ describe('[JUDGE5] each outcome, against each fate of its call', () => {
   test.each(TABLE)('%s', (answers, committed, dropped, cancelled, absent) => {
     for (const answer of answers) {
       const [kept, failed] = ['', ' dropped'].map(
-        (fate) => `key=a body=a${fate} -> sent, ${answer}`,
+        (disposition) => `key=a body=a${disposition} -> sent, ${answer}`,
       );
       for (const script of [
         `${kept}\n end -> ${committed}`,
@@ -62,8 +62,8 @@ describe('[JUDGE6] a repeat under the same key, after a call that has been dropp
     for (const repeat of repeats)
       for (const between of [[], ['checkpoint']]) {
         const start = [`key=a body=a dropped -> sent, ${first}`, ...between];
-        const ends = ['', ' dropped'].map((fate) =>
-          playRequests([...start, `key=a body=a${fate} -> sent, ${repeat}`, 'end -> ?'])
+        const ends = ['', ' dropped'].map((disposition) =>
+          playRequests([...start, `key=a body=a${disposition} -> sent, ${repeat}`, 'end -> ?'])
             .at(-1)
             ?.replace('withdrawn', NONE),
         );

@@ -252,12 +252,12 @@ test('[STO18] a key is listed from when its put is flushed until its delete is',
 });
 
 /** The run `first` has updated the key `a`, and the save of that has begun. */
-async function whileSaving(fate: 'saved' | 'refused') {
+async function whileSaving(disposition: 'saved' | 'refused') {
   const { disks, nodes, stage, answers } = await start();
   const capsule = sibling('1', '1');
   const node = nodes[0]!;
   const finishSave = disks.a.holdFlush();
-  disks.a.failingSaves = fate === 'refused' ? 1 : 0;
+  disks.a.failingSaves = disposition === 'refused' ? 1 : 0;
   const lock = { type: 'storage.lock', from: 'test', readsEarly: true } as const;
   node.receive({ ...lock, request: 1, invocation: 'first', keys: ['a'] });
   await answers();
@@ -281,17 +281,20 @@ async function whileSaving(fate: 'saved' | 'refused') {
 test.each([
   ['saved', ['made', 'made']],
   ['refused', ['storage-full', 'serialization-failure']],
-] as const)('[VAL16] an early value is validated only once it is %s', async (fate, expected) => {
-  const { node, answers, finishSave, granted, version } = await whileSaving(fate);
-  expect(granted.map(({ request, early }) => [request, early?.get('a')?.invocation])).toEqual([
-    [2, 'first'],
-  ]);
-  const reads = new Map([['a', version]]);
-  node.receive({ type: 'storage.validate', request: 4, from: 'test', reads });
-  expect(await answers()).toEqual([]);
-  finishSave();
-  expect(await answers()).toEqual(expected);
-});
+] as const)(
+  '[VAL16] an early value is validated only once it is %s',
+  async (disposition, expected) => {
+    const { node, answers, finishSave, granted, version } = await whileSaving(disposition);
+    expect(granted.map(({ request, early }) => [request, early?.get('a')?.invocation])).toEqual([
+      [2, 'first'],
+    ]);
+    const reads = new Map([['a', version]]);
+    node.receive({ type: 'storage.validate', request: 4, from: 'test', reads });
+    expect(await answers()).toEqual([]);
+    finishSave();
+    expect(await answers()).toEqual(expected);
+  },
+);
 
 test('[VAL16] a prepare on an early value that was refused also fails when it is repeated', async () => {
   const { node, answers, finishSave, version } = await whileSaving('refused');

@@ -8,7 +8,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { countText } from '../../text/format-amount.ts';
 import { Button } from '../../ui/Button.tsx';
 import {
-  fateText,
+  dispositionText,
   hasMissed,
   isUnsafe,
   sendingText,
@@ -53,9 +53,9 @@ function RequestCard(props: HeldRequestsProps & { readonly request: TriedRequest
   const isMissed = hasMissed(invocation, requests);
   const Icon = ICONS[notSent ?? 'sent'];
   return (
-    <li className={styles['card']} data-fate={notSent ?? 'sent'} data-testid="tried-request">
+    <li className={styles['card']} data-disposition={notSent ?? 'sent'} data-testid="tried-request">
       <strong>
-        <Icon size={15} aria-hidden /> {fateText(request)}
+        <Icon size={15} aria-hidden /> {dispositionText(request)}
       </strong>
       <SentWire fetch={request} found={found} />
       {notSent !== undefined && (

@@ -21,7 +21,7 @@ export const hasMissed = (invocation: InvocationId, requests: readonly TriedRequ
 export const sendOf = ({ sendAs, node, notSent }: TriedRequest, isMissed: boolean): string =>
   sendAs === undefined || (isMissed && notSent === 'held') ? `next:${node}` : sendAs;
 
-export function fateText({ notSent, status, error }: TriedRequest): string {
+export function dispositionText({ notSent, status, error }: TriedRequest): string {
   const answer = status ?? error;
   if (notSent === undefined)
     return status === undefined ? `Sent: ${error}` : `Sent, and got ${status}`;

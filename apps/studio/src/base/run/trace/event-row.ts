@@ -42,9 +42,13 @@ export function eventRowOf(
   const sentence = sentenceText(
     isStale ? staleSentence(record) : eventSentence(record, !('of' in record)),
   );
-  const fate = isUncommitted ? ', not committed' : conflict === 'lost' ? ', which is lost' : '';
+  const outcomeText = isUncommitted
+    ? ', not committed'
+    : conflict === 'lost'
+      ? ', which is lost'
+      : '';
   return {
-    sentence: sentence + fate,
+    sentence: sentence + outcomeText,
     mark: (isUncommitted ? undefined : conflict) ?? markOfEvent(record, isUncommitted),
     node: nodeOf(record),
     key: 'key' in record ? record.key : undefined,

@@ -142,15 +142,15 @@ export function MoreSteps({
   const items = [...trayEntries(experiment, play), ...play.held].flatMap((choice) => {
     const isHeld = play.held.includes(choice);
     const title = sentenceText(moveSentence(withLetter(play, choice.move)));
-    const fates =
+    const dispositions =
       isMessageMove(choice.move) && !shown.includes(choice)
         ? [isHeld ? 'release' : 'hold', 'drop']
         : [];
     return [
       { id: choice.line, title, hint: isHeld ? 'held back' : choiceDetail(choice) },
-      ...fates.map((fate) => ({
-        id: `${fate} ${choice.line}`,
-        title: `${capital(fate)}: ${title}`,
+      ...dispositions.map((disposition) => ({
+        id: `${disposition} ${choice.line}`,
+        title: `${capital(disposition)}: ${title}`,
       })),
     ];
   });

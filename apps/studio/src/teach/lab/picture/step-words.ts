@@ -49,10 +49,10 @@ function factsOf(
   };
 }
 
-const FATES = { hold: 'held', release: 'let go', drop: 'dropped' };
+const DISPOSITION_WORDS = { hold: 'held', release: 'let go', drop: 'dropped' };
 
 function outsideText(move: Move): string | undefined {
-  if ('message' in move) return FATES[move.kind];
+  if ('message' in move) return DISPOSITION_WORDS[move.kind];
   if (move.kind === 'push') return `update to ${move.worker}`;
   if (move.kind === 'gossip') return `${move.from} tells ${move.to}`;
   if (move.kind === 'crash') return `${move.worker} crashes`;

@@ -35,7 +35,7 @@ export interface Cell {
   readonly absence?: string | undefined;
 }
 
-const fates = { hold: 'Held back', release: 'Let go', drop: 'Dropped' };
+const dispositionWords = { hold: 'Held back', release: 'Let go', drop: 'Dropped' };
 
 export const isRead = ({ operation }: LabAccess): boolean => verbOf(operation) === 'reads';
 
@@ -100,7 +100,7 @@ export function cellOfMove(move: Move, worker?: string): Cell {
     case 'release':
     case 'drop': {
       const cell = cellOfMove(move.message, worker);
-      const label = `${fates[move.kind]}: ${cell.label}`;
+      const label = `${dispositionWords[move.kind]}: ${cell.label}`;
       return { ...cell, name: move.kind, label, mark: move.kind === 'drop' ? 'left' : 'update' };
     }
     case 'start':

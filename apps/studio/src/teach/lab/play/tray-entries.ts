@@ -29,29 +29,29 @@ function keyOf(move: Move): string | undefined {
   return 'key' in move ? move.key : undefined;
 }
 
-const fates = { hold: 'is held back', release: 'is on its way again', drop: 'is lost' };
+const dispositionWords = { hold: 'is held back', release: 'is on its way again', drop: 'is lost' };
 
 export function moveSentence(move: Move): Sentence {
   const key = keyOf(move);
   if ('message' in move) {
     const { message } = move;
-    const fate = fates[move.kind];
+    const disposition = dispositionWords[move.kind];
     if (message.kind === 'gossip')
       return [
         `${message.from}’s gossip about `,
         { key: message.key },
-        ` for ${message.to} ${fate}`,
+        ` for ${message.to} ${disposition}`,
       ];
     if (message.kind === 'notice')
-      return [`The commit notice of ${message.run} for ${message.worker} ${fate}`];
+      return [`The commit notice of ${message.run} for ${message.worker} ${disposition}`];
     return message.kind === 'push'
       ? [
           'The update of ',
           key === undefined ? `${message.keys.length} keys` : { key },
-          ` for ${message.worker} ${fate}`,
+          ` for ${message.worker} ${disposition}`,
         ]
       : [
-          `${message.from}’s ${message.kind === 'mail' ? 'message' : 'result'} for ${message.to} ${fate}`,
+          `${message.from}’s ${message.kind === 'mail' ? 'message' : 'result'} for ${message.to} ${disposition}`,
         ];
   }
   const { label } = cellOfMove(move);
