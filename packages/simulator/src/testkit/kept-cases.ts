@@ -29,7 +29,7 @@ import { runSchedule } from '../run/run-schedule.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 
 /** A message as it is delivered or lost, or an event. */
-type Happening = { readonly atUs: number } & (
+type RecordedEvent = { readonly atUs: number } & (
   | { readonly to: string; readonly message: RoleMessage; readonly isLost?: boolean }
   | { readonly event: RuntimeEvent }
 );
@@ -37,7 +37,7 @@ type Happening = { readonly atUs: number } & (
 interface Played {
   readonly scenario: Scenario;
   readonly history: SimHistory;
-  readonly happenings: readonly Happening[];
+  readonly events: readonly RecordedEvent[];
 }
 
 type Kind = HistoryEntry['kind'];
@@ -45,9 +45,9 @@ type Kind = HistoryEntry['kind'];
 const entriesOf = <Wanted extends Kind>({ history }: Played, kind: Wanted) =>
   history.filter((entry): entry is HistoryEntry & { kind: Wanted } => entry.kind === kind);
 
-const messagesOf = <Type extends RoleMessage['type']>({ happenings }: Played, type: Type) =>
-  happenings.filter(
-    (event): event is Happening & { to: string; message: { type: Type }; isLost?: boolean } =>
+const messagesOf = <Type extends RoleMessage['type']>({ events }: Played, type: Type) =>
+  events.filter(
+    (event): event is RecordedEvent & { to: string; message: { type: Type }; isLost?: boolean } =>
       'message' in event && event.message.type === type,
   );
 
@@ -277,7 +277,7 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
           message.atUs > atUs &&
           message.message.round === renewal.round,
       );
-      return played.happenings.some(
+      return played.events.some(
         (event) =>
           'event' in event &&
           event.event.kind === 'cache.evicted' &&
@@ -319,18 +319,18 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
 
 /** Plays the schedule, and tells what it has broken and whether it has met the named case. */
 export async function playKept(name: string, schedule: SeededSchedule, isStrict: boolean) {
-  const happenings: Happening[] = [];
+  const events: RecordedEvent[] = [];
   let atUs = 0;
   const { simulation, violations } = await runSchedule(schedule, {
     isStrict,
     trace: (step) => {
       ({ atUs } = step);
-      if (step.kind === 'event') happenings.push(step);
+      if (step.kind === 'event') events.push(step);
       else if (step.kind === 'message' && step.outcome === 'lost')
-        happenings.push({ ...step, isLost: true });
+        events.push({ ...step, isLost: true });
     },
-    onDelivery: (to, message) => happenings.push({ atUs, to, message }),
+    onDelivery: (to, message) => events.push({ atUs, to, message }),
   });
-  const played = { scenario: schedule.scenario, history: simulation?.history ?? [], happenings };
+  const played = { scenario: schedule.scenario, history: simulation?.history ?? [], events };
   return { violations, isMet: keptCases[name]?.(played) === true };
 }

@@ -3,7 +3,7 @@ import type { Outage } from '@stormglass/contract';
 import { costText, NO_COST } from '../dashboard/outages.ts';
 import { type Period, ticksOf, type TimeAxis, xOf } from '../dashboard/time-axis.ts';
 import { useBox } from '../../base/ui/use-box.ts';
-import { type Happening, happeningText, type Lane, lanesText } from './happenings.ts';
+import { type MachineEvent, machineEventText, type Lane, lanesText } from './machine-events.ts';
 import { barsOf, costLabelsOf, labelsOf, marksOf, silenceLabelsOf } from './lane-layout.ts';
 import dashboard from '../dashboard/Dashboard.module.css';
 import styles from './Nodes.module.css';
@@ -15,7 +15,7 @@ const LANE_HEIGHT = 52;
 const LINE_Y = 28;
 const BAR_STEP = 7;
 
-const SHAPES: Readonly<Record<Happening['change'], string>> = {
+const SHAPES: Readonly<Record<MachineEvent['change'], string>> = {
   'machine-joined': 'M-5-7L7 0L-5 7Z',
   'machine-left': 'M-5-5H5V5H-5Z',
   'machine-lost': 'M-6-6L6 6M6-6L-6 6',
@@ -114,15 +114,15 @@ function MachineLane({ lane, axis, nowMs }: MachineLaneProps) {
           <path d={BREAK} transform={`translate(${xOf(axis, silence.fromMs)} ${LINE_Y})`} />
         </g>
       ))}
-      {marksOf(lane, axis).map(({ x, happening }) => (
+      {marksOf(lane, axis).map(({ x, event }) => (
         <path
-          key={happening.id}
+          key={event.id}
           className={styles['mark']}
-          data-change={happening.change}
+          data-change={event.change}
           transform={`translate(${x} ${LINE_Y})`}
-          d={SHAPES[happening.change]}
+          d={SHAPES[event.change]}
         >
-          <title>{happeningText(happening)}</title>
+          <title>{machineEventText(event)}</title>
         </path>
       ))}
       <Labels labels={labelsOf(lane, axis)} y={15} />

@@ -19,7 +19,7 @@ import { useClusterHistory } from '../dashboard/use-cluster-history.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Budgets } from './Budgets.tsx';
 import { Compact } from './Compact.tsx';
-import { happeningsOf, recentOutageOf } from './happenings.ts';
+import { machineEventsOf, recentOutageOf } from './machine-events.ts';
 import { MachineCard, StorageTable } from './MachineCard.tsx';
 import { OverTime } from './OverTime.tsx';
 import { Button } from '../../base/ui/Button.tsx';
@@ -65,8 +65,8 @@ function Nodes({ status, workers, isLive }: NodesProps) {
   const hasDetails = isAsked || engine !== undefined;
   const nowMs = useNowMs(true, 500);
   const history = useClusterHistory();
-  const happenings = happeningsOf(history.changes);
-  const recentOutage = recentOutageOf(history.outages, happenings, nowMs);
+  const events = machineEventsOf(history.changes);
+  const recentOutage = recentOutageOf(history.outages, events, nowMs);
   const unheld = unheldNodesOf(moves);
   const keys = storage.reduce((sum, node) => sum + node.keys, 0);
   const calm = `${countText(machines.length, 'machine holds', 'machines hold')} ${countText(storage.length - unheld.length, 'storage node')}`;
@@ -86,7 +86,7 @@ function Nodes({ status, workers, isLive }: NodesProps) {
         }
       />
       <Conditions conditions={conditions} />
-      <OverTime {...{ status, history, happenings, recentOutage, nowMs }} />
+      <OverTime {...{ status, history, events, recentOutage, nowMs }} />
       <div className={page['line']}>
         <h3 className={`${page['heading']} ${styles['grow']}`}>Now</h3>
         <Latency />

@@ -4,25 +4,30 @@ import { costText, NO_COST, periodAround, silenceOf, takeOverText } from '../das
 import { steadyPeriodOf } from '../dashboard/time-axis.ts';
 import { useSpan } from '../dashboard/use-span.tsx';
 import { timeText } from '../../base/text/time-text.ts';
-import { type Happening, happeningText, lanesOf, latestChangeText } from './happenings.ts';
+import {
+  type MachineEvent,
+  machineEventText,
+  lanesOf,
+  latestChangeText,
+} from './machine-events.ts';
 import { Lanes } from './Lanes.tsx';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../../base/page/Page.module.css';
 import styles from './Nodes.module.css';
 
-/** Room before the first happening, so that its lane is seen to lead up to it. */
+/** Room before the first event, so that its lane is seen to lead up to it. */
 const LEAD_IN_MS = 10_000;
 
 interface OverTimeProps {
   readonly status: ClusterStatus;
   readonly history: ClusterHistory;
-  readonly happenings: readonly Happening[];
+  readonly events: readonly MachineEvent[];
   /** The outage that the headline tells of. */
   readonly recentOutage: Outage | undefined;
   readonly nowMs: number;
 }
 
-export function OverTime({ status, history, happenings, recentOutage, nowMs }: OverTimeProps) {
+export function OverTime({ status, history, events, recentOutage, nowMs }: OverTimeProps) {
   const last = history.outages.at(-1);
   const { spanMs, isFocused, control } = useSpan(
     last && {
@@ -32,7 +37,7 @@ export function OverTime({ status, history, happenings, recentOutage, nowMs }: O
     },
   );
   const firstMs = Math.min(
-    happenings[0]?.atMs ?? Date.parse(status.startedAt),
+    events[0]?.atMs ?? Date.parse(status.startedAt),
     ...history.outages.map(({ silentAt }) => Date.parse(silentAt)),
   );
   const span = steadyPeriodOf(firstMs - LEAD_IN_MS, nowMs, spanMs);
@@ -40,7 +45,7 @@ export function OverTime({ status, history, happenings, recentOutage, nowMs }: O
   const outagesSince = (fromMs: number) =>
     history.outages.filter((outage) => silenceOf(outage, nowMs).toMs >= fromMs);
   const listedFromMs = Math.min(span.fromMs, period.fromMs);
-  const listed = happenings.filter(({ atMs }) => atMs >= listedFromMs);
+  const listed = events.filter(({ atMs }) => atMs >= listedFromMs);
   const outages = outagesSince(period.fromMs);
   const members = (status.machines ?? [])
     .filter(({ state }) => state !== 'joining')
@@ -57,7 +62,7 @@ export function OverTime({ status, history, happenings, recentOutage, nowMs }: O
           {control}
         </div>
         <Lanes
-          lanes={lanesOf({ happenings, outages, members, nowMs }, period)}
+          lanes={lanesOf({ events, outages, members, nowMs }, period)}
           {...{ outages, period, nowMs }}
         />
         {outages.length > 0 && !history.countsCutOff && (
@@ -67,27 +72,24 @@ export function OverTime({ status, history, happenings, recentOutage, nowMs }: O
           </p>
         )}
       </section>
-      <WhatHappened happenings={listed} outages={outagesSince(listedFromMs)} nowMs={nowMs} />
+      <WhatHappened events={listed} outages={outagesSince(listedFromMs)} nowMs={nowMs} />
     </div>
   );
 }
 
 interface WhatHappenedProps {
-  readonly happenings: readonly Happening[];
+  readonly events: readonly MachineEvent[];
   readonly outages: readonly Outage[];
   readonly nowMs: number;
 }
 
-function WhatHappened({ happenings, outages, nowMs }: WhatHappenedProps) {
+function WhatHappened({ events, outages, nowMs }: WhatHappenedProps) {
   const entries = [
-    ...happenings.map((happening) => ({
-      id: happening.id,
-      atMs: happening.atMs,
-      title: happeningText(happening),
-      details: [
-        happening.epoch !== undefined && `epoch ${happening.epoch}`,
-        happening.nodes.join(', '),
-      ]
+    ...events.map((event) => ({
+      id: event.id,
+      atMs: event.atMs,
+      title: machineEventText(event),
+      details: [event.epoch !== undefined && `epoch ${event.epoch}`, event.nodes.join(', ')]
         .filter(Boolean)
         .join(' · '),
     })),
@@ -105,7 +107,7 @@ function WhatHappened({ happenings, outages, nowMs }: WhatHappenedProps) {
         <p className={page['quiet']}>In this time no machine came or went, and nothing moved.</p>
       ) : (
         <ol
-          className={`${dashboard['entries']} ${styles['happenings']}`}
+          className={`${dashboard['entries']} ${styles['events']}`}
           tabIndex={0}
           aria-label="Newest first"
         >

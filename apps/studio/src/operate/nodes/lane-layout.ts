@@ -2,18 +2,18 @@
 import type { Outage } from '@stormglass/contract';
 import { costText, NO_COST, secondsText } from '../dashboard/outages.ts';
 import { type TimeAxis, xOf } from '../dashboard/time-axis.ts';
-import { type Lane, predicateOf } from './happenings.ts';
+import { type Lane, predicateOf } from './machine-events.ts';
 
 const CHARACTER_WIDTH = 7.5;
 const MARK_WIDTH = 13;
 
 /** A mark that would hide the one before stands just after it. */
-export function marksOf({ happenings }: Lane, axis: TimeAxis) {
+export function marksOf({ events }: Lane, axis: TimeAxis) {
   let free = -Infinity;
-  return happenings.map((happening) => {
-    const x = Math.max(free, xOf(axis, happening.atMs));
+  return events.map((event) => {
+    const x = Math.max(free, xOf(axis, event.atMs));
     free = x + MARK_WIDTH;
-    return { x, happening };
+    return { x, event };
   });
 }
 
@@ -41,11 +41,11 @@ function placed(wishes: readonly Wish[], axis: TimeAxis) {
 /** The words over a lane's marks. Marks that touch share one label. */
 export function labelsOf(lane: Lane, axis: TimeAxis) {
   const groups: { x: number; lastX: number; words: string[] }[] = [];
-  for (const { x, happening } of marksOf(lane, axis)) {
+  for (const { x, event } of marksOf(lane, axis)) {
     const group = groups.at(-1);
     if (group === undefined || x - group.lastX > 2 * MARK_WIDTH)
-      groups.push({ x, lastX: x, words: [predicateOf(happening)] });
-    else Object.assign(group, { lastX: x, words: [...group.words, predicateOf(happening)] });
+      groups.push({ x, lastX: x, words: [predicateOf(event)] });
+    else Object.assign(group, { lastX: x, words: [...group.words, predicateOf(event)] });
   }
   const wishes = groups.map(({ x, words }) => ({ x, texts: [words.join(', '), words[0] ?? ''] }));
   return placed(wishes, axis);

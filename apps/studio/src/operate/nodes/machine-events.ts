@@ -17,7 +17,7 @@ type Change = keyof typeof WORDS;
 
 const isTold = (change: string): change is Change => Object.hasOwn(WORDS, change);
 
-export interface Happening {
+export interface MachineEvent {
   readonly id: string;
   readonly atMs: number;
   readonly change: Change;
@@ -32,8 +32,8 @@ export interface Happening {
 const MOVE_MS = 3_000;
 
 /** Oldest first. */
-export function happeningsOf(changes: readonly ClusterChange[]): readonly Happening[] {
-  const all: Happening[] = [];
+export function machineEventsOf(changes: readonly ClusterChange[]): readonly MachineEvent[] {
+  const all: MachineEvent[] = [];
   for (const record of changes) {
     const { change, epoch } = record;
     if (!isTold(change)) continue;
@@ -49,22 +49,22 @@ export function happeningsOf(changes: readonly ClusterChange[]): readonly Happen
   return all;
 }
 
-export const predicateOf = ({ change, nodes }: Happening): string =>
+export const predicateOf = ({ change, nodes }: MachineEvent): string =>
   change === 'storage-moved' ? `took ${countText(nodes.length, 'storage node')}` : WORDS[change];
 
-export const happeningText = (happening: Happening): string =>
-  `${happening.machine ?? 'The store'} ${predicateOf(happening)}`;
+export const machineEventText = (event: MachineEvent): string =>
+  `${event.machine ?? 'The store'} ${predicateOf(event)}`;
 
-const isEnd = ({ change }: Happening): boolean =>
+const isEnd = ({ change }: MachineEvent): boolean =>
   change === 'machine-left' || change === 'machine-lost';
 
 /** The latest coming or going with the moves that it caused, or `undefined` if there was none. */
-export function latestChangeText(happenings: readonly Happening[]): string | undefined {
-  const at = happenings.findLastIndex((event) => isEnd(event) || event.change === 'machine-joined');
-  const cause = happenings[at];
+export function latestChangeText(events: readonly MachineEvent[]): string | undefined {
+  const at = events.findLastIndex((event) => isEnd(event) || event.change === 'machine-joined');
+  const cause = events[at];
   if (cause === undefined) return undefined;
-  const moved = new Set(happenings.slice(at).flatMap(({ nodes }) => nodes)).size;
-  return `${happeningText(cause)}${moved > 0 ? `, and ${countText(moved, 'storage node')} moved` : ''}`;
+  const moved = new Set(events.slice(at).flatMap(({ nodes }) => nodes)).size;
+  return `${machineEventText(cause)}${moved > 0 ? `, and ${countText(moved, 'storage node')} moved` : ''}`;
 }
 
 /** For this long an outage is the page's headline. */
@@ -73,13 +73,13 @@ const HEADLINE_MS = 600_000;
 /** The latest outage, unless it is old, or somebody has stopped a machine or compacted the store since. */
 export function recentOutageOf(
   outages: readonly Outage[],
-  happenings: readonly Happening[],
+  events: readonly MachineEvent[],
   nowMs: number,
 ): Outage | undefined {
   const last = outages.at(-1);
   if (last === undefined) return undefined;
   const { toMs } = silenceOf(last, nowMs);
-  const isOutdated = happenings.some(
+  const isOutdated = events.some(
     ({ change, atMs }) => atMs > toMs && (change === 'machine-left' || change === 'compacted'),
   );
   return isOutdated || nowMs - toMs > HEADLINE_MS ? undefined : last;
@@ -91,11 +91,11 @@ export interface Lane {
   readonly lives: readonly Period[];
   /** The times in which it was still a member, but gave no sign of life. */
   readonly silences: readonly (Period & { readonly isOver: boolean })[];
-  readonly happenings: readonly Happening[];
+  readonly events: readonly MachineEvent[];
 }
 
 /** A life ends where a silence begins. The first one may have begun before all that is known. */
-function livesOf(own: readonly Happening[], silences: readonly Period[], isMember: boolean) {
+function livesOf(own: readonly MachineEvent[], silences: readonly Period[], isMember: boolean) {
   const turns = own.filter((one) => isEnd(one) || one.change === 'machine-joined');
   const lives: Period[] = [];
   let fromMs = turns[0]?.change === 'machine-joined' ? undefined : -Infinity;
@@ -116,16 +116,16 @@ function livesOf(own: readonly Happening[], silences: readonly Period[], isMembe
 
 interface Past {
   /** All that are known, since a lane begins with what happened before the period. */
-  readonly happenings: readonly Happening[];
+  readonly events: readonly MachineEvent[];
   /** Those of the period. */
   readonly outages: readonly Outage[];
   readonly members: readonly string[];
   readonly nowMs: number;
 }
 
-export function lanesOf({ happenings, outages, members, nowMs }: Past, period: Period): Lane[] {
-  const shown = happenings.filter(({ atMs }) => atMs >= period.fromMs && atMs <= period.toMs);
-  const named = [...happenings, ...outages].flatMap(({ machine }) => machine ?? []);
+export function lanesOf({ events, outages, members, nowMs }: Past, period: Period): Lane[] {
+  const shown = events.filter(({ atMs }) => atMs >= period.fromMs && atMs <= period.toMs);
+  const named = [...events, ...outages].flatMap(({ machine }) => machine ?? []);
   return [...new Set([...members, ...named])]
     .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map((machine) => {
@@ -136,9 +136,9 @@ export function lanesOf({ happenings, outages, members, nowMs }: Past, period: P
           toMs: lostAt === undefined ? nowMs : Date.parse(lostAt),
           isOver: lostAt !== undefined,
         }));
-      const own = happenings.filter((event) => event.machine === machine);
+      const own = events.filter((event) => event.machine === machine);
       const whole = livesOf(own, silences, members.includes(machine));
-      const isThere = ({ atMs, machine: other }: Happening) =>
+      const isThere = ({ atMs, machine: other }: MachineEvent) =>
         other === undefined
           ? whole.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)
           : other === machine;
@@ -148,17 +148,17 @@ export function lanesOf({ happenings, outages, members, nowMs }: Past, period: P
           toMs: Math.min(toMs, nowMs, period.toMs),
         }))
         .filter(({ fromMs, toMs }) => fromMs < toMs);
-      return { machine, lives, silences, happenings: shown.filter(isThere) };
+      return { machine, lives, silences, events: shown.filter(isThere) };
     })
-    .filter((lane) => lane.lives.length + lane.silences.length + lane.happenings.length > 0);
+    .filter((lane) => lane.lives.length + lane.silences.length + lane.events.length > 0);
 }
 
 /** The text alternative of the lanes. */
 export const lanesText = (lanes: readonly Lane[]): string =>
   lanes
-    .map(({ machine, happenings, silences }) => {
+    .map(({ machine, events, silences }) => {
       const isSilent = silences.some(({ isOver }) => !isOver);
-      const words = [...happenings.map(predicateOf), ...(isSilent ? ['is silent'] : [])];
+      const words = [...events.map(predicateOf), ...(isSilent ? ['is silent'] : [])];
       return `${machine} ${words.join(', ') || 'served all the time'}.`;
     })
     .join(' ');

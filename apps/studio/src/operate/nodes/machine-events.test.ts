@@ -2,13 +2,13 @@ import type { ClusterChange, Outage } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { outageHeadline, periodAround, takeOverText } from '../dashboard/outages.ts';
 import {
-  happeningsOf,
-  happeningText,
+  machineEventsOf,
+  machineEventText,
   lanesOf,
   lanesText,
   latestChangeText,
   recentOutageOf,
-} from './happenings.ts';
+} from './machine-events.ts';
 import { barsOf, labelsOf, marksOf } from './lane-layout.ts';
 
 const timeOf = (seconds: number): string => new Date(seconds * 1_000).toISOString();
@@ -21,7 +21,7 @@ const change = (seconds: number, what: string, machine: string, id = machine): C
 
 const period = { fromMs: 0, toMs: 100_000 };
 const axis = { ...period, left: 0, right: 1_000 };
-const happenings = happeningsOf([
+const events = machineEventsOf([
   change(5, 'of-a-later-release', 'm1'),
   change(20, 'machine-lost', 'm2'),
   change(20, 'controller-moved', 'm1', 'controller'),
@@ -40,11 +40,11 @@ const over: Outage = {
   ...silent,
   ...{ lostAt: timeOf(20), movedAt: timeOf(21), waiting: 0, waited: 2, longestMs: 9_660 },
 };
-const past = { happenings, outages: [over], members: ['m10', 'm1', 'm2'], nowMs: 95_000 };
+const past = { events, outages: [over], members: ['m10', 'm1', 'm2'], nowMs: 95_000 };
 const lanes = lanesOf(past, period);
 
 test('the nodes that reach a machine together are one move', () => {
-  expect(happenings.map(happeningText)).toEqual([
+  expect(events.map(machineEventText)).toEqual([
     'm2 was lost',
     'm1 became the controller',
     'm1 took 2 storage nodes',
@@ -52,13 +52,13 @@ test('the nodes that reach a machine together are one move', () => {
     'm2 took 1 storage node',
     'The store was compacted',
   ]);
-  expect(latestChangeText(happenings.slice(0, 3))).toBe('m2 was lost, and 2 storage nodes moved');
-  expect(latestChangeText(happenings)).toBe('m2 joined, and 1 storage node moved');
+  expect(latestChangeText(events.slice(0, 3))).toBe('m2 was lost, and 2 storage nodes moved');
+  expect(latestChangeText(events)).toBe('m2 joined, and 1 storage node moved');
 });
 
 test('a lane ends at the last sign of life, and a compaction is on the machines that live', () => {
-  const lost = happeningsOf([change(20, 'machine-lost', 'm2'), change(30, 'compacted', 'm1')]);
-  expect(lanesText(lanesOf({ ...past, happenings: lost, members: ['m1'] }, period))).toBe(
+  const lost = machineEventsOf([change(20, 'machine-lost', 'm2'), change(30, 'compacted', 'm1')]);
+  expect(lanesText(lanesOf({ ...past, events: lost, members: ['m1'] }, period))).toBe(
     'm1 was compacted. m2 was lost.',
   );
   expect(lanes.map(({ machine }) => machine)).toEqual(['m1', 'm2', 'm10']);
@@ -73,10 +73,7 @@ test('a lane ends at the last sign of life, and a compaction is on the machines 
 });
 
 test('a silence and a waiting call reach until now, while the machine is still a member', () => {
-  const now = lanesOf(
-    { happenings: [], outages: [silent], members: ['m2'], nowMs: 15_000 },
-    period,
-  );
+  const now = lanesOf({ events: [], outages: [silent], members: ['m2'], nowMs: 15_000 }, period);
   expect(now).toMatchObject([{ lives: [{ toMs: 12_000 }], silences: [{ toMs: 15_000 }] }]);
   expect(lanesText(now)).toBe('m2 is silent.');
   expect(barsOf([silent], axis, 15_000)).toEqual([
@@ -97,8 +94,8 @@ test('the headline has the cost, until something else happens', () => {
     'm2 was lost. No call waited or failed',
     'm2’s keys and the controller were away for 9.0 s',
   ]);
-  expect(recentOutageOf([over], happenings.slice(0, -1), 95_000)).toBe(over);
-  expect(recentOutageOf([over], happenings, 95_000)).toBeUndefined();
+  expect(recentOutageOf([over], events.slice(0, -1), 95_000)).toBe(over);
+  expect(recentOutageOf([over], events, 95_000)).toBeUndefined();
   expect(recentOutageOf([over], [], 3_600_000)).toBeUndefined();
 });
 
@@ -114,11 +111,11 @@ test('labels give way to newer ones where there is no room', () => {
 });
 
 test('the words of a return do not stand over the mark of the leaving', () => {
-  const back = happeningsOf([
+  const back = machineEventsOf([
     change(85, 'machine-left', 'm1'),
     change(99, 'machine-joined', 'm1'),
     change(99, 'storage-moved', 'm1', 's1'),
   ]);
-  const [lane] = lanesOf({ ...past, happenings: back, outages: [] }, period);
+  const [lane] = lanesOf({ ...past, events: back, outages: [] }, period);
   expect(labelsOf(lane!, axis).map(({ text }) => text)).toEqual(['joined', 'left']);
 });
