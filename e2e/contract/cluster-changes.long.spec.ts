@@ -56,7 +56,7 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   );
 });
 
-const UNTIL_TOLD = `export default async (name, cloud) => {
+const UNTIL_MESSAGE = `export default async (name, cloud) => {
   await cloud.put('began:' + name, cloud.id)
   await cloud.flush()
   return name === 'long' ? (await cloud.recv()).message : name
@@ -67,7 +67,7 @@ test('a controller that stops hands over while its call runs, and the call keeps
   const controller = await cluster.controller();
   const id = await cluster.idOf(controller);
   const api = cluster.api(cluster.machines.indexOf(controller) + 1);
-  await api.putFunction('turn', UNTIL_TOLD, { timeoutMs: 60_000, limits: [{ concurrent: 1 }] });
+  await api.putFunction('turn', UNTIL_MESSAGE, { timeoutMs: 60_000, limits: [{ concurrent: 1 }] });
   const call = (name: string, headers = {}) =>
     api.http.send<{ invocation: string }>(
       'POST',

@@ -224,7 +224,7 @@ const reviewedOf = (wait: string, mark: string) => ({
   },
 });
 
-test('a hold and a move outlive the controller, and a failure on any machine is told of', async () => {
+test('a hold and a move outlive the controller, and a failure on any machine is reported', async () => {
   const { cluster } = shared();
   const controller = await cluster.controller();
   const { url } = cluster.machine(cluster.machines.indexOf(controller) + 1);

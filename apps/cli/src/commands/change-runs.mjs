@@ -263,13 +263,15 @@ async function changeRuns(call, action) {
   const stops = [];
   const work = async () => {
     for (const invocation of pending) {
-      const told = await outcomeOf(call, take, invocation);
-      outcomes.push(told);
-      const text = `${told.invocation}  ${wordOf(told.outcome).padEnd(9)}  ${told.detail ?? ''}`;
+      const result = await outcomeOf(call, take, invocation);
+      outcomes.push(result);
+      const text = `${result.invocation}  ${wordOf(result.outcome).padEnd(9)}  ${result.detail ?? ''}`;
       await print(
-        json ? JSON.stringify({ ...told, isDryRun }) : text.replaceAll(/\s*\n\s*/gu, ' ').trimEnd(),
+        json
+          ? JSON.stringify({ ...result, isDryRun })
+          : text.replaceAll(/\s*\n\s*/gu, ' ').trimEnd(),
       );
-      if (!json && told.mismatch?.earlier !== undefined) await remark(tableOf(told.mismatch));
+      if (!json && result.mismatch?.earlier !== undefined) await remark(tableOf(result.mismatch));
       if (stops.length > 0) return;
     }
   };

@@ -280,10 +280,10 @@ const withoutSuspended = (answer) => ({
 /**
  * @param {CommandCall} call
  * @param {FolderReader} reader
- * @param {readonly string[]} [told] the remarks of the deploy before, while the folder is watched
+ * @param {readonly string[]} [earlierRemarks] the remarks of the deploy before, while the folder is watched
  * @returns {Promise<readonly string[]>} the remarks of this one
  */
-async function deployOnce(call, reader, told) {
+async function deployOnce(call, reader, earlierRemarks) {
   const { options } = call;
   const bundle = await readBundle(call, reader);
   const ofEnvironment = checkEnvironment(call, reader);
@@ -294,7 +294,8 @@ async function deployOnce(call, reader, told) {
   await sendBlobs(call, bundle);
   /** @param {readonly string[]} sentences */
   const remarkNew = async (sentences) => {
-    for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
+    for (const sentence of sentences)
+      if (earlierRemarks?.includes(sentence) !== true) await remark(sentence);
   };
   const answer = await send(call, reader, bundle).catch(async (error) => {
     const { exitCode, problem } = failureOf(error);
@@ -320,7 +321,7 @@ async function deployOnce(call, reader, told) {
     );
     return [];
   }
-  await printOutcomes(call, answer, told === undefined);
+  await printOutcomes(call, answer, earlierRemarks === undefined);
   const remarks = [
     ...ofEnvironment,
     ...remarksOnFolder(bundle),
@@ -364,20 +365,20 @@ async function watch(call, folder) {
   endOnSignal();
   await remark(`Deploying to ${call.server.address} at each save, until Ctrl-C.`);
   /** @type {readonly string[] | undefined} */
-  let told;
+  let earlierRemarks;
   for (let waitsFor = ''; ;) {
     const reader = new FolderReader(folder);
-    const outcome = await deployOnce(call, reader, told).catch(failureOf);
+    const outcome = await deployOnce(call, reader, earlierRemarks).catch(failureOf);
     const failure = outcome instanceof CommandFailure ? outcome : undefined;
     // No save fixes the command line.
-    if (failure?.problem.type === 'wrong-usage' && told === undefined) throw failure;
+    if (failure?.problem.type === 'wrong-usage' && earlierRemarks === undefined) throw failure;
     const retries = failure !== undefined && isPassing(failure);
     if (failure !== undefined && failure.problem.type !== waitsFor) {
       await report(failure, call.options.json === true);
       if (retries) await remark('Trying again until it works.');
     }
     waitsFor = retries ? failure.problem.type : '';
-    if (!(outcome instanceof CommandFailure)) told = outcome;
+    if (!(outcome instanceof CommandFailure)) earlierRemarks = outcome;
     await whenChanged(reader, retries ? RETRY_MS : Infinity);
   }
 }

@@ -160,10 +160,10 @@ test.each<[Files, string]>([
   ],
 ])(
   'a project that cannot be read stops no deploy, and is named with its place: %#',
-  (files, told) => {
+  (files, remark) => {
     const bundle = bundleIn(folderWith({ 'functions/a.py': PY, ...files }));
     expect(JSON.parse(bundle.text).functions[0]).not.toHaveProperty('packages');
-    expect(bundle.remarks).toEqual([expect.stringContaining(told)]);
+    expect(bundle.remarks).toEqual([expect.stringContaining(remark)]);
   },
 );
 
@@ -216,7 +216,7 @@ test.each([
     /constraint-dependencies counts only through a lock/u,
   ],
   [standardLock('name = "shop"\ndirectory = { path = ".", editable = true }'), /^$/u],
-])('what the server does not follow is told, and stops no deploy: %#', (files, remark) => {
+])('what the server does not follow is reported, and stops no deploy: %#', (files, remark) => {
   const folder = folderWith({
     'functions/a.py': PY,
     'stormglass.json': '{"edition": 2027}',

@@ -496,9 +496,9 @@ export class FolderBundle {
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
     const path = isInList ? field : wrongFieldOf(problem);
-    const told = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
+    const apiDetail = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
     // That advice is for callers of the API.
-    const detail = told
+    const detail = apiDetail
       .replace(/ (?:PUT it first|Send it in `files`)\.$/u, ' Check the name, or add its file.')
       .replace(/or delete that trigger\.$/u, 'or remove its file and deploy with --prune.');
     return { ...problem, detail, ...this.#placeOf(problem, path) };

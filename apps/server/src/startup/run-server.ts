@@ -31,7 +31,7 @@ const JOIN_MS_MAX = 10_000;
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
 const CLOSE_MS_MAX = 8_000;
 /** A purge has no limit. One that takes longer than this says so. */
-const PURGE_TOLD_AFTER_MS = 2_000;
+const PURGE_NOTICE_AFTER_MS = 2_000;
 /** A shorter limit after a bug. Acknowledged writes are on disk already. */
 const CLOSE_AFTER_BUG_MS_MAX = 2_000;
 
@@ -150,7 +150,7 @@ async function close(
       setTimeout(() => {
         say('Purging deleted data from the files. Ctrl-C leaves the rest to the next stop.');
         process.on('SIGINT', () => process.exit(exitCode));
-      }, PURGE_TOLD_AFTER_MS);
+      }, PURGE_NOTICE_AFTER_MS);
     };
   await server?.close();
 }

@@ -54,12 +54,12 @@ export function summaryOf(events: readonly RuntimeEvent[]): TraceSummary {
     }
   }
   const unsafe = [...requests.values()].filter(({ method }) => !SAFE_METHODS.has(method));
-  const told = unsafe.length > 0 ? unsafe : [...requests.values()];
+  const summarized = unsafe.length > 0 ? unsafe : [...requests.values()];
   const key = [...operations.keys(), ...committed].find((one) => committed.has(one));
   return {
     resumed: [...waits].slice(0, ANSWERS_MAX).map((node) => ({ node, result: results.get(node) })),
-    request: told[0],
-    requests: told.length,
+    request: summarized[0],
+    requests: summarized.length,
     write: key === undefined ? undefined : { key, operation: operations.get(key) ?? 'put' },
     keys: committed.size,
   };

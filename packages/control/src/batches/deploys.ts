@@ -46,7 +46,7 @@ export interface Deployer {
 }
 
 const NO_PROJECTS = { projects: new Map(), exclusive: new Map() };
-const NAMES_TOLD_MAX = 10;
+const NAMES_LISTED_MAX = 10;
 
 /** The other project that has the name. An exclusive one also has those that it shares with their owner. */
 function otherProjectOf(
@@ -95,16 +95,16 @@ export function refusalOfTakeOver(
     updated.filter((path) => isWithheld(deployer, path)),
   );
   if (taken.length === 0) return undefined;
-  const told = taken
-    .slice(0, NAMES_TOLD_MAX)
+  const listed = taken
+    .slice(0, NAMES_LISTED_MAX)
     .map(({ name, project }) => `${name} of the project ${project}`);
-  const more = taken.length > told.length ? ` and ${taken.length - told.length} more` : '';
+  const more = taken.length > listed.length ? ` and ${taken.length - listed.length} more` : '';
   const which = deployer.isExclusive === true ? 'This' : 'That';
   return {
     type: 'names-taken',
     names: taken.map(({ name }) => name),
     detail:
-      `The deploy would replace ${told.join(', ')}${more} with other content. ${which} project is exclusive, so ` +
+      `The deploy would replace ${listed.join(', ')}${more} with other content. ${which} project is exclusive, so ` +
       'nothing has changed. Rename yours, or deploy with --take-over ("takeOver" in a bundle).',
   };
 }

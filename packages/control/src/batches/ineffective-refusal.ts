@@ -21,7 +21,7 @@ interface Reviewed {
   readonly warnings: readonly (DeclarationWarning & { readonly node?: string | undefined })[];
 }
 
-const TOLD_MAX = 20;
+const LISTED_MAX = 20;
 
 type Declared = Pick<Drafts, 'functions' | 'dags' | 'triggers'> & {
   readonly indexes: readonly (NamedIndex & Pick<Reviewed, 'edition'>)[];
@@ -66,9 +66,9 @@ export function refusalOfIneffective(
   const [first] = found;
   if (first === undefined) return undefined;
   const lines = found
-    .slice(0, TOLD_MAX)
+    .slice(0, LISTED_MAX)
     .map(({ path, detail, id }) => `${path}: ${detail} [${id}]`);
-  const more = found.length > TOLD_MAX ? [`There are ${found.length - TOLD_MAX} more.`] : [];
+  const more = found.length > LISTED_MAX ? [`There are ${found.length - LISTED_MAX} more.`] : [];
   const { kind, name } = first.owner;
   const subject = found.length === 1 ? 'A declaration' : `${found.length} declarations`;
   return {

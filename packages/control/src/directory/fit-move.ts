@@ -297,7 +297,7 @@ export function fitMove(
       { ...now, nameOf: target.nameOf },
       'the request',
     );
-  // Without outcomes only the names are judged, so that a node that is gone is told of as that.
+  // Without outcomes only the names are judged, so that a node that is gone is reported as gone.
   const named = fit(new Map());
   if (!named.ok) return named.failure.detail;
   const moves = new Map(

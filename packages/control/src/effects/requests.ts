@@ -112,7 +112,7 @@ function outcomesOf(sent: readonly Sent[]): RequestEffect['outcomes'] {
   );
 }
 
-/** The calls that were interrupted, and whose next attempt was told of no earlier request. */
+/** The calls that were interrupted, and whose next attempt was not notified of any earlier request. */
 function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   const replayed = new Set(
     traced.events.flatMap((event) =>

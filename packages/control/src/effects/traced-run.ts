@@ -80,13 +80,14 @@ export function lacksCheckpoint(
   events: readonly EventRecord[],
 ): boolean {
   const checkpoints = events.filter((event) => event.kind === 'invocation.suspended');
-  const told = new Set(checkpoints.map(({ segment = 1 }) => segment));
+  const checkpointed = new Set(checkpoints.map(({ segment = 1 }) => segment));
   const { segment: newest = 1 } =
     events.findLast((event) => event.kind === 'invocation.started') ?? {};
-  if (waits.length === 0) return told.size < newest - 1;
+  if (waits.length === 0) return checkpointed.size < newest - 1;
   const open = new Set(waits.map(({ node }) => node));
   return (
-    told.size < newest || checkpoints.at(-1)?.waits.some(({ node }) => open.has(node)) !== true
+    checkpointed.size < newest ||
+    checkpoints.at(-1)?.waits.some(({ node }) => open.has(node)) !== true
   );
 }
 

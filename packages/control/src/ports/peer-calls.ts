@@ -23,7 +23,7 @@ export class PeerCalls {
   readonly #waiting = new Map<number, Waiting>();
   #lastNumber = 0;
 
-  /** @param onFailed is told of a handler that has thrown */
+  /** @param onFailed is called for a handler that has thrown */
   constructor(onFailed: (from: MachineId, reason: string) => void) {
     this.#onFailed = onFailed;
   }

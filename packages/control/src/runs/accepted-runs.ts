@@ -128,7 +128,7 @@ export class AcceptedRuns {
   readonly concerns: Concerns;
   readonly timer: DueTimer;
   readonly answers: OwnAnswers;
-  /** An entry lasts only while the caller waits: after a 202, nobody is told of its failure. */
+  /** An entry lasts only while the caller waits: after a 202, nobody is notified of its failure. */
   readonly failuresOfCalls = new Map<InvocationId, FailureOfCall>();
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
@@ -508,7 +508,7 @@ export class AcceptedRuns {
       case 'handle':
         return void this.handlers.enter(effect.handler, true).catch(this.#deps.onBug);
       case 'tell':
-        return this.notices.onSaved(effect.told);
+        return this.notices.onSaved(effect.notice);
       case 'checkpoint': {
         const waits = openWaitsOf(withState(effect.after, { kept: new Map() }), masking, true);
         emit({ kind: 'invocation.suspended', space, invocation: segment, waits });
@@ -529,13 +529,13 @@ export class AcceptedRuns {
           });
         return undefined;
       case 'end': {
-        const { answer, first, isUntold, committed, openMarks: marks } = effect;
+        const { answer, first, isUnreported, committed, openMarks: marks } = effect;
         if (marks !== undefined) {
           if (request?.trace === true) logLines(cluster, segment, answer, marks.map(lineOfMark));
           void this.concerns.noteMarks(id, { marks: [...marks] }, true);
         }
         this.concerns.noteLeftValues(after.saved);
-        if (isUntold) emit(this.#lastEventOf(before, answer, committed));
+        if (isUnreported) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
         const started = { ...recordOf(masking, before), related, times };
         const record = this.#records.end(started, answer, first !== undefined);

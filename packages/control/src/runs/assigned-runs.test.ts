@@ -20,7 +20,7 @@ async function answerAgain(first) {
 test.each([
   ['function-failed', 2],
   ['missing-argument', 0],
-])('[SVC21] the next controller is told of %s with its %i attempts', async (type, attempts) => {
+])('[SVC21] the next controller is notified of %s with its %i attempts', async (type, attempts) => {
   const first = { attempts, failure: { type, detail: 'Planned.' } };
   expect(await answerAgain(first)).toMatchObject(first);
 });

@@ -28,7 +28,7 @@ export interface SavedNotice {
 export interface FailureWatchers {
   /**
    * The ids of the enabled failure triggers that take the runs of one of these functions or DAGs.
-   * @param hasSucceeded only those that are told of concerns
+   * @param hasSucceeded only those that are notified of concerns
    */
   readonly of: (ids: readonly string[], hasSucceeded?: boolean) => readonly string[];
   /** @param key that of the notice's record; absent for a run that was not accepted */

@@ -99,7 +99,7 @@ export const mayHaveSucceeded = (failure: Failure): boolean =>
   failure.type === 'answer-not-kept' || failure.mayHaveSucceeded === true;
 
 /**
- * The failure of a run as its waiting caller is told of it. The run ends with that failure.
+ * The failure of a run as its waiting caller receives it. The run ends with that failure.
  * @param isVoid the run has neither committed nor sent anything
  */
 export type FailureOfCall = (failure: Failure, isVoid: boolean) => Failure;

@@ -177,7 +177,7 @@ describe('a cancellation that crosses', () => {
       const last = events[name] ?? { type: 'recalled', answer: CHECKPOINT };
       expect(after(STATES[name], CANCELLED, last)).toMatchObject({
         write: { answer: { invocation: 'r', failure: { type: 'cancelled' } } },
-        effects: [{ type: 'end', isUntold: true }],
+        effects: [{ type: 'end', isUnreported: true }],
       });
     },
   );
@@ -323,14 +323,14 @@ describe('the controller tells the end of a run that it has taken over', () => {
 
   test('and cancels in the queue, since it may have sent requests', () => {
     const { effects } = after(takenOver, { type: 'recalled', answer: undefined }, CANCELLED);
-    expect(effects).toMatchObject([{ type: 'end', isUntold: true }]);
-    expect(after(makeRun(QUEUED), CANCELLED).effects).toMatchObject([{ isUntold: false }]);
+    expect(effects).toMatchObject([{ type: 'end', isUnreported: true }]);
+    expect(after(makeRun(QUEUED), CANCELLED).effects).toMatchObject([{ isUnreported: false }]);
   });
 
   test('whose recalled failure the store has refused at first', () => {
     const failure = { type: 'function-failed', detail: 'No.' };
     const recalled = { type: 'recalled', answer: { ...RESULT, invocation: 'r', failure } };
     const { ifRefused } = step(takenOver, recalled, { ...now, noticeOf: () => ({ entry: {} }) });
-    expect(after(ifRefused.run, { type: 'due' }).effects).toMatchObject([{ isUntold: true }]);
+    expect(after(ifRefused.run, { type: 'due' }).effects).toMatchObject([{ isUnreported: true }]);
   });
 });

@@ -175,7 +175,7 @@ export type Effect =
   | { readonly type: 'unlock' }
   | { readonly type: 'handle'; readonly handler: Run }
   /** The notice of a failure that needs a person is durable. */
-  | { readonly type: 'tell'; readonly told: SavedNotice }
+  | { readonly type: 'tell'; readonly notice: SavedNotice }
   /** Asks for the event `due`. */
   | { readonly type: 'wake'; readonly inMs: number }
   /** The segment is over. `after` has the waits that its checkpoint has left open. */
@@ -186,8 +186,8 @@ export type Effect =
       readonly answer: InvocationAnswer;
       /** The answer of the run that came first with the same idempotency key, if another one did. */
       readonly first: InvocationAnswer | undefined;
-      /** No scheduler has told the trace of this end. */
-      readonly isUntold: boolean;
+      /** No scheduler has reported this end to the trace. */
+      readonly isUnreported: boolean;
       /** The answer of a cancelled segment that has committed a checkpoint. A retry goes on from there. */
       readonly committed?: InvocationAnswer | undefined;
       /** The last of the answer's `marks`, which are not among the run's entries yet. */
@@ -387,8 +387,8 @@ function telling(
   now: StepContext,
 ) {
   const [failed, answer] = handler === undefined ? [run, last] : [handler, handler.saved.answer];
-  const told = answer?.failure && now.noticeOf(failed, answer);
-  return told && { entries: [told.entry], effects: [{ type: 'tell', told } as const] };
+  const notice = answer?.failure && now.noticeOf(failed, answer);
+  return notice && { entries: [notice.entry], effects: [{ type: 'tell', notice } as const] };
 }
 
 function accept(
@@ -402,22 +402,27 @@ function accept(
     return { run: suspended(run, saved, nowMs), write: { type: 'record', entries } };
   const own = pin !== undefined && 'entries' in pin ? pin.entries : [];
   const { answer } = saved;
-  const told = isSaved ? undefined : telling(run, answer, handler, now);
+  const notification = isSaved ? undefined : telling(run, answer, handler, now);
   const effects = answer && [
-    ...(told?.effects ?? []),
-    { type: 'end', answer, first: undefined, isUntold: false } as const,
+    ...(notification?.effects ?? []),
+    { type: 'end', answer, first: undefined, isUnreported: false } as const,
   ];
   if (answer !== undefined && handler !== undefined)
     return {
       run: { ...run, saved: { ...saved, related: { handledBy: handler.saved.id } } },
-      write: { type: 'answer', answer, handler, ...(told && { entries: told.entries }) },
+      write: {
+        type: 'answer',
+        answer,
+        handler,
+        ...(notification && { entries: notification.entries }),
+      },
       effects: [{ type: 'handle', handler }, ...(effects ?? [])],
     };
   return {
     run: pin === undefined ? run : pinned(run, pin, nowMs).run,
     write: isSaved
       ? undefined
-      : { type: 'record', entries: [...entries, ...own, ...(told?.entries ?? [])] },
+      : { type: 'record', entries: [...entries, ...own, ...(notification?.entries ?? [])] },
     effects,
   };
 }
@@ -601,7 +606,7 @@ function conclude(
   const mayHaveTrace = hasBegun || isLostFailure;
   // The next retry cannot read the run before in its place, whose nodes had other paths.
   const isRenamed = isOwn && answer.failure !== undefined && hasLeftPaths(saved.request?.family);
-  const isUntold =
+  const isUnreported =
     checkpoint !== undefined ||
     (answer.attempts === 0 ? mayHaveTrace || isLater || isRenamed : mayHaveTrace && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
@@ -616,9 +621,9 @@ function conclude(
   const last = withOpenMarks(ending, openMarks);
   const related = handler ? { ...saved.related, handledBy: handler.saved.id } : saved.related;
   const times = timesAfter(saved, segment, now.nowMs, isLater);
-  const told = isOwn ? telling(run, last, handler, now) : undefined;
+  const notification = isOwn ? telling(run, last, handler, now) : undefined;
   const committed = isOwn ? checkpoint && answer : undefined;
-  const hasLastEvent = isOwn && (isUntold || attempts > 0);
+  const hasLastEvent = isOwn && (isUnreported || attempts > 0);
   // A failed run leaves them to its retry.
   const isFinal = handler !== undefined || (last.failure?.type ?? 'cancelled') === 'cancelled';
   const leftValues = isFinal ? leftValuesOf(saved) : undefined;
@@ -630,12 +635,12 @@ function conclude(
     },
     effects: [
       ...(handler ? [{ type: 'handle', handler } as const] : []),
-      ...(told?.effects ?? []),
+      ...(notification?.effects ?? []),
       {
         type: 'end',
         answer: last,
         first,
-        isUntold,
+        isUnreported,
         committed,
         ...(openMarks.length > 0 && { openMarks }),
       },
@@ -643,7 +648,7 @@ function conclude(
   };
   const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
   // A full disk must not change the result. A failure waits for the store only if something could be lost.
-  const ifRefused = (handler ?? ends ?? told ?? leftValues) ? saveLater : ended;
+  const ifRefused = (handler ?? ends ?? notification ?? leftValues) ? saveLater : ended;
   return {
     ...ended,
     write: {
@@ -653,7 +658,7 @@ function conclude(
       // This write removes the request, and the event that is made of it is durable only later.
       ...(hasLastEvent && last.failure && { forRetry: now.forRetryOf(run, last, committed) }),
       ...(ends && { ends }),
-      ...(told && { entries: told.entries }),
+      ...(notification && { entries: notification.entries }),
     },
     ifRefused,
   };

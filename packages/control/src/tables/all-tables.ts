@@ -43,7 +43,7 @@ import {
   secretRecord,
   settingsRecord,
   spaceRecord,
-  toldGroup,
+  notifiedGroup,
   tokenRecord,
   wantedRecord,
 } from './records.ts';
@@ -80,7 +80,7 @@ export const TABLES = {
   outboundHosts: copied('outbound-hosts', 'Outbound hosts', z.array(z.string())),
 
   scheduleMarks: plain('schedule/', 'Schedules', markSchema),
-  toldGroups: plain('told-group/', 'Failure triggers', toldGroup),
+  toldGroups: plain('told-group/', 'Failure triggers', notifiedGroup),
   scalingSettings: plain('table/scaling-settings/', SCALING, settingsRecord),
   scalingWanted: plain('table/scaling-wanted/', SCALING, wantedRecord),
   scalingMisses: plain('table/scaling-misses/', SCALING, missesRecord),

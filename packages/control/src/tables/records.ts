@@ -71,16 +71,16 @@ export const markSchema = z.object({
 });
 export type Mark = z.infer<typeof markSchema>;
 
-/** How far a failure trigger has told of one group. Stored under the trigger's id and the group's. */
-export const toldGroup = z.object({
-  /** The newest failure that no run has told of. Its `count` is that of all those. */
+/** How far a failure trigger has reported one group. Stored under the trigger's id and the group's. */
+export const notifiedGroup = z.object({
+  /** The newest failure that no run has reported. Its `count` is that of all those. */
   untold: failureNotice.omit({ triggers: true }).optional(),
   /** When the first of them was taken, in milliseconds since 1970. */
   sinceMs: z.number(),
   /** The trigger's last run for the group, and when that was accepted. */
   last: z.object({ invocation: z.string(), atMs: z.number() }).optional(),
 });
-export type ToldGroup = z.infer<typeof toldGroup>;
+export type NotifiedGroup = z.infer<typeof notifiedGroup>;
 
 export const settingsRecord = z.object({
   objective: shownObjective.optional(),

@@ -1,6 +1,6 @@
 /**
- * Tells the failure triggers of a run's concerns (docs/internals/runs.md#concerns). A concern counts as told
- * in one write with its notice, so a crash neither loses nor repeats one.
+ * Notifies the failure triggers of a run's concerns (docs/internals/runs.md#concerns). A concern counts as
+ * notified in one write with its notice, so a crash neither loses nor repeats one.
  */
 import { backOffMs, type InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
@@ -23,7 +23,7 @@ const WITHDRAWAL_MS = 3_000;
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 60_000);
 
-const isUntold = ({ isTold }: Concern): boolean => isTold !== true;
+const needsNotice = ({ isTold }: Concern): boolean => isTold !== true;
 
 export class ConcernNotices {
   readonly #deps: ConcernNoticesDependencies;
@@ -41,12 +41,12 @@ export class ConcernNotices {
     const { concerns } = invocations.accepted;
     const scope = { timers: invocations.scope.timers, signal };
     concerns.onChanged((id) => this.#tellSoon(scope, id));
-    const findUntold = async (): Promise<true> => {
+    const findUnnotified = async (): Promise<true> => {
       for (const id of Array.from(await concerns.records.ids()))
-        if ((await concerns.records.get(id))?.some(isUntold) === true) this.#tellSoon(scope, id);
+        if ((await concerns.records.get(id))?.some(needsNotice) === true) this.#tellSoon(scope, id);
       return true;
     };
-    repeat(scope, () => findUntold().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
+    repeat(scope, () => findUnnotified().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
   }
 
   /** Tells at the run's end. A run that goes on has a moment to withdraw a `repeated-request`. */
@@ -86,16 +86,16 @@ export class ConcernNotices {
     if (awaitsEnd && !hasRunEnded(run)) return undefined;
     const noticeOf = await this.#noticesFor(run);
     const isDue = (concern: Concern): boolean =>
-      isUntold(concern) && (hasRunEnded(run) || concern.type === 'repeated-request');
-    let told: readonly SavedNotice[] = [];
-    const markTold = (before: Concern[] = []) => {
-      told = before.filter(isDue).flatMap((concern) => noticeOf(concern) ?? []);
+      needsNotice(concern) && (hasRunEnded(run) || concern.type === 'repeated-request');
+    let dueNotices: readonly SavedNotice[] = [];
+    const markNotified = (before: Concern[] = []) => {
+      dueNotices = before.filter(isDue).flatMap((concern) => noticeOf(concern) ?? []);
       return before.some(isDue)
         ? before.map((one) => (isDue(one) ? { ...one, isTold: true } : one))
         : undefined;
     };
-    await concerns.records.change([id], markTold, () => told.map(({ entry }) => entry));
-    for (const notice of told) notices.onSaved(notice);
+    await concerns.records.change([id], markNotified, () => dueNotices.map(({ entry }) => entry));
+    for (const notice of dueNotices) notices.onSaved(notice);
     return true;
   }
 

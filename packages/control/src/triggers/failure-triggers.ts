@@ -25,7 +25,7 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import { randomHex } from '../service/random-ids.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { TABLES } from '../tables/all-tables.ts';
-import type { ToldGroup } from '../tables/records.ts';
+import type { NotifiedGroup } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
 import type { Triggers } from './triggers.ts';
@@ -57,7 +57,7 @@ const triggerIn = (key: string): string => key.slice(0, key.lastIndexOf('/'));
 
 export class FailureTriggers {
   readonly #deps: FailureTriggersDependencies;
-  readonly #groups: Table<ToldGroup>;
+  readonly #groups: Table<NotifiedGroup>;
   /** The notices that are not counted yet, by their triggers and group. */
   readonly #taken = new Map<string, Taken>();
   /** The keys of the notices that the start has found, or that came before it. */
@@ -135,7 +135,7 @@ export class FailureTriggers {
     return this.#working !== undefined && this.#scope?.signal.aborted !== false;
   }
 
-  /** Takes the errors of these runs out of what is still to be told. Their failures still count. */
+  /** Takes the errors of these runs out of what is still to be reported. Their failures still count. */
   async forgetErrors(runs: ReadonlySet<InvocationId>): Promise<void> {
     while (this.#working !== undefined) await this.#working;
     const error = JSON.stringify(
@@ -244,7 +244,7 @@ export class FailureTriggers {
     const taken = [...this.#taken.values()];
     if (taken.length === 0) return;
     this.#taken.clear();
-    const changed = new Map<string, ToldGroup>();
+    const changed = new Map<string, NotifiedGroup>();
     const sizes = Map.groupBy(this.#groups.entries(), ([key]) => triggerIn(key));
     for (const { triggers, ...notice } of taken.map((one) => one.notice))
       for (const trigger of triggers) {
@@ -287,12 +287,12 @@ export class FailureTriggers {
   }
 
   /** A time ahead is that of a clock that has been set back since. */
-  #isRecent(last: ToldGroup['last']): boolean {
+  #isRecent(last: NotifiedGroup['last']): boolean {
     return last !== undefined && Math.abs(this.#deps.cluster.ports.nowMs() - last.atMs) < MINUTE_MS;
   }
 
   /** If the run has not ended, its end brings the next look. */
-  async #isUnderWay(last: ToldGroup['last']): Promise<boolean> {
+  async #isUnderWay(last: NotifiedGroup['last']): Promise<boolean> {
     const { invocations } = this.#deps;
     if (last === undefined) return false;
     const { invocation: id } = last;
@@ -332,7 +332,7 @@ export class FailureTriggers {
   async #run(
     trigger: Trigger,
     key: string,
-    untold: NonNullable<ToldGroup['untold']>,
+    untold: NonNullable<NotifiedGroup['untold']>,
   ): Promise<boolean> {
     const { cluster, catalog, triggers, invocations, studioUrl } = this.#deps;
     const { invocation, group, count, target: failed } = untold;
@@ -348,7 +348,7 @@ export class FailureTriggers {
       name === 'failure' || eventOf !== undefined ? value : undefined,
     );
     const [id, atMs] = [invocations.newId(), cluster.ports.nowMs()];
-    const told = { sinceMs: atMs, last: { invocation: id, atMs } };
+    const notified = { sinceMs: atMs, last: { invocation: id, atMs } };
     const note = { isOfAlert: true };
     if (!bound.ok) {
       // No caller is there to be refused, so the failure is shown as a run.
@@ -364,10 +364,10 @@ export class FailureTriggers {
         { target, consistency, trigger: trigger.name, note },
         bound.failure,
       );
-      await this.#groups.set(key, told);
+      await this.#groups.set(key, notified);
       return true;
     }
-    const staged = this.#groups.stage(key, told);
+    const staged = this.#groups.stage(key, notified);
     const request = { ...bound, value: withFreshSession({ ...bound.value, note }) };
     const submitted = await invocations.submit(request, undefined, true, {
       id,

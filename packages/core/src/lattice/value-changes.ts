@@ -1,5 +1,5 @@
 /**
- * Turns one join at a key's owner into the changes that a key trigger with `on` is told of
+ * Turns one join at a key's owner into the changes that a key trigger with `on` is notified of
  * (docs/guides/triggers.md#each-change).
  */
 import type { EncodedValue } from '../base/ids.ts';

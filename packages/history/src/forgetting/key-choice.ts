@@ -35,19 +35,19 @@ export interface RunLinks {
 }
 
 /** The start of the value that a failure trigger gives. */
-const TOLD_FAILURE = /\{"invocation":"(?<id>[\w-]+)"/u;
+const FAILURE_ARGUMENT = /\{"invocation":"(?<id>[\w-]+)"/u;
 
 /** The start of the value that a key trigger with `on` gives. */
-const TOLD_CHANGE = /\{"key":(?<key>"(?:[^"\\]|\\.)*"),"cause":/u;
+const CHANGE_ARGUMENT = /\{"key":(?<key>"(?:[^"\\]|\\.)*"),"cause":/u;
 
 /** Copies the strings, because a slice would keep its whole block in memory. */
 export function linksOf(run: RunRecord): RunLinks {
   const { retryOf, firstRun, handles, handledBy } = run.related ?? {};
-  const told =
-    run.trigger === undefined ? undefined : TOLD_FAILURE.exec(run.arguments)?.groups?.['id'];
+  const failedRun =
+    run.trigger === undefined ? undefined : FAILURE_ARGUMENT.exec(run.arguments)?.groups?.['id'];
   const key =
-    run.trigger === undefined ? undefined : TOLD_CHANGE.exec(run.arguments)?.groups?.['key'];
-  const parent = run.startedBy ?? told;
+    run.trigger === undefined ? undefined : CHANGE_ARGUMENT.exec(run.arguments)?.groups?.['key'];
+  const parent = run.startedBy ?? failedRun;
   return {
     id: copyOfText(run.id),
     target: { kind: run.program.kind, name: copyOfText(run.program.name) },

@@ -97,7 +97,7 @@ export class Setups {
   }
 
   /**
-   * Must be told of every interleaving, and first of one from the plain setup.
+   * Must be called for every interleaving, and first for one from the plain setup.
    * @returns whether the interleaving shows that {@link widest} allows more than its setup did
    */
   learn(setup: LabSetup, { start, accesses, coldKeys, hasUsedNotice }: Hints): boolean {

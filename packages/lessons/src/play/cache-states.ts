@@ -24,7 +24,7 @@ interface Use extends Pick<CacheStep, 'run' | 'worker' | 'key'> {
 interface Commit {
   readonly at: number;
   readonly keys: readonly string[];
-  /** The caches that are told of it. */
+  /** The caches that are notified of it. */
   readonly workers: readonly string[];
 }
 

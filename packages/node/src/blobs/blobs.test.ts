@@ -21,12 +21,12 @@ function temporary(): string {
 
 async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
   const path = join(temporary(), 'blobs');
-  const told: { damage?: string } = {};
+  const reported: { damage?: string } = {};
   const timers = new Set<() => void>();
   const blobs = await Blobs.open(path, {
     engine: store && { store, reader: store },
     nowMs: () => time.nowMs,
-    onDamage: (detail) => (told.damage = detail),
+    onDamage: (detail) => (reported.damage = detail),
     timers: { after: (_delayMs, wake) => (timers.add(wake), () => void timers.delete(wake)) },
   });
   const send = (
@@ -41,7 +41,7 @@ async function machineOn(store: Store | undefined, time = { nowMs: 1e12 }) {
     readdirSync(path, { recursive: true, withFileTypes: true }).flatMap((entry) =>
       entry.isFile() ? entry.name : [],
     );
-  return { blobs, send, files, time, timers, told, file: join(path, SHA256) };
+  return { blobs, send, files, time, timers, reported, file: join(path, SHA256) };
 }
 
 function engineStore(): Store {
@@ -161,26 +161,26 @@ async function contentIn(blobs: Blobs) {
 test.each(DAMAGES)(
   'a file that is %s counts as missing until it is sent again',
   async (_, damage) => {
-    const { blobs, send, file, told } = await machineOn(undefined);
+    const { blobs, send, file, reported } = await machineOn(undefined);
     await send(0, Infinity);
     expect(await contentIn(blobs)).toBe(SHA256);
     damage(file);
     await blobs.sweep(async (all) => all);
     expect(await contentIn(blobs)).toMatchObject(refused('Deploy the function again'));
-    expect([await blobs.use([SHA256]), told.damage]).toEqual([
+    expect([await blobs.use([SHA256]), reported.damage]).toEqual([
       { ok: true, value: new Map() },
       expect.stringContaining('model.bin'),
     ]);
     await send(0, Infinity);
-    expect([await contentIn(blobs), told.damage]).toEqual([SHA256, undefined]);
+    expect([await contentIn(blobs), reported.damage]).toEqual([SHA256, undefined]);
   },
 );
 
 test.each(DAMAGES)("a machine's copy that is %s is replaced by the engine's", async (_, damage) => {
-  const { blobs, send, file, told } = await machineOn(engineStore());
+  const { blobs, send, file, reported } = await machineOn(engineStore());
   await send(0, Infinity);
   damage(file);
-  expect([await contentIn(blobs), told.damage]).toEqual([SHA256, undefined]);
+  expect([await contentIn(blobs), reported.damage]).toEqual([SHA256, undefined]);
 });
 
 test("the engine's damaged copy counts as missing, and the next upload replaces it", async () => {
@@ -193,7 +193,7 @@ test("the engine's damaged copy counts as missing, and the next upload replaces 
   expect(await controller.blobs.use([SHA256])).toEqual({ ok: true, value: new Map() });
   await controller.send(0, Infinity);
   await other.blobs.trimCache(new Set([SHA256]));
-  expect([controller.told.damage, other.told.damage]).toEqual([undefined, undefined]);
+  expect([controller.reported.damage, other.reported.damage]).toEqual([undefined, undefined]);
   expect(await contentIn(other.blobs)).toBe(SHA256);
   expect(await controller.blobs.bytes(true)).toMatchObject({ blobs: CONTENT.length });
 });

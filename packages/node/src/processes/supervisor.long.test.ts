@@ -282,7 +282,7 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
   expect(await supervisor.addWorker()).toBe('w3');
 });
 
-test('a worker is told of an upgrade, and of its end', async () => {
+test('a worker is notified of an upgrade, and of its end', async () => {
   let protocol = 26;
   const clusterProtocol = () => protocol;
   const { answers, sendCommand } = await startCluster(1, { machine: 'm1', clusterProtocol });

@@ -56,7 +56,7 @@ class ClusterMachine implements Machine {
   /** Resolves when the roles are closed. */
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
-  /** The host has been told of the end, or has closed the machine itself. */
+  /** The host has been notified of the end, or has closed the machine itself. */
   #isOver = false;
 
   constructor(options: MachineOptions) {

@@ -96,7 +96,7 @@ export class NodeRunner {
   constructor(options: NodeRunnerOptions) {
     this.#options = options;
     this.#calls = options.calls;
-    this.#retries = new Retries(options, (...told) => options.nested.requests.tellNextTry(...told));
+    this.#retries = new Retries(options, (...args) => options.nested.requests.tellNextTry(...args));
   }
 
   /** @param triggers by upstream node; empty for a source */

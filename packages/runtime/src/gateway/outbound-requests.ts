@@ -142,14 +142,14 @@ export class OutboundRequests {
     run?.end(end);
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
-    const told = Promise.all([
+    const results = Promise.all([
       // First, since it makes the judge, which knows which of the abandoned requests are keyed.
       end.judged && run?.judgeEnd(end.judged, attempt),
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
       end.wantsRequests ? run?.requests() : undefined,
     ]);
-    void told.then(([judged, abandoned, sent, requests]) =>
+    void results.then(([judged, abandoned, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,

@@ -151,8 +151,8 @@ export class RunRequests {
   #lookups = new PrecedingLookups();
   /** The fetches that wait for the judge, like `#unanswered`. */
   readonly #keptBack = new Set<string>();
-  /** By call, the last attempt that has been told of its interrupted requests. */
-  readonly #toldIn = new Map<string, number>();
+  /** By call, the last attempt that has been notified of its interrupted requests. */
+  readonly #notifiedIn = new Map<string, number>();
   #attempt = 0;
   #lastOrdinal = 0;
   #bytes = 0;
@@ -226,7 +226,7 @@ export class RunRequests {
     if (this.#isCutShort || entry.isDropped === true) return undefined;
     if (entry.unsafe === undefined) this.#intents.noteSafe(asked.node, key);
     if (!isUnsafe) this.#lookups.note(asked.node, fetch.fetch.url);
-    const interrupted = this.#untoldTo(asked);
+    const interrupted = this.#unreportedTo(asked);
     const receipt = this.#receiptOf(fetch.fetch, ordinal, got);
     const answer = { ordinal, outcome: got, ...named, ...(receipt && { receipts: [receipt] }) };
     return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
@@ -505,10 +505,10 @@ export class RunRequests {
   }
 
   /** The call's interrupted requests, once in each attempt. */
-  #untoldTo({ attempt, node }: Asked): InterruptedRequest[] | undefined {
+  #unreportedTo({ attempt, node }: Asked): InterruptedRequest[] | undefined {
     const interrupted = this.#intents.interruptedOf(node);
-    if (interrupted.length === 0 || this.#toldIn.get(node) === attempt) return undefined;
-    this.#toldIn.set(node, attempt);
+    if (interrupted.length === 0 || this.#notifiedIn.get(node) === attempt) return undefined;
+    this.#notifiedIn.set(node, attempt);
     return interrupted;
   }
 

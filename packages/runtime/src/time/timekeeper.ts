@@ -42,7 +42,7 @@ const SETTLING_MS = 20_000;
 /** The lead that a machine gains until it knows a new rate, in two heartbeats. */
 const RATE_CHANGE_MS_MAX = 250;
 /** Nothing can be done about timestamps that are ahead, so their condition ends after this time. */
-const AHEAD_TOLD_MS = 24 * 3_600_000;
+const AHEAD_CONDITION_MS = 24 * 3_600_000;
 /** A smaller correction is the noise of readings, and not worth a message to each worker. */
 const NOISE_MS = 1;
 /** JSON has no `Infinity`. */
@@ -86,7 +86,7 @@ export class Timekeeper implements Clock {
   readonly #listeners: (() => void)[] = [];
   #setting: ClockSetting;
   /** The setting of which the listeners know. */
-  #told: ClockSetting;
+  #announced: ClockSetting;
   /** The last reading, with the correction that the reading and the members' reports gave. */
   #lastReading: { readonly sourceMs: number; readonly setting: ClockSetting } | undefined;
   /** When it has noticed the last jump, and from which reading on the source is known to have run evenly. */
@@ -107,7 +107,7 @@ export class Timekeeper implements Clock {
     this.#monotonicMs = monotonicMs;
     const source = { atMs: monotonicMs(), sourceMs: systemMs, rate: 1 };
     this.#setting = { source, correction: FOLLOWING, originMs: systemMs, elapsedLeadMs: 0 };
-    this.#told = this.#setting;
+    this.#announced = this.#setting;
   }
 
   /** The setting that another process of this machine passes to {@link adopt}, to show the same time. */
@@ -151,7 +151,7 @@ export class Timekeeper implements Clock {
   /** By how much the source is ahead of `wallMs`, negative if it is behind. 0 unless somebody should know. */
   offByMs(): number {
     const leadMs = this.#leadMs();
-    const isOld = leadMs > 0 && this.#monotonicMs() - this.#evenSince.atMs > AHEAD_TOLD_MS;
+    const isOld = leadMs > 0 && this.#monotonicMs() - this.#evenSince.atMs > AHEAD_CONDITION_MS;
     return !this.#hasStarted || isOld || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN ? 0 : -leadMs;
   }
 
@@ -321,10 +321,10 @@ export class Timekeeper implements Clock {
   #tellIfCorrected(): void {
     const atMs = this.#monotonicMs();
     const differsAt = (laterMs: number): boolean =>
-      Math.abs(wallMsAt(this.#setting, laterMs) - wallMsAt(this.#told, laterMs)) > NOISE_MS;
+      Math.abs(wallMsAt(this.#setting, laterMs) - wallMsAt(this.#announced, laterMs)) > NOISE_MS;
     // A new rate, or the end of a wait, shows only later.
     if (!this.#hasStarted || !(differsAt(atMs) || differsAt(atMs + 1_000))) return;
-    this.#told = this.#setting;
+    this.#announced = this.#setting;
     for (const listener of this.#listeners) listener();
   }
 }

@@ -128,9 +128,9 @@ class ClientReads {
   ): readonly Violation[] {
     const asked = this.#requests.get(request);
     if (asked === undefined || failure !== undefined) return [];
-    const told = clockOf(Object.entries(version));
+    const acknowledged = clockOf(Object.entries(version));
     for (const { generation, capsule, isCertain } of asked.sent) {
-      const both = joinClocks(told, versionOf(capsule));
+      const both = joinClocks(acknowledged, versionOf(capsule));
       if (isCertain) generation.tell(index, `client ${client} had written`, capsule, both);
     }
     // A delete of a key without a value sends nothing.

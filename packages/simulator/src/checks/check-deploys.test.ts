@@ -25,7 +25,10 @@ const called = (atUs: number, name: string, run = 'r'): Entry => ({
   run,
 });
 
-function sentencesOf(entries: Entry[], { fails = false, first = 1, version = 2, told = 0 } = {}) {
+function sentencesOf(
+  entries: Entry[],
+  { fails = false, first = 1, version = 2, notified = 0 } = {},
+) {
   const step: DeployStep = {
     do: 'deploy',
     name: 'd',
@@ -39,7 +42,7 @@ function sentencesOf(entries: Entry[], { fails = false, first = 1, version = 2, 
     [deployKeyOf(RUN, 'first'), `${first}`],
     [deployKeyOf(RUN, 'last'), '1'],
     [deployKeyOf(RUN, 'seen'), JSON.stringify({ version, answer: 'yes' })],
-    [deployKeyOf('d', 'told'), `${told}`],
+    [deployKeyOf('d', 'told'), `${notified}`],
   ]);
   const effects: Entry = { kind: 'effects', atUs: 1e9, healedAtMs: 0, values };
   const history = [asked(10, 'deployed run'), ...entries, effects];
@@ -62,14 +65,14 @@ test('[HOLD1] a run that is accepted on hold calls nothing until the hold ends',
   ]);
 });
 
-test('[ALERT1] each failure is told once, and a group has one run a minute', () => {
-  const once = { fails: true, told: 1 };
+test('[ALERT1] each failure is reported once, and a group has one run a minute', () => {
+  const once = { fails: true, notified: 1 };
   expect(sentencesOf([called(20, 'd', 'a'), called(61e6, 'd', 'b')], once)).toEqual([]);
   expect(sentencesOf([called(20, 'd', 'a'), called(30e6, 'd', 'b')], once)).toEqual([
     expect.stringContaining('2 runs for one group'),
   ]);
-  for (const told of [0, 2])
-    expect(sentencesOf([], { fails: true, told })).toEqual([
-      expect.stringContaining(`of ${told} failures`),
+  for (const notified of [0, 2])
+    expect(sentencesOf([], { fails: true, notified })).toEqual([
+      expect.stringContaining(`of ${notified} failures`),
     ]);
 });

@@ -96,9 +96,9 @@ function* wrongAlerts(facts: Facts): Generator<string> {
   );
   const least = accepts.filter((own) => own.some(({ outcome }) => outcome === 'ok')).length;
   const most = accepts.filter((own) => own.length > 0).length;
-  const told = Number(values.get(deployKeyOf(step.name, 'told')) ?? 0);
-  if (told < least || told > most)
-    yield `has told of ${told} failures, and there were ${least} to ${most}`;
+  const notified = Number(values.get(deployKeyOf(step.name, 'told')) ?? 0);
+  if (notified < least || notified > most)
+    yield `has told of ${notified} failures, and there were ${least} to ${most}`;
   const calls = callsOf(facts, step.name);
   const runs = new Set(calls.map(({ run }) => run)).size;
   const spanUs =

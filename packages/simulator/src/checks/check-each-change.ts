@@ -36,7 +36,7 @@ export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): It
   }
   for (const [content, amount] of balance)
     if (amount !== 0)
-      yield `${name} is ${value}, but its runs were told of ${Math.abs(amount)} ${amount > 0 ? 'more changes to' : 'more changes from'} ${content} than fit`;
+      yield `${name} is ${value}, but its runs were notified of ${Math.abs(amount)} ${amount > 0 ? 'more changes to' : 'more changes from'} ${content} than fit`;
   // A whole round, told twice or never, would leave the balance as it is.
   const made = seen.filter(
     ([cause, before, after]) => cause === 'write' && before === null && after !== null,

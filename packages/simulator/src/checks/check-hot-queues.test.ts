@@ -28,12 +28,12 @@ const brokenIn = (entries, x, y = x) =>
     ({ kind }) => kind,
   );
 
-const told = `${HAS_READ}other.1,other.1;`;
+const output = `${HAS_READ}other.1,other.1;`;
 
 test.each([
-  { kind: 'answer', invocation, results: [[appendLabel.name, told]] },
-  { kind: 'waited', invocation, failure: { detail: told } },
-  { kind: 'outbound', invocation, url: `https://example.com/${told}` },
+  { kind: 'answer', invocation, results: [[appendLabel.name, output]] },
+  { kind: 'waited', invocation, failure: { detail: output } },
+  { kind: 'outbound', invocation, url: `https://example.com/${output}` },
 ])('[HOT1] what leaves a run tells only of writes that are kept: $kind', (entry) => {
   expect(brokenIn([entry], ['other.1', 'run.1'])).toEqual([]);
   expect(brokenIn([entry], ['other.2', 'run.1'])).toEqual(['left-early']);

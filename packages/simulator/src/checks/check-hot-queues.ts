@@ -12,7 +12,7 @@ import type { Meet } from './promises.ts';
 import type { Violation } from './violation.ts';
 
 /** An answer, a failure or a request, with the label that its run had found last in each key. */
-interface Told {
+interface Output {
   readonly invocation: InvocationId;
   readonly what: string;
   readonly labels: readonly string[];
@@ -28,14 +28,14 @@ const textsOf = (value: unknown): readonly string[] =>
 
 const stepOfLabel = (label: string): InvocationId => stepOfTry(label.replace(/\.\d+$/u, ''));
 
-function toldIn(entry: HistoryEntry): readonly Told[] {
-  const told = (what: string, invocation?: InvocationId, text?: string): readonly Told[] => {
+function outputsIn(entry: HistoryEntry): readonly Output[] {
+  const outputOf = (what: string, invocation?: InvocationId, text?: string): readonly Output[] => {
     const labels = text?.split(HAS_READ)[1]?.split(';')[0]?.split(',');
     return invocation === undefined || labels === undefined ? [] : [{ invocation, what, labels }];
   };
-  if (entry.kind === 'answer') return told('answer', entry.invocation, entry.results[0]?.[1]);
-  if (entry.kind === 'waited') return told('failure', entry.invocation, entry.failure?.detail);
-  return entry.kind === 'outbound' ? told('request', entry.invocation, entry.url) : [];
+  if (entry.kind === 'answer') return outputOf('answer', entry.invocation, entry.results[0]?.[1]);
+  if (entry.kind === 'waited') return outputOf('failure', entry.invocation, entry.failure?.detail);
+  return entry.kind === 'outbound' ? outputOf('request', entry.invocation, entry.url) : [];
 }
 
 function listAtRest(history: SimHistory, key: Key): readonly string[] {
@@ -60,7 +60,7 @@ export function checkHotQueues(
   const lists = keys.map((key) => listAtRest(history, key));
   const outcomes = outcomesOf(history, scenario);
   const violations: Violation[] = [];
-  for (const { invocation, what, labels } of history.flatMap(toldIn)) {
+  for (const { invocation, what, labels } of history.flatMap(outputsIn)) {
     const lost = labels.find((label, at) => label !== '' && lists[at]?.includes(label) !== true);
     const sentence = `The ${what} of ${invocation} rests on the write of ${lost}, which is lost`;
     if (lost !== undefined) violations.push({ kind: 'left-early', sentence });

@@ -224,9 +224,9 @@ test('[SIM33] only a caller who waits for the count may be refused for a later r
   const late = { kind: 'requested', what: 'limited', name: 'x/1', outcome: 'ok', sinceUs: 6_000 };
   expect(judged(kept, [caller, { outcomes: [] }], [...counting, late])).toEqual(wrong);
 
-  const toldOf = (retryAfterSeconds) =>
+  const judgedWith = (retryAfterSeconds) =>
     judged([kept, { runs: 1, perMs: 2_000 }], [{ ...caller, retryAfterSeconds }, {}], counting);
-  expect([toldOf(4), toldOf(5)]).toEqual([[], [expect.stringMatching(/^has told x\/0/u)]]);
+  expect([judgedWith(4), judgedWith(5)]).toEqual([[], [expect.stringMatching(/^has told x\/0/u)]]);
 });
 
 test('[CAP12] Retry-After lasts until a rate has room behind the held runs', () => {

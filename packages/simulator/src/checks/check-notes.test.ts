@@ -104,7 +104,7 @@ test('[SVC12] the runs of a key take turns, know who has changed it, and end the
     ].flatMap(judge),
   ).toEqual([
     't/k has had two runs at a time',
-    't/k was changed by i, but its run was told of null',
+    't/k was changed by i, but its run was notified of null',
     't/k has had a chain of 17 runs',
     't/k has had 1 runs, although its trigger is off',
     '~/watched/t/k has 2 holders, although it is watched',

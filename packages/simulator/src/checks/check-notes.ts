@@ -212,7 +212,7 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   if (only === undefined || only.how === 'expiry') return;
   const { run = null } = requests[0] ?? {};
   for (const [, , by] of spans) {
-    if (by !== run) yield `${name} was changed by ${run}, but its run was told of ${by}`;
+    if (by !== run) yield `${name} was changed by ${run}, but its run was notified of ${by}`;
     meet('a change names the run that made it', run !== null);
   }
 }

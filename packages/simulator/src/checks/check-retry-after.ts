@@ -40,10 +40,10 @@ export function* retryTimes(all: Turns): Iterable<string> {
       const bounds = waits ? step.limits.map((limit) => boundsOf(all, limit, turn, request)) : [];
       const secondsAt = (end: 0 | 1): number =>
         Math.max(1, ...bounds.map((both) => Math.ceil(both[end] / 1_000)));
-      const { retryAfterSeconds: told = 0 } = request;
+      const { retryAfterSeconds: advised = 0 } = request;
       const [least, most] = [secondsAt(0), secondsAt(1)];
-      if (told < least || told > most)
-        yield `has told ${turn.name} to try again in ${told} s, and not in ${least} to ${most} s`;
+      if (advised < least || advised > most)
+        yield `has told ${turn.name} to try again in ${advised} s, and not in ${least} to ${most} s`;
       meet('Retry-After lasts until a rate has room', least > 1);
     }
 }

@@ -43,7 +43,7 @@ function kindsIn(history, committed, { later = ['ann', 'ben'], hosts = [], ...mo
   );
 }
 
-const TOLD = { hosts: ['bank'] };
+const REPORTED = { hosts: ['bank'] };
 const CRASH = { kind: 'crash', machine: 'control' };
 const BEN = charge('first', 'ben', 'first-0', 1);
 
@@ -54,14 +54,14 @@ test('[FIT1] a committed request was done once, unless the last run has an entry
   expect(kindsIn(twice, committed)).toEqual(['wrong-charge']);
   expect(kindsIn([...twice, marked('first')], committed)).toEqual(['wrong-charge']);
   expect(kindsIn(twice, committed, { hosts: ['tokens.example'] })).toEqual(['wrong-charge']);
-  expect(kindsIn(twice, committed, TOLD)).toEqual([]);
+  expect(kindsIn(twice, committed, REPORTED)).toEqual([]);
   expect(kindsIn(twice, [sent('first', 'ben', 'first-0', 1), ...committed])).toEqual([]);
 });
 
 test('[FIT1] a request has its own receipt, and nothing was done that is not committed', () => {
   const ann = sent('retry', 'ann', 'first-0', 1);
   expect(kindsIn([...RETRIED, BEN], [ann])).toEqual(['wrong-charge', 'stray-charge']);
-  expect(kindsIn([...RETRIED, BEN], [], TOLD)).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN], [], REPORTED)).toEqual([]);
   const both = [...RETRIED, BEN, charge('first', 'ann', 'first-1', 2)];
   expect(kindsIn(both, [ann, sent('retry', 'ben', 'first-1', 2)])).toEqual([
     'wrong-charge',
@@ -78,8 +78,8 @@ test('[FIT1] of two committed requests with one key of the program, the service 
 
 test('[FIT2] in the edition no key of a call leaves with a second request, even in a marked run', () => {
   const history = [...RETRIED, BEN, charge('retry', 'ann', 'first-0', 1, false)];
-  expect(kindsIn(history, [], TOLD)).toEqual([]);
-  expect(kindsIn(history, [], { ...TOLD, edition: 2027 })).toEqual(['misfit-sent']);
+  expect(kindsIn(history, [], REPORTED)).toEqual([]);
+  expect(kindsIn(history, [], { ...REPORTED, edition: 2027 })).toEqual(['misfit-sent']);
 });
 
 test('[FIT3] a run over unchanged data is not stopped, and has no entry even after a crash', () => {
@@ -87,15 +87,15 @@ test('[FIT3] a run over unchanged data is not stopped, and has no entry even aft
   const same = { later: ['ben'] };
   expect(kindsIn(stopped, [])).toEqual([]);
   expect(kindsIn(stopped, [], same)).toEqual(['needless-stop']);
-  expect(kindsIn([CRASH, ...RETRIED], [], TOLD)).toEqual([]);
-  expect(kindsIn([CRASH, ...RETRIED], [], { ...same, ...TOLD })).toEqual(['needless-mark']);
+  expect(kindsIn([CRASH, ...RETRIED], [], REPORTED)).toEqual([]);
+  expect(kindsIn([CRASH, ...RETRIED], [], { ...same, ...REPORTED })).toEqual(['needless-mark']);
 });
 
 test('[FIT3] an entry is no fault where a request is dropped, or its keys are not declared', () => {
   const pay = { kind: 'pay', onFault: 'throw' };
   const kindsOf = (run, more = {}) =>
     kindsIn([CRASH, ...RETRIED], [], {
-      ...{ ...TOLD, ...more },
+      ...{ ...REPORTED, ...more },
       runs: [{ customers: [['ben']], keys: 'id', ...run }],
     });
   const handled = (by) => ({ shape: { kind: 'handled', by, inner: pay } });
@@ -122,7 +122,7 @@ test('[FIT3] a run times out only if a service never answers, and fails for no r
 
 test('[FIT4] a green run with the mark is in To do, unless a crash has taken both', () => {
   const history = [...RETRIED, marked('retry')];
-  expect(kindsIn([...history, BEN], [], TOLD)).toEqual([]);
+  expect(kindsIn([...history, BEN], [], REPORTED)).toEqual([]);
   expect(kindsIn(history, [])).toEqual(['unseen-mark']);
   expect(kindsIn([CRASH, ...history], [])).toEqual([]);
   expect(kindsIn([CRASH, ...history, BEN], [])).toEqual(['stray-charge']);
@@ -131,11 +131,13 @@ test('[FIT4] a green run with the mark is in To do, unless a crash has taken bot
 test('[FIT5] an entry needs a request that is not accounted for, or a crash that may hide one', () => {
   const committed = [sent('retry', 'ben', 'first-0', 1)];
   const notDone = (status) => ({ ...charge('retry', 'ann', 'first-1', undefined, false), status });
-  expect(kindsIn([...RETRIED, BEN], committed, TOLD)).toEqual(['false-mark']);
-  expect(kindsIn([CRASH, ...RETRIED, BEN], committed, TOLD)).toEqual([]);
-  expect(kindsIn([...RETRIED, BEN, notDone(500)], committed, TOLD)).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN], committed, REPORTED)).toEqual(['false-mark']);
+  expect(kindsIn([CRASH, ...RETRIED, BEN], committed, REPORTED)).toEqual([]);
+  expect(kindsIn([...RETRIED, BEN, notDone(500)], committed, REPORTED)).toEqual([]);
   for (const status of [402, 503])
-    expect(kindsIn([...RETRIED, BEN, notDone(status)], committed, TOLD)).toEqual(['false-mark']);
+    expect(kindsIn([...RETRIED, BEN, notDone(status)], committed, REPORTED)).toEqual([
+      'false-mark',
+    ]);
 });
 
 test('[FIT5] a rejection that comes after the end of its run cannot spare the entry', () => {
@@ -143,7 +145,7 @@ test('[FIT5] a rejection that comes after the end of its run cannot spare the en
   const ann = charge('first', 'ann', 'first-1', undefined, false);
   const rejected = { ...ann, status: 402, atUs: 10, outcomeAtUs: 20 };
   const kindsAfterEnd = (run, atUs) =>
-    kindsIn([...RETRIED, BEN, rejected, { kind: 'judged', run, atUs }], committed, TOLD);
+    kindsIn([...RETRIED, BEN, rejected, { kind: 'judged', run, atUs }], committed, REPORTED);
   expect(kindsAfterEnd('first', 15)).toEqual([]);
   expect(kindsAfterEnd('first', 25)).toEqual(['false-mark']);
   expect(kindsAfterEnd('retry', 15)).toEqual(['false-mark']);

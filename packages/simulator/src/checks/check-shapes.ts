@@ -57,7 +57,7 @@ const hasAnswer = ({ receipt, status = 503 }: CommittedRequest): boolean =>
 function* ledger(family: Family): Iterable<Wrong> {
   const { entries, arrived, committed } = family;
   if (entries === undefined) return;
-  const isTold = (item: string): boolean => entries.includes(hostOf(item));
+  const isReported = (item: string): boolean => entries.includes(hostOf(item));
   const acts = Map.groupBy(
     arrived.filter(({ hasActed }) => hasActed === true),
     ({ item }) => item,
@@ -78,7 +78,7 @@ function* ledger(family: Family): Iterable<Wrong> {
         other.key === key && other.item !== item && serviceOf(other.item) === serviceOf(item),
     );
   for (const [item, requests] of byItem) {
-    if (isTold(item) || requests.some(sharesKey)) continue;
+    if (isReported(item) || requests.some(sharesKey)) continue;
     const wanted = new Set(requests.map(({ key }) => key)).size;
     const made = acts.get(item)?.map(({ receipt }) => receipt) ?? [];
     const got = new Set(requests.map(({ receipt }) => receipt));
@@ -91,7 +91,7 @@ function* ledger(family: Family): Iterable<Wrong> {
       yield ['wrong-charge', `has committed ${item} with the receipt of another request`];
   }
   for (const item of acts.keys())
-    if (!isTold(item) && !committed.some((one) => one.item === item && hasAnswer(one)))
+    if (!isReported(item) && !committed.some((one) => one.item === item && hasAnswer(one)))
       yield ['stray-charge', `has had ${item} done, and has not committed it`];
 }
 

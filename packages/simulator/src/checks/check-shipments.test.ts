@@ -7,11 +7,14 @@ const name = 'ship/0';
 const LOST = { kind: 'machine-end' };
 
 /** A run has booked a parcel, and is cancelled. */
-function judged(isShielded, { booked, ...told }, ...more) {
+function judged(isShielded, { booked, ...report }, ...more) {
   const values = new Map([
     [shipKeyOf(name, 'booked'), String(booked)],
     [shipKeyOf(name, 'handled'), '1'],
-    [shipKeyOf(name, 'told'), JSON.stringify({ isCommitted: booked === 1, requests: 1, ...told })],
+    [
+      shipKeyOf(name, 'told'),
+      JSON.stringify({ isCommitted: booked === 1, requests: 1, ...report }),
+    ],
   ]);
   const history = [
     { kind: 'parcel', name },

@@ -5,7 +5,7 @@
 import type { SimHistory } from '../history/history.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { shipKeyOf, type ToldToHandler } from '../schedule/ship-step.ts';
+import { shipKeyOf, type HandlerReport } from '../schedule/ship-step.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
@@ -27,7 +27,9 @@ export function checkShipments(
       const [booked, handled] = (['booked', 'handled'] as const).map((part) =>
         Number(values?.get(shipKeyOf(name, part)) ?? 0),
       );
-      const told: Partial<ToldToHandler> = JSON.parse(values?.get(shipKeyOf(name, 'told')) ?? '{}');
+      const report: Partial<HandlerReport> = JSON.parse(
+        values?.get(shipKeyOf(name, 'told')) ?? '{}',
+      );
       const { length: parcels } = history.filter(
         (one) => one.kind === 'parcel' && one.name === name,
       );
@@ -38,20 +40,20 @@ export function checkShipments(
       if (handled !== Number(status !== 'succeeded'))
         broken('clean-up', `has had ${handled} handlers`);
       else if (handled === 1) {
-        if (told.isCommitted !== (booked === 1))
+        if (report.isCommitted !== (booked === 1))
           broken('clean-up', `has committed ${booked} bookings, unlike its handler's results`);
-        if ((told.requests ?? 0) < parcels && !hasLostMachine)
-          broken('clean-up', `its handler has learned of ${told.requests} of ${parcels} parcels`);
+        if ((report.requests ?? 0) < parcels && !hasLostMachine)
+          broken('clean-up', `its handler has learned of ${report.requests} of ${parcels} parcels`);
       }
       if (isShielded && isCutOff && !hasLostMachine)
         broken('broken-shield', 'its shielded node has booked a parcel without committing');
       meet(
         'a shield holds a cancellation until the checkpoint',
-        isShielded && status === 'cancelled' && told.hasResult === true,
+        isShielded && status === 'cancelled' && report.hasResult === true,
       );
       meet(
         'a handler learns of a request that no commit has followed',
-        isCutOff && told.requests === parcels,
+        isCutOff && report.requests === parcels,
       );
       return violations;
     }),

@@ -18,7 +18,7 @@ import {
 import { idOfWrite } from './client-writes.ts';
 
 /** A version that every read which begins later must cover. */
-interface Told {
+interface RequiredVersion {
   /** The place in the history from which it binds. */
   readonly index: number;
   readonly version: VectorClock;
@@ -42,7 +42,7 @@ export class KeyGeneration {
   /** The value at the start, in its form before and after. */
   readonly #held: Capsule | undefined;
   readonly #first: Capsule | undefined;
-  readonly #told: Told[] = [];
+  readonly #required: RequiredVersion[] = [];
   /** The versions of the deletes and expiring writes that were made, whatever became of them. */
   readonly #removals: VectorClock[] = [];
   /** The ids of the writes of this generation and of all earlier ones. */
@@ -70,7 +70,7 @@ export class KeyGeneration {
   tell(index: number, by: string, capsule: Capsule, version = versionOf(capsule)): void {
     // The answer to a put may name a later version, and that may be a delete's.
     const lasting = isLasting(capsule) ? versionOf(capsule) : undefined;
-    this.#told.push({ index, version, lasting, by });
+    this.#required.push({ index, version, lasting, by });
   }
 
   /**
@@ -93,12 +93,14 @@ export class KeyGeneration {
     if (this.#idsOf(found).some((id) => this.#gone.has(id)))
       return `start ${this.#start} had found a later version`;
     const version = versionOf(found);
-    return reasonOf(this.#told.find((one) => one.index < since && !covers(version, one.version)));
+    return reasonOf(
+      this.#required.find((one) => one.index < since && !covers(version, one.version)),
+    );
   }
 
-  /** A scan may leave the key out only if some delete or expiry can have come after each write told. */
+  /** A scan may leave the key out only if some delete or expiry can have come after each required write. */
   whyListed(since: number): string | undefined {
-    const lasting = this.#told.filter((one) => one.index < since && one.lasting !== undefined);
+    const lasting = this.#required.filter((one) => one.index < since && one.lasting !== undefined);
     return reasonOf(
       lasting.findLast((write) =>
         this.#removals.every((removal) => covers(write.lasting ?? write.version, removal)),
@@ -115,5 +117,5 @@ export class KeyGeneration {
   }
 }
 
-const reasonOf = (told: Told | undefined): string | undefined =>
-  told && `${told.by} ${describeClock(told.version)}`;
+const reasonOf = (required: RequiredVersion | undefined): string | undefined =>
+  required && `${required.by} ${describeClock(required.version)}`;

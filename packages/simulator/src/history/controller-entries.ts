@@ -235,7 +235,7 @@ export interface OrderEntry {
   readonly kind: 'order';
   readonly atUs: number;
   readonly name: string;
-  /** The run that its client was told of: with 202, or as a failure of its function. */
+  /** The run that its client learned of: with 202, or as a failure of its function. */
   readonly first: InvocationId | undefined;
   /** The machine that ran it synchronously has died since. */
   readonly isHostLost: boolean;

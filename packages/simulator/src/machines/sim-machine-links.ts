@@ -124,7 +124,7 @@ export class SimMachineLinks {
       open: (self, _key, given) => {
         if (!lifetime.isAlive) return;
         const onLink: typeof given.onLink = (machine, isUp) => {
-          for (const told of [given.onLink, ...linkListeners]) told(machine, isUp);
+          for (const notify of [given.onLink, ...linkListeners]) notify(machine, isUp);
         };
         const listener = { ...given, onLink };
         endpoint = { host, lifetime, self, listener, calls, marks, peers: [], sockets: new Map() };

@@ -63,13 +63,13 @@ export class DeployClient {
     ]);
   }
 
-  /** Call at rest. The failures after a group's first are told of a minute later. */
-  async untilTold(): Promise<void> {
-    const isTold = async ({ cluster }: Services): Promise<boolean> => {
-      const told = await cluster.gateway.get(deployKeyOf(this.#step.name, 'told'));
-      return Number((told && valueOf(told)) ?? 0) >= this.#failures;
+  /** Call at rest. The failures after a group's first are reported a minute later. */
+  async untilNotified(): Promise<void> {
+    const isNotified = async ({ cluster }: Services): Promise<boolean> => {
+      const notified = await cluster.gateway.get(deployKeyOf(this.#step.name, 'told'));
+      return Number((notified && valueOf(notified)) ?? 0) >= this.#failures;
     };
-    for (let round = 0; round < 3; round += 1) await this.#line.until(isTold);
+    for (let round = 0; round < 3; round += 1) await this.#line.until(isNotified);
   }
 
   #send<Answer>(

@@ -24,8 +24,8 @@ export class OrderClients {
   readonly #line: ServiceLine;
   readonly #options: ServiceLineOptions;
   readonly #lostHosts = new Set<ServiceHost>();
-  /** By the name of the step: what its client has been told. */
-  readonly #told = new Map<string, { first?: InvocationId; host?: ServiceHost }>();
+  /** By the name of the step: what its client has received. */
+  readonly #received = new Map<string, { first?: InvocationId; host?: ServiceHost }>();
   #turn = 0;
 
   constructor(line: ServiceLine, options: ServiceLineOptions) {
@@ -44,7 +44,7 @@ export class OrderClients {
     );
     const first = started?.ok === true ? startedBy(started.value).run : undefined;
     if (first === undefined) return;
-    this.#told.set(name, { first });
+    this.#received.set(name, { first });
     const isRetried = manner === 'retried';
     if (isRetried && !(await this.#newestIs(first, ({ status }) => status === 'suspended'))) return;
     if (cancelsAfterMs === undefined) await this.#resume(client, name, first);
@@ -77,7 +77,7 @@ export class OrderClients {
     const page = await this.#line.read(({ runs }) => runs.list({ targets: [] }, RUNS_MAX));
     const all = must(page, 'The cluster answers at rest').runs;
     for (const { name } of steps) {
-      const { first, host } = this.#told.get(name) ?? {};
+      const { first, host } = this.#received.get(name) ?? {};
       const runs: OrderEntry['runs'] = all
         .filter(({ program }) => program.name === name)
         .map(({ id, status, related, retriedBy }) => ({
@@ -96,7 +96,7 @@ export class OrderClients {
     const answer = await this.#line.ask(host, (own) => sendRequest(own, requestOf(step), {}));
     const ended = answer?.ok === true && 'answer' in answer.value ? answer.value.answer : undefined;
     if (ended?.failure?.type === 'function-failed')
-      this.#told.set(step.name, { first: ended.invocation, host });
+      this.#received.set(step.name, { first: ended.invocation, host });
   }
 
   #retry(step: OrderStep, first: InvocationId, fails: boolean) {

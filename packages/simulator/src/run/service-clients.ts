@@ -132,7 +132,7 @@ export class ServiceClients {
       line.untilRuns((runs) => resumeLong(runs).then(() => runs.every(isDone)));
     await untilEnded();
     for (const chat of this.#chats) await chat.retry();
-    for (const deploy of this.#deploys) await deploy.untilTold();
+    for (const deploy of this.#deploys) await deploy.untilNotified();
     // The clocks of workers are a little off.
     if (all.some((step) => step.do === 'touch' && step.how === 'expiry'))
       await queue.wait(2 * TOUCH_TTL_MS);

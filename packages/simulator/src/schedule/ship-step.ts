@@ -29,11 +29,11 @@ export const SHIP_FUNCTIONS = {
   undo: 'recallParcel',
 } as const;
 
-/** `booked` and `handled` are counters, and `told` has a {@link ToldToHandler}. */
+/** `booked` and `handled` are counters, and `told` has a {@link HandlerReport}. */
 export const shipKeyOf = (name: string, part: 'booked' | 'handled' | 'told'): Key =>
   `~/${name}/${part}`;
 
-export interface ToldToHandler {
+export interface HandlerReport {
   /** Whether `results` had that of `book`. */
   readonly isCommitted: boolean;
   /** The sum of the counts in `requests`, and whether one of them had a result. */

@@ -44,7 +44,7 @@ export const deployFunctions: readonly ScenarioFunction[] = [
 
 export function drawDeploy(random: Random, name: string, level: ConsistencyLevel): DeployStep {
   const hasHold = drawChance(random, 0.7);
-  // A second failure is told of a minute later, which a sweep has to sit out.
+  // A second failure is reported a minute later, which a sweep has to sit out.
   const failures = drawOne(random, [0, 1, 1, 1, 3]);
   const failing = drawOne(random, [0, 1, 2, 3]);
   return {

@@ -9,7 +9,7 @@ import {
   SHIP_FUNCTIONS,
   shipKeyOf,
   type ShipStep,
-  type ToldToHandler,
+  type HandlerReport,
 } from '../schedule/ship-step.ts';
 import { bookUnlessBooked } from '../world/carrier.ts';
 import { drawChance, drawOne } from '../world/draws.ts';
@@ -45,12 +45,12 @@ export const shipFunctions: readonly ScenarioFunction[] = [
     *script(args, results, requests) {
       const name = String(fieldsOf(fieldsOf(args)['book'])['name']);
       const sent = (Array.isArray(requests) ? requests : []).map(fieldsOf);
-      const told: ToldToHandler = {
+      const report: HandlerReport = {
         isCommitted: fieldsOf(results)['book'] === name,
         requests: sent.reduce((sum, { count }) => sum + Number(count), 0),
         hasResult: sent.some(({ result }) => result === name),
       };
-      yield* put(shipKeyOf(name, 'told'), told);
+      yield* put(shipKeyOf(name, 'told'), report);
       yield* merge(shipKeyOf(name, 'handled'), { kind: 'counter', add: 1 });
     },
   },

@@ -45,12 +45,12 @@ export const appendLabel: ScenarioFunction = {
       if (ending === 'only looks') found.push(listOf(yield* get(key)).at(-1));
       else found.push(listOf(yield* update(key, (list) => [...listOf(list), label])).at(-2));
     }
-    const told = `${HAS_READ}${found.join(',')};`;
-    if (ending === 'throws') throw new Error(told);
-    if (ending === 'posts') yield* fetchUrl(0, 'POST', `https://example.com/${told}`);
+    const output = `${HAS_READ}${found.join(',')};`;
+    if (ending === 'throws') throw new Error(output);
+    if (ending === 'posts') yield* fetchUrl(0, 'POST', `https://example.com/${output}`);
     if (ending === 'reads on') yield* get(BESIDE);
     if (ending === 'puts') yield* put(BESIDE, label);
-    return told;
+    return output;
   },
 };
 

@@ -53,11 +53,12 @@ function changesBetween(before: ClusterView, view: ClusterView): Change[] {
 }
 
 export function emitMachineChanges(machines: Machines, emit: (event: Change) => void): void {
-  let told = machines.view();
+  let reportedView = machines.view();
   machines.onChange((view) => {
     const controller = view.holders.get(CONTROLLER)?.machine;
     if (controller === undefined) return;
-    if (controller === machines.self) for (const change of changesBetween(told, view)) emit(change);
-    told = view;
+    if (controller === machines.self)
+      for (const change of changesBetween(reportedView, view)) emit(change);
+    reportedView = view;
   });
 }

@@ -35,15 +35,18 @@ test('[STO50] no call, accepted run, webhook or put runs again when its answer h
   };
   const [called, accepted, , hook, queued] = await sendAll('first');
   await sendAll('other');
-  const told = (invocation?: string) => ({
+  const expectedResponse = (invocation?: string) => ({
     status: 409,
     json: { type: 'answer-not-kept', ...(invocation && { invocation }) },
   });
   expect(await sendAll('first')).toMatchObject([
-    told(called.json.invocation),
-    told(accepted.json.invocation),
-    told(),
-    { ...told(hook.headers['x-invocation-id']), headers: { 'idempotent-replayed': 'true' } },
+    expectedResponse(called.json.invocation),
+    expectedResponse(accepted.json.invocation),
+    expectedResponse(),
+    {
+      ...expectedResponse(hook.headers['x-invocation-id']),
+      headers: { 'idempotent-replayed': 'true' },
+    },
     { status: 202, json: queued.json },
   ]);
   const valueOf = async (key: string) => (await send('GET', `/api/v1/keys/${key}`)).json().value;

@@ -30,8 +30,8 @@ export class NamedTokens {
   readonly #nowMs: () => number;
   /** By the hash of the secret. */
   readonly #table: Table<NamedToken>;
-  /** When this machine last told of each token's use. */
-  readonly #toldAtMs = new Map<string, number>();
+  /** When this machine last reported each token's use. */
+  readonly #reportedAtMs = new Map<string, number>();
   /** On the controller: uses that may not be saved yet. */
   readonly #usedAtMs = new Map<string, number>();
   readonly #listeners = new Set<() => void>();
@@ -87,8 +87,8 @@ export class NamedTokens {
     const nowMs = this.#nowMs();
     const isLeading = this.#term?.aborted === false;
     if (isLeading) this.#usedAtMs.set(key, nowMs);
-    if (Math.abs(nowMs - (this.#toldAtMs.get(key) ?? -Infinity)) < USE_INTERVAL_MS) return;
-    this.#toldAtMs.set(key, nowMs);
+    if (Math.abs(nowMs - (this.#reportedAtMs.get(key) ?? -Infinity)) < USE_INTERVAL_MS) return;
+    this.#reportedAtMs.set(key, nowMs);
     const { machines, ports } = this.#cluster;
     const controller = machines.controller();
     if (isLeading) this.#saveUse(key, nowMs).catch(ports.onBug);
@@ -127,7 +127,7 @@ export class NamedTokens {
     if (key === undefined)
       return fail({ type: 'token-not-found', detail: `No token is called ${name.slice(0, 200)}.` });
     this.#usedAtMs.delete(key);
-    this.#toldAtMs.delete(key);
+    this.#reportedAtMs.delete(key);
     return this.#table.change(() => succeed([[key, undefined]]));
   }
 

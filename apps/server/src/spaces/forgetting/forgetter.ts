@@ -215,23 +215,26 @@ export class Forgetter {
    */
   async #awaitKeyTriggers(deleted: readonly Key[], from: number): Promise<boolean> {
     const { runs, triggers } = this.#deps;
-    const told = triggers
+    const triggered = triggers
       .all()
       .flatMap(({ name, enabled, key }) =>
         enabled && key?.on?.includes('delete') === true
           ? deleted.filter((one) => one.startsWith(key.prefix)).map(() => name)
           : [],
       );
-    const [keys, filter] = [new Set(deleted), { targets: [], trigger: [...new Set(told)], from }];
+    const [keys, filter] = [
+      new Set(deleted),
+      { targets: [], trigger: [...new Set(triggered)], from },
+    ];
     for (
       const untilMs = performance.now() + TRIGGERED_MS.max;
-      told.length > 0;
+      triggered.length > 0;
       await delay(TRIGGERED_MS.pause)
     ) {
-      const page = await runs.list(filter, told.length + RUNS_AT_ONCE);
+      const page = await runs.list(filter, triggered.length + RUNS_AT_ONCE);
       const begun = page.runs.filter((run) => keys.has(linksOf(run).changedKey ?? ''));
-      const isOver = begun.filter(({ status }) => status !== 'running').length >= told.length;
-      if (isOver || performance.now() > untilMs) return begun.length >= told.length;
+      const isOver = begun.filter(({ status }) => status !== 'running').length >= triggered.length;
+      if (isOver || performance.now() > untilMs) return begun.length >= triggered.length;
     }
     return true;
   }
@@ -257,9 +260,9 @@ export class Forgetter {
       ]),
     );
     const isChosen = matcherOf(choice);
-    const told = [...byId.values()].filter(({ changedKey }) => isChosen(changedKey ?? ''));
+    const triggered = [...byId.values()].filter(({ changedKey }) => isChosen(changedKey ?? ''));
     const facts = {
-      touchers: [...touchers, ...told.map(({ id }) => id)],
+      touchers: [...touchers, ...triggered.map(({ id }) => id)],
       named,
       links: byId,
       resumes,

@@ -30,7 +30,7 @@ async function start() {
       (await send('POST', 'functions/hook/invocations', { arguments: { id, at, value } }))
         .invocation,
     toDo: () => send('GET', 'invocations/groups?with=succeeded'),
-    told: () =>
+    notifications: () =>
       shop.sent().flatMap((text) => (text.startsWith('page/') ? JSON.parse(text.slice(5)) : [])),
   };
 }
@@ -88,17 +88,17 @@ test('a dropped value needs a person, but not a second delivery, nor one for a r
   });
 });
 
-test('only a failure trigger of the edition is told, once, and when the run has succeeded', async () => {
-  const { accept, put, resume, told, sent, toDo, restart, advance } = await start();
+test('only a failure trigger of the edition is notified, once, and when the run has succeeded', async () => {
+  const { accept, put, resume, notifications, sent, toDo, restart, advance } = await start();
   await put('dags/relay', chain({ id: 'hook', function: 'hook' }, wait('end')));
   const id = await accept('dags/order');
   const relay = await accept('dags/relay', { hook: { id, at: 'settled' } });
   await restart();
-  expect([told(), (await toDo()).succeeded]).toEqual([[], 0]);
+  expect([notifications(), (await toDo()).succeeded]).toEqual([[], 0]);
   await resume(relay, 'end');
   const error = { type: 'missed-resume', node: 'hook', message: expect.stringContaining(id) };
   const [{ id: group }] = (await toDo()).groups;
-  expect(told()).toMatchObject([{ invocation: relay, group, count: 1, error }]);
+  expect(notifications()).toMatchObject([{ invocation: relay, group, count: 1, error }]);
   await put('triggers/old', { function: 'old', failure: {}, enabled: false });
   await resume(id, 'paid');
   await restart();
@@ -132,7 +132,7 @@ test('a missed resume stays in To do when its run is retried, until it is dismis
 });
 
 test('the run of a failure trigger that needs a person does not start that trigger again', async () => {
-  const { accept, define, hook, told, toDo, advance, put } = await start();
+  const { accept, define, hook, notifications, toDo, advance, put } = await start();
   await put('dags/long', chain(wait('end')));
   const id = await accept('dags/long');
   await define(
@@ -141,13 +141,13 @@ test('the run of a failure trigger that needs a person does not start that trigg
   );
   await hook(id, 'settled');
   await advance(120_000);
-  expect([told().length, (await toDo()).succeeded]).toEqual([1, 2]);
+  expect([notifications().length, (await toDo()).succeeded]).toEqual([1, 2]);
 });
 
 test.each([{}, { prefer: 'respond-async' }])(
-  'a run with the mark repeated-request is in To do, and is told of: %j',
+  'a run with the mark repeated-request is in To do, and is reported: %j',
   async (headers) => {
-    const { define, sendOnly, arrived, settled, toDo, told, find } = await start();
+    const { define, sendOnly, arrived, settled, toDo, notifications, find } = await start();
     await define(
       'pay',
       "async (cloud) => { const n = await cloud.update('n', (last = 0) => last + 1); await post(n === 1 ? 'slow' : 'again') }",
@@ -163,6 +163,6 @@ test.each([{}, { prefer: 'respond-async' }])(
       needsPerson: [{ type: 'repeated-request' }],
     });
     expect(await toDo()).toMatchObject({ succeeded: 1 });
-    expect(told()).toMatchObject([{ invocation, error: { type: 'repeated-request' } }]);
+    expect(notifications()).toMatchObject([{ invocation, error: { type: 'repeated-request' } }]);
   },
 );

@@ -11,16 +11,16 @@ async function start(failure: object = {}) {
   return {
     ...shop,
     fail: (why = 'down') => shop.accept('dags/order', { refund: { why } }),
-    told: () => shop.sent().map((text) => JSON.parse(text)),
+    notifications: () => shop.sent().map((text) => JSON.parse(text)),
   };
 }
 
-test('a group is told of at once, then once a minute with its count, also across a restart', async () => {
-  const { fail, told, find, send, advance, restart } = await start({ dag: 'order' });
+test('a group is reported at once, then once a minute with its count, also across a restart', async () => {
+  const { fail, notifications, find, send, advance, restart } = await start({ dag: 'order' });
   const first = await fail('order 1 is down');
   const { group } = await find(first);
   const error = { type: 'function-failed', message: 'order 1 is down', node: 'refund' };
-  expect(told()).toMatchObject([
+  expect(notifications()).toMatchObject([
     { invocation: first, error, group, count: 1, url: `/d/order/r/${first}` },
   ]);
   await fail('order 2 is down');
@@ -28,22 +28,24 @@ test('a group is told of at once, then once a minute with its count, also across
   const call = await send('POST', 'dags/order/invocations', {
     arguments: { refund: { why: 'order 3 is down' } },
   });
-  expect(told()).toHaveLength(1);
+  expect(notifications()).toHaveLength(1);
   await advance(60_000);
-  expect(told().slice(1)).toMatchObject([{ invocation: call.invocation, group, count: 2 }]);
+  expect(notifications().slice(1)).toMatchObject([
+    { invocation: call.invocation, group, count: 2 },
+  ]);
   await advance(180_000);
-  expect(told()).toHaveLength(2);
+  expect(notifications()).toHaveLength(2);
   const retry = await send('POST', 'dags/order/invocations', { rerun: { invocation: first } });
-  expect(told().slice(2)).toMatchObject([{ invocation: retry.invocation, count: 1 }]);
+  expect(notifications().slice(2)).toMatchObject([{ invocation: retry.invocation, count: 1 }]);
 });
 
 test('a trigger has ten runs a minute, and leaves no group out', async () => {
-  const { fail, told, advance } = await start();
+  const { fail, notifications, advance } = await start();
   for (const letter of 'abcdefghijkl') await fail(letter);
-  expect(told()).toHaveLength(10);
+  expect(notifications()).toHaveLength(10);
   await advance(60_000);
   expect(
-    told()
+    notifications()
       .map(({ error }) => String(error.message))
       .toSorted()
       .join(''),
@@ -51,7 +53,7 @@ test('a trigger has ten runs a minute, and leaves no group out', async () => {
 });
 
 test('a group has one run at a time', async () => {
-  const { put, send, fail, resume, told, advance } = await start();
+  const { put, send, fail, resume, notifications, advance } = await start();
   const nodes = [
     { id: 'page', function: 'page' },
     { id: 'seen', wait: {} },
@@ -60,16 +62,16 @@ test('a group has one run at a time', async () => {
   await put('triggers/page', { dag: 'ask', failure: {} });
   for (let failures = 0; failures < 3; failures += 1) await fail();
   await advance(120_000);
-  expect(told()).toHaveLength(1);
+  expect(notifications()).toHaveLength(1);
   const { invocations } = await send('GET', 'invocations?dag=ask', undefined, {
     'stormglass-contract': '21',
   });
   await resume(invocations[0].invocation, 'seen');
-  expect(told()).toMatchObject([{ count: 1 }, { count: 2 }]);
+  expect(notifications()).toMatchObject([{ count: 1 }, { count: 2 }]);
 });
 
 test('a handler takes the place of a person, unless it fails itself', async () => {
-  const { put, send, define, fail, accept, find, told } = await start({ dag: 'order' });
+  const { put, send, define, fail, accept, find, notifications } = await start({ dag: 'order' });
   await define(
     'undo',
     "async (error) => { if (error.message === 'worse') throw new Error('no undo') }",
@@ -84,9 +86,9 @@ test('a handler takes the place of a person, unless it fails itself', async () =
   await send('POST', 'dags/order/invocations?dryRun=true', {
     arguments: { refund: { why: 'dry' } },
   });
-  expect(told()).toEqual([]);
+  expect(notifications()).toEqual([]);
   const { handledBy } = await find(await fail('worse'));
-  expect(told()).toMatchObject([{ invocation: handledBy, error: { message: 'no undo' } }]);
+  expect(notifications()).toMatchObject([{ invocation: handledBy, error: { message: 'no undo' } }]);
   expect(await send('GET', 'invocations/groups')).toMatchObject({ failed: 4 });
   const { groups, ...totals } = await send('GET', 'invocations/groups?needsPerson=true');
   expect(totals).toMatchObject({ failed: 2, hidden: 2 });
@@ -109,12 +111,12 @@ test('no run that follows from a failure trigger starts one', async () => {
   expect(sent()).toEqual(['paged']);
 });
 
-test('on hold the failures are counted, and told of afterwards', async () => {
-  const { put, send, fail, told } = await start();
+test('on hold the failures are counted, and reported afterwards', async () => {
+  const { put, send, fail, notifications } = await start();
   await put('holds/functions/page');
   for (let failures = 0; failures < 3; failures += 1) await fail();
   await send('DELETE', 'holds/functions/page');
-  expect(told()).toMatchObject([{ count: 3 }]);
+  expect(notifications()).toMatchObject([{ count: 3 }]);
 });
 
 test('a trigger follows the rename of what it watches, and keeps that from being deleted', async () => {

@@ -67,7 +67,7 @@ async function start(settings: object = { edition: 2027 }) {
     hostsOf: async (id: string): Promise<string[]> =>
       ((await find(id)).needsPerson ?? []).map(({ host }) => host),
     toDo: (which = 'concerns') => send('GET', `invocations/groups?with=${which}`),
-    told: async (): Promise<string[]> => (await send('GET', 'keys/told')).value ?? [],
+    notifications: async (): Promise<string[]> => (await send('GET', 'keys/told')).value ?? [],
     marksOf: async (id: string) =>
       (await send('GET', `invocations/${id}/trace`)).events.flatMap(
         (event) => event.repeatedRequest?.host ?? [],
@@ -87,7 +87,8 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     ['the failure of a node around it', orElse({ id: 'inner', dag: 'inner' })],
     ['the failure of its caller', orElse(call('throws'))],
   ])('[JUDGE5] a payment whose writes are dropped needs a person: %s', async (how, dag) => {
-    const { bank, define, put, accept, find, setBroken, marksOf, told } = await start(settings);
+    const { bank, define, put, accept, find, setBroken, marksOf, notifications } =
+      await start(settings);
     const isOwnFailure = !how.startsWith('the failure');
     await define(
       'pay',
@@ -107,7 +108,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
       status: 'succeeded',
       needsPerson: [{ type: 'repeated-request', host: bank.host, message }],
     });
-    expect([await marksOf(id), await told()]).toEqual([[bank.host], [message]]);
+    expect([await marksOf(id), await notifications()]).toEqual([[bank.host], [message]]);
   });
 
   test('[JUDGE5] rounds that pay anew after each failure are marked, also without a trace', async () => {
@@ -125,7 +126,8 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
   });
 
   test('[JUDGE6] a decline, an outage, a saga and a second try need nobody', async () => {
-    const { bank, accept, define, find, toDo, told, advance, marksOf } = await start(settings);
+    const { bank, accept, define, find, toDo, notifications, advance, marksOf } =
+      await start(settings);
     await define(
       'ship',
       `async () => { if (!(await ${bank.post("'parcel'")}).ok) throw new Error('No parcel.') }`,
@@ -153,7 +155,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
       expect([status, needsPerson, await marksOf(id)]).toEqual(['succeeded', undefined, []]);
     }
     await advance(60_000);
-    expect([(await toDo()).groups, await told()]).toEqual([[], []]);
+    expect([(await toDo()).groups, await notifications()]).toEqual([[], []]);
   });
 });
 
@@ -188,7 +190,8 @@ test('[JUDGE5] a request that its call has not awaited needs a person', async ()
 });
 
 test('[JUDGE7] a waiting run needs a person, and still does when it is cancelled', async () => {
-  const { bank, define, accept, find, send, advance, restart, told, toDo, hostsOf } = await start();
+  const { bank, define, accept, find, send, advance, restart, notifications, toDo, hostsOf } =
+    await start();
   await define(
     'pay',
     `async (cloud) => { const ref = crypto.randomUUID(); await ${bank.post('ref', 'ref')}; if (!cloud.id.includes('~1')) throw new Error('Late.') }`,
@@ -214,10 +217,10 @@ test('[JUDGE7] a waiting run needs a person, and still does when it is cancelled
   expect((await toDo('succeeded')).groups).toEqual([]);
   await restart();
   await advance(5_000);
-  expect(await told()).toHaveLength(1);
+  expect(await notifications()).toHaveLength(1);
   await send('DELETE', `invocations/${id}`);
   await advance(120_000);
-  expect([await hostsOf(id), (await toDo()).groups, (await told()).length]).toMatchObject([
+  expect([await hostsOf(id), (await toDo()).groups, (await notifications()).length]).toMatchObject([
     [bank.host],
     [{ id: group, status: 'cancelled' }],
     1,
@@ -234,7 +237,8 @@ test('[JUDGE7] a later committed repeat withdraws the entry', async () => {
 });
 
 test('[JUDGE7] each host has its entry, which is dismissed alone, and reopened by a new case', async () => {
-  const { bank, mail, define, accept, find, send, resume, toDo, told, advance } = await start();
+  const { bank, mail, define, accept, find, send, resume, toDo, notifications, advance } =
+    await start();
   await define(
     'both',
     `async (cloud) => { await ${mail.post(CALL_KEY)}; await ${bank.post(CALL_KEY)}; throw new Error('Late.') }`,
@@ -247,7 +251,11 @@ test('[JUDGE7] each host has its entry, which is dismissed alone, and reopened b
   const id = await accept(orElse(call('both'), wait('a'), wait('b'), call('catches')));
   await advance(5_000);
   const [ofMail, ofBank] = (await find(id)).needsPerson;
-  expect([ofMail.host, ofBank.host, (await told()).length]).toEqual([mail.host, bank.host, 2]);
+  expect([ofMail.host, ofBank.host, (await notifications()).length]).toEqual([
+    mail.host,
+    bank.host,
+    2,
+  ]);
   const patch = (body: object) => send('PATCH', `invocations/${id}`, body);
   const listed = async () => (await toDo()).groups.map(({ host }) => host);
   expect(await patch({ dismissed: true, group: 'g0' })).toMatchObject({ code: 400 });
@@ -262,7 +270,7 @@ test('[JUDGE7] each host has its entry, which is dismissed alone, and reopened b
   expect(await listed()).toEqual([]);
   await resume(id, 'b');
   await advance(120_000);
-  expect([await listed(), (await told()).length]).toEqual([[mail.host], 3]);
+  expect([await listed(), (await notifications()).length]).toEqual([[mail.host], 3]);
 });
 
 describe('[JUDGE7] the open requests of a run that does not succeed', () => {

@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { FunctionDiff, toldChangesOf } from '../../author/versions/Diffs.tsx';
+import { FunctionDiff, describeChanges } from '../../author/versions/Diffs.tsx';
 import { GraphDiff } from '../../author/versions/GraphDiff.tsx';
 import { TextDiff } from '../../base/diff/TextDiff.tsx';
 import { dagChangesOf } from '../../base/diff/dag-changes.ts';
@@ -48,7 +48,7 @@ function OfDag({
   const backend = useBackend();
   const { value: today, problem } = useRequest(['dag', name], () => getDag(backend, name));
   if (today === undefined) return <RetryNotice problem={problem} />;
-  const { blocks, texts } = toldChangesOf({ before: ran, after: today });
+  const { blocks, texts } = describeChanges({ before: ran, after: today });
   const { before, after } = texts;
   return (
     <>

@@ -250,17 +250,17 @@ function Did({ page, isSlow = false }: Props & { readonly isSlow?: boolean }) {
   const name = runLabelOf(record);
   const clauses = useClauses(page);
   // A long result has its card, and would push the rest out of view.
-  const isTold = isShortResult(record)
+  const showsResult = isShortResult(record)
     ? tellsResult(page, clauses)
     : clauses.length === 0 && !isSlow;
-  if (clauses.length === 0 && !isTold) return name.isId ? 'Done' : `${name.text} is done`;
+  if (clauses.length === 0 && !showsResult) return name.isId ? 'Done' : `${name.text} is done`;
   const hasSubject = !name.isId;
   return (
     <>
       {hasSubject && `${name.text} `}
-      <Clauses clauses={clauses} hasSubject={hasSubject} goesOn={isTold} />
-      {isTold && clauses.length > 0 && <span data-part="verb"> and </span>}
-      {isTold && <Returned run={record} isFirst={!hasSubject && clauses.length === 0} />}
+      <Clauses clauses={clauses} hasSubject={hasSubject} goesOn={showsResult} />
+      {showsResult && clauses.length > 0 && <span data-part="verb"> and </span>}
+      {showsResult && <Returned run={record} isFirst={!hasSubject && clauses.length === 0} />}
     </>
   );
 }
@@ -349,9 +349,9 @@ function Summary({ page }: Props) {
   // Beside a failure, a node that a condition has skipped would read as one of its results.
   const isCutShort = status === 'failed' || status === 'cancelled';
   const kept = new Set(skippedBehind(failed, edges, nodes));
-  const told = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
+  const mentioned = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
   const idle = [...nodes.values()]
-    .filter((node) => node.status === 'skipped' && !told.has(node.node))
+    .filter((node) => node.status === 'skipped' && !mentioned.has(node.node))
     .filter((node) => !isCutShort || node.skipped === undefined || kept.has(node.node))
     .filter((node) => record.retryOf === undefined || behind.has(node.node))
     .map(({ node }) => node);

@@ -70,7 +70,7 @@ test.each([
     {},
     lacks('headers.x-shop'),
   ],
-])('the caller is told of its field in %s, and nobody else', async (_, cards, body, detail) => {
+])('only the caller is notified of its field in %s', async (_, cards, body, detail) => {
   expect(await called(cards, body)).toEqual({ status: 400, detail, toDo: 0 });
 });
 

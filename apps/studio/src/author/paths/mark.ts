@@ -121,9 +121,9 @@ export function waysToRun(
   );
   const required = unmet.flatMap(({ kind, edges }) => (kind === 'required' ? edges : []));
   const solid = ports.map((port) => solidLineOf(paths, edge, node, port));
-  const isUntold = unmet.some(({ kind, edges }) => kind !== 'any' && edges.every(isDashed));
+  const needsDashedLine = unmet.some(({ kind, edges }) => kind !== 'any' && edges.every(isDashed));
   const dashed = edgeBetween(document, sourceOf(paths, edge), { node, parameter: undefined });
-  const lines = isUntold || solid.length === 0 ? [dashed, ...solid] : solid;
+  const lines = needsDashedLine || solid.length === 0 ? [dashed, ...solid] : solid;
   const commands = [...requireCommands(required), ...drawCommands(lines)];
   const fix: QuickFix = { kind: 'edit', label, commands, note: broughtText(solid) };
   return { missing: lines[0], ports, fix };

@@ -91,12 +91,12 @@ export function noValueMarks(paths: PathAnalysis, node: NodeId): Mark[] {
   const { ports = [], others = [] } = Object.groupBy(possible.needsOf(node), ({ kind }) =>
     kind === 'port' ? 'ports' : 'others',
   );
-  const told = formulas.all(others.map(({ edges }) => possible.takesAny(edges)));
+  const triggered = formulas.all(others.map(({ edges }) => possible.takesAny(edges)));
   const isAsking = needsQuestion(paths, node);
   const needed = isAsking ? [{ edges: questionLinesOf(paths, node) }] : ports;
   return needed.flatMap(({ edges }): Mark | [] => {
     const [parameter = 'question', brought] = [edges[0]?.parameter, possible.takesAny(edges)];
-    const lacking = formulas.and(told, formulas.not(brought));
+    const lacking = formulas.and(triggered, formulas.not(brought));
     // A line that only orders two nodes promises no run. Nor is a value missed whose node has failed.
     const teller = tellers.find((edge) =>
       paths.can(possible.taken(edge), brought)

@@ -14,7 +14,7 @@ export interface VersionPair<T> {
 }
 
 /** The blocks that differ, and the texts of both versions without what those rows tell. */
-export function toldChangesOf({ before, after }: VersionPair<DagDetail>) {
+export function describeChanges({ before, after }: VersionPair<DagDetail>) {
   const blocks = blockChangesOf(before, after);
   const texts = {
     before: dagText(withoutForms(before, after, blocks)),
@@ -24,7 +24,7 @@ export function toldChangesOf({ before, after }: VersionPair<DagDetail>) {
 }
 
 export function DagDiff({ before, after }: VersionPair<DagDetail>) {
-  const { blocks, texts, hasRest } = toldChangesOf({ before, after });
+  const { blocks, texts, hasRest } = describeChanges({ before, after });
   return (
     <>
       {before.version !== after.version && dagText(before) === dagText(after) && (

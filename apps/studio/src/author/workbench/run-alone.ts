@@ -7,7 +7,7 @@ import { type FunctionCode, withCode } from '../../base/document/function-store.
 import { loadNodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
 import type { Trial } from './ResultPane.tsx';
-import { noteToldToSend } from '../../base/run/held/held-requests.ts';
+import { noteAllowedToSend } from '../../base/run/held/held-requests.ts';
 import { mocksOf } from '../../base/run/held/mock-store.ts';
 
 const DRY = { dryRun: 'hold' } as const;
@@ -59,7 +59,7 @@ export async function runAlone(
         );
   const started = invocationOf(response);
   if (!started.ok) return { problem: started.problem };
-  if (hold.send !== undefined) noteToldToSend(started.value);
+  if (hold.send !== undefined) noteAllowedToSend(started.value);
   const run = await loadNodeOfRun(backend, started.value, name, place?.node.id);
   if (run.ok) return { run: run.value };
   return { problem: response.ok ? run.problem : response.problem };

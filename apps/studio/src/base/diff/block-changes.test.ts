@@ -5,7 +5,7 @@ import { blockChangesOf, withoutForms } from './block-changes.ts';
 
 type Dag = ReturnType<typeof orderDag>;
 
-const toldOf = (before: Dag, after: Dag) =>
+const describedChanges = (before: Dag, after: Dag) =>
   blockChangesOf(before, after).map(({ id, change, rows }) => [
     `${id} ${change}`,
     ...rows.map(({ row, before: was, after: is }) =>
@@ -14,20 +14,20 @@ const toldOf = (before: Dag, after: Dag) =>
   ]);
 
 test('a changed row has its old and its new value, and a text differs from a number', () => {
-  expect(toldOf(orderDag({ value: 900 }), orderDag())).toEqual([
+  expect(describedChanges(orderDag({ value: 900 }), orderDag())).toEqual([
     ['post-charge changed', 'Body|amount|900|‹total›'],
   ]);
-  expect(toldOf(orderDag({ value: 900 }), orderDag({ text: ['900'] }))).toEqual([
+  expect(describedChanges(orderDag({ value: 900 }), orderDag({ text: ['900'] }))).toEqual([
     ['post-charge changed', 'Body|amount|900|"900"'],
   ]);
-  expect(toldOf(orderDag(), orderDag())).toEqual([]);
+  expect(describedChanges(orderDag(), orderDag())).toEqual([]);
 });
 
 test('a new block lists its rows, and a removed one only its sentence', () => {
   const get = { id: 'get-a', function: 'getKey', arguments: { key: 'a' } };
   const more = { ...orderDag(), nodes: [...orderDag().nodes, get] };
-  expect(toldOf(orderDag(), more)).toEqual([['get-a added', 'Key||a']]);
-  expect(toldOf(more, orderDag())).toEqual([['get-a removed']]);
+  expect(describedChanges(orderDag(), more)).toEqual([['get-a added', 'Key||a']]);
+  expect(describedChanges(more, orderDag())).toEqual([['get-a removed']]);
 });
 
 test('the text of a version keeps a form whose change no row tells', () => {

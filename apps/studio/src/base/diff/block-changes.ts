@@ -39,7 +39,7 @@ function rowChangesOf(earlier: readonly Row[], later: readonly Row[]): readonly 
 }
 
 /** A wait has no form, and those of the other two follow from the blocks. */
-const UNTOLD = new Set<string | undefined>(['wait', 'count', 'parts']);
+const UNDESCRIBED_KINDS = new Set<string | undefined>(['wait', 'count', 'parts']);
 
 /** A node that is a block in only one version counts as removed or added. */
 export function blockChangesOf(before: Program, after: Program): readonly BlockChange[] {
@@ -48,7 +48,7 @@ export function blockChangesOf(before: Program, after: Program): readonly BlockC
   const [earlier, later] = [sentencesOf(before), sentencesOf(after)];
   return [...new Set([...later.keys(), ...earlier.keys()])].flatMap((id): BlockChange[] => {
     const [was, is] = [earlier.get(id), later.get(id)];
-    if ([was, is].some((one) => UNTOLD.has(one?.kind))) return [];
+    if ([was, is].some((one) => UNDESCRIBED_KINDS.has(one?.kind))) return [];
     if (was !== undefined && is?.kind === was.kind) {
       const rows = rowChangesOf(was.rows, is.rows);
       return rows.length === 0 ? [] : [{ id, change: 'changed', sentence: is, rows }];
@@ -69,14 +69,16 @@ export function withoutForms<Dag extends Program>(
   changes: readonly BlockChange[],
 ): Dag {
   const formOf = (node: DagNode | undefined) => canonicalJson(node?.arguments ?? {});
-  const isTold = (node: DagNode): boolean =>
+  const omitsForm = (node: DagNode): boolean =>
     changes.some(({ id }) => id === node.id) ||
     // The start's form follows from the blocks.
     checksRequest(node) ||
-    (node.wait === undefined && UNTOLD.has(sentenceOf(node, dag)?.kind)) ||
+    (node.wait === undefined && UNDESCRIBED_KINDS.has(sentenceOf(node, dag)?.kind)) ||
     (node.wait === undefined &&
       sentenceOf(node, dag) !== undefined &&
       formOf(node) === formOf(other.nodes.find(({ id }) => id === node.id)));
-  const nodes = dag.nodes.map((node) => (isTold(node) ? { ...node, arguments: undefined } : node));
+  const nodes = dag.nodes.map((node) =>
+    omitsForm(node) ? { ...node, arguments: undefined } : node,
+  );
   return { ...dag, nodes };
 }

@@ -42,8 +42,8 @@ export function runFailureOf(
     .flatMap((run) => [run, ...(run.nested?.values() ?? [])])
     .find((run) => run.status === 'failed' && run.node === (node ?? run.node));
   // Prefer the problem, which exists even without a trace. The event arrives earlier and is the fallback.
-  const told = thrownError.safeParse(problem?.['error']).data;
-  const error = told ?? failed?.error;
+  const reported = thrownError.safeParse(problem?.['error']).data;
+  const error = reported ?? failed?.error;
   const type = problem?.type ?? summary?.error?.type ?? failed?.error?.type ?? 'failed';
   return {
     type,
@@ -51,7 +51,7 @@ export function runFailureOf(
     node: node ?? failed?.node,
     function: failed?.function ?? textOf(problem?.['function']),
     // An endpoint that answers 400 for a block's field has given the run another type.
-    thrown: type === 'function-failed' || told?.code === 'bad-field' ? error : undefined,
+    thrown: type === 'function-failed' || reported?.code === 'bad-field' ? error : undefined,
     file: error?.file,
     line: error?.line ?? numberOf(problem?.['line']),
     column: error?.column ?? numberOf(problem?.['column']),

@@ -60,7 +60,7 @@ interface KeyVersionsProps {
 export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
   const { key, versions = [] } = followed;
   const groups = groupsOf(versions);
-  const told = groups.findLast(({ order }) => order === 'concurrent') ?? groups.at(-1);
+  const captioned = groups.findLast(({ order }) => order === 'concurrent') ?? groups.at(-1);
   return (
     <section
       className={`${styles['panel']} ${styles['versions']}`}
@@ -98,7 +98,7 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
             vectors={vectorsOf(followed)}
             groups={groups.map((group) => ({
               order: group.order === 'timed' ? undefined : group.order,
-              caption: group === told ? captionOf(group) : undefined,
+              caption: group === captioned ? captionOf(group) : undefined,
               rows: group.versions.map((version) => rowOf(key, version)),
             }))}
           />

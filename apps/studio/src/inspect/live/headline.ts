@@ -152,7 +152,7 @@ function refusalsHeadline({ runs }: Counted, refused: number): Headline {
 }
 
 /**
- * Lost updates and repeated requests come before failures, because no caller is told of them.
+ * Lost updates and repeated requests come before failures, because no caller is notified of them.
  * @param about the key whose loss a draft or a new version may have repaired
  */
 export function headlineOf(traffic: Counted, about?: string): Headline {

@@ -74,8 +74,8 @@ export function WhatItDid({ run }: Props) {
     );
   const clauses = run.summary === undefined ? [] : clausesOf(run.summary);
   const hasCode = Object.keys(run.functionVersions ?? {}).some((name) => !hasBlockName(name));
-  const isReturnTold = output !== '' && (clauses.length === 0 || hasCode);
-  const returned = isReturnTold ? [{ verb: 'returned', object: output, isCode: true }] : [];
+  const showsReturn = output !== '' && (clauses.length === 0 || hasCode);
+  const returned = showsReturn ? [{ verb: 'returned', object: output, isCode: true }] : [];
   return (
     <Cell title={clausesText([...clauses, ...returned])}>
       <Clauses clauses={[...clauses, ...returned]} />

@@ -46,7 +46,7 @@ function sideOf(
   return { letter, name: letter, trace, timeline: timelineOf(trace) };
 }
 
-function told(sides: readonly [Side, Side], key: string): readonly string[] {
+function narrate(sides: readonly [Side, Side], key: string): readonly string[] {
   const stops = stopsOf(sides, key);
   return stops.map((stop, at) => {
     const past = stops.slice(0, at + 1);
@@ -58,8 +58,8 @@ function told(sides: readonly [Side, Side], key: string): readonly string[] {
   });
 }
 
-test('two runs that lose an update are told in the order of time, and collide at the later put', () => {
-  expect(told([sideOf('A', [1, 2, 5, 6, 7]), sideOf('B', [3, 4, 8, 9, 10])], 'k')).toEqual([
+test('two runs that lose an update are narrated in the order of time, and collide at the later put', () => {
+  expect(narrate([sideOf('A', [1, 2, 5, 6, 7]), sideOf('B', [3, 4, 8, 9, 10])], 'k')).toEqual([
     'A gets 5.',
     'B gets 5 too.',
     'A puts 4.',
@@ -71,12 +71,12 @@ test('two runs that lose an update are told in the order of time, and collide at
 
 test('a run that ended before the other began has no stale read, but the later one can', () => {
   const [first, second] = [sideOf('A', [1, 2, 3, 4, 5], ['k', 'x']), sideOf('B', [6, 7, 8, 9, 10])];
-  expect(told([first, second], 'k').at(-1)).toBe('B commits.');
+  expect(narrate([first, second], 'k').at(-1)).toBe('B commits.');
   const [writer, reader] = [
     sideOf('A', [1, 2, 3, 4, 5]),
     sideOf('B', [6, 7, 8, 9, 10], ['k', 'x']),
   ];
-  expect(told([writer, reader], 'k').at(-1)).toBe(
+  expect(narrate([writer, reader], 'k').at(-1)).toBe(
     'B gets 5 too. It has not seen the put of A. stale',
   );
 });

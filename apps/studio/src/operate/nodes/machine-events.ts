@@ -15,7 +15,7 @@ const WORDS = {
 
 type Change = keyof typeof WORDS;
 
-const isTold = (change: string): change is Change => Object.hasOwn(WORDS, change);
+const isShown = (change: string): change is Change => Object.hasOwn(WORDS, change);
 
 export interface MachineEvent {
   readonly id: string;
@@ -28,7 +28,7 @@ export interface MachineEvent {
   readonly nodes: readonly string[];
 }
 
-/** Nodes move one by one. Those that reach a machine within this time are told as one move. */
+/** Nodes move one by one. Those that reach a machine within this time are shown as one move. */
 const MOVE_MS = 3_000;
 
 /** Oldest first. */
@@ -36,7 +36,7 @@ export function machineEventsOf(changes: readonly ClusterChange[]): readonly Mac
   const all: MachineEvent[] = [];
   for (const record of changes) {
     const { change, epoch } = record;
-    if (!isTold(change)) continue;
+    if (!isShown(change)) continue;
     const [id, atMs] = [`${record.at} ${change} ${record.id}`, Date.parse(record.at)];
     const machine = change === 'compacted' ? undefined : record.machine;
     const nodes = change === 'storage-moved' ? [record.id] : [];

@@ -36,7 +36,7 @@ import page from '../../base/page/Page.module.css';
 import styles from './Scaling.module.css';
 
 const HISTORY_INTERVAL_MS = 5_000;
-const OUTAGES_TOLD_MAX = 5;
+const OUTAGES_SHOWN_MAX = 5;
 
 export function ScalingScreen() {
   return (
@@ -138,7 +138,7 @@ function Scaling({ status, history, isSingle }: ScalingProps) {
           )}
           {outages.length > 0 && (
             <ul className={styles['outages']} aria-label="Outages">
-              {outages.slice(-OUTAGES_TOLD_MAX).map(({ outage, fromMs }) => (
+              {outages.slice(-OUTAGES_SHOWN_MAX).map(({ outage, fromMs }) => (
                 <li key={fromMs}>
                   <b>{timeText(fromMs, now)}</b> {takeOverText(outage)}.{' '}
                   {costText(outage) || NO_COST}.

@@ -97,12 +97,12 @@ export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefi
   const recording = recordingOf(runs.map(({ trace }) => trace));
   const own = witnessesOf(recording, run, key);
   const others = other === undefined ? [] : witnessesOf(recording, other, key);
-  const told = storyOf(recording, runs, 'writeSkew', [...others, ...own]);
+  const narrated = storyOf(recording, runs, 'writeSkew', [...others, ...own]);
   const isMutual = others.length === 2 && others[1]?.access?.operation === 'put';
-  const title = isMutual ? told.story.title : oneSidedTitle(run, own, others.at(-1));
-  const story = { ...told.story, title };
+  const title = isMutual ? narrated.story.title : oneSidedTitle(run, own, others.at(-1));
+  const story = { ...narrated.story, title };
   return {
-    ...told,
+    ...narrated,
     name: 'Lost update',
     story,
     reader: run.status,
@@ -121,7 +121,7 @@ export function skewsOf(run: TracedRun, other: TracedRun): readonly Finding[] | 
     const missed = witnesses[anomaly === 'writeSkew' && isFirst ? 3 : 1];
     if (missed?.key === undefined) return [];
     const [reader, writer] = own(missed) ? [other, run] : [run, other];
-    const told = storyOf(recording, [run, other], anomaly, witnesses);
-    return { ...told, reader: reader.status, writer: writer.status, key: missed.key };
+    const narrated = storyOf(recording, [run, other], anomaly, witnesses);
+    return { ...narrated, reader: reader.status, writer: writer.status, key: missed.key };
   });
 }

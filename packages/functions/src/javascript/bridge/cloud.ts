@@ -198,7 +198,7 @@ function optionsOf(call: string, options: unknown, first: string, second: string
 const isCount = (value: unknown, max: number): value is number =>
   typeof value === 'number' && value >= 1 && value <= max && value % 1 === 0;
 
-/** The ignored options that the call `warnedSlot` has been told of. */
+/** The ignored options that the call `warnedSlot` has been warned about. */
 let warned = list<string>();
 let warnedSlot = -1;
 

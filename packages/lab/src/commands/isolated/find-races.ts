@@ -47,7 +47,7 @@ export interface RaceSearch {
   readonly limitMs: number;
 }
 
-export interface ToldRace {
+export interface ReportedRace {
   /** The index of its pairing. */
   readonly pairing: number;
   readonly title: string;
@@ -70,7 +70,7 @@ export type RaceFindings =
   | {
       readonly kind: 'searched';
       readonly trials: readonly (Trial & { readonly pairing: number })[];
-      readonly races: readonly ToldRace[];
+      readonly races: readonly ReportedRace[];
     };
 
 type Find = Pick<Race, 'pairing' | 'interleaving' | 'levels'> & {
@@ -98,7 +98,7 @@ class Searcher {
   readonly #code: RuleCode;
   readonly #onProgress: (text: string) => void;
   #untilMs: number;
-  #toldAtMs = 0;
+  #reportedAtMs = 0;
   #hasFind = false;
 
   constructor(search: RaceSearch, code: RuleCode, onProgress: (text: string) => void) {
@@ -136,8 +136,8 @@ class Searcher {
       this.#hasFind = true;
       this.#untilMs = Math.min(this.#untilMs, Date.now() + AFTER_FIND_MS_MAX);
     }
-    if (Date.now() - this.#toldAtMs < PROGRESS_INTERVAL_MS) return result;
-    this.#toldAtMs = Date.now();
+    if (Date.now() - this.#reportedAtMs < PROGRESS_INTERVAL_MS) return result;
+    this.#reportedAtMs = Date.now();
     const tried = `${countText(result.tried, 'order')} tried at ${levelWords(result.level)}`;
     this.#onProgress(this.#hasFind ? `Found a race. ${tried}` : tried);
     return result;
@@ -188,7 +188,7 @@ const seenTexts = ({ witnesses }: FoundInterleaving['verdict']): string[] =>
     ({ label, key, value }) => `${label}${key === undefined ? '' : ` ${key}`}: ${valueText(value)}`,
   );
 
-async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<ToldRace> {
+async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<ReportedRace> {
   const { pairing, rule, levels } = find;
   const player = {
     play: (experiment: Experiment) => playExperiment(experiment, code),
@@ -248,7 +248,7 @@ export async function findRaces(
     : searchRule(pairings, rule, searcher));
   if (searcher.neededCallees.size > 0)
     return { kind: 'needs', callees: [...searcher.neededCallees] };
-  const races: ToldRace[] = [];
+  const races: ReportedRace[] = [];
   for (const find of finds) races.push(await tell(find, search, code));
   return {
     kind: 'searched',

@@ -17,7 +17,7 @@ import {
 } from '../../races/inconclusive-reasons.ts';
 import type { Pairing } from '../../races/pairings.ts';
 import { NO_ANOMALY } from '../../races/race-finder.ts';
-import type { RaceFindings, ToldRace } from '../isolated/find-races.ts';
+import type { RaceFindings, ReportedRace } from '../isolated/find-races.ts';
 import type { Folder } from './folder-program.ts';
 import type { RacePlan } from './race-plan.ts';
 import { unplayable } from './race-request.ts';
@@ -25,7 +25,7 @@ import { unplayable } from './race-request.ts';
 export interface RaceVerdict {
   readonly verdict: 'holds' | 'race' | 'no-verdict';
   readonly level: ConsistencyLevel;
-  readonly races: readonly (Omit<ToldRace, 'pairing' | 'order'> & { readonly rival: string })[];
+  readonly races: readonly (Omit<ReportedRace, 'pairing' | 'order'> & { readonly rival: string })[];
   readonly causes: readonly (InconclusiveReason & { readonly rival: string })[];
   readonly remarks: readonly string[];
   /** All of it, for a person. */

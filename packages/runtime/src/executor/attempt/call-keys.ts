@@ -84,6 +84,6 @@ export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): 
 }
 
 /** Call when the gateway has answered a request with the items of this call. */
-export function noteTold({ item: own }: CallId): void {
+export function noteItemsReported({ item: own }: CallId): void {
   for (let item = own; item !== undefined; item = item.list.id.item) item.list.isTold = true;
 }

@@ -32,7 +32,7 @@ import {
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
 import { keyOfRequest } from '../attempt/request-keys.ts';
-import { noteTold, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
+import { noteItemsReported, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
 
 type Answer = MessageOf<
   | 'executor.fetched'
@@ -351,7 +351,7 @@ export class OutboundCalls {
       if (answer.type !== 'executor.fetched') return;
       const { outcome, isReplayed, interrupted = [], receipts } = answer;
       if (receipts !== undefined) (call.receipts ??= []).push(...receipts);
-      if (items !== undefined && answer.ordinal !== undefined) noteTold(call);
+      if (items !== undefined && answer.ordinal !== undefined) noteItemsReported(call);
       for (const { ordinal, ...parts } of interrupted)
         this.#emitEvent(call, { ...parts, ...INTERRUPTED, request: ordinal });
       if (outcome.type === 'response' && outcome.isStreamed) {

@@ -105,7 +105,7 @@ export class NestedRunner {
   constructor(options: NestedRunnerOptions) {
     this.#options = options;
     this.requests = new SchedulerRequests(options);
-    this.#retries = new Retries(options, (...told) => this.requests.tellNextTry(...told));
+    this.#retries = new Retries(options, (...args) => this.requests.tellNextTry(...args));
     this.#pieces = new Pieces(options.ports.timers);
     this.#join = joinWith(options.strategies, options.calls);
   }

@@ -40,7 +40,7 @@ const openFindingOf = (kind: RequestFinding['kind'], request: EarlierRequest): R
 const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
   `${pathOfCallName(call)} ${method} ${host} ${lookup}`;
 
-const asTold = (one: RequestFinding): RequestFinding => ({ ...one, isTold: true });
+const asReported = (one: RequestFinding): RequestFinding => ({ ...one, isTold: true });
 
 function firstOfEachHost(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
   const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
@@ -80,7 +80,7 @@ export class RequestAccount {
     const earlier = [...(inherited.findings ?? []), ...(inherited.reuses ?? [])];
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
-      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier.map(asTold)].filter(
+      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier.map(asReported)].filter(
         ({ host }) => !this.#isHarmless(host),
       ),
       unaccounted: [...unaccounted]

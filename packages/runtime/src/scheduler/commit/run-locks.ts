@@ -332,9 +332,9 @@ export class RunLocks {
 
   /** Its locks must not go on saying that it waits. */
   #endWait(locking: Locking): void {
-    const hasTold = locking.wait?.path !== undefined;
+    const hasReportedWait = locking.wait?.path !== undefined;
     locking.wait = undefined;
-    if (hasTold) this.#renew(locking);
+    if (hasReportedWait) this.#renew(locking);
   }
 
   #recall(locking: Locking): void {

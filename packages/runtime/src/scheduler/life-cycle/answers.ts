@@ -85,9 +85,9 @@ export class Answers {
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
     const local = localFailure(invocation.plan.space, failure);
-    const told =
+    const reported =
       invocation.externalEffects.commit === undefined ? local : { ...local, hasCommitted: true };
-    const answer = this.#answerOf(invocation, '', told);
+    const answer = this.#answerOf(invocation, '', reported);
     const lostValidations = isSentAgain(invocation, failure)
       ? lostWithRequests(invocation)
       : undefined;
@@ -222,8 +222,11 @@ export class Answers {
 }
 
 /** The field `keyedRequests`. A run that has sent without it is one of an earlier release. */
-function keptKeyed(invocation: Invocation, told: string | undefined): { keyedRequests?: string } {
-  const text = told ?? invocation.request.keyedRequests;
+function keptKeyed(
+  invocation: Invocation,
+  reported: string | undefined,
+): { keyedRequests?: string } {
+  const text = reported ?? invocation.request.keyedRequests;
   if (text !== undefined) return { keyedRequests: text };
   return mayHaveSent(invocation) ? { keyedRequests: NO_KEYED_REQUESTS } : {};
 }

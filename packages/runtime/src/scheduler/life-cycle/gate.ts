@@ -208,15 +208,15 @@ export class Gate {
     if (!isAsked) answers.send(invocation, answer);
   }
 
-  onOutboundEnded(told: MessageOf<'scheduler.outbound-ended'>): void {
+  onOutboundEnded(message: MessageOf<'scheduler.outbound-ended'>): void {
     const { ports, answers } = this.#options;
-    const ending = this.#ending.get(told.invocation);
+    const ending = this.#ending.get(message.invocation);
     if (ending === undefined) return;
-    this.#ending.delete(told.invocation);
+    this.#ending.delete(message.invocation);
     const [invocation] = ending;
-    const { answer, lines } = markedAnswer(...ending, told);
+    const { answer, lines } = markedAnswer(...ending, message);
     for (const line of invocation.request.trace ? lines : []) ports.events.emit(line);
-    answers.send(invocation, answer, told);
+    answers.send(invocation, answer, message);
   }
 
   #gateOf(invocation: Invocation): AttemptGate {

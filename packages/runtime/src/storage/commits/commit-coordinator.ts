@@ -100,7 +100,7 @@ export class CommitCoordinator {
   /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
   readonly #committed = new RecentSet(COMMITTED_MAX);
   /**
-   * Requests that were told of their commit. A retry that has crossed the reply is not merged and traced
+   * Requests that were notified of their commit. A retry that has crossed the reply is not merged and traced
    * again.
    */
   readonly #answered = new RecentSet(COMMITTED_MAX);

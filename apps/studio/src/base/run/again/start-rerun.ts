@@ -7,7 +7,7 @@ import type { Backend } from '../../backend/backend.ts';
 import { retryKeyOf } from '../../backend/retry-key.ts';
 import { preparerOf } from '../form/editor-draft.ts';
 import { rememberOwnRun } from '../form/own-run.ts';
-import { noteToldToSend } from '../held/held-requests.ts';
+import { noteAllowedToSend } from '../held/held-requests.ts';
 import { mocksOf } from '../held/mock-store.ts';
 import { noteTry, requestOfTry } from '../held/start-try.ts';
 
@@ -43,7 +43,7 @@ export async function startRerun(
     const body = { rerun: { invocation }, hold, onMismatch, draft: dryRun ? run.draft : undefined };
     const made = await startFunction(backend, run.function, body, { dryRun: held, idempotencyKey });
     if (!made.ok) return made.problem.detail;
-    if (send !== undefined) noteToldToSend(made.value.invocation);
+    if (send !== undefined) noteAllowedToSend(made.value.invocation);
     navigate(listedRunAddress({ ...run, invocation: made.value.invocation }));
     return undefined;
   }
@@ -74,7 +74,7 @@ export async function startRerun(
     return (type === 'retry-does-not-fit' && typeof node === 'string' && onGone?.(node)) || detail;
   }
   if (tried !== undefined) noteTry(response.value.invocation, tried);
-  if (send !== undefined) noteToldToSend(response.value.invocation);
+  if (send !== undefined) noteAllowedToSend(response.value.invocation);
   if (prepare !== undefined) rememberOwnRun(response.value.invocation);
   navigate((prepare === undefined ? runAddress : editAddress)(name, response.value.invocation));
   return undefined;

@@ -4,17 +4,18 @@ import type { InvocationId } from '@stormglass/core';
 
 export type TriedRequest = RecordOf<'fetch.finished'>;
 
-/** The dry runs that this page has told to send a request. */
-const toldToSend = new Set<InvocationId>();
+/** The dry runs that this page has allowed to send a request. */
+const allowedToSend = new Set<InvocationId>();
 
-export const noteToldToSend = (invocation: InvocationId): void => void toldToSend.add(invocation);
+export const noteAllowedToSend = (invocation: InvocationId): void =>
+  void allowedToSend.add(invocation);
 
 /** Only an unsafe request has an `idempotencyKey`, if only an empty one. */
 export const isUnsafe = ({ idempotencyKey }: TriedRequest): boolean => idempotencyKey !== undefined;
 
-/** The run was told to send a request, and has made another one in its place. */
+/** The run was allowed to send a request, and has made another one in its place. */
 export const hasMissed = (invocation: InvocationId, requests: readonly TriedRequest[]): boolean =>
-  toldToSend.has(invocation) &&
+  allowedToSend.has(invocation) &&
   requests.every((request) => !isUnsafe(request) || request.notSent !== undefined);
 
 /** The value of `hold.send`. A request that is never the same twice can only be named by its place. */

@@ -20,7 +20,7 @@ import { type Excerpt, hasStory, Presentation, stepOf } from './presentation.ts'
 import { ListSlide, Slide } from './Slide.tsx';
 import { useKeys } from './use-keys.ts';
 import { useNotesWindow } from './use-notes-window.ts';
-import { TOLD, useVote, watchVotes } from './votes.ts';
+import { REVEALED, useVote, watchVotes } from './votes.ts';
 import { Wall } from './Wall.tsx';
 import { Header } from './Header.tsx';
 import { useInLecture } from './in-lecture.ts';
@@ -72,7 +72,7 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
   const step = stepOf(lesson, addressed);
   const place = { ...addressed, step };
   const voted = useVote({ lesson: lesson.id, step });
-  const vote = excerpt?.isTold ? TOLD : voted;
+  const vote = excerpt?.isTold ? REVEALED : voted;
   const isHidden = vote.status !== 'shown';
   const script = useMemo(() => scriptOf(lesson, step, isHidden), [lesson, step, isHidden]);
   const [notes, openNotes] = useNotesWindow();

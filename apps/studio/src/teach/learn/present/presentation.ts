@@ -7,7 +7,7 @@ import { scriptOf } from '../stage/script.ts';
 import { playScene, type Scene, showsRule } from '../stage/use-scene.ts';
 import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
 import { BACK_KEYS, NEXT_KEYS } from './use-keys.ts';
-import { countHand, pressVoteKey, type Subject, TOLD, type Vote, voteAt } from './votes.ts';
+import { countHand, pressVoteKey, type Subject, REVEALED, type Vote, voteAt } from './votes.ts';
 
 export type Mode = 'slide' | 'hands' | 'wall' | 'invitation' | 'keys';
 
@@ -80,7 +80,7 @@ export class Presentation {
   }
 
   #voteAt(step: number): Vote {
-    return this.#excerpt?.isTold ? TOLD : voteAt({ lesson: this.#lesson.id, step });
+    return this.#excerpt?.isTold ? REVEALED : voteAt({ lesson: this.#lesson.id, step });
   }
 
   /** The place of the step that is shown next to this one; `undefined` beyond the ends. */

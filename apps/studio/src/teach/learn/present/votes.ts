@@ -25,8 +25,8 @@ export interface Vote {
 
 const READY: Vote = { status: 'ready', hands: [], handsBefore: [], isRepeat: false };
 
-/** A question that is told needs no vote. */
-export const TOLD: Vote = { ...READY, status: 'shown' };
+/** A question whose answer is revealed needs no vote. */
+export const REVEALED: Vote = { ...READY, status: 'shown' };
 
 /** The lecture's own question that was last sent. */
 let lastAsked: Subject | undefined;
