@@ -307,7 +307,7 @@ export {
 } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION, STORAGE_VERSION_UNMARKED } from './storage/records/storage-version.ts';
 export {
-  lastStartOf,
+  readLastStart,
   type ReadableStore,
   repartitionRecords,
 } from './storage/terms/repartition.ts';

@@ -7,7 +7,7 @@ import type { Evaluation, Result } from '../harness/evaluation.ts';
 import { afterRefusal } from '../harness/until-taken.ts';
 import { updateManual, updateSections } from '../report/manual.ts';
 import { parseOptions } from './options.ts';
-import { pageOf } from '../report/page.ts';
+import { renderPage } from '../report/page.ts';
 import { missingIn, newReport, readReport, type Report } from '../report/report.ts';
 import { runParts } from '../report/run-parts.ts';
 import { runEvaluation } from './run-evaluation.ts';
@@ -113,7 +113,7 @@ test('a run goes on after a part that crashes, has the others on disk, and lacks
 });
 
 test('the page draws each kind of plot, names what failed or is missing, and loads nothing', async () => {
-  const page = await pageOf(await reportOf([bad, good]));
+  const page = await renderPage(await reportOf([bad, good]));
   for (const text of ['1.23 / 5,679*', 'causal', 'Redis', 'killed', 'objective'])
     expect(page).toContain(`>${text}</text>`);
   expect(page).toContain('failed:</strong> Stormglass: answered 24');

@@ -7,7 +7,7 @@ import { evaluations } from './all.ts';
 import { reasonOf } from '../harness/context.ts';
 import { updateManual, updateSections } from '../report/manual.ts';
 import { parseOptions, usageOf, type Options } from './options.ts';
-import { pageOf } from '../report/page.ts';
+import { renderPage } from '../report/page.ts';
 import { missingIn, readReport, type Report, type Section } from '../report/report.ts';
 import { runParts } from '../report/run-parts.ts';
 
@@ -58,7 +58,7 @@ export async function evaluate(args: readonly string[], signal: AbortSignal): Pr
   await mkdir(dirname(out), { recursive: true });
   const report = await measure(options, signal);
   if (report === undefined) return;
-  await writeFile(`${out}.html`, await pageOf(report));
+  await writeFile(`${out}.html`, await renderPage(report));
   console.log();
   for (const section of report.sections) {
     for (const { name, reason } of section.leftOut)

@@ -9,7 +9,7 @@ import {
   isRefused,
   isServed,
   OpenLoopClient,
-  peakOf,
+  measurePeak,
   type Reply,
   type Send,
 } from '../harness/open-loop.ts';
@@ -196,7 +196,7 @@ async function run(context: Context): Promise<Result> {
     return server ? [{ name, url: server.url }] : [];
   };
   const peak = (server: Server, seconds: number): Promise<number> =>
-    connected(server, (send) => peakOf(send, 4 * WORKERS, seconds));
+    connected(server, (send) => measurePeak(send, 4 * WORKERS, seconds));
 
   const own = await stormglass(OWN);
   const patient = await stormglass(PATIENT, { QUEUE_MS: '60000' });

@@ -86,7 +86,7 @@ export const isServed = ({ status }: Reply): boolean => status === 200;
 export const isRefused = ({ status }: Reply): boolean => status === 503;
 
 /** A server's capacity: the calls a second that closed-loop callers get served. */
-export async function peakOf(send: Send, callers: number, seconds: number): Promise<number> {
+export async function measurePeak(send: Send, callers: number, seconds: number): Promise<number> {
   const replies: Reply[] = [];
   const rate = await callsPerSecond(
     callers,

@@ -18,7 +18,7 @@ import {
   isRefused,
   isServed,
   OpenLoopClient,
-  peakOf,
+  measurePeak,
   type Reply,
   type Send,
 } from '../harness/open-loop.ts';
@@ -169,7 +169,7 @@ async function measureLoad(
     };
     await senders.small();
     await callBatch({ calls: warmUpCalls, clients: callers }, () => senders.busy());
-    const peak = await peakOf(senders.busy, callers, PEAK_SECONDS);
+    const peak = await measurePeak(senders.busy, callers, PEAK_SECONDS);
     const steps: OverloadFigures[] = [];
     for (const times of multiples)
       steps.push(await measureStep(name, senders, { peak, times, seconds }));

@@ -82,7 +82,7 @@ ${await asideOf(section)}
 </div>`;
 }
 
-export async function pageOf(report: Report): Promise<string> {
+export async function renderPage(report: Report): Promise<string> {
   const sections = await Promise.all(
     report.sections.map(
       async (section) =>

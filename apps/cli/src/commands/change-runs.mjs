@@ -1,9 +1,9 @@
 // `stormglass retry` and `stormglass cancel`: for the runs that are named, or for all that match a filter.
 import { EXIT_CODES, failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
 import { print, remark } from '../base/output.mjs';
-import { mismatchOf, tableOf } from './mismatch.mjs';
+import { fetchMismatch, tableOf } from './mismatch.mjs';
 import { renamedOf } from './move.mjs';
-import { findRuns, pathOfRun, relativesOf, statusesOf } from './run-list.mjs';
+import { findRuns, pathOfRun, fetchRelatives, statusesOf } from './run-list.mjs';
 import { remarkWarnings } from './run-warnings.mjs';
 import { counted, DRY_RUN } from './send-bundle.mjs';
 
@@ -68,7 +68,7 @@ async function followWhile({ server }, id, goesOn) {
 /** @type {Take} */
 async function retryOne(call, run) {
   const { server, options } = call;
-  const newest = (await relativesOf(server, run)).at(-1) ?? run;
+  const newest = (await fetchRelatives(server, run)).at(-1) ?? run;
   const { invocation, status, handledBy } = newest;
   if (status !== 'failed' && status !== 'cancelled') {
     if (newest === run && run.retryOf === undefined)
@@ -133,7 +133,7 @@ async function retryOne(call, run) {
   const next = await followWhile(call, retriedBy, (one) => one.status === 'running');
   await remarkWarnings(server, retriedBy, `${retriedBy}: `);
   const detail = `Its retry ${retriedBy} ${stateOf(next)}${next.error ? `: ${next.error.detail}` : '.'}`;
-  const mismatch = await mismatchOf(server, next);
+  const mismatch = await fetchMismatch(server, next);
   return {
     outcome: 'retried',
     retriedBy,
@@ -163,7 +163,7 @@ async function endOfCancelled(call, run) {
 /** @type {Take} */
 async function cancelOne(call, run) {
   const { server, options } = call;
-  const retry = isUnderWay(run) ? undefined : (await relativesOf(server, run)).at(-1);
+  const retry = isUnderWay(run) ? undefined : (await fetchRelatives(server, run)).at(-1);
   if (retry !== undefined && isUnderWay(retry))
     return passOver(
       call,

@@ -23,7 +23,7 @@ const CONTEXT_LENGTH = 24;
  * @param {import('./run-list.mjs').Run} run
  * @returns {Promise<Mismatch | undefined>}
  */
-export async function mismatchOf(server, { invocation, error }) {
+export async function fetchMismatch(server, { invocation, error }) {
   if (error?.type !== 'retry-does-not-fit') return undefined;
   return (await server.get(`${pathOfRun(invocation)}/effects`)).mismatch;
 }

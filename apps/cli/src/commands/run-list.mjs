@@ -132,7 +132,7 @@ export async function* findRuns(server, target, filter) {
  * @param {Run} run
  * @param {'retriedBy' | 'retryOf'} [link] `retryOf` leads to the earlier ones instead
  */
-export async function relativesOf(server, run, link = 'retriedBy') {
+export async function fetchRelatives(server, run, link = 'retriedBy') {
   /** @type {Run[]} */
   const found = [];
   for (let id = run[link]; id !== undefined; id = found.at(-1)?.[link]) {

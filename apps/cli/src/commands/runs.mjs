@@ -5,7 +5,7 @@ import {
   findRuns,
   ignoreUnknownRun,
   pathOfRun,
-  relativesOf,
+  fetchRelatives,
   STATUSES,
   statusesOf,
 } from './run-list.mjs';
@@ -62,8 +62,8 @@ function rowOf(run) {
  * @param {Run} run
  */
 async function showRun({ server, options }, run) {
-  const earlier = await relativesOf(server, run, 'retryOf');
-  const family = [...earlier.toReversed(), run, ...(await relativesOf(server, run))];
+  const earlier = await fetchRelatives(server, run, 'retryOf');
+  const family = [...earlier.toReversed(), run, ...(await fetchRelatives(server, run))];
   if (options.json) {
     const members = family.map(({ invocation, status, startedAt }) => ({
       invocation,

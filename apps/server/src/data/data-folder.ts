@@ -28,7 +28,7 @@ import {
   describeDamage,
   type FolderSettings,
   openStores,
-  replayJournalOf,
+  replayJournalInto,
 } from './open-stores.ts';
 import { Purge, removeCopies } from './purge.ts';
 import { finishRestore } from './restore.ts';
@@ -36,7 +36,7 @@ import { ADDRESS_FILE, writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
 import { StoreFailed } from './store-failed.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
-import { savedTimeOf, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
+import { readSavedTime, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
 import type { Backlog } from '@stormglass/contract';
 
 const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE, LAST_BACKUP_FILE];
@@ -137,7 +137,7 @@ export class DataFolder {
       makeFolderPrivate(dataDir);
       const purge = await Purge.load(ownStoreOf(opened));
       const folder = new DataFolder(dataDir, opened, lock, conditions, { purge, logger });
-      folder.#savedTime = await savedTimeOf(
+      folder.#savedTime = await readSavedTime(
         opened.map(({ store }) => store),
         await watermarkOfFolder(opened),
       );
@@ -273,7 +273,7 @@ export class DataFolder {
     clearInterval(this.#watchTimer);
     await this.#journal?.close();
     // The next start would do it too, but a purge must not copy the journal.
-    await replayJournalOf(
+    await replayJournalInto(
       this.#opened,
       { dataDir: this.path, acceptsDataLoss: false },
       this.#logger,

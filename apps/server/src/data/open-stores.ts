@@ -20,7 +20,7 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config } from '../config/config.ts';
 import { folderOfStore, NODES_FOLDER } from './folder-layout.ts';
-import { belongsTo, formatOf, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
+import { belongsTo, readNewestFormat, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 
 export type FolderSettings = Pick<
   Config,
@@ -77,7 +77,7 @@ async function refuseNewerFormat(
   dataDir: string,
   found: readonly Pick<OpenStore, 'store'>[],
 ): Promise<void> {
-  const format = await formatOf(found);
+  const format = await readNewestFormat(found);
   if (format <= STORAGE_VERSION) return;
   throw new CannotStart(
     `A newer release has written to ${dataDir}: its data has format ${format}, and this release reads up ` +
@@ -165,7 +165,7 @@ const outdatedIn =
   };
 
 /** Gives the storage nodes' stores what only their journal has. Throws {@link CannotStart}. */
-export async function replayJournalOf(
+export async function replayJournalInto(
   [, ...nodes]: readonly OpenStore[],
   { dataDir, acceptsDataLoss }: Pick<FolderSettings, 'dataDir' | 'acceptsDataLoss'>,
   logger: Logger,
@@ -178,7 +178,7 @@ export async function replayJournalOf(
   };
   try {
     const stores = new Map(nodes.map(({ name, store }) => [name, store]));
-    const isOpenToOlder = (await formatOf(nodes)) === STORAGE_VERSION_UNMARKED;
+    const isOpenToOlder = (await readNewestFormat(nodes)) === STORAGE_VERSION_UNMARKED;
     await replayJournal(stores, onDamaged, isOpenToOlder ? outdatedIn(dataDir, logger) : undefined);
   } catch (error) {
     if (!(error instanceof StoreRefusal)) throw error;
@@ -240,7 +240,7 @@ export async function openStores(
   const stores: OpenStore[] = [];
   for (const name of names)
     stores.push(found.find((one) => one.name === name) ?? (await create(settings, name)));
-  await replayJournalOf(stores, settings, logger).catch(async (error: unknown) => {
+  await replayJournalInto(stores, settings, logger).catch(async (error: unknown) => {
     await Promise.all(stores.map(({ store }) => store.close()));
     throw error;
   });

@@ -13,7 +13,7 @@ import { canHoldFile, encodeBackup, type Frame } from './backup-file.ts';
 import { BLOBS_FOLDER } from './folder-layout.ts';
 import type { KeyTest } from './purge.ts';
 import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
-import { formatOf, OWN_STORE, type OpenStore } from './store-marks.ts';
+import { readNewestFormat, OWN_STORE, type OpenStore } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
 const PIECE_BYTES = 1024 * 1024;
@@ -91,7 +91,7 @@ export class Snapshot {
         kind: 'manifest',
         takenAt: this.#takenAt,
         // So the last release can restore the backup of a folder on which this one has not started yet.
-        storageVersion: await formatOf(this.#opened),
+        storageVersion: await readNewestFormat(this.#opened),
         stores: this.#stores.map(({ name }) => name),
         omissions,
       },

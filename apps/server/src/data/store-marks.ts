@@ -54,7 +54,9 @@ const markEntry = (mark: StoreMark, format: number): StoreEntry => ({
 });
 
 /** The newest format that the data in these stores may have. */
-export async function formatOf(opened: readonly Pick<OpenStore, 'store'>[]): Promise<number> {
+export async function readNewestFormat(
+  opened: readonly Pick<OpenStore, 'store'>[],
+): Promise<number> {
   const marks = await Promise.all(
     opened.map(({ store }) => store.load(MARK_KEY).catch(ignoreRefusal)),
   );
@@ -103,5 +105,7 @@ export async function renewMarks(
 export async function markFileSize(store: LmdbStore, file: string): Promise<void> {
   const mark = await readMark(store);
   if (typeof mark === 'string') return;
-  await store.save([markEntry({ ...mark, fileBytes: sizeOf(file) }, await formatOf([{ store }]))]);
+  await store.save([
+    markEntry({ ...mark, fileBytes: sizeOf(file) }, await readNewestFormat([{ store }])),
+  ]);
 }

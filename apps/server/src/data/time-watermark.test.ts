@@ -1,7 +1,7 @@
 // The time that a server saves is the time that the next one goes on from.
 import { CLOCK_OFF_MS_MIN, memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { JUMP_ENTRY, latestWatermark, savedTimeOf, savingWatermark } from './time-watermark.ts';
+import { JUMP_ENTRY, latestWatermark, readSavedTime, savingWatermark } from './time-watermark.ts';
 
 const START_MS = Date.UTC(2030, 0);
 const HOUR_MS = 3_600_000;
@@ -16,7 +16,7 @@ async function savedAfter(steps) {
     Object.assign(now, { passedMs, aheadMs });
     await saves[at]([JUMP_ENTRY]);
   }
-  const saved = await savedTimeOf(stores, await latestWatermark(stores));
+  const saved = await readSavedTime(stores, await latestWatermark(stores));
   return { leadMs: saved.watermarkMs - clock.wallMs(), wasWaiting: saved.wasWaiting };
 }
 

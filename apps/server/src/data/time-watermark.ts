@@ -57,7 +57,7 @@ export function watermarkEntries(
 }
 
 /** @param watermarkMs that of the same stores */
-export async function savedTimeOf(
+export async function readSavedTime(
   stores: readonly Pick<Store, 'load'>[],
   watermarkMs: number,
 ): Promise<SavedTime> {

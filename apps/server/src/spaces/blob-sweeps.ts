@@ -2,7 +2,13 @@
  * The services that remove unused files: blobs from the store on the controller, and blobs, wheels and
  * environments from each machine's disk.
  */
-import { blobsOfNewest, lastingMsOf, neededOf, type Service, sleep } from '@stormglass/control';
+import {
+  blobsOfNewest,
+  lastingMsOf,
+  findNeededBlobs,
+  type Service,
+  sleep,
+} from '@stormglass/control';
 import { failureOfBlobs, pinsOf } from '@stormglass/node';
 import type { SpaceServices } from './space-services.ts';
 import type { ServerSpaces } from './server-spaces.ts';
@@ -35,7 +41,7 @@ export function storeSweepOf(main: SpaceServices): Service {
   if (blobs === undefined) return {};
   // A damaged record may be that of a function, which a restore brings back.
   const usedAmong = async (all: ReadonlySet<string>) =>
-    disk.damaged().length > 0 ? all : neededOf({ cluster, catalog }, all);
+    disk.damaged().length > 0 ? all : findNeededBlobs({ cluster, catalog }, all);
   return repeating(main, () => blobs.sweep(usedAmong));
 }
 
@@ -70,7 +76,7 @@ export function packageSweepOf(spaces: ServerSpaces): Service {
     const newest = new Set(catalogs.flatMap(({ functions }) => functions.all().flatMap(pinsOf)));
     const others = all.difference(newest);
     if (!invocations.accepted.isLeading || others.size === 0) return newest;
-    return newest.union(await neededOf({ cluster, catalog }, others, pinsOf));
+    return newest.union(await findNeededBlobs({ cluster, catalog }, others, pinsOf));
   };
   return repeating(main, () => packages.sweep(neededAmong, lastingMsOf(cluster, Date.now())));
 }

@@ -8,7 +8,7 @@ import type { OutboundSettings } from '@stormglass/outbound';
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { ServerSpaces } from './server-spaces.ts';
 
-export async function outboundSettingsOf(
+export async function loadOutboundSettings(
   spaces: ServerSpaces,
   id: SpaceId,
 ): Promise<OutboundSettings | undefined> {

@@ -29,10 +29,10 @@ import { Masking, OutboundHosts, Secrets } from '@stormglass/outbound';
 import type { Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
-import { missingBlobOf } from '../adapters/functions/missing-blob.ts';
+import { checkBlobsExist } from '../adapters/functions/missing-blob.ts';
 import type { Cipher } from '../adapters/cluster/cipher.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
-import { pythonVersionOf } from '../adapters/cluster/load-python.ts';
+import { detectPythonVersion } from '../adapters/cluster/load-python.ts';
 import { type ExampleCatalog, makeExampleCatalog } from './examples/example-catalog.ts';
 import type { Metrics } from '../adapters/metrics/metrics.ts';
 import { callsNameOf } from '../adapters/cluster/refused-requests.ts';
@@ -103,7 +103,7 @@ function withApiServices(
     const definitions: FunctionDefinition[] = [];
     for (const fn of all) {
       if (fn.language === 'python' && !hasAllLabels(cluster.labels ?? [], fn.needs ?? [])) continue;
-      const missing = await missingBlobOf(cluster.blobs, fn);
+      const missing = await checkBlobsExist(cluster.blobs, fn);
       if (!missing.ok) return missing;
       // Only a dry run gets here without its blobs.
       if (missing.value === undefined) definitions.push(fn);
@@ -130,7 +130,8 @@ function withApiServices(
       { catalog, gateway: cluster.gateway, replicasMax: cluster.ring.nodes.length },
       { analyzeFunction, draftFunction },
       async () =>
-        cluster.space === MAIN_SPACE && (await pythonVersionOf(cluster.loadPython)) !== undefined,
+        cluster.space === MAIN_SPACE &&
+        (await detectPythonVersion(cluster.loadPython)) !== undefined,
     ),
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({

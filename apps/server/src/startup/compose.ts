@@ -103,7 +103,7 @@ import { cacheTrimOf, linkedCheckOf, packageSweepOf, storeSweepOf } from '../spa
 import { classShop } from '../spaces/class-shop.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import { gaugeSourcesOf } from '../spaces/gauge-sources.ts';
-import { loadedHostsOf, outboundSettingsOf } from '../spaces/outbound-settings.ts';
+import { loadedHostsOf, loadOutboundSettings } from '../spaces/outbound-settings.ts';
 import { ServerSpaces } from '../spaces/server-spaces.ts';
 import { warmingOf } from '../spaces/warm-functions.ts';
 import type { EndpointsAccess } from '../spaces/endpoints-access.ts';
@@ -373,7 +373,7 @@ async function makeParts(
   const outbound = new ServerOutbound({
     proxies: deps.proxies,
     server: app.server,
-    settingsOf: (space) => outboundSettingsOf(context.spaces, space),
+    settingsOf: (space) => loadOutboundSettings(context.spaces, space),
     hostsOf: (space) => loadedHostsOf(context.spaces, space),
     onBug: cluster.ports.onBug,
   });

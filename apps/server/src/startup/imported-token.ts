@@ -10,7 +10,7 @@ import type { Conditions } from '../data/conditions.ts';
 import { TOKEN_KEY } from '../data/token-file.ts';
 
 /** `undefined` without an engine, with `STORMGLASS_TOKEN`, and if no such file was imported. */
-export async function importedTokenOf(
+export async function loadImportedToken(
   config: Config,
   conditions: Conditions,
   log: Logger,

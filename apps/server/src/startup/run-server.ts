@@ -21,7 +21,7 @@ import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folde
 import { StoreFailed } from '../data/store-failed.ts';
 import { until } from '../api/forwarding/unanswered.ts';
 import { prepareClass } from './class-start.ts';
-import { importedTokenOf } from './imported-token.ts';
+import { loadImportedToken } from './imported-token.ts';
 import { serveMachine, type StartCluster } from './serve-machine.ts';
 import type { RunningServer, ServeOptions } from './serve.ts';
 import { answersWhileStarting, obstaclesIn } from './starting-answers.ts';
@@ -209,7 +209,7 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
   const conditions = new Conditions(logger);
   const join: StartCluster = async (server, answers) => {
     const { joinCluster } = await import('./join-cluster.ts');
-    const token = config.isClass ? await importedTokenOf(config, conditions, logger) : undefined;
+    const token = config.isClass ? await loadImportedToken(config, conditions, logger) : undefined;
     return joinCluster(server, {
       ...prepared(token),
       answers,

@@ -44,7 +44,7 @@ export const refTo = (ref: string) => ({ arguments: new Map([['f', new Map([['x'
 export const failureOf = (result: Result<unknown>): Failure | undefined =>
   result.ok ? undefined : result.failure;
 
-export async function contentsOf(space: SpaceGateway) {
+export async function readContents(space: SpaceGateway) {
   const { entries } = await space.scan({ prefix: '', limit: 2_000 });
   return Object.fromEntries(entries.map(([key, capsule]) => [key, valueOf(capsule)]));
 }

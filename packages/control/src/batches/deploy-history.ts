@@ -171,7 +171,7 @@ function deploysOf(
 }
 
 /** The deploy that a project's next one follows. */
-export async function newestDeployOf(
+export async function loadNewestDeploy(
   deps: BatchDependencies,
   projects: Projects,
   project: string | undefined,

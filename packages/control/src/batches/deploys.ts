@@ -25,7 +25,7 @@ import {
   type Exclusive,
   exclusiveIn,
   lastDeployIn,
-  newestDeployOf,
+  loadNewestDeploy,
   type Projects,
   projectsIn,
 } from './deploy-history.ts';
@@ -208,7 +208,7 @@ export async function historyOfDeploy(
     ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer)),
   ];
   const changes = [batch.functions, batch.dags, batch.triggers, ...Object.values(removed ?? {})];
-  const last = await newestDeployOf(deps, projects, project);
+  const last = await loadNewestDeploy(deps, projects, project);
   const indexes = declared.map(({ name, prefix, fields }) => ({ name, prefix, fields }));
   if (changes.flat().length === 0) {
     const isStale =

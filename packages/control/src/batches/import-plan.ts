@@ -19,7 +19,7 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
-import { dagWarningsOf } from '../catalog/dag-warnings.ts';
+import { findDagWarnings } from '../catalog/dag-warnings.ts';
 import { warningsOfFunction } from '../catalog/setting-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
@@ -386,7 +386,7 @@ export class ImportPlan {
   #dagWarnings(): Promise<DagWarning[]> {
     const { catalog, cluster } = this.#deps;
     const removed = new Set(this.#drafts.removed?.dags);
-    return dagWarningsOf(cluster.ports.turns, {
+    return findDagWarnings(cluster.ports.turns, {
       saved: [...this.#dags.drafts().values(), ...this.#dags.equal],
       present: catalog.dags.all().filter(({ name }) => !removed.has(name)),
       functionOf: this.#functionAfter,

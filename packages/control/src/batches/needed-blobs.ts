@@ -101,7 +101,7 @@ async function* ofRuns({ cluster, catalog }: Holders): AsyncGenerator<Version> {
  * ask.
  * @param namesOf what a version needs; by default its blobs
  */
-export async function neededOf(
+export async function findNeededBlobs(
   holders: Holders,
   stored: ReadonlySet<string>,
   namesOf: (version: Version) => readonly string[] = blobsOf,

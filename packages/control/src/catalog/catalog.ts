@@ -70,7 +70,7 @@ import {
   type Registration,
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
-import { earlierDefinitionsOf } from './earlier-versions.ts';
+import { loadEarlierDefinitions } from './earlier-versions.ts';
 import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
 import { type Lookup, reachOf } from './invoked-names.ts';
 import { refusalOfLimits } from './limit-paths.ts';
@@ -420,7 +420,7 @@ export class Catalog {
     this.of(kind).find(name)?.name ?? name;
 
   readonly earlierDefinitionsOf = (program: Program, atMs: number) =>
-    earlierDefinitionsOf(this, program, atMs);
+    loadEarlierDefinitions(this, program, atMs);
 
   /** Finds definitions by their current names, those that a request brings first. */
   lookup(brought?: BroughtDefinitions): Lookup {

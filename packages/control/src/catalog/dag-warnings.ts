@@ -35,7 +35,7 @@ interface Saving {
 const unusedSettingsOf = (...at: Parameters<typeof warningsOfNode>) =>
   warningsOfNode(...at).map((detail) => ({ node: at[1].id, detail }));
 
-export async function dagWarningsOf(
+export async function findDagWarnings(
   turns: ControlPorts['turns'],
   { saved, present, functionOf, callers = [] }: Saving,
 ): Promise<DagWarning[]> {

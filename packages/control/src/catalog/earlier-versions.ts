@@ -42,7 +42,7 @@ async function versionAt<T extends Definition>(
  * The program's versions, and those that the callees of their `cloud.invoke` had at `atMs`. Resolves with
  * `undefined` if the archive lacks a part of the program.
  */
-export async function earlierDefinitionsOf(
+export async function loadEarlierDefinitions(
   { dags, functions }: Archives,
   program: Program,
   atMs: number,

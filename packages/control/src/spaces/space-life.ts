@@ -8,7 +8,7 @@ import { BatchIntent } from '../batches/batch-intent.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { hasRuns } from '../runs/run-store.ts';
 import { TABLES } from '../tables/all-tables.ts';
-import { hasRecordsOf } from '../tables/table.ts';
+import { containsRecords } from '../tables/table.ts';
 import type { SpaceControl } from './space-control.ts';
 import {
   RECORD_PREFIX,
@@ -108,8 +108,8 @@ export abstract class SpaceLife<Services> {
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||
-      (await hasRecordsOf(this.#store(), TABLES.triggers)) ||
-      (await hasRecordsOf(this.#store(), TABLES.apiKeys)) ||
+      (await containsRecords(this.#store(), TABLES.triggers)) ||
+      (await containsRecords(this.#store(), TABLES.apiKeys)) ||
       (await hasRuns(this.#store())) ||
       (await BatchIntent.isIn(this.#store()))
     )

@@ -47,7 +47,7 @@ export interface TableDefinition<T> {
 type TableChanges<T> = Iterable<readonly [key: string, record: T | undefined]>;
 
 /** Whether a store has records of the table, without loading them. */
-export const hasRecordsOf = async (
+export const containsRecords = async (
   store: Store,
   { prefix }: { readonly prefix: string },
 ): Promise<boolean> => (await store.count(prefix)) > 0;

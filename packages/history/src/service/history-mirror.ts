@@ -12,7 +12,7 @@ import {
   entryOfRecord,
   type HistoryRecord,
   keyOfRecord,
-  lastValueOf,
+  findLastValue,
   scanRecords,
 } from '../store/history-records.ts';
 import type { HistoryService } from './history-service.ts';
@@ -166,7 +166,7 @@ export class HistoryMirror {
 
   #loadLastValue(): Promise<void> {
     const { store, service } = this.#options;
-    this.#lastValue ??= lastValueOf(store)
+    this.#lastValue ??= findLastValue(store)
       .then((last) => last && service.insertRecords([last]))
       .catch((error: unknown) => {
         this.#lastValue = undefined;

@@ -26,7 +26,7 @@ import type { HistoryService, HistorySettings } from './history-service.ts';
 import { HistoryThread } from './history-thread.ts';
 import { PastValueBatch } from './past-value-batch.ts';
 import { recordMatcher } from '../search/run-filter.ts';
-import { piecesOf } from '../traces/text-pieces.ts';
+import { decodeInPieces } from '../traces/text-pieces.ts';
 
 /** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
 const QUIET_DELAY_MS = 7;
@@ -348,12 +348,12 @@ export class RunHistory implements HistoryPort {
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
     const run = await this.reader()?.find(id);
-    return run && { ...run, output: await piecesOf(run.output) };
+    return run && { ...run, output: await decodeInPieces(run.output) };
   }
 
   readonly trace: HistoryPort['trace'] = async (run, withKeys) => {
     const trace = await this.reader()?.trace(run, withKeys);
-    return trace && { ...trace, events: await piecesOf(trace.events) };
+    return trace && { ...trace, events: await decodeInPieces(trace.events) };
   };
 
   async status(): Promise<HistoryStatus> {

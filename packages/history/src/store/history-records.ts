@@ -67,7 +67,9 @@ export async function scanRecords(
 }
 
 /** The replaced value with the highest position. A store scans only upwards, so this bisects. */
-export async function lastValueOf(store: Pick<Store, 'scan'>): Promise<HistoryRecord | undefined> {
+export async function findLastValue(
+  store: Pick<Store, 'scan'>,
+): Promise<HistoryRecord | undefined> {
   let [last] = await scanRecords(store, 'value', undefined, 1);
   // No value lies above `top`.
   for (let step = 1024, top = Infinity; last !== undefined && Number(last.id) < top; step *= 16) {

@@ -10,7 +10,7 @@ import type { PortableText } from './portable-text.ts';
 const SLICE_BYTES = 256 * 1024;
 
 /** Decodes the text over several turns, into pieces of whole characters. */
-export async function piecesOf(text: PortableText): Promise<readonly string[]> {
+export async function decodeInPieces(text: PortableText): Promise<readonly string[]> {
   if (typeof text === 'string') return [text];
   const bytes = Buffer.from(text);
   const decoder = new StringDecoder();

@@ -15,7 +15,7 @@ import type { Findings } from './findings.ts';
 import { overBudgetWords, UNATTENDED_INTERLEAVINGS_MAX } from './grade-solution.ts';
 import {
   type Assumption,
-  assumptionsOf,
+  findAssumptions,
   assumptionWords,
   searchRulesOf,
   searchSolution,
@@ -65,7 +65,7 @@ export async function checkTask(
     if (parsed === undefined) return { tries: [], assumptions: [] };
   }
   const played: PlayedInterleavings = new Map();
-  const check = { task, assumptions: await assumptionsOf(task, played), played, findings };
+  const check = { task, assumptions: await findAssumptions(task, played), played, findings };
   const assumptions = check.assumptions.map(assumptionWords);
   const given: Try = {
     title: paragraphOf([{ kind: 'text', text: 'The program as given' }]),

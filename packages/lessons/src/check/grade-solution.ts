@@ -9,7 +9,7 @@ import type { Grade } from '../solution/grade.ts';
 import { remarksOn } from '../solution/remarks.ts';
 import type { SearchProgress } from '../story/search-result.ts';
 import { remarksOnRunsAlone } from './runs-alone.ts';
-import { assumptionsOf, scopeWords, searchSolution } from './task-scope.ts';
+import { findAssumptions, scopeWords, searchSolution } from './task-scope.ts';
 
 /** The limit of a command, which cannot ask whether to go on. */
 export const UNATTENDED_INTERLEAVINGS_MAX = 20_000;
@@ -30,7 +30,7 @@ export async function gradeSolution(
   const applied = applySolution(task, solution);
   if (applied.verdict !== 'allowed') return applied;
   const { lines, level } = applied;
-  const assumptions = await assumptionsOf(task, played);
+  const assumptions = await findAssumptions(task, played);
   try {
     const result = await searchSolution(task, applied, assumptions, { ...options, played });
     if (result.verdict === 'over-budget') {

@@ -9,7 +9,7 @@ import {
   taskOf,
   tricks,
 } from '../testkit/solutions.ts';
-import { assumptionsOf } from './task-scope.ts';
+import { findAssumptions } from './task-scope.ts';
 
 const TIMEOUT_MS = 60_000;
 
@@ -30,7 +30,7 @@ test(
   async () => {
     const assumed = [];
     for (const { lesson } of shipped) {
-      for (const { kind, run, key } of await assumptionsOf(lesson.task, played))
+      for (const { kind, run, key } of await findAssumptions(lesson.task, played))
         assumed.push(`${lesson.number}: ${kind} ${run} ${key}`);
     }
     expect(assumed).toEqual(['5: warm cleo sign', '6: warm cleo gate', '8: warm ben weather']);

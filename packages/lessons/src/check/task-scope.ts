@@ -46,7 +46,7 @@ const mayAddIn =
  * Finds the cache steps that a task rules out: those that its own right tries do not survive. A task about
  * siblings may need a reader without a stale copy, and no solution could hold if the search gave her one.
  */
-export async function assumptionsOf(
+export async function findAssumptions(
   task: Task,
   played?: PlayedInterleavings,
 ): Promise<Assumption[]> {

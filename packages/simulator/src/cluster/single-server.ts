@@ -8,7 +8,7 @@ import {
   type Gateway,
   HashRing,
   Journal,
-  lastStartOf,
+  readLastStart,
   NOTE_PREFIX,
   parseStoredCapsule,
   replayJournal,
@@ -210,7 +210,7 @@ export class SingleServer implements SimServer {
       this.#noticeStart(life, part);
       followNotes(part);
     };
-    const lastStart = await lastStartOf(journal.stores.values());
+    const lastStart = await readLastStart(journal.stores.values());
     if (!lifetime.isAlive) return;
     const incarnation = (this.#incarnation = Math.max(this.#incarnation, lastStart) + 1);
     const { pace, writesPerPartMax, deltaSizes, answerBudgets, hotKeyWrites } = scenario;

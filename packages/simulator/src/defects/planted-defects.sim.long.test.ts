@@ -1,7 +1,7 @@
 // A schedule that a planted defect breaks shrinks to a readable size.
 import { expect, test } from 'vitest';
 import { isSameClass } from '../checks/violation.ts';
-import { violationsOf } from '../run/run-schedule.ts';
+import { findViolations } from '../run/run-schedule.ts';
 import { lengthOf } from '../schedule/describe-schedule.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf } from '../shrink/schedule-parts.ts';
 import { drawScenario } from '../workload/workload.ts';
@@ -32,12 +32,15 @@ test(
     expect(lengthOf(schedule)).toBeLessThanOrEqual(lengthOf(whole) / 2);
     expect(isMinimal).toBe(true);
     expect(isSameClass(violation, found!.violation)).toBe(true);
-    expect(await violationsOf(schedule)).toEqual([]);
+    expect(await findViolations(schedule)).toEqual([]);
     const { scenario } = schedule;
     for (const gone of [...outerPartsOf(scenario), ...innerPartsOf(scenario, isEverything)]) {
       const smaller = scenarioOf(scenario, (part) => part !== gone);
       if (lengthOf({ ...schedule, scenario: smaller }) === lengthOf(schedule)) continue;
-      const left = await violationsOf({ ...schedule, scenario: smaller }, { plant: defect.plant });
+      const left = await findViolations(
+        { ...schedule, scenario: smaller },
+        { plant: defect.plant },
+      );
       expect(left.filter((other) => isSameClass(other, violation))).toEqual([]);
     }
   },

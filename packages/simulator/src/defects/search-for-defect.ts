@@ -2,7 +2,7 @@
  * Looks for a schedule on which a planted defect breaks a rule, and shrinks it.
  */
 import { isSameClass, type Violation } from '../checks/violation.ts';
-import { violationsOf } from '../run/run-schedule.ts';
+import { findViolations } from '../run/run-schedule.ts';
 import { FAULT_FREE_SCENARIO, type Scenario, type SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
@@ -71,9 +71,9 @@ export async function brokenByDefect(
   { plant }: Defect,
   schedule: SeededSchedule,
 ): Promise<readonly Violation[]> {
-  const planted = await violationsOf(schedule, { plant, isStrict: false, keepsEvents: false });
+  const planted = await findViolations(schedule, { plant, isStrict: false, keepsEvents: false });
   if (planted.length === 0) return [];
-  const corrected = await violationsOf(schedule, { isStrict: false, keepsEvents: false });
+  const corrected = await findViolations(schedule, { isStrict: false, keepsEvents: false });
   return planted.filter((violation) => !corrected.some((other) => isSameClass(violation, other)));
 }
 

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
 import { withOldBatches } from '../defects/machine-defects.ts';
 import { brokenByDefect } from '../defects/search-for-defect.ts';
-import { violationsOf } from '../run/run-schedule.ts';
+import { findViolations } from '../run/run-schedule.ts';
 import { parseScheduleText } from '../schedule/schedule-text.ts';
 import { keptCases, playKept } from '../testkit/kept-cases.ts';
 import { workloadFunctions } from '../workload/workload.ts';
@@ -61,7 +61,7 @@ test.each(kept)('$name meets its case, and breaks no rule', async ({ name, sched
 });
 
 test.each(planted)('$name breaks no rule', async ({ schedule }) => {
-  expect(await violationsOf(schedule)).toEqual([]);
+  expect(await findViolations(schedule)).toEqual([]);
 });
 
 /**
@@ -85,5 +85,7 @@ test.each(planted)('$name breaks a rule with the defect', async ({ name, schedul
 
 test("an earlier term's batch beside the next one's does no harm with the right engine", async () => {
   const { schedule } = planted.find(({ name }) => name === 'batch-by-store')!;
-  expect(await violationsOf(schedule, { plant: () => ({ machine: withOldBatches }) })).toEqual([]);
+  expect(await findViolations(schedule, { plant: () => ({ machine: withOldBatches }) })).toEqual(
+    [],
+  );
 });

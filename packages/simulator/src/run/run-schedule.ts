@@ -46,7 +46,7 @@ export async function runSchedule(
   }
 }
 
-export const violationsOf = async (
+export const findViolations = async (
   schedule: SeededSchedule,
   options?: ScheduleOptions,
 ): Promise<readonly Violation[]> => (await runSchedule(schedule, options)).violations;

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { drawClockScenario } from '../workload/clock-workload.ts';
-import { runSchedule, violationsOf } from './run-schedule.ts';
+import { runSchedule, findViolations } from './run-schedule.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => `${index + 1}`);
 const HOUR_MS = 3_600_000;
 
 const sentencesOf = async (seed, scenario, plant?) =>
-  (await violationsOf({ seed, scenario }, { isStrict: false, keepsEvents: false, plant })).map(
+  (await findViolations({ seed, scenario }, { isStrict: false, keepsEvents: false, plant })).map(
     ({ sentence }) => sentence.replace(/\d+/u, 'N'),
   );
 

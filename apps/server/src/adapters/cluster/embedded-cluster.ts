@@ -18,7 +18,7 @@ import {
 import {
   CLOCK_OFF_MS_MIN,
   createServerRoles,
-  lastStartOf,
+  readLastStart,
   ServerClock,
   type ServerRoles,
   type Store,
@@ -132,7 +132,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const { clock, startedAtNs, startedAtMs } = startClock(folder, ports.nowMs, logger);
   const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
-  const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
+  const boot = await incarnations.next(SERVER_NAME, await readLastStart(stores.values()));
   const eras = await Eras.load(ownStore, boot);
   const era = await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras, () => logger.error(SECRET_REPLACED));

@@ -66,7 +66,7 @@ import {
   installedPackagesOf,
   type LoadPython,
   pythonLoaderOf,
-  pythonVersionOf,
+  detectPythonVersion,
 } from './load-python.ts';
 import { watchClock } from './watch-clock.ts';
 
@@ -409,7 +409,7 @@ export async function startEngineCluster(options: EngineClusterOptions): Promise
   // The other machines place calls by this one's first report.
   const [connections, python] = await Promise.all([
     connectMachine(settings, conditions, logger),
-    pythonVersionOf(loadPython),
+    detectPythonVersion(loadPython),
   ]);
   options.onJoining();
   return startOn(connections, options, { loadPython, python });

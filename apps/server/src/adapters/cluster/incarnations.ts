@@ -5,7 +5,7 @@
 import type { WorkerId } from '@stormglass/core';
 import {
   ignoreRefusal,
-  lastStartOf,
+  readLastStart,
   type ReadableStore,
   type Store,
   type StoreEntry,
@@ -32,7 +32,7 @@ export async function lastStartIn(
   own: ReadableStore,
   nodes: Iterable<ReadableStore>,
 ): Promise<number> {
-  return Math.max(await storedNumber(own, SERVER_NAME), await lastStartOf(nodes));
+  return Math.max(await storedNumber(own, SERVER_NAME), await readLastStart(nodes));
 }
 
 export async function workerIncarnationsIn(

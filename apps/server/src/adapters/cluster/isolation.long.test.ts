@@ -1,7 +1,14 @@
 // The isolation and the limits of spaces, at their full sizes.
 import type { Failure } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { contentsOf, define, failureOf, refTo, requestOf, run } from '../../testkit/space-calls.ts';
+import {
+  readContents,
+  define,
+  failureOf,
+  refTo,
+  requestOf,
+  run,
+} from '../../testkit/space-calls.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 
 test('[SPACE1] 200 spaces and main use the same names and never meet, also after a restart', async () => {
@@ -16,7 +23,7 @@ test('[SPACE1] 200 spaces and main use the same names and never meet, also after
   }
   const { client } = await startTestCluster({ restarts: first });
   for (const id of ids) {
-    expect(await contentsOf(client.in(id))).toEqual({
+    expect(await readContents(client.in(id))).toEqual({
       in: `"${id}"`,
       out: `"${id},${id},${id},1"`,
     });

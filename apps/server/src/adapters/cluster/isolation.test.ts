@@ -3,7 +3,14 @@ import { EventLog } from '@stormglass/control';
 import { qualify, SPACE_LIMITS } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { eventBytesOf } from './event-bytes.ts';
-import { contentsOf, define, failureOf, refTo, requestOf, run } from '../../testkit/space-calls.ts';
+import {
+  readContents,
+  define,
+  failureOf,
+  refTo,
+  requestOf,
+  run,
+} from '../../testkit/space-calls.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 
 const MARK = qualify('a', '').charAt(0);
@@ -17,8 +24,8 @@ test.each(['main', 'b'])(
     await client.in('a').put('k', '"of a"');
     const code = `const seen = await cloud.get('${key}'); await cloud.put('${key}', 1); return [x, seen];`;
     expect((await run(client.in(id), code, refTo(key))).result).toEqual([0, null]);
-    expect(await contentsOf(client.in(id))).toEqual({ [key]: '1' });
-    expect(await contentsOf(client.in('a'))).toEqual({ k: '"of a"' });
+    expect(await readContents(client.in(id))).toEqual({ [key]: '1' });
+    expect(await readContents(client.in('a'))).toEqual({ k: '"of a"' });
   },
 );
 
@@ -82,7 +89,7 @@ test('[SPACE3] writes past 1,000 keys are refused whole, also together and after
   const before = first.client.in('a');
   expect((await run(before, fill(1_001), lww)).failure).toMatchObject(full);
   expect((await run(before, fill(Infinity), lww)).failure).toMatchObject(full);
-  expect(await contentsOf(before)).toEqual({});
+  expect(await readContents(before)).toEqual({});
   await run(before, fill(997), lww);
   const puts = await Promise.all(['a', 'b', 'c', 'd', 'e'].map((key) => before.put(key, '1')));
   expect(puts.filter(({ ok }) => ok)).toHaveLength(3);
@@ -95,7 +102,7 @@ test('[SPACE3] writes past 1,000 keys are refused whole, also together and after
   expect(
     (await run(space, `await cloud.put('k0', 2); await cloud.put('new', 1);`)).failure,
   ).toMatchObject(full);
-  expect((await contentsOf(space))['k0']).toBe('1');
+  expect((await readContents(space))['k0']).toBe('1');
   expect(
     (await run(space, `await cloud.put('new', 1); await cloud.delete('k0');`)).failure,
   ).toBeUndefined();

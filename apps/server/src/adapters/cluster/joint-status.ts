@@ -11,7 +11,7 @@ import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
-import { pythonVersionOf } from './load-python.ts';
+import { detectPythonVersion } from './load-python.ts';
 import { askAllMachines, GET_STATUS, machineIdsOf, statusOfMachine } from './machine-calls.ts';
 import { releaseOf } from './release.ts';
 
@@ -80,7 +80,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { machines, ring } = main;
   const engine = machines.engine();
   if (engine === undefined) {
-    const python = await pythonVersionOf(main.loadPython);
+    const python = await detectPythonVersion(main.loadPython);
     const own = await statusOfMachine(main, inSpace.space);
     const generation = main.compactor.generation();
     const only = { ...onlyMachine(main, own), python };

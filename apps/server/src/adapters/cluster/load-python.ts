@@ -28,7 +28,9 @@ export function pythonLoaderOf({ python, dataDir, arePackagesOffline }: Config):
 }
 
 /** `undefined` if the machine cannot run Python functions. */
-export async function pythonVersionOf(load: LoadPython | undefined): Promise<string | undefined> {
+export async function detectPythonVersion(
+  load: LoadPython | undefined,
+): Promise<string | undefined> {
   const python = await load?.();
   return python?.ok === true ? python.value.version : undefined;
 }

@@ -14,7 +14,7 @@ import {
 import {
   isWaiting,
   latestWatermark,
-  savedTimeOf,
+  readSavedTime,
   watermarkEntries,
 } from '../../data/time-watermark.ts';
 
@@ -81,7 +81,7 @@ export function watermarkedEngine(
     withWatermark: async (stores, use) => {
       isHeld = true;
       const loaders = stores.map(loaderOf);
-      const result = await use(await savedTimeOf(loaders, await latestWatermark(loaders)));
+      const result = await use(await readSavedTime(loaders, await latestWatermark(loaders)));
       isHeld = false;
       return result;
     },

@@ -32,7 +32,7 @@ import type { BuildPlan } from '@stormglass/functions/source';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LoadBuilder } from './load-builder.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
-import { missingBlobOf } from './missing-blob.ts';
+import { checkBlobsExist } from './missing-blob.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
 
 interface Dependencies {
@@ -131,7 +131,7 @@ async function draftInPython(
     const where = machines?.isAlone === false ? `${machines.self} must check the function. ` : '';
     return fail({ ...python.failure, detail: where + python.failure.detail });
   }
-  const missing = await missingBlobOf(blobs, body);
+  const missing = await checkBlobsExist(blobs, body);
   if (!missing.ok) return missing;
   if (missing.value !== undefined && isDryRun !== true) return fail(missing.value);
   const { checkSyntax, checkImports, lock } = python.value;

@@ -5,7 +5,7 @@ import { type BlobTable, type Failure, type Result, succeed } from '@stormglass/
 import type { Blobs } from '@stormglass/node';
 
 /** Resolves to the refusal for the first such file. The others stay for another hour. */
-export async function missingBlobOf(
+export async function checkBlobsExist(
   store: Blobs | undefined,
   { blobs = {} }: { readonly blobs?: BlobTable | undefined },
 ): Promise<Result<Failure | undefined>> {

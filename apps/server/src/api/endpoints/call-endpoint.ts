@@ -29,7 +29,7 @@ import { headersForFunction } from './credentials.ts';
 import { type TriggerAddress, NOTHING_HERE } from './endpoint-address.ts';
 import {
   digestOfRequest,
-  identityOf,
+  resolveIdentity,
   isInBody,
   keyHeaderOf,
   maySeeReplay,
@@ -224,7 +224,7 @@ export async function callEndpoint(
       })
     : bound;
   const submitted = await address.use(async () => {
-    const identity = await identityOf(keyed);
+    const identity = await resolveIdentity(keyed);
     const options = {
       onClose: onCloseOf(response.req),
       onRun: onRunOf(response.req),

@@ -80,7 +80,7 @@ export function warningsOfMissingKey(keyed: KeyedRequest): string[] {
 const identityWith = (key: string): RequestIdentity => ({ key, digests: new Map() });
 
 /** `undefined` for a request without a key. Rejects with a `StoreRefusal` if a record is damaged. */
-export async function identityOf(
+export async function resolveIdentity(
   keyed: KeyedRequest,
 ): Promise<Result<RequestIdentity | undefined>> {
   const sent = sentKeyOf(keyed);
@@ -122,7 +122,7 @@ export const digestOfRequest = (parts: RequestParts, body: Uint8Array = new Uint
     .update(body)
     .digest('base64url');
 
-/** Whether a request that repeats an earlier one may get its response. Rejects as {@link identityOf} does. */
+/** Whether a request that repeats an earlier one may get its response. Rejects as {@link resolveIdentity} does. */
 export async function maySeeReplay(
   { address, route }: Pick<KeyedRequest, 'address' | 'route'>,
   { key, digests }: RequestIdentity,

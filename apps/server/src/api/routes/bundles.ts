@@ -43,7 +43,7 @@ import {
   readsPython,
   withStoredFields,
 } from '../../http/released-clients.ts';
-import { indexesOf } from './queries.ts';
+import { loadIndexes } from './queries.ts';
 import type { ServerContext } from './server-context.ts';
 import { mayInstallPackages } from '../../class/access/role-needed.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
@@ -85,7 +85,7 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
     problems: ['unavailable'],
     handle: async ({ headers }, { data }) => {
       const { catalog, triggers, secrets } = context;
-      const indexes = readsIndexes(headers) ? await indexesOf(context) : [];
+      const indexes = readsIndexes(headers) ? await loadIndexes(context) : [];
       const fields = {
         functions: streamedList(
           byName(readableFunctions(headers, catalog.functions.all())).map((fn) =>

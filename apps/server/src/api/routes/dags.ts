@@ -3,7 +3,7 @@
  */
 import { dagBody, dagDetail, type DagDetail, dagList, savedDag } from '@stormglass/contract';
 import {
-  dagWarningsOf,
+  findDagWarnings,
   draftOf,
   emptyDag,
   etagOfDefinition,
@@ -123,7 +123,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       const { created, definition } = saved.value;
-      const warnings = await dagWarningsOf(turns, {
+      const warnings = await findDagWarnings(turns, {
         saved: [definition],
         present: catalog.dags.all(),
         functionOf: catalog.functions.named,

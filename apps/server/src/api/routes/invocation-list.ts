@@ -15,7 +15,7 @@ import { jsonText } from '../../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { cursorText, pageQuery } from '../../http/page-query.ts';
 import { contractHeader, readableValues } from '../../http/released-clients.ts';
-import { summariesOf } from './run-summaries.ts';
+import { loadRunSummaries } from './run-summaries.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -185,7 +185,9 @@ export function invocationListRoute(context: ServerContext): Endpoint {
         extras.includes('total') ? runs.count(filter) : undefined,
       ]);
       const marks = extras.includes('marks') ? await runs.marksOf(page.runs) : undefined;
-      const summaries = extras.includes('summary') ? await summariesOf(context, page.runs) : [];
+      const summaries = extras.includes('summary')
+        ? await loadRunSummaries(context, page.runs)
+        : [];
       const texts = await Promise.all(
         page.runs.map(async (run, at) =>
           (

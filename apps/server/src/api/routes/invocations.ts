@@ -47,9 +47,9 @@ import { moveRunsRoute } from './move-runs.ts';
 import { resumeByNameRoute } from './resume-by-name.ts';
 import { resumeRoute } from './resume.ts';
 import { runGroupRoutes } from './run-groups.ts';
-import { familyOf } from './run-family.ts';
-import { graphOf, sourcesOf } from './run-program.ts';
-import { waitsOf } from './run-waits.ts';
+import { loadFamily } from './run-family.ts';
+import { loadGraph, loadSources } from './run-program.ts';
+import { loadWaits } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
 import { contractHeader, readableEvents } from '../../http/released-clients.ts';
@@ -134,7 +134,7 @@ function traceRoute(context: ServerContext): Endpoint {
       withRun(context, input, async (run) => {
         await context.noteRuns.signals.whenDeliveredFrom(run.id);
         const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
-        const { nodes, edges } = await graphOf(catalog, run);
+        const { nodes, edges } = await loadGraph(catalog, run);
         const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
         // A retry has no events of the nodes that its earlier run has ended.
         const hasGiven = events.some((piece) => piece.includes('"given":true'));
@@ -291,7 +291,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
         withRun(context, input, async (run) =>
           jsonText(
             200,
-            JSON.stringify(effectsOf(run.id, await familyOf(context, run, true), isHarmless)),
+            JSON.stringify(effectsOf(run.id, await loadFamily(context, run, true), isHarmless)),
           ),
         ),
     }),
@@ -305,7 +305,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) =>
-          jsonText(200, JSON.stringify(await waitsOf(context, run, input.caller))),
+          jsonText(200, JSON.stringify(await loadWaits(context, run, input.caller))),
         ),
     }),
     endpoint({
@@ -319,7 +319,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) => {
-          const { functions, ...dags } = await sourcesOf(catalog, run);
+          const { functions, ...dags } = await loadSources(catalog, run);
           return jsonWithList(200, dags, 'functions', functions);
         }),
     }),

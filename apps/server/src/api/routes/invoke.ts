@@ -37,7 +37,7 @@ import { parseQuery } from '../../http/parse-query.ts';
 import { problemOf } from '../../http/problem-document.ts';
 import { traceparentHeader, traceparentOf } from '../../http/traceparent.ts';
 import { bindDraft, type SentDraft } from './bind-draft.ts';
-import { familyOf } from './run-family.ts';
+import { loadFamily } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
 import { refusalOfToken } from '../../class/access/role-needed.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
@@ -129,7 +129,7 @@ function invoke(
 }
 
 const pastTracesOf = (context: ServerContext): RunCaller['traces'] => ({
-  familyOf: (run) => familyOf(context, run, false),
+  familyOf: (run) => loadFamily(context, run, false),
   response: (segment, request) => context.history.response(segment, request),
 });
 

@@ -48,7 +48,7 @@ function summaryWithValue(entry: readonly [Key, Capsule]): KeySummary {
 }
 
 /** Leaves out keys that have gone meanwhile, or are damaged. Few large values are in memory together. */
-export async function summariesOf(
+export async function loadKeySummaries(
   { gateway }: Cluster,
   keys: readonly Key[],
   summarize = summaryOf,
@@ -84,7 +84,7 @@ export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
     problems: ['unavailable'],
     handle: async (_input, { keys }) => {
       const [summaries] = await Promise.all([
-        summariesOf(cluster, keys, summaryWithValue),
+        loadKeySummaries(cluster, keys, summaryWithValue),
         cluster.whenLogged(),
       ]);
       const counts = await history.reader()?.versionCounts(keys);

@@ -65,7 +65,7 @@ import { valueInSlices } from '../../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
 import { withKeyInQuery } from './key-in-query.ts';
 import { prefixesRoute } from './key-prefixes.ts';
-import { summariesOf, summariesRoute } from './key-summaries.ts';
+import { loadKeySummaries, summariesRoute } from './key-summaries.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
@@ -207,7 +207,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
         });
         const matching = page.keys.filter(matchesSearch);
         const taken = matching.slice(0, limit - keys.length);
-        keys.push(...(await summariesOf(cluster, taken)));
+        keys.push(...(await loadKeySummaries(cluster, taken)));
         if (taken.length < matching.length) after = taken.at(-1);
         else after = page.complete ? undefined : page.keys.at(-1);
       } while (after !== undefined && keys.length < limit && nowMs() < untilMs);

@@ -41,7 +41,7 @@ const tag = 'Queries';
 const path = '/api/v1/indexes/{name}';
 const QUERY_PROBLEMS = ['index-not-found', 'index-building', 'unavailable'] as const;
 
-export const indexesOf = async ({
+export const loadIndexes = async ({
   cluster,
 }: Pick<ServerContext, 'cluster'>): Promise<readonly IndexState[]> =>
   cluster.gateway.indexes.list();
@@ -52,7 +52,7 @@ async function describe(
   status = 200,
   warnings: readonly DeclarationWarning[] = [],
 ): Promise<HttpAnswer> {
-  const index = (await indexesOf(context)).find((candidate) => candidate.name === name);
+  const index = (await loadIndexes(context)).find((candidate) => candidate.name === name);
   return index === undefined
     ? refuseFailure(indexNotFound(name))
     : json(status, { ...index, ...(warnings.length > 0 && { warnings }) });
@@ -98,7 +98,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     summary: 'List the indexes',
     answers: { 200: { description: 'By name.', schema: indexList } },
     problems: ['unavailable'],
-    handle: async () => json(200, { indexes: await indexesOf(context) }),
+    handle: async () => json(200, { indexes: await loadIndexes(context) }),
   }),
   endpoint({
     method: 'GET',

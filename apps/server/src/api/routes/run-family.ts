@@ -10,7 +10,7 @@ import {
   withCountedAttempts,
   withMovedNodes,
 } from '@stormglass/control';
-import { sourcesOf } from './run-program.ts';
+import { loadSources } from './run-program.ts';
 import { missingOfTrace } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -29,7 +29,7 @@ async function tracedRunOf(
 ): Promise<TracedRun> {
   const { events, kinds, epochMs, before = [] } = await runs.trace(run, withKeys);
   const all: InvocationTrace['events'] = JSON.parse(events.join(''));
-  const program = await sourcesOf(catalog, run);
+  const program = await loadSources(catalog, run);
   // A retry has no events of the nodes that its earlier run has ended.
   const hasGiven = all.some((event) => 'given' in event && event.given === true);
   const nodes = hasGiven ? 0 : (program.dag?.nodes.length ?? 1);
@@ -84,7 +84,7 @@ async function dryRunsOf(context: ServerContext, { id, related, isDryRun }: RunR
 }
 
 /** @param withKeys also loads what other runs did to their keys */
-export async function familyOf(
+export async function loadFamily(
   context: ServerContext,
   run: RunRecord,
   withKeys: boolean,

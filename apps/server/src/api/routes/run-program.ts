@@ -12,7 +12,7 @@ import { functionDetailOf } from './functions.ts';
 const detailsOf = ({ draft }: RunRecord): DraftDetails =>
   draft === undefined ? { functions: [] } : JSON.parse(draft.details);
 
-export async function graphOf(
+export async function loadGraph(
   catalog: Catalog,
   run: RunRecord,
 ): Promise<Pick<Dag, 'nodes' | 'edges'>> {
@@ -37,7 +37,7 @@ export async function signaturesOfRun({ functions }: Catalog, run: RunRecord): P
   return (name) => known.get(name);
 }
 
-export async function sourcesOf(
+export async function loadSources(
   { dags, functions }: Catalog,
   run: RunRecord,
 ): Promise<InvocationProgram> {

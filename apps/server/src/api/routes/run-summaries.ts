@@ -4,7 +4,7 @@
 import type { RunSummary } from '@stormglass/contract';
 import { jsonOrNothing, type RunRecord } from '@stormglass/control';
 import { type Dag, waitChoicesOf } from '@stormglass/core';
-import { graphOf } from './run-program.ts';
+import { loadGraph } from './run-program.ts';
 import type { ServerContext } from './server-context.ts';
 
 async function dagsOf({ catalog }: ServerContext, run: RunRecord): Promise<readonly Dag[]> {
@@ -12,7 +12,7 @@ async function dagsOf({ catalog }: ServerContext, run: RunRecord): Promise<reado
     run.program.subDags.map((reference) => catalog.dags.version(reference)),
   );
   const dag = {
-    ...(await graphOf(catalog, run)),
+    ...(await loadGraph(catalog, run)),
     name: run.program.name,
     version: run.program.version,
   };
@@ -20,7 +20,7 @@ async function dagsOf({ catalog }: ServerContext, run: RunRecord): Promise<reado
 }
 
 /** In the order of the runs; `undefined` where the history has no trace. */
-export async function summariesOf(
+export async function loadRunSummaries(
   context: ServerContext,
   runs: readonly RunRecord[],
 ): Promise<readonly (RunSummary | undefined)[]> {

@@ -11,7 +11,7 @@ import { jsonOrNothing, type RunRecord, type TracedRun } from '@stormglass/contr
 import { compareTexts, waitChoicesOf } from '@stormglass/core';
 import { refusalOf } from '../../spaces/space-rights.ts';
 import { resumeUrlsOf } from '../endpoints/link-address.ts';
-import { familyOf } from './run-family.ts';
+import { loadFamily } from './run-family.ts';
 import { signaturesOfRun } from './run-program.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -103,13 +103,13 @@ function endedWaitsOf(
   return [...resumed, ...cancelled];
 }
 
-export async function waitsOf(
+export async function loadWaits(
   context: ServerContext,
   run: RunRecord,
   caller: PersonDetail,
 ): Promise<InvocationWaits> {
   const untaken = await context.invocations.waits.resumedOf(run.id);
-  const { runs } = await familyOf(context, { ...run, retriedBy: undefined }, false);
+  const { runs } = await loadFamily(context, { ...run, retriedBy: undefined }, false);
   const ended: EndedWait[] = [];
   for (const member of runs)
     ended.push(...endedWaitsOf(member, (await context.runs.actors.of(member.run)).actor, untaken));

@@ -1,7 +1,7 @@
 /**
  * The blobs that a sweep must leave. The catalog takes blobs in any language, so no Python is needed.
  */
-import { Catalog, changeAdding, neededOf, referenceTo } from '@stormglass/control';
+import { Catalog, changeAdding, findNeededBlobs, referenceTo } from '@stormglass/control';
 import { ManualClock } from '@stormglass/control/testkit';
 import { must } from '@stormglass/core';
 import { expect, test } from 'vitest';
@@ -59,6 +59,6 @@ test('a blob is needed by the newest version, a rollback, and each run that wait
   await save('9');
   await save('a');
   const stored = new Set(Array.from('123456789ab', (digit) => digit.repeat(64)));
-  const needed = await neededOf({ cluster, catalog }, stored);
+  const needed = await findNeededBlobs({ cluster, catalog }, stored);
   expect(Array.from(needed, ([digit]) => digit).join('')).toBe('1234578a');
 });

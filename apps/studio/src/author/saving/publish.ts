@@ -48,7 +48,7 @@ import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
-import { deleteTriggers, triggerFieldsOf, unseenChangeOf } from './trigger-changes.ts';
+import { deleteTriggers, triggerFieldsOf, findUnseenChange } from './trigger-changes.ts';
 import { blockSourcesOf } from '../../base/blocks/use-block-functions.ts';
 import { blockChangesOf } from '../../base/diff/block-changes.ts';
 
@@ -228,7 +228,7 @@ async function confirmAndSend(
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;
   const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;
-  const unseen = await unseenChangeOf(backend, changed);
+  const unseen = await findUnseenChange(backend, changed);
   if (unseen !== undefined) {
     await reloadQueries(backend);
     return unseen;

@@ -18,7 +18,7 @@ export function triggerFieldsOf(
  * The problem if the server's trigger is no longer the one with which a change began. A bundle has no
  * precondition for triggers, so this is asked right before it is sent.
  */
-export async function unseenChangeOf(
+export async function findUnseenChange(
   backend: Backend,
   changes: readonly TriggerChange[],
 ): Promise<Problem | undefined> {

@@ -26,7 +26,7 @@ import { withoutSecrets } from '../../pool/readable-secrets.ts';
 import type { Entry } from './folder-function.ts';
 import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';
-import { fetchRequestOf, responseOf, resultOf } from './web-messages.ts';
+import { readFetchRequest, responseOf, readResult } from './web-messages.ts';
 import { Refusals } from '../calls/refusals.ts';
 import { callOriginOf } from '../bridge/call-key.ts';
 
@@ -110,7 +110,7 @@ class TestCall {
     const { id, definition, arguments: texts } = this.#call;
     const [own, cloudPosition] = await this.#options.entryOf(definition);
     if (this.#isOver) return;
-    install(async (...values) => resultOf(await own(...values)), cloudPosition);
+    install(async (...values) => readResult(await own(...values)), cloudPosition);
     announceCall(runIdOf(id), this.#leftMs, this.#options.time.nowMs);
     start(this.#slot, id, callOriginOf(this.#call), ...texts);
   }
@@ -155,7 +155,7 @@ class TestCall {
     const isSecret = typeof target === 'string' && !URL.canParse(target) && secretNamedIn(target);
     const sent = new Request(isSecret ? 'http://localhost' : target, init);
     const { signal, method } = sent;
-    const request = { ...(await fetchRequestOf(sent)), ...(isSecret && { url: target }) };
+    const request = { ...(await readFetchRequest(sent)), ...(isSecret && { url: target }) };
     signal.throwIfAborted();
     const id = newTicket();
     const abort = (): void => void this.#ask({ type: 'abort', id }, () => undefined);

@@ -12,7 +12,7 @@ async function contentOf(message: Request | Response) {
   return { body: bytes.toString(isBase64Encoded ? 'base64' : 'utf8'), isBase64Encoded };
 }
 
-export const fetchRequestOf = async (request: Request): Promise<FetchRequest> => ({
+export const readFetchRequest = async (request: Request): Promise<FetchRequest> => ({
   method: request.method,
   url: request.url.replace(/#.*/su, ''),
   redirect: request.redirect,
@@ -37,7 +37,7 @@ export function responseOf(method: string, reply: CloudReply): Response {
 }
 
 /** A `Response` becomes what an endpoint sends. Any other result stays as it is. */
-export async function resultOf(returned: unknown): Promise<unknown> {
+export async function readResult(returned: unknown): Promise<unknown> {
   if (!(returned instanceof Response)) return returned;
   const cookies = returned.headers.getSetCookie();
   const headers = {

@@ -63,7 +63,7 @@ function watched(
 }
 
 /** Plays the experiment's schedule. A place is like `lib/stock.js:4`. */
-export async function placesOf(
+export async function traceCallPlaces(
   experiment: Experiment,
   code: LabCode,
   paths: SourcePaths,

@@ -30,7 +30,7 @@ import { inSingleAccesses, viewOfFind } from '../../races/single-accesses.ts';
 import { judgeSchedule } from '../../rules/judge-schedule.ts';
 import type { RuleCode } from '../../rules/judge.ts';
 import { searchExperiment } from '../../search/search-experiment.ts';
-import { placesOf, type SourcePaths } from './call-places.ts';
+import { traceCallPlaces, type SourcePaths } from './call-places.ts';
 
 const PROGRESS_INTERVAL_MS = 100;
 /** The first find has decided. The other levels and further races must not hold it back for long. */
@@ -202,7 +202,7 @@ async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<Rep
   const found = withInterleaving(pairing.experiment, interleaving);
   const { witnesses } = interleaving.verdict;
   const anomaly = anomalyOf(interleaving.verdict);
-  const placeOf = await placesOf(found, code, search.paths);
+  const placeOf = await traceCallPlaces(found, code, search.paths);
   const story = raceStory(found, anomaly, witnesses, await player.play(found), { placeOf });
   const prevention = preventionText(find, false);
   const sentences =

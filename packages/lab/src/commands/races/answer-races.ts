@@ -7,7 +7,7 @@ import { allLevels, isKey } from '@stormglass/core';
 import { callInIsolate } from '../call-in-isolate.ts';
 import type { RaceFindings } from '../isolated/find-races.ts';
 import { type BuildFunction, Folder, type FolderBundle } from './folder-program.ts';
-import { type Overrides, pairingsOf, planOf } from './race-plan.ts';
+import { type Overrides, buildPairings, planOf } from './race-plan.ts';
 import {
   type Question,
   type RaceOptions,
@@ -75,7 +75,7 @@ async function answer(
   // Only a run shows which names the code calls. Each round adds some of the folder's, so the rounds end.
   for (;;) {
     onProgress(`${subject}: building`);
-    const pairings = await pairingsOf(folder, plan);
+    const pairings = await buildPairings(folder, plan);
     const limitMs = RACE_SEARCH_MS_MAX * pairings.length;
     const { spareCallees, functions } = plan.program;
     const paths = folder.pathsOf([...functions.values()]);

@@ -200,7 +200,7 @@ function mainDagOf({ program, main: { target } }: RacePlan): readonly [string, D
 }
 
 /** Builds the functions that the plan's program has by now. */
-export async function pairingsOf(folder: Folder, plan: RacePlan): Promise<Pairing[]> {
+export async function buildPairings(folder: Folder, plan: RacePlan): Promise<Pairing[]> {
   const { program, main, others, rest } = plan;
   const functions = await program.build();
   const [name, graph] = mainDagOf(plan);

@@ -71,7 +71,7 @@ function ownerOf(ring: HashRing, storeKey: string): StorageId {
 }
 
 /** The latest start that any of the nodes has served; 0 if none says. */
-export async function lastStartOf(nodes: Iterable<ReadableStore>): Promise<number> {
+export async function readLastStart(nodes: Iterable<ReadableStore>): Promise<number> {
   const starts = await Promise.all(Array.from(nodes, readStart));
   return Math.max(0, ...starts.map((start) => Number(start) || 0));
 }
@@ -163,7 +163,7 @@ export async function repartitionRecords(options: RepartitionOptions): Promise<n
   }
   const indexed = await repartitionIndexes(options, [before, after]);
   // The nodes differ only after a crash during a start, when no commit is unfinished.
-  const start = await lastStartOf(from.values());
+  const start = await readLastStart(from.values());
   for (const [node, tally] of sums) {
     if (start > 0) add(node, startEntry(start));
     if (isApart) add(node, { key: APART_KEY, bytes: new Uint8Array() });

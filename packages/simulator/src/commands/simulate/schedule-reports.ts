@@ -4,7 +4,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printable } from '@stormglass/core';
-import { runSchedule, violationsOf } from '../../run/run-schedule.ts';
+import { runSchedule, findViolations } from '../../run/run-schedule.ts';
 import { lengthOf, describeSchedule } from '../../schedule/describe-schedule.ts';
 import type { SeededSchedule } from '../../schedule/scenario.ts';
 import { parseScheduleText, scheduleText } from '../../schedule/schedule-text.ts';
@@ -20,14 +20,14 @@ const SHOWN_TRACE_MAX = 150;
 
 /** Shrinks a schedule that breaks a rule, and writes it to a file named `name`. */
 export async function shrinkAndReport(name: string, schedule: SeededSchedule): Promise<void> {
-  const [violation] = await violationsOf(schedule);
+  const [violation] = await findViolations(schedule);
   if (violation === undefined) {
     process.stdout.write(`${name} breaks no rule when it is run again\n`);
     return;
   }
   const shrunk = await shrinkSchedule(schedule, {
     violation,
-    violationsOf: (smaller) => violationsOf(smaller),
+    violationsOf: (smaller) => findViolations(smaller),
   });
   const minimal = shrunk.isMinimal ? 'nothing more can be left out' : 'all runs are used up';
   mkdirSync(FOLDER, { recursive: true });
@@ -54,7 +54,7 @@ export async function shrinkAndReport(name: string, schedule: SeededSchedule): P
 export async function printTrace(schedule: SeededSchedule, checks: SeedChecks): Promise<boolean> {
   const trace = await traceOf(schedule, checks.isStrict);
   process.stdout.write(textOf([...describeSchedule(schedule), '', ...trace]));
-  const violations = await violationsOf(schedule, checks);
+  const violations = await findViolations(schedule, checks);
   const sentences = violations.map(({ kind, sentence }) => `${kind}: ${sentence}`);
   process.stdout.write(textOf(['', ...(sentences.length === 0 ? ['breaks no rule'] : sentences)]));
   return violations.length === 0;
@@ -71,7 +71,7 @@ const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 /** Runs and prints a schedule; returns true if it breaks no rule. */
 export async function replaySchedule(text: string): Promise<boolean> {
   const schedule = parseScheduleText(text, workloadFunctions);
-  const violations = await violationsOf(schedule);
+  const violations = await findViolations(schedule);
   const sentences = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);
   const verdict = violations.length === 0 ? ['  breaks no rule'] : sentences;
   process.stdout.write(

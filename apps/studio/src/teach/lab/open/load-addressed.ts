@@ -8,7 +8,7 @@ import type { OpenLab } from '../lab-store.ts';
 import { dagExperiment } from './dag-experiment.ts';
 import { replayPair } from './replay-pair.ts';
 import { replayRun } from './replay-run.ts';
-import { answerOf, sourcesOf } from './sources.ts';
+import { unwrapResponse, sourcesOf } from './sources.ts';
 import { withServerData, withServerReplicas } from './with-server-data.ts';
 
 export const subjectIn = ({ dag = '', function: alone }: AddressQuery): Subject =>
@@ -30,7 +30,7 @@ export async function loadAddressed(
     const view = { mode: (['races', 'concurrent'] as const).find((mode) => mode === find) };
     return { experiment: { ...experiment, view }, origin: { editHref: subjectAddress(subject) } };
   }
-  const status = await answerOf(getInvocation(backend, run));
+  const status = await unwrapResponse(getInvocation(backend, run));
   const { experiment, report } = await (other === undefined || key === undefined
     ? replayRun(sources, status, t === undefined ? undefined : Number(t))
     : replayPair(sources, run, other, key));

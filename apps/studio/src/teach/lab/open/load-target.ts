@@ -13,7 +13,7 @@ import { hasChanges, readStored } from '../../../base/document/stored-document.t
 import { currentDocument } from '../../../base/document/undo-history.ts';
 import { type Callees, loadCallees } from './load-callees.ts';
 import { inputsOfRun } from './run-inputs.ts';
-import { answerOf, checkedExperiment } from './sources.ts';
+import { unwrapResponse, checkedExperiment } from './sources.ts';
 import { type RunnableFunction, withArtifact } from './with-artifact.ts';
 
 async function loadGraph(backend: Backend, name: string): Promise<DagBody> {
@@ -21,13 +21,16 @@ async function loadGraph(backend: Backend, name: string): Promise<DagBody> {
   if (open.name === name && open.phase.status === 'open') return toDagBody(documentOf(open));
   const stored = readStored(name);
   if (stored !== undefined && hasChanges(stored)) return toDagBody(currentDocument(stored.history));
-  return answerOf(fetchDag(backend, name, stored));
+  return unwrapResponse(fetchDag(backend, name, stored));
 }
 
 /** The server analyses a draft without saving it, since its parameters may have changed. */
 async function loadFunction(backend: Backend, name: string): Promise<RunnableFunction> {
   const draft = functionStoreOf(backend).getState().drafts.get(name);
-  const saved = draft?.unpublished ?? { ...(await answerOf(getFunction(backend, name))), name };
+  const saved = draft?.unpublished ?? {
+    ...(await unwrapResponse(getFunction(backend, name))),
+    name,
+  };
   if (draft === undefined) return withArtifact(backend, saved);
   const code = { source: draft.source, language: draft.language };
   const preview = await previewFunction(backend, name, { ...code, files: saved.files });
@@ -100,7 +103,9 @@ export async function lastInputs(
 
 /** The arguments of the DAG's latest runs, the newest first, without those that are too long for a list. */
 export async function recentInputs(backend: Backend, dag: string) {
-  const { invocations } = await answerOf(listNewestRuns(backend, { dag, limit: RECENT_RUNS }));
+  const { invocations } = await unwrapResponse(
+    listNewestRuns(backend, { dag, limit: RECENT_RUNS }),
+  );
   return invocations
     .filter((run) => run.argumentsPreview === undefined && isWhole(run))
     .map((run) => inputsOfRun(run));

@@ -20,7 +20,7 @@ import { isRead } from '../play/cells.ts';
 import { isSameVersion, keyPastsOf, type TracedState } from './key-past.ts';
 import { loadResponses } from './recorded-responses.ts';
 import { loadProgram, type Replay } from './replay-run.ts';
-import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
+import { unwrapResponse, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
 import { loadWholeValues } from './whole-values.ts';
 import { withServerData } from './with-server-data.ts';
 
@@ -164,8 +164,8 @@ function keysSeenBy(reader: ReadonlyMap<Key, FirstState>, { events }: Invocation
 
 async function loadRun(sources: Sources, id: InvocationId) {
   const [status, trace] = await Promise.all([
-    answerOf(getInvocation(sources.client, id)),
-    answerOf(getTrace(sources.client, id, { with: 'keys' })),
+    unwrapResponse(getInvocation(sources.client, id)),
+    unwrapResponse(getTrace(sources.client, id, { with: 'keys' })),
   ]);
   const [program, states, responses = []] = await Promise.all([
     loadProgram(sources, status),

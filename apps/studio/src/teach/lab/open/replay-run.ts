@@ -21,7 +21,7 @@ import { loadCallees } from './load-callees.ts';
 import { inputsOfRun } from './run-inputs.ts';
 import { loadResponses } from './recorded-responses.ts';
 import { recordedSetup } from './recorded-setup.ts';
-import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
+import { unwrapResponse, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
 import { loadWholeValues } from './whole-values.ts';
 import { withArtifact } from './with-artifact.ts';
 import { withReplicas } from './with-replicas.ts';
@@ -40,8 +40,8 @@ export async function loadProgram(
   invoked: readonly string[] = [],
 ): Promise<Experiment> {
   const [{ dag, functions, subDags = [] }, { storage }] = await Promise.all([
-    answerOf(getProgram(client, status.invocation)),
-    answerOf(getCluster(client)),
+    unwrapResponse(getProgram(client, status.invocation)),
+    unwrapResponse(getCluster(client)),
   ]);
   const name = dag?.name ?? functions[0]?.name ?? '';
   const graph = dag ?? {
@@ -53,11 +53,11 @@ export async function loadProgram(
     function: async (wanted: string) => {
       const ran = functions.find((fn) => fn.name === wanted);
       return ran === undefined
-        ? withArtifact(client, await answerOf(getFunction(client, wanted)))
+        ? withArtifact(client, await unwrapResponse(getFunction(client, wanted)))
         : withArtifact(client, ran, ran.current?.name);
     },
     dag: async (wanted: string) =>
-      subDags.find((subDag) => subDag.name === wanted) ?? answerOf(getDag(client, wanted)),
+      subDags.find((subDag) => subDag.name === wanted) ?? unwrapResponse(getDag(client, wanted)),
   };
   const program = checkedExperiment({
     ...programOf(name, graph, await loadCallees(loaders, graph, invoked)),
@@ -176,7 +176,7 @@ export async function replayRun(
   run: InvocationStatus,
   seq?: number,
 ): Promise<Replay> {
-  const trace = await answerOf(getTrace(sources.client, run.invocation, { with: 'keys' }));
+  const trace = await unwrapResponse(getTrace(sources.client, run.invocation, { with: 'keys' }));
   const called = trace.events.flatMap((event) =>
     event.kind === 'function.started' && event.of === undefined && isNestedPath(event.node ?? '')
       ? event.function

@@ -35,7 +35,7 @@ export const sourcesOf = (client: Client, signal?: AbortSignal): Sources => ({
   play: (played, options) => playOrThrow(played, options, signal),
 });
 
-export async function answerOf<T>(request: Promise<ApiResult<T>>): Promise<T> {
+export async function unwrapResponse<T>(request: Promise<ApiResult<T>>): Promise<T> {
   const response = await request;
   if (!response.ok) throw new Error(response.problem.detail);
   return response.value;
@@ -51,7 +51,7 @@ export async function fetchStates(
   keys: readonly KeyLookup[],
 ): Promise<readonly KeyState[]> {
   checkKeyCount(keys.length);
-  return keys.length === 0 ? [] : (await answerOf(lookUpKeys(client, keys))).states;
+  return keys.length === 0 ? [] : (await unwrapResponse(lookUpKeys(client, keys))).states;
 }
 
 export function checkedExperiment(input: ExperimentInput): Experiment {

@@ -1,7 +1,7 @@
 /** The Lab cannot build, so a function that imports takes along the artifact of its version. */
 import { type Client, getFunctionArtifact } from '@stormglass/client';
 import type { FunctionArtifact, FunctionDetail } from '@stormglass/contract';
-import { answerOf } from './sources.ts';
+import { unwrapResponse } from './sources.ts';
 
 export type RunnableFunction = FunctionDetail & { readonly artifact?: FunctionArtifact };
 
@@ -15,5 +15,8 @@ export async function withArtifact(
   const { version } = detail;
   if (version === 0)
     throw new Error(`This run had a draft of ${nameNow} with imports, which the Lab cannot build.`);
-  return { ...detail, artifact: await answerOf(getFunctionArtifact(client, nameNow, { version })) };
+  return {
+    ...detail,
+    artifact: await unwrapResponse(getFunctionArtifact(client, nameNow, { version })),
+  };
 }

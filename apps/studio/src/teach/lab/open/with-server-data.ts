@@ -6,7 +6,13 @@ import { type Client, getKeyReplicas, listIndexes, listKeys, queryKeys } from '@
 import type { KeyState } from '@stormglass/contract';
 import type { Experiment, LabEntry, LabList } from '@stormglass/contract/lab';
 import { parseQuery } from '@stormglass/core';
-import { answerOf, checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
+import {
+  unwrapResponse,
+  checkKeyCount,
+  entryOfState,
+  fetchStates,
+  type Sources,
+} from './sources.ts';
 import { withReplicas } from './with-replicas.ts';
 
 const ROUNDS_MAX = 64;
@@ -35,7 +41,7 @@ export async function withServerIndexes(
   experiment: Experiment,
 ): Promise<Experiment> {
   const own = experiment.indexes ?? [];
-  const added = (await answerOf(listIndexes(client)))
+  const added = (await unwrapResponse(listIndexes(client)))
     .filter(({ name }) => own.every((one) => one.name !== name))
     .map(({ name, prefix, fields }) => ({ name, prefix, fields }));
   return added.length === 0 ? experiment : { ...experiment, indexes: [...own, ...added] };
@@ -47,7 +53,7 @@ async function keysOfList(
   { key: prefix, query, limit }: LabList,
 ): Promise<string[]> {
   if (query === undefined)
-    return (await answerOf(listKeys(client, { prefix, limit: LISTED_KEYS_MAX }))).keys.map(
+    return (await unwrapResponse(listKeys(client, { prefix, limit: LISTED_KEYS_MAX }))).keys.map(
       ({ key }) => key,
     );
   const { index, where, order, cursor } = query;
@@ -59,7 +65,7 @@ async function keysOfList(
     limit: Math.min(limit + 1, LISTED_KEYS_MAX),
   });
   return asked.ok
-    ? (await answerOf(queryKeys(client, asked.value))).rows.map(({ key }) => key)
+    ? (await unwrapResponse(queryKeys(client, asked.value))).rows.map(({ key }) => key)
     : [];
 }
 

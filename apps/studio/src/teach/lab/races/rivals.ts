@@ -30,7 +30,7 @@ import {
 } from '../open/key-writers.ts';
 import { loadTarget, recentInputs, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';
-import { answerOf, messageOf, type Sources } from '../open/sources.ts';
+import { unwrapResponse, messageOf, type Sources } from '../open/sources.ts';
 import { touchedKeys, withServerData } from '../open/with-server-data.ts';
 
 const WRITERS_MAX = 8;
@@ -108,7 +108,7 @@ async function againstWriter(
 ): Promise<Pairing[]> {
   const [loaded, ...lasts] = await Promise.all([
     loadTarget(backend, target),
-    ...invocations.map((invocation) => answerOf(getInvocation(backend, invocation))),
+    ...invocations.map((invocation) => unwrapResponse(getInvocation(backend, invocation))),
   ]);
   const start = withTarget(alone(experiment), loaded);
   const runs = withDistinctInputs(

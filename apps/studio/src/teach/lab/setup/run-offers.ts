@@ -13,7 +13,7 @@ import { namesText } from '../../../base/text/phrases.ts';
 import { fetchHistories, type Writer, writersOf } from '../open/key-writers.ts';
 import { lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';
-import { answerOf, playOrThrow, sourcesOf } from '../open/sources.ts';
+import { unwrapResponse, playOrThrow, sourcesOf } from '../open/sources.ts';
 import { touchedKeys } from '../open/with-server-data.ts';
 
 export interface RunOffer {
@@ -54,8 +54,8 @@ export async function runOffers(
 async function spaceOffers(experiment: Experiment, space: Backend) {
   const [keys, dags, functions] = await Promise.all([
     touchedKeys(sourcesOf(space), experiment).then((touched) => touched.keys),
-    answerOf(listDags(space)),
-    answerOf(listFunctions(space)),
+    unwrapResponse(listDags(space)),
+    unwrapResponse(listFunctions(space)),
   ]);
   const targets = [
     ...dags.map(({ name }) => ({ dag: name })),
@@ -85,7 +85,7 @@ async function inputsFor(
   );
   if (run !== undefined) return run.arguments;
   if (space && invocation !== undefined)
-    return inputsOfRun(await answerOf(getInvocation(space, invocation)));
+    return inputsOfRun(await unwrapResponse(getInvocation(space, invocation)));
   const node = experiment.dag.nodes.find((candidate) => candidate.function === target.function);
   if (node !== undefined) return { [targetName(target)]: experiment.arguments[node.id] ?? {} };
   return space ? lastInputs(space, target) : {};
