@@ -3,7 +3,7 @@
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { SpaceRecord } from '@stormglass/control';
-import { refusalOfToken, roleNeeded } from '../class/access/role-needed.ts';
+import { checkTokenRole, roleNeeded } from '../class/access/role-needed.ts';
 
 /** `change` includes running. `manage` sets the title and the people, or deletes the space. */
 export type SpaceAction = 'read' | 'change' | 'manage';
@@ -19,8 +19,8 @@ export function refusalOf(
   if (caller.role === 'owner') return undefined;
   if (caller.tokenRole !== undefined)
     return kind === 'main'
-      ? refusalOfToken(caller, TOKEN_NEEDS[action], 'This request')
-      : refusalOfToken(caller, 'owner', `Opening the space ${name}`);
+      ? checkTokenRole(caller, TOKEN_NEEDS[action], 'This request')
+      : checkTokenRole(caller, 'owner', `Opening the space ${name}`);
   if (kind === 'class') {
     return action === 'read' || hasRole(caller, 'present')
       ? undefined

@@ -168,7 +168,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     settings: [outboundHosts, secrets],
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
     refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
-    refusalOfUnread: isMain ? (...call) => deps.scaling.admitUnread(...call) : undefined,
+    checkBeforeReading: isMain ? (...call) => deps.scaling.admitUnread(...call) : undefined,
     loops: {
       repeatsMax: deps.repeatsMax ?? START_LIMITS.repeatsMax,
       repeatPauseMs: START_LIMITS.repeatPauseMs,

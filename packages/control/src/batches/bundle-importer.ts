@@ -42,13 +42,13 @@ import {
   namesBeyond,
   ofOtherFolderIn,
   planRollback,
-  refusalOfTakeOver,
+  checkTakeOver,
   sparedBy,
   takenOverBy,
 } from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 import { warningsOfIndex } from './index-warnings.ts';
-import { refusalOfIneffective } from './ineffective-refusal.ts';
+import { checkIneffectiveSettings } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { planMoves } from './planned-moves.ts';
 import { secretsNamedBy } from './secret-names.ts';
@@ -343,9 +343,9 @@ export class BundleImporter {
     if (!planned.ok) return planned;
     const declared = { ...drafts, indexes: body.indexes ?? [] };
     const isStrict = isDeploy === true && options.onlyWarns !== true;
-    const refusal = isStrict ? refusalOfIneffective(declared, planned.value.answer) : undefined;
+    const refusal = isStrict ? checkIneffectiveSettings(declared, planned.value.answer) : undefined;
     if (refusal !== undefined) return fail(refusal);
-    const taken = body.deploy === true && refusalOfTakeOver(planned.value.answer, deployer);
+    const taken = body.deploy === true && checkTakeOver(planned.value.answer, deployer);
     if (taken) return fail(taken);
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
     if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {

@@ -86,7 +86,7 @@ const withProjects = (deployer: Deployer, names: readonly string[]) =>
   });
 
 /** The reason to stop a deploy that would replace what an exclusive project neither takes nor gives. */
-export function refusalOfTakeOver(
+export function checkTakeOver(
   { updated }: BundleImported,
   deployer: Deployer,
 ): Failure | undefined {

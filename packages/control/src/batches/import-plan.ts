@@ -22,8 +22,8 @@ import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { findDagWarnings } from '../catalog/dag-warnings.ts';
 import { warningsOfFunction } from '../catalog/setting-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
-import { handlerInUse, kindOf, refusalOfOnFailure } from '../catalog/handlers.ts';
-import { refusalOfLimits } from '../catalog/limit-paths.ts';
+import { handlerInUse, kindOf, checkOnFailure } from '../catalog/handlers.ts';
+import { checkRunLimits } from '../catalog/limit-paths.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { invokes, starts } from '../catalog/invoked-names.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
@@ -371,14 +371,14 @@ export class ImportPlan {
     const users = [...after.values()].filter((one) => one.onFailure && !gone.has(pathOf(one)));
     const find = { function: this.#functionAfter, dag: this.#dagAfter };
     const mayBreak = [...this.#functions.equal, ...this.#dags.equal].filter(
-      (one) => catalog.refusalOfOnFailure(one) === undefined,
+      (one) => catalog.checkOnFailure(one) === undefined,
     );
     return [
       ...(removed?.functions ?? []).map((name) => handlerInUse('function', name, users)),
       ...(removed?.dags ?? []).map((name) => handlerInUse('dag', name, users)),
-      ...brought.map((one) => catalog.refusalOfNewFields(one)),
-      ...[...brought, ...mayBreak].map((one) => refusalOfOnFailure(one, find)),
-      ...brought.map((one) => refusalOfLimits(one, find)),
+      ...brought.map((one) => catalog.checkNewFields(one)),
+      ...[...brought, ...mayBreak].map((one) => checkOnFailure(one, find)),
+      ...brought.map((one) => checkRunLimits(one, find)),
     ].find((failure) => failure !== undefined);
   }
 

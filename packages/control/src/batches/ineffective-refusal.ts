@@ -50,7 +50,7 @@ const reviewsOf = (
 ];
 
 /** @param planned the answer of the bundle's plan, which has looked at its triggers with their targets */
-export function refusalOfIneffective(
+export function checkIneffectiveSettings(
   declared: Declared,
   planned: BundleImported,
 ): Failure | undefined {

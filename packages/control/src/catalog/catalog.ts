@@ -35,7 +35,7 @@ import {
   oneAtATime,
   type OnFailure,
   type Precondition,
-  refusalOfHandler,
+  checkHandler,
   requestsPortOf,
   type Result,
   signaturesOf,
@@ -71,10 +71,10 @@ import {
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withHandler, withLimitsOf } from './drafts.ts';
 import { loadEarlierDefinitions } from './earlier-versions.ts';
-import { handlerInUse, kindOf, refusalOfOnFailure } from './handlers.ts';
+import { handlerInUse, kindOf, checkOnFailure } from './handlers.ts';
 import { type Lookup, reachOf } from './invoked-names.ts';
-import { refusalOfLimits } from './limit-paths.ts';
-import { refusalOfNewFields } from '../service/upgrade.ts';
+import { checkRunLimits } from './limit-paths.ts';
+import { checkNewFields } from '../service/upgrade.ts';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -293,22 +293,22 @@ export class Catalog {
   }
 
   /** The reason why the handler of this definition could never run. */
-  refusalOfOnFailure(draft: DagDraft | FunctionDraft): Failure | undefined {
-    return refusalOfOnFailure(draft, this.lookup());
+  checkOnFailure(draft: DagDraft | FunctionDraft): Failure | undefined {
+    return checkOnFailure(draft, this.lookup());
   }
 
   /** The reason why a rolling upgrade has to end before this definition is saved or run. */
-  refusalOfNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
-    const refusal = refusalOfNewFields(this.#cluster, draft);
+  checkNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
+    const refusal = checkNewFields(this.#cluster, draft);
     return refusal && { ...refusal, [kindOf(draft)]: draft.name };
   }
 
   /** The reason why a setting of this definition cannot be saved. */
   refusalOfSettings(draft: DagDraft | FunctionDraft): Failure | undefined {
     return (
-      this.refusalOfNewFields(draft) ??
-      this.refusalOfOnFailure(draft) ??
-      refusalOfLimits(draft, this.lookup())
+      this.checkNewFields(draft) ??
+      this.checkOnFailure(draft) ??
+      checkRunLimits(draft, this.lookup())
     );
   }
 
@@ -382,7 +382,7 @@ export class Catalog {
     );
     const breaks = (dag: Dag): boolean =>
       breaksDag(dag, before, after) ||
-      (!refusalOfHandler(dag.onFailure, before) && !!refusalOfHandler(dag.onFailure, after));
+      (!checkHandler(dag.onFailure, before) && !!checkHandler(dag.onFailure, after));
     return this.dags.all().flatMap((dag) => (breaks(dag) ? dag.name : []));
   }
 

@@ -5,7 +5,7 @@ import {
   type DagOf,
   type Failure,
   type FunctionOf,
-  refusalOfHandler,
+  checkHandler,
   signaturesOf,
 } from '@stormglass/core';
 import type { DefinitionKind } from '../protocol/program.ts';
@@ -16,7 +16,7 @@ type Draft = DagDraft | FunctionDraft;
 export const kindOf = (draft: Draft): DefinitionKind => ('nodes' in draft ? 'dag' : 'function');
 
 /** The reason not to save or run this definition beside those that `find` has. It may name itself. */
-export function refusalOfOnFailure(
+export function checkOnFailure(
   draft: Draft,
   find: { readonly function: FunctionOf; readonly dag: DagOf },
 ): Failure | undefined {
@@ -25,7 +25,7 @@ export function refusalOfOnFailure(
     (name) => (name === draft.name && 'source' in draft ? draft : find.function(name)),
     (name) => (name === draft.name && 'nodes' in draft ? draft : find.dag(name)),
   );
-  const refusal = refusalOfHandler(draft.onFailure, signatureOf);
+  const refusal = checkHandler(draft.onFailure, signatureOf);
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }
 

@@ -30,7 +30,7 @@ function portsOf(draft: Draft, find: Find): readonly string[] | undefined {
   );
 }
 
-function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
+function checkPaths(draft: Draft, find: Find): Failure | undefined {
   const ports = portsOf(draft, find);
   const paths = (draft.limits ?? []).map(({ key }, at) => ({ field: `limits/${at}/key`, key }));
   for (const { field, key } of [...paths, { field: 'runName', key: draft.runName }]) {
@@ -47,8 +47,8 @@ function refusalOfPaths(draft: Draft, find: Find): Failure | undefined {
 }
 
 /** The reason not to save this definition beside those that `find` has. */
-export function refusalOfLimits(draft: Draft, find: Find): Failure | undefined {
+export function checkRunLimits(draft: Draft, find: Find): Failure | undefined {
   if ((draft.limits ?? draft.runName) === undefined) return undefined;
-  const refusal = refusalOfPaths(draft, find);
+  const refusal = checkPaths(draft, find);
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }

@@ -18,7 +18,7 @@ import { RECORDS } from '../tables/all-tables.ts';
 import type { Moves } from './moves.ts';
 import type { NodeTree } from '../runs/renamed-nodes.ts';
 import type { RunDirectory } from './run-directory.ts';
-import { refusalOfUnmatched } from './unmatched-renames.ts';
+import { checkUnmatchedRenames } from './unmatched-renames.ts';
 
 interface DeployMovesDependencies {
   readonly cluster: ControlCluster;
@@ -99,7 +99,7 @@ export class DeployMoves {
     const deployed = catalog.dags.all().map((dag) => ({ dag, dagOf: catalog.dags.named }));
     const names = new Set(found.map(({ program }) => catalog.dags.newest(program)?.name ?? ''));
     const next = [...names].flatMap((name) => dagOf(name) ?? []).map((dag) => ({ dag, dagOf }));
-    return refusalOfUnmatched(renamed, { waiting, deployed, next });
+    return checkUnmatchedRenames(renamed, { waiting, deployed, next });
   }
 
   /** Call on the controller, before any resume is taken. The moves go on in the background. */

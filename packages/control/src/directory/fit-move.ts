@@ -15,7 +15,7 @@ import {
   levelTraits,
   nodePathOf,
   outerPathsOf,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
   sinksOf,
   takenEdges,
   topNodeOf,
@@ -111,7 +111,7 @@ function keptAfter({
     if (path === undefined || !isWait(now.dag, sentPathOf(path), now.dagOf))
       return `It has a value for the wait "${sent}", which is gone. Name its new path in "renamed", or null.`;
     const { answer } = waitAnswersOf(target.definitions.dags, sentPathOf(path)).wait ?? {};
-    if (refusalOfAnswer(answer, resume.value) ?? (answer !== undefined && sent !== earlier))
+    if (checkDeclaredAnswer(answer, resume.value) ?? (answer !== undefined && sent !== earlier))
       return `It has a value for the wait "${sent}", which the new "answer" does not take.`;
     kept.set(path, resume);
   }

@@ -2,13 +2,7 @@
  * The refusal of a retry that gives an unfinished list its items in other places. A checkpoint knows an item
  * by its position, so one item would go on from the outcomes of another (docs/reference/effects.md#lists).
  */
-import {
-  type Dag,
-  type EncodedValue,
-  type Failure,
-  outlineOf,
-  refusalOfMoves,
-} from '@stormglass/core';
+import { type Dag, type EncodedValue, type Failure, outlineOf, checkMoves } from '@stormglass/core';
 import { begunIn, STATE } from '@stormglass/runtime';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
@@ -26,7 +20,7 @@ const textsOf = (items: readonly unknown[]): EncodedValue[] =>
  * @param past its arguments are under the ids of today's nodes
  * @param sent the request's arguments: node → parameter → JSON text, or a reference
  */
-export function refusalOfMovedItems(
+export function checkMovedItems(
   { nodes, edges }: Pick<Dag, 'nodes' | 'edges'>,
   past: Pick<PastRun, 'arguments' | 'dags'>,
   { given, pathOf }: Pick<FittedRetry, 'given' | 'pathOf'>,
@@ -44,7 +38,7 @@ export function refusalOfMovedItems(
     const now =
       typeof own === 'string' ? jsonOrNothing(own) : (own ?? called ?? memberOf(defaults, port));
     if (!Array.isArray(before) || !Array.isArray(now)) continue;
-    const moved = refusalOfMoves(id, outlineOf(textsOf(before), eachKey), begun, textsOf(now));
+    const moved = checkMoves(id, outlineOf(textsOf(before), eachKey), begun, textsOf(now));
     if (moved !== undefined) return moved;
   }
   return undefined;

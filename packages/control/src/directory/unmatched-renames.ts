@@ -48,7 +48,7 @@ function meantBy(from: string, to: string | null, { waiting, next }: Trees): str
  * A script may pass the same rename to every deploy. So one is left alone that has been carried out, or that
  * is about a DAG without waiting runs.
  */
-export function refusalOfUnmatched(
+export function checkUnmatchedRenames(
   renamed: readonly (readonly [from: string, to: string | null])[],
   trees: Trees,
 ): Failure | undefined {

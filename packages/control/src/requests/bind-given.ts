@@ -26,7 +26,7 @@ import {
 } from '@stormglass/runtime';
 import { NOUNS } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
-import { refusalOfMovedItems } from '../directory/moved-items.ts';
+import { checkMovedItems } from '../directory/moved-items.ts';
 import { dagOfFunction, dagOfTarget, fitRetry } from '../runs/renamed-nodes.ts';
 import { givenOfRerun, mocked } from '../directory/rerun.ts';
 import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
@@ -347,7 +347,7 @@ function bindEarlier(
   const earlier = fitted?.value.past ?? past;
   const given = new Map([...(fitted?.value.given ?? before?.value ?? []), ...mocks]);
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
-  const moved = fitted && refusalOfMovedItems(dag, fitted.value.past, fitted.value, sent);
+  const moved = fitted && checkMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
   // A partial rerun also reads arguments that a retry has only inherited, which the field does not cover.
   const isCovered = retried !== undefined || past?.related?.retryOf === undefined;

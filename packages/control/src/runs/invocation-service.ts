@@ -82,7 +82,7 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
   readonly refusalBySla?: RefusalOf | undefined;
   /** The refusal of a call while the event loop lags, or its line is full. Only `main` has so many calls. */
-  readonly refusalOfUnread?: InvocationService['refusalOfUnread'] | undefined;
+  readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
   /** Told of each call of a DAG that found no room, or that a limit refused. */
   readonly onRefused?: OnRefused | undefined;
   readonly onRefusedByHold?: (() => void) | undefined;
@@ -192,8 +192,8 @@ export class InvocationService {
    * Ask once for each synchronous call, before its body is read.
    * @param joinsLine false if it may be accepted, or repeat an earlier request: neither needs room in a line
    */
-  refusalOfUnread(target: InvocationRequest['target'], joinsLine: boolean): Failure | undefined {
-    const failure = this.#deps.refusalOfUnread?.(target, joinsLine);
+  checkBeforeReading(target: InvocationRequest['target'], joinsLine: boolean): Failure | undefined {
+    const failure = this.#deps.checkBeforeReading?.(target, joinsLine);
     if (failure !== undefined && 'dag' in target)
       this.#deps.onRefused?.(target.dag, undefined, failure);
     return failure;

@@ -124,7 +124,7 @@ export const parentOf = (path: string): string => path.slice(0, Math.max(0, path
 const isInLoop = (tree: NodeTree, path: string): boolean =>
   nodesAlong(tree, parentOf(path)).some(({ each, repeat }) => (each ?? repeat) !== undefined);
 
-function refusalOfMoves(moves: NodeMoves, before: NodeTree, now: NodeTree): Failure | undefined {
+function checkMoves(moves: NodeMoves, before: NodeTree, now: NodeTree): Failure | undefined {
   const taken = new Set<string>();
   for (const [from, to] of moves) {
     const invalid = (detail: string): Failure => ({ type: 'invalid-request', node: to, detail });
@@ -212,7 +212,7 @@ export function fitRetry(
     entries.flatMap(([from, to]) => (to === null ? [] : [[from, to] as const])),
   );
   const gone = entries.flatMap(([from, to]) => (to === null ? from : []));
-  const wrong = refusalOfMoves(moves, before, now);
+  const wrong = checkMoves(moves, before, now);
   if (wrong !== undefined) return fail(wrong);
   const targets = new Set(moves.values());
   const pathOf = (earlier: string): string | undefined => {

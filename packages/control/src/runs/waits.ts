@@ -9,7 +9,7 @@ import {
   type Failure,
   type InvocationId,
   isWaitPath,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
   type Result,
   succeed,
   waitAnswersOf,
@@ -175,7 +175,7 @@ export class Waits {
       // It was meant for a question that has ended since.
       if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)
         return fail(withRule(alreadyResumed(node, 'its round has ended'), early));
-      const schemaError = refusalOfAnswer(
+      const schemaError = checkDeclaredAnswer(
         waitAnswersOf(definitions.dags, node).wait?.answer,
         value,
       );

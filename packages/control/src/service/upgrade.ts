@@ -35,7 +35,7 @@ function refusalUnlessSpoken(
 }
 
 /** The reason to refuse a function, a DAG or a trigger with a field that the last release would drop. */
-export function refusalOfNewFields(cluster: WithMachines, body: object): Failure | undefined {
+export function checkNewFields(cluster: WithMachines, body: object): Failure | undefined {
   const field = unreleasedFieldOf(body);
   return field === undefined
     ? undefined

@@ -69,7 +69,7 @@ export interface SpaceControlDependencies extends Pick<
   /** How many invocations the queue takes a scheduler to have room for. */
   readonly capacity?: number | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
-  readonly refusalOfUnread?: InvocationService['refusalOfUnread'] | undefined;
+  readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
   /** By default, runs that multiply are not slowed. */
   readonly loops?: LoopSettings;
   /** The address of the space's studio, for the links that failure triggers get. */
@@ -162,7 +162,7 @@ function makeRunServices(
     facts: responses,
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
-    refusalOfUnread: deps.refusalOfUnread,
+    checkBeforeReading: deps.checkBeforeReading,
     onRefused: deps.onRefused,
     onRefusedByHold: deps.onRefusedByHold,
     onSettled: (record, isAccepted) => {

@@ -12,7 +12,7 @@ import { bindDagArguments, bindFunctionArguments } from '../catalog/bind-argumen
 import { originOf } from '../service/origin.ts';
 import { parsePath } from './path-pattern.ts';
 import { parseRequestPath } from './request-path.ts';
-import { refusalOfStream } from './streamed-dags.ts';
+import { checkStream } from './streamed-dags.ts';
 
 export type NamedBody = z.output<typeof triggerBody> & { readonly name: string };
 
@@ -136,7 +136,7 @@ export function checkTrigger(
   const isStreamedDag = http?.stream === true && dag !== undefined;
   const failure =
     (http && httpFailure(http)) ??
-    (isStreamedDag ? refusalOfStream(body.name, dag, targets.dag) : undefined);
+    (isStreamedDag ? checkStream(body.name, dag, targets.dag) : undefined);
   if (failure !== undefined) return fail(failure);
   if (JSON.stringify(args).length > ARGUMENTS_LENGTH_MAX)
     return fail(invalid('The arguments of a trigger may have 256 KB; pass {"$ref": key} for more'));

@@ -4,7 +4,7 @@
 import { type Failure, hasWaits, sinksOf } from '@stormglass/core';
 import type { DagDraft } from '../catalog/drafts.ts';
 
-export function refusalOfStream(
+export function checkStream(
   trigger: string,
   name: string,
   find: (name: string) => DagDraft | undefined,

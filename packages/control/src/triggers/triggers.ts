@@ -30,10 +30,10 @@ import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, lookupIn, type OpenPorts, type PortValues } from './open-ports.ts';
-import { refusalOfStream } from './streamed-dags.ts';
+import { checkStream } from './streamed-dags.ts';
 import { type FixedArguments, fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
 import { reviewOfTrigger } from './trigger-warnings.ts';
-import { refusalOfNewFields } from '../service/upgrade.ts';
+import { checkNewFields } from '../service/upgrade.ts';
 
 interface TriggersDependencies {
   readonly cluster: ControlCluster;
@@ -233,7 +233,7 @@ export class Triggers {
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
-        ? (refusalOfNewFields(this.#deps.cluster, body) ??
+        ? (checkNewFields(this.#deps.cluster, body) ??
           (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
@@ -341,7 +341,7 @@ export class Triggers {
     return this.#all
       .filter((one) => one.http?.stream === true && one.target.kind === 'dag')
       .filter(({ name }) => !replaced.includes(name))
-      .map((one) => refusalOfStream(one.name, this.withTargetName(one).target.name, find))
+      .map((one) => checkStream(one.name, this.withTargetName(one).target.name, find))
       .find((failure) => failure !== undefined);
   }
 

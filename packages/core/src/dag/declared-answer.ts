@@ -43,7 +43,7 @@ function schemaErrorOf(answer: DeclaredAnswer, value: unknown): string | undefin
 }
 
 /** Why this JSON text does not resume a wait with this `answer`. */
-export function refusalOfAnswer(
+export function checkDeclaredAnswer(
   answer: DeclaredAnswer | undefined,
   value: EncodedValue,
 ): Failure | undefined {

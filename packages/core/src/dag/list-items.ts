@@ -37,7 +37,7 @@ export function itemNameOf(item: EncodedValue, eachKey: string): string | undefi
 }
 
 /** The failure of a list in which an item has no name, or that of another. */
-export function refusalOfNames(
+export function checkItemNames(
   path: string,
   items: readonly EncodedValue[],
   eachKey: string,
@@ -136,7 +136,7 @@ export const outlineOf = (
  * item by its position.
  * @param begun the positions of which the checkpoint has outcomes
  */
-export function refusalOfMoves(
+export function checkMoves(
   path: string,
   before: ListOutline,
   begun: readonly number[],

@@ -40,7 +40,7 @@ export function withHandlerName(
   };
 }
 
-function refusalOfWhen(when: string): Failure | undefined {
+function checkWhenCondition(when: string): Failure | undefined {
   const parsed = parseCondition(when);
   if (parsed.ok && parsed.condition.about === 'error') return undefined;
   const { reason, at } = parsed.ok ? { reason: 'It has to be about `error`', at: 0 } : parsed;
@@ -59,7 +59,7 @@ export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined
 }
 
 /** The reason why the handler could never run; `undefined` if it can, or if there is none. */
-export function refusalOfHandler(
+export function checkHandler(
   onFailure: OnFailure | undefined,
   signatureOf: SignatureOf,
 ): Failure | undefined {
@@ -75,7 +75,7 @@ export function refusalOfHandler(
     (parameter) =>
       parameter.required && parameter.name !== 'event' && !PORTS.includes(parameter.name),
   )?.name;
-  if (port === undefined) return when === undefined ? undefined : refusalOfWhen(when);
+  if (port === undefined) return when === undefined ? undefined : checkWhenCondition(when);
   const detail =
     `"onFailure" names ${handler}, which needs a value for ${port}. A handler gets only ` +
     `${PORTS.join(', ')}; rename the port or give it a default.`;

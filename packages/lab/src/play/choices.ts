@@ -9,7 +9,7 @@ import {
   type Key,
   nodeAtPath,
   PAUSE,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
 } from '@stormglass/core';
 import { seededRandom } from '@stormglass/simulator';
 import type { Calls } from './ancestors.ts';
@@ -93,7 +93,8 @@ function resumeValuesOf(stage: Stage, run: Run, path: string): readonly unknown[
   const { answer } = waitOf(stage, run, path);
   const chosen = stage.program.resumes.get(waitNameOf(path));
   const fits =
-    chosen === null || (chosen !== undefined && !refusalOfAnswer(answer, JSON.stringify(chosen)));
+    chosen === null ||
+    (chosen !== undefined && !checkDeclaredAnswer(answer, JSON.stringify(chosen)));
   if (fits || answer === undefined) return [chosen ?? null];
   return [...answerValuesOf(answer).map((value) => ({ [answerFieldOf(answer)]: value })), null];
 }

@@ -7,7 +7,7 @@ import {
   isKey,
   isWaitPath,
   must,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
   segmentOfId,
 } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '@stormglass/runtime';
@@ -157,7 +157,8 @@ function resumeWait(
   if (tellsTimeout && value === 'null' && caller === undefined)
     return run.segments.resume(node, { value, by: 'timeout' })?.detail;
   return (
-    refusalOfAnswer(answer, value) ?? run.segments.resume(node, { value, by: 'request', caller })
+    checkDeclaredAnswer(answer, value) ??
+    run.segments.resume(node, { value, by: 'request', caller })
   )?.detail;
 }
 

@@ -21,7 +21,7 @@ import {
   must,
   type NodeId,
   type OnFailure,
-  refusalOfHandler,
+  checkHandler,
   requestsPortOf,
   topologicalOrder,
   hasDefault,
@@ -247,7 +247,7 @@ function planRun(
   const isHandler = handlers.includes(run);
   const onFailure = isHandler ? undefined : onFailureOfRun(experiment, run);
   if (handlers.some(({ continues }) => continues === run.name)) {
-    const refusal = refusalOfHandler(onFailure, signaturesIn(definitions));
+    const refusal = checkHandler(onFailure, signaturesIn(definitions));
     demand(refusal === undefined, `${dag.name} cannot run: ${refusal?.detail}`);
   }
   for (const node of Object.keys({ ...run.arguments, ...run.placement })) {

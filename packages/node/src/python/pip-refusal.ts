@@ -39,7 +39,7 @@ function failureOfIndex(text: string, name: string | undefined): Failure | undef
   return undefined;
 }
 
-export function refusalOfPip(end: ProgramEnd, log: string): Failure {
+export function explainPipFailure(end: ProgramEnd, log: string): Failure {
   const errors = end.status === 'ended' ? end.errors : '';
   const mismatch = OTHER_HASH.exec(errors)?.groups;
   if (mismatch !== undefined) {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { type ProgramEnd, runProgram } from '../processes/run-program.ts';
 import type { Interpreter } from './interpreter.ts';
-import { refusalOfPip } from './pip-refusal.ts';
+import { explainPipFailure } from './pip-refusal.ts';
 import { isLock, normalisedName, type Requirement } from './requirements.ts';
 
 /** Wheels can have gigabytes. */
@@ -105,7 +105,7 @@ export class Pip {
     await rm(log, { force: true });
     const end = await this.#run([command, ...OPTIONS, '--log', log, ...options], settings);
     if (end.status === 'ended' && end.code === 0) return succeed(end.output);
-    return fail(refusalOfPip(end, await readFile(log, 'utf8').catch(() => '')));
+    return fail(explainPipFailure(end, await readFile(log, 'utf8').catch(() => '')));
   }
 
   #run(words: readonly string[], settings = {}): Promise<ProgramEnd> {

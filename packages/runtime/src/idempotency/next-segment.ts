@@ -10,7 +10,7 @@ import {
   FLOW_LIMITS,
   outerPathsOf,
   PAUSE,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -149,7 +149,7 @@ export function atCheckpoint({ given, kept }: Progress, checkpoint: GivenOutcome
 const fits = (wait: Given | undefined, { value, by }: Resume): boolean =>
   wait?.status !== 'waiting' ||
   by === 'timeout' ||
-  refusalOfAnswer(wait.answer, value) === undefined;
+  checkDeclaredAnswer(wait.answer, value) === undefined;
 
 const isMock = (one: Given): boolean => 'isMock' in one && one.isMock === true;
 

@@ -21,7 +21,7 @@ const chunksWithoutBasis: Plant = () => ({
   },
 });
 
-/** `refusalOfMovedItems` then finds no list of the failed run to compare. */
+/** `checkMovedItems` then finds no list of the failed run to compare. */
 const forgetsGivenLists: Plant = () => ({
   services: ({ runs }) => {
     const findPast = runs.findPast.bind(runs);

@@ -33,7 +33,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { LoadBuilder } from './load-builder.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { checkBlobsExist } from './missing-blob.ts';
-import { refusalOfFields, refusalOfSize } from './function-fields.ts';
+import { checkFields, checkSize } from './function-fields.ts';
 
 interface Dependencies {
   readonly cluster: Pick<Cluster, 'space' | 'loadPython' | 'blobs'> &
@@ -124,7 +124,7 @@ async function draftInPython(
     isDryRun,
   }: DraftOptions & { readonly saved: FunctionDefinition | undefined },
 ): Promise<Result<FunctionDraft>> {
-  const tooLarge = refusalOfSize(body);
+  const tooLarge = checkSize(body);
   if (tooLarge !== undefined) return fail(tooLarge);
   const python = (await loadPython?.()) ?? NO_PYTHON;
   if (!python.ok) {
@@ -173,7 +173,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       (await versionSentBack(catalog, name, sent.etag)) ?? catalog.functions.named(name);
     // Editors send no `project`. Without it, a name that means a file of the folder would mean a package.
     const body = { ...sent, project: sent.project ?? projectOf(saved) };
-    const invalid = catalog.refusalOfLanguage(body) ?? (await refusalOfFields(body));
+    const invalid = catalog.refusalOfLanguage(body) ?? (await checkFields(body));
     if (invalid !== undefined) return fail(invalid);
     if (body.language === 'python') return draftInPython(deps, name, body, { ...options, saved });
     const { source, language, timeoutMs, memoryMb, files, env } = body;
@@ -194,7 +194,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;
     const draft = withNeeds(definition, body.needs);
-    const refusal = refusalOfSize(draft);
+    const refusal = checkSize(draft);
     if (refusal !== undefined) return fail(refusal);
     if (plan === undefined) return succeed(draft);
     const buildNow = () => build(deps, { draft, plan }, body, options);

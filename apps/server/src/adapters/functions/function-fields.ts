@@ -16,7 +16,7 @@ const ENV_LENGTH_MAX = 64 * 1024;
 
 const invalid = (detail: string): Failure => ({ type: 'invalid-request', detail });
 
-function refusalOfPaths(field: 'files' | 'blobs', body: FunctionBody): Failure | undefined {
+function checkPaths(field: 'files' | 'blobs', body: FunctionBody): Failure | undefined {
   const seen = new Set<string>();
   for (const file of Object.keys(body[field] ?? {})) {
     const path = posix.normalize(file);
@@ -31,7 +31,7 @@ function refusalOfPaths(field: 'files' | 'blobs', body: FunctionBody): Failure |
   return undefined;
 }
 
-function refusalOfEnv(env: FunctionBody['env'] = {}): Failure | undefined {
+function checkEnv(env: FunctionBody['env'] = {}): Failure | undefined {
   if (JSON.stringify(env).length > ENV_LENGTH_MAX)
     return invalid(`\`env\` may have ${ENV_LENGTH_MAX / 1024} KB. Put larger settings into keys.`);
   for (const [name, value] of Object.entries(env)) {
@@ -43,7 +43,7 @@ function refusalOfEnv(env: FunctionBody['env'] = {}): Failure | undefined {
   return undefined;
 }
 
-async function refusalOfPackages(packages: FunctionBody['packages']): Promise<Failure | undefined> {
+async function checkPackages(packages: FunctionBody['packages']): Promise<Failure | undefined> {
   if (packages === undefined) return undefined;
   const { isRangeOrTag } = await import('@stormglass/functions/packages');
   const [name, range] = Object.entries(packages).find(([, one]) => !isRangeOrTag(one)) ?? [];
@@ -54,7 +54,7 @@ async function refusalOfPackages(packages: FunctionBody['packages']): Promise<Fa
   return { ...invalid(detail), package: name };
 }
 
-async function refusalOfProject(project: FunctionBody['project']): Promise<Failure | undefined> {
+async function checkProject(project: FunctionBody['project']): Promise<Failure | undefined> {
   if (project?.lock === undefined && project?.packages === undefined) return undefined;
   const wrong = (await import('@stormglass/functions/packages')).findLockError(project);
   return wrong === undefined
@@ -86,17 +86,17 @@ async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefi
     return invalid(
       `\`memoryMb\` is at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,
     );
-  return (await refusalOfPackages(body.packages)) ?? refusalOfProject(body.project);
+  return (await checkPackages(body.packages)) ?? checkProject(body.project);
 }
 
-export const refusalOfFields = async (body: FunctionBody): Promise<Failure | undefined> =>
-  refusalOfPaths('files', body) ??
-  refusalOfPaths('blobs', body) ??
-  refusalOfEnv(body.env) ??
+export const checkFields = async (body: FunctionBody): Promise<Failure | undefined> =>
+  checkPaths('files', body) ??
+  checkPaths('blobs', body) ??
+  checkEnv(body.env) ??
   (body.language === 'python' ? refusalInPython(body) : refusalInJavaScript(body));
 
 /** @param draft has only the files that it imports */
-export function refusalOfSize({
+export function checkSize({
   source,
   files = {},
 }: Pick<FunctionDraft, 'source' | 'files'>): Failure | undefined {

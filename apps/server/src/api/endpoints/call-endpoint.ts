@@ -35,7 +35,7 @@ import {
   maySeeReplay,
   warningsOfMissingKey,
 } from './endpoint-identity.ts';
-import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
+import { answersNull, getsInBase64, checkOlderAction, textTypeOf } from './handler-rules.ts';
 import { setPublicAddress } from './public-headers.ts';
 import { receiveBody } from './receive-body.ts';
 import {
@@ -48,8 +48,8 @@ import {
   sentHeadersOf,
 } from './request-values.ts';
 import {
-  refusalOfPlaceholder,
-  refusalOfTranscoded,
+  checkPlaceholder,
+  checkTranscodedBody,
   replaceSecrets,
   unrecordedOf,
 } from './request-secrecy.ts';
@@ -156,7 +156,7 @@ export async function callEndpoint(
   const { triggers, cluster, invocations } = address.services;
   const { kind, name: called } = route.trigger.target;
   const isAsync = route.http.async === true;
-  const refusal = invocations.refusalOfUnread(
+  const refusal = invocations.checkBeforeReading(
     kind === 'dag' ? { dag: called } : { function: called },
     !isAsync && (route.idempotencyPath ?? keyHeaderOf(response.req)) === undefined,
   );
@@ -178,9 +178,9 @@ export async function callEndpoint(
   const parts = partsOf(deps, address, route, response);
   const body = bytes.ok ? bytes.value : undefined;
   const forged =
-    refusalOfPlaceholder(headers, parts, body, address.services.secrets) ??
-    (content.ok ? refusalOfTranscoded(content.value, address.services.secrets) : undefined) ??
-    ports.map(({ eventOf }) => refusalOfOlderAction(eventOf, parts.queryText, body)).find(Boolean);
+    checkPlaceholder(headers, parts, body, address.services.secrets) ??
+    (content.ok ? checkTranscodedBody(content.value, address.services.secrets) : undefined) ??
+    ports.map(({ eventOf }) => checkOlderAction(eventOf, parts.queryText, body)).find(Boolean);
   if (forged !== undefined) {
     refuseRequest(response, forged);
     return;

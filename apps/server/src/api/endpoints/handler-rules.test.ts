@@ -1,6 +1,6 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { answersNull, getsInBase64, refusalOfOlderAction, textTypeOf } from './handler-rules.ts';
+import { answersNull, getsInBase64, checkOlderAction, textTypeOf } from './handler-rules.ts';
 
 const FORM = 'application/x-www-form-urlencoded';
 const handler = (source: string, more: object = { runsAs: 'lambda' }) =>
@@ -64,7 +64,7 @@ test('a body of format 1.0 is JSON by default, except with the first adapter', (
 
 test("an action with the first adapter gets no request that names the platform's parameters", () => {
   const refuses = (map: string, query: string, body = '') =>
-    refusalOfOlderAction(
+    checkOlderAction(
       handler('', { runsAs: 'openwhisk', artifact: { map } }),
       query,
       Buffer.from(body),

@@ -102,7 +102,7 @@ export const textTypeOf = (definition: FunctionDefinition): string | undefined =
     : undefined;
 
 /** The first adapter for OpenWhisk let a request set the fields that actions trust. */
-export function refusalOfOlderAction(
+export function checkOlderAction(
   definition: FunctionDefinition | undefined,
   queryText: string,
   body: Buffer | undefined,

@@ -7,7 +7,7 @@ import {
   type AskedValue,
   fail,
   type Failure,
-  refusalOfAnswer,
+  checkDeclaredAnswer,
   type Result,
   succeed,
   type DeclaredAnswer,
@@ -227,7 +227,7 @@ function declaredValueOf({ value: sent, as }: Parsed, answer: DeclaredAnswer): R
   };
   const value: unknown =
     as === 'form' && isRecord(sent) ? Object.fromEntries(Object.entries(sent).map(fromForm)) : sent;
-  const refusal = refusalOfAnswer(answer, JSON.stringify(value));
+  const refusal = checkDeclaredAnswer(answer, JSON.stringify(value));
   return refusal === undefined ? succeed(value) : fail(refusal);
 }
 

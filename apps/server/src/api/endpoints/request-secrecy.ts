@@ -55,7 +55,7 @@ export function replaceSecrets(headers: Map<string, string>, secrets: Secrets): 
 }
 
 /** A function would take the placeholder for the value, and everybody who sees the history knows it. */
-export function refusalOfPlaceholder(
+export function checkPlaceholder(
   sent: Readonly<Record<string, unknown>>,
   { params, query }: RequestParts,
   body: Buffer | undefined,
@@ -71,7 +71,7 @@ export function refusalOfPlaceholder(
 }
 
 /** The same for a body in another character set, whose bytes do not spell the placeholder. */
-export function refusalOfTranscoded(
+export function checkTranscodedBody(
   { isTranscoded, body, fields }: Content,
   secrets: Secrets,
 ): Failure | undefined {

@@ -8,7 +8,7 @@ import type { SignIn } from '@stormglass/control';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isTokenSecret } from '../../class/access/named-tokens.ts';
-import { refusalOfToken, roleNeeded } from '../../class/access/role-needed.ts';
+import { checkTokenRole, roleNeeded } from '../../class/access/role-needed.ts';
 import { readCookie } from '../../class/access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../../class/access/sign-ins.ts';
 import { sendProblem } from '../../http/answer.ts';
@@ -190,7 +190,7 @@ function admit(
   if (request.caller === undefined) return unauthorizedProblem(request.headers, signIns);
   const { action = 'This request', tokenNeeds = 'owner' } = route;
   if (request.caller.tokenRole !== undefined)
-    return refusalOfToken(request.caller, tokenNeeds, action);
+    return checkTokenRole(request.caller, tokenNeeds, action);
   return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, action);
 }
 

@@ -111,7 +111,7 @@ export async function bindDraft(
   const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
   if (refused !== undefined) return refused;
   const [unfit] = [...definitions.dags, ...functions].flatMap(
-    (one) => catalog.refusalOfNewFields(one) ?? catalog.refusalOfOnFailure(one) ?? [],
+    (one) => catalog.checkNewFields(one) ?? catalog.checkOnFailure(one) ?? [],
   );
   if (unfit !== undefined) return refuseFailure(unfit);
   const draft = {

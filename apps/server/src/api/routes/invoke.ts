@@ -39,7 +39,7 @@ import { traceparentHeader, traceparentOf } from '../../http/traceparent.ts';
 import { bindDraft, type SentDraft } from './bind-draft.ts';
 import { loadFamily } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
-import { refusalOfToken } from '../../class/access/role-needed.ts';
+import { checkTokenRole } from '../../class/access/role-needed.ts';
 import { actorOf } from '../../class/access/sign-ins.ts';
 
 type Options = RunBody['options'] & { readonly draft?: SentDraft | undefined };
@@ -155,19 +155,19 @@ async function invokeTrial(
 }
 
 /** With these fields a caller runs its own code, writes a key of its choice, or makes results up. */
-function refusalOfFields({ caller }: EndpointInput, options: Options): HttpAnswer | undefined {
+function checkFields({ caller }: EndpointInput, options: Options): HttpAnswer | undefined {
   if (caller.tokenRole === undefined) return undefined;
   const field = (['draft', 'store', 'mockResults', 'hold'] as const).find(
     (one) => options[one] !== undefined,
   );
-  const refusal = field && refusalOfToken(caller, 'deploy', `A call with "${field}"`);
+  const refusal = field && checkTokenRole(caller, 'deploy', `A call with "${field}"`);
   return refusal && refuse(refusal);
 }
 
 const handlerOf =
   (context: ServerContext, kind: Kind) =>
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
-    const refusal = refusalOfFields(input, options);
+    const refusal = checkFields(input, options);
     if (refusal !== undefined) return refusal;
     const { rawQuery, rawBody } = input;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
@@ -176,12 +176,12 @@ const handlerOf =
       : invoke(context, input, kind, { raw: rawBody, options });
   };
 
-const refusalOfUnread =
+const checkBeforeReading =
   ({ invocations }: ServerContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
   (request) => {
     if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
     const name = paramOf(request, 'name');
-    const failure = invocations.refusalOfUnread(
+    const failure = invocations.checkBeforeReading(
       kind === 'dag' ? { dag: name } : { function: name },
       request.headers['idempotency-key'] === undefined,
     );
@@ -335,7 +335,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'already-handled',
         'retry-does-not-fit',
       ],
-      refusalOf: refusalOfUnread(context, 'dag'),
+      refusalOf: checkBeforeReading(context, 'dag'),
       handle: handlerOf(context, 'dag'),
     }),
     bodyEndpoint({
@@ -353,7 +353,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         200: { description: 'The runs that have started.', schema: concurrentInvocations },
       },
       problems: dagProblems,
-      handle: (input, body) => refusalOfFields(input, body) ?? invokeTogether(context, input, body),
+      handle: (input, body) => checkFields(input, body) ?? invokeTogether(context, input, body),
     }),
     bodyEndpoint({
       method: 'POST',
@@ -376,7 +376,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'already-handled',
         'retry-does-not-fit',
       ],
-      refusalOf: refusalOfUnread(context, 'function'),
+      refusalOf: checkBeforeReading(context, 'function'),
       handle: handlerOf(context, 'function'),
     }),
   ];

@@ -25,7 +25,7 @@ const common = {
   problems: ['key-not-found', 'unavailable'],
 } as const;
 
-function refusalOfCount({ space, ring }: Cluster, count: number): HttpAnswer | undefined {
+function checkReplicaCount({ space, ring }: Cluster, count: number): HttpAnswer | undefined {
   const nodes = ring.nodes.length;
   if (count <= (space === MAIN_SPACE ? nodes : 1)) return undefined;
   const message =
@@ -80,7 +80,7 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
       body: keyReplicasBody,
       handle: ({ param }, { count }) =>
         checkKey(param('key')) ??
-        refusalOfCount(cluster, count) ??
+        checkReplicaCount(cluster, count) ??
         answerReplicas(cluster, param('key'), count),
     }),
     endpoint({

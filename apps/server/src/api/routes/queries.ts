@@ -23,7 +23,7 @@ import {
   type Result,
 } from '@stormglass/core';
 import type { IndexState } from '@stormglass/runtime';
-import { refusalOfToken } from '../../class/access/role-needed.ts';
+import { checkTokenRole } from '../../class/access/role-needed.ts';
 import {
   answerResult,
   type HttpAnswer,
@@ -71,16 +71,12 @@ async function ask(
  * The refusal of `read`, if a query or its answer has a resume link where no mask helps. A bound or a cursor
  * could be compared with the stored link until it is guessed, and a cursor holds its row's fields.
  */
-function refusalOfLink(
-  caller: PersonDetail,
-  cursor: unknown,
-  where?: unknown,
-): HttpAnswer | undefined {
+function checkLink(caller: PersonDetail, cursor: unknown, where?: unknown): HttpAnswer | undefined {
   if (caller.tokenRole !== 'read') return undefined;
   const position = typeof cursor === 'string' ? Buffer.from(cursor, 'base64url').toString() : '';
   const text = JSON.stringify([position, where]);
   if (maskLinks(text) === text) return undefined;
-  const refusal = refusalOfToken(
+  const refusal = checkTokenRole(
     caller,
     'operate',
     'A query that compares or pages by resume links',
@@ -172,10 +168,10 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
     answers: { 200: { description: 'One page.', schema: queryPage } },
     problems: QUERY_PROBLEMS,
     handle: async ({ caller }, body) =>
-      refusalOfLink(caller, body.cursor, body.where) ??
+      checkLink(caller, body.cursor, body.where) ??
       answerResult(
         await ask(context, 'query', body),
-        (page) => refusalOfLink(caller, page.cursor) ?? jsonText(200, pageTexts(page)),
+        (page) => checkLink(caller, page.cursor) ?? jsonText(200, pageTexts(page)),
       ),
   }),
   bodyEndpoint({
@@ -191,7 +187,7 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
     answers: { 200: { description: 'The count.', schema: queryCount } },
     problems: QUERY_PROBLEMS,
     handle: async ({ caller }, body) =>
-      refusalOfLink(caller, undefined, body.where) ??
+      checkLink(caller, undefined, body.where) ??
       answerResult(await ask(context, 'count', body), ({ count }) => json(200, { count })),
   }),
 ];

@@ -31,7 +31,7 @@ export const mayManage = (caller: { readonly role: AccessRole }, role: AccessRol
   !hasRole({ role }, caller.role);
 
 /** The refusal for a named token whose role is too low; `undefined` for any other caller. */
-export function refusalOfToken(
+export function checkTokenRole(
   { name, tokenRole }: PersonDetail,
   tokenNeeds: TokenRole | 'owner',
   action: string,

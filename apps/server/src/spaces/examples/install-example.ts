@@ -70,7 +70,7 @@ function inEdition<Draft extends DagDraft | FunctionDraft>(
   draft: Draft,
 ): Draft {
   const newest = { ...draft, edition: NEWEST_EDITION };
-  return catalog.refusalOfNewFields(newest) === undefined ? newest : draft;
+  return catalog.checkNewFields(newest) === undefined ? newest : draft;
 }
 
 /** Returns the name under which the draft is registered. */

@@ -14,7 +14,7 @@ import {
   objectiveFormOf,
   objectiveOf,
 } from '../../author/objective/objective-form.ts';
-import { refusalOfRunName } from '../../author/objective/run-name-form.ts';
+import { checkRunName } from '../../author/objective/run-name-form.ts';
 
 export interface DagForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly level: ConsistencyLevel;
@@ -46,7 +46,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
   const timeoutMs = form.timeout.trim() === '' ? null : Number(form.timeout);
   if (!dagBody.shape.timeoutMs.safeParse(timeoutMs ?? undefined).success)
     return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
-  const wrongName = refusalOfRunName(form.runName);
+  const wrongName = checkRunName(form.runName);
   if (wrongName !== undefined) return wrongName;
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;

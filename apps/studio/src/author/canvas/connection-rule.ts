@@ -14,7 +14,7 @@ export interface Refusal {
 }
 
 /** Like {@link refusalOf}, for a line that is drawn: it may join any others at its target. */
-export function refusalOfLine(
+export function checkLine(
   document: DagDocument,
   callees: Callees | undefined,
   edge: DagEdge,

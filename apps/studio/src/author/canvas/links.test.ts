@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { YES } from '../../base/blocks/outcomes.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import { refusalOf } from './connection-rule.ts';
-import { type PointerTarget, linkOf, linkText, refusalOfLink, targetsOf } from './links.ts';
+import { type PointerTarget, linkOf, linkText, checkLink, targetsOf } from './links.ts';
 import { CALLEES, canvasWith, drawn } from './testkit/drawing.ts';
 import { added, sceneWith } from './testkit/scenes.ts';
 
@@ -63,7 +63,7 @@ describe('where a link ends', () => {
 
 describe('refusals', () => {
   test('a loop is named, and its path is along the edges that are there', () => {
-    const refusal = refusalOfLink(sketch, { source: c, target: { ...a, parameter: 'x' } });
+    const refusal = checkLink(sketch, { source: c, target: { ...a, parameter: 'x' } });
     expect(refusal?.reason).toContain('c → a → b → c');
     expect(refusal?.path).toStrictEqual(['a', 'b', 'c']);
   });
@@ -74,7 +74,7 @@ describe('refusals', () => {
   });
 
   test('nothing leads into the start', () => {
-    expect(refusalOfLink(sketch, linkOf(sketch, result, { node: '@start' }))?.reason).toBe(
+    expect(checkLink(sketch, linkOf(sketch, result, { node: '@start' }))?.reason).toBe(
       'Nothing comes before the start.',
     );
   });

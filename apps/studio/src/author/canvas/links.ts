@@ -9,7 +9,7 @@ import { QUESTION } from '../../base/text/wait-outcomes.ts';
 import { connectCommands, outerCard } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { portNamesOf } from './measure/card-geometry.ts';
-import { type Refusal, refusalOfLine } from './connection-rule.ts';
+import { type Refusal, checkLine } from './connection-rule.ts';
 import type { LinkEnd, TargetKind } from './interaction-store.ts';
 
 /** The card under the pointer, with the port or the id of the outcome if the pointer is on one. */
@@ -88,13 +88,13 @@ export function linkOf(sketch: Sketch, from: LinkEnd, pointerTarget: PointerTarg
   return { source: from, target: { node, parameter: parameter === '' ? undefined : parameter } };
 }
 
-export function refusalOfLink(sketch: Sketch, { source, target }: Link): Refusal | undefined {
+export function checkLink(sketch: Sketch, { source, target }: Link): Refusal | undefined {
   const { document, callees } = sketch;
   const isCode = [source, target].every(
     ({ node }) => sketch.card(node)?.nodes.length === 1 && !sketch.card(node)?.form,
   );
   const ofPorts = isCode
-    ? refusalOfLine(document, callees, edgeBetween(document, source, target))
+    ? checkLine(document, callees, edgeBetween(document, source, target))
     : undefined;
   const commands = connectCommands(sketch, wayOf(source), target.node, target.parameter);
   return ofPorts ?? (typeof commands === 'string' ? { reason: commands, path: [] } : undefined);
@@ -139,7 +139,7 @@ export function targetsOf(
   const targets = cards
     .flatMap((card) => endsOf(card).map((parameter) => ({ node: card.id, parameter })))
     .filter((target) => {
-      const refusal = refusalOfLink(sketch, { source, target });
+      const refusal = checkLink(sketch, { source, target });
       if (kind === 'back') return refusal?.backEdge !== undefined;
       const isDrawn = into(target).some(
         ({ from, output }) => from === source.node && outputId(output) === outputId(source),

@@ -9,7 +9,7 @@ import {
 import { type HandlerForm, handlerFormOf, onFailureOf } from '../objective/handler-form.ts';
 import { type LimitsForm, limitsFormOf, limitsOf } from '../objective/limits-form.ts';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
-import { refusalOfRunName } from '../objective/run-name-form.ts';
+import { checkRunName } from '../objective/run-name-form.ts';
 
 type Settings = Pick<
   FunctionBody,
@@ -70,7 +70,7 @@ export function settingsOf(
   const memoryMbMax = language === 'python' ? PYTHON_MEMORY_MB_MAX : JAVASCRIPT_MEMORY_MB_MAX;
   if (!functionBody.shape.memoryMb.safeParse(memoryMb).success || (memoryMb ?? 0) > memoryMbMax)
     return `Give the memory as a whole number of MB, from 8 to ${memoryMbMax.toLocaleString('en')}.`;
-  const wrongName = refusalOfRunName(form.runName);
+  const wrongName = checkRunName(form.runName);
   if (wrongName !== undefined) return wrongName;
   const onFailure = onFailureOf(form);
   if (typeof onFailure === 'string') return onFailure;

@@ -1,5 +1,5 @@
 /** Plays a *For each* on the example. */
-import { refusalOfNames } from '@stormglass/core';
+import { checkItemNames } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { FormOf } from '../../base/document/forms.ts';
 import { countOf } from '../library/block-code/form-count.ts';
@@ -96,7 +96,7 @@ async function playItem(
 function errorOfNames({ id, node: { eachKey } }: Card, items: readonly ItemPreview[]) {
   const known = items.filter(({ item, stays }) => stays === true && !hasUnknown(item));
   const texts = known.map(({ item }) => JSON.stringify(item));
-  const refusal = eachKey === undefined ? undefined : refusalOfNames(id, texts, eachKey);
+  const refusal = eachKey === undefined ? undefined : checkItemNames(id, texts, eachKey);
   return refusal && { message: refusal.detail, at: undefined };
 }
 

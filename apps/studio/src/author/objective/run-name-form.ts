@@ -2,7 +2,7 @@
 import { dagBody } from '@stormglass/contract';
 
 /** A sentence that says what to correct. An empty text means no name. */
-export const refusalOfRunName = (text: string): string | undefined =>
+export const checkRunName = (text: string): string | undefined =>
   dagBody.shape.runName.safeParse(text.trim() || undefined).success
     ? undefined
     : 'Name each run by a path such as order.id.';

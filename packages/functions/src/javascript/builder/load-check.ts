@@ -53,7 +53,7 @@ function refusalOf({ name }: FunctionDefinition, { detail, error, ...failure }: 
 }
 
 /** The reason why the process ended without an outcome for this function. */
-function refusalOfEnd(definition: FunctionDefinition, errors: string): Failure {
+function explainEarlyEnd(definition: FunctionDefinition, errors: string): Failure {
   const report = errors.split('\n').findLast((line) => line.startsWith('{"failedCall"'));
   if (report === undefined) throw new Error(`The load check ended early: ${errors.slice(-2_000)}`);
   const { type, detail }: Failure = JSON.parse(report);
@@ -88,7 +88,7 @@ export class LoadCheck {
     const outcomes = lines.map((line): LoadOutcome => JSON.parse(line));
     for (const [at, definition] of definitions.entries()) {
       const outcome = outcomes[at];
-      if (outcome === undefined) return fail(refusalOfEnd(definition, end.errors));
+      if (outcome === undefined) return fail(explainEarlyEnd(definition, end.errors));
       if (outcome.status === 'failed') return fail(refusalOf(definition, outcome.failure));
     }
     return succeed(

@@ -22,7 +22,7 @@ import {
   type PlannedModule,
   type PlannedModules,
   planModules,
-  refusalOfImport,
+  checkImport,
 } from './build-plan.ts';
 import { NODE_EXPORTS } from './node-exports.ts';
 import { findWarnings, UNCHECKED } from '../warnings/find-warnings.ts';
@@ -130,7 +130,7 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
       : findWarnings(analysis.value, {
           isBuilt: imports !== undefined,
           nodeExports: NODE_EXPORTS,
-          refusalOf: (specifier, from) => refusalOfImport(specifier, from, reached),
+          refusalOf: (specifier, from) => checkImport(specifier, from, reached),
         });
   const warnings = entry.warning === undefined ? missing : [entry.warning, ...missing];
   const definition = {

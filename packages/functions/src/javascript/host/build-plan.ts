@@ -18,7 +18,7 @@ import { isCode, isRelative, isText, type SourceFiles } from '../source/source-f
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 import { lackingName } from './node-exports.ts';
-import { platformModuleOf, refusalOfPlatform } from './platform-modules.ts';
+import { platformModuleOf, checkPlatformModule } from './platform-modules.ts';
 
 type Target =
   | { readonly kind: 'file'; readonly file: string }
@@ -91,7 +91,7 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
   if (node !== undefined) return { kind: 'node', name: node };
   if (isBuiltin(specifier) || specifier.startsWith('node:'))
     return `A function cannot import ${specifier}. ${insteadOfModule(specifier)}`;
-  const refusal = refusalOfPlatform(specifier.slice(0, NAME_LENGTH_MAX));
+  const refusal = checkPlatformModule(specifier.slice(0, NAME_LENGTH_MAX));
   if (refusal !== undefined) return refusal;
   const name = PACKAGE.exec(specifier)?.groups?.['name'];
   return name === undefined || name.length > NAME_LENGTH_MAX || specifier.split('/').includes('..')
@@ -100,7 +100,7 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
 }
 
 /** Why this import throws when it is reached, if it does. */
-export function refusalOfImport(
+export function checkImport(
   specifier: string,
   from: SourceModule,
   files: SourceFiles,

@@ -28,7 +28,7 @@ export function platformModuleOf(specifier: string): PlatformModule | undefined 
 }
 
 /** Why a module that exists only on its own platform cannot be imported. */
-export function refusalOfPlatform(specifier: string): string | undefined {
+export function checkPlatformModule(specifier: string): string | undefined {
   if (specifier.startsWith('cloudflare:'))
     return `${specifier} is a module of Cloudflare's own runtime. Export an object with \`fetch(request, env, context)\`, and keep data with cloud.`;
   if (/^next\/(?:cache|navigation|og)$/u.test(specifier))

@@ -35,7 +35,7 @@ export const unstatedExpiry = (key: Key, language?: string): Failure => ({
 });
 
 /** The reason to refuse an update's put, since either guess about the value's expiry would lose something. */
-export function refusalOfExpiry(call: Call, request: CloudRequest): Failure | undefined {
+export function checkKeptExpiry(call: Call, request: CloudRequest): Failure | undefined {
   if (request.type !== 'put' || request.isValidated !== true) return undefined;
   const isUnstated =
     (request.keepTtl ?? request.ttlMs) === undefined && call.expiries?.has(request.key) === true;

@@ -7,8 +7,8 @@ import {
   type Failure,
   joinSentLists,
   outlineOf,
-  refusalOfMoves,
-  refusalOfNames,
+  checkMoves,
+  checkItemNames,
   type SentList,
 } from '@stormglass/core';
 import * as z from 'zod';
@@ -46,12 +46,12 @@ export function outlineTextOf({ step, whole }: ListCall, items: readonly string[
   return text === undefined || mayDiffer ? JSON.stringify(outlineOf(items, whole.eachKey)) : text;
 }
 
-function refusalOfPlaces(step: ListCall['step'], items: readonly string[]): Failure | undefined {
+function checkItemPositions(step: ListCall['step'], items: readonly string[]): Failure | undefined {
   const { text, mayDiffer } = keptOutlineOf(step);
   const { given } = step.frame;
   if (text === undefined || given === undefined || !mayDiffer) return undefined;
   const { path } = step.id;
-  return refusalOfMoves(path, outline.parse(JSON.parse(text)), begunIn(given, path), items);
+  return checkMoves(path, outline.parse(JSON.parse(text)), begunIn(given, path), items);
 }
 
 /** Calls `then` with the outcome of a list that must not begin, or else with none. */
@@ -64,11 +64,11 @@ export function checkKeys(
   const { id, frame } = step;
   const { start } = frame.local;
   const unnamed: Failure | undefined =
-    whole.eachKey === undefined ? undefined : refusalOfNames(id.path, items, whole.eachKey);
+    whole.eachKey === undefined ? undefined : checkItemNames(id.path, items, whole.eachKey);
   // The `retry` of a node around the list runs it again within one attempt.
   const mayHaveSent = start.hasSent === true || id.name !== id.path;
   if (unnamed !== undefined) return then(failedAt(id, unnamed));
-  const moved = refusalOfPlaces(step, items);
+  const moved = checkItemPositions(step, items);
   if (moved !== undefined) return then({ status: 'failed', failure: moved, isCatchable: false });
   const isToCompare = mayUseKeys && start.mayMoveItems === undefined;
   if (!isToCompare || (!mayHaveSent && start.family === undefined)) return then();

@@ -49,7 +49,7 @@ import {
   lockHolderOf,
 } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
-import { refusalOfStarts, startNotesOf } from './start-notes.ts';
+import { checkStartLimits, startNotesOf } from './start-notes.ts';
 import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { ownRecordOf, withValidation } from './validated-commit.ts';
@@ -276,7 +276,7 @@ export class Commits {
       return;
     }
     const starts = startNotesOf(invocation, session, this.#options.ports.clock);
-    const refusal = refusalOfStarts(session);
+    const refusal = checkStartLimits(session);
     const isEmpty = session.writes.size === 0 && starts === undefined;
     if (refusal !== undefined || isEmpty || invocation.request.isDryRun === true) {
       this.replyToFlush(message, refusal);

@@ -15,7 +15,7 @@ import type { CommitNote } from '../../protocol/values/note.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /** Branches and items may each keep the limits, and exceed them together. */
-export function refusalOfStarts({ starts }: Session): Failure | undefined {
+export function checkStartLimits({ starts }: Session): Failure | undefined {
   if (starts === undefined) return undefined;
   const length = starts.values().reduce((sum, start) => sum + lengthOfStart(start), 0);
   return startsFailure(starts.size, length);

@@ -20,7 +20,7 @@ import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { attemptTagOf } from '../../protocol/values/keyed-requests.ts';
 import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
-import { refusalOfStarts } from '../commit/start-notes.ts';
+import { checkStartLimits } from '../commit/start-notes.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { type ExternalEffect, keepsLocks, mayRestart } from '../state/external-effects.ts';
 import {
@@ -284,7 +284,7 @@ export class Gate {
     if (status === 'done') commits.replyToFlush(message, undefined);
     if (status !== 'new') return;
     invocation.attempt.commits.beginCommit(flush);
-    const tooMany = refusalOfStarts(session);
+    const tooMany = checkStartLimits(session);
     const verdict =
       verdictOfUpdates(invocation, session) ?? (tooMany && { type: 'fail', failure: tooMany });
     if (verdict !== undefined) onVerdict(invocation, verdict, session);

@@ -13,7 +13,7 @@ import {
 } from '@stormglass/core';
 import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
-import { refusalOfStarts } from '../commit/start-notes.ts';
+import { checkStartLimits } from '../commit/start-notes.ts';
 import { mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
@@ -65,7 +65,7 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   const { checkpoint } = results;
   if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax)
     return { type: 'fail', failure: CHECKPOINT_TOO_LARGE };
-  const tooMany = refusalOfStarts(session) ?? (session.watched && watchFailure(session.watched));
+  const tooMany = checkStartLimits(session) ?? (session.watched && watchFailure(session.watched));
   return tooMany === undefined ? COMMIT : { type: 'fail', failure: tooMany };
 }
 

@@ -215,7 +215,7 @@ async function invoke(
   const type = headers[INVOCATION_TYPE];
   const isCall = type !== 'Event' && type !== 'DryRun';
   const target = { function: resolved.definition.name };
-  const refusal = isCall ? services.invocations.refusalOfUnread(target, true) : undefined;
+  const refusal = isCall ? services.invocations.checkBeforeReading(target, true) : undefined;
   if (refusal !== undefined) return refusalOf(refusal);
   const isEmpty = caller.bytes.length === 0;
   return address.use(async () => {

@@ -5,7 +5,7 @@ import type { LinkTarget } from '../../../base/document/lines.ts';
 import { withCode } from '../../paths/Words.tsx';
 import { type Interaction, useInteraction } from '../interaction-store.ts';
 import { linkStore } from '../interactions/dragged-link.ts';
-import { refusalOfLink } from '../links.ts';
+import { checkLink } from '../links.ts';
 import { getScene } from '../scene-store.ts';
 import styles from './Card.module.css';
 
@@ -21,7 +21,7 @@ export function useLinkFit(target: LinkTarget): 'fits' | 'refused' | undefined {
   if (interaction.kind === 'picking-target')
     return pickIndexOf(interaction, target) === -1 ? 'refused' : 'fits';
   if (interaction.kind !== 'dragging-link' || interaction.from.kind !== 'result') return undefined;
-  return refusalOfLink(getScene().input.sketch, { source: interaction.from, target })
+  return checkLink(getScene().input.sketch, { source: interaction.from, target })
     ? 'refused'
     : 'fits';
 }

@@ -20,7 +20,7 @@ import {
   showRefusal,
   stopInteraction,
 } from '../interaction-store.ts';
-import { type Link, linkOf, linkText, refusalOfLink } from '../links.ts';
+import { type Link, linkOf, linkText, checkLink } from '../links.ts';
 import { getScene } from '../scene-store.ts';
 import { canvasElement } from '../viewport.ts';
 import { pointerTargetOf, isOverPane, type PointerLike, pointOf } from './pointer-targets.ts';
@@ -59,7 +59,7 @@ function dropAt(backend: Backend, event: PointerLike, from: LinkEnd) {
     ...link,
     node: pointerTarget.node,
     text: linkText(sketch, link),
-    refusal: refusalOfLink(sketch, link),
+    refusal: checkLink(sketch, link),
   };
 }
 
