@@ -4,7 +4,7 @@
 import { type PersonDetail, type Problem, problemOf } from '@stormglass/contract';
 import { type InSpace, SpaceDirectory, spaceNotFound } from '@stormglass/control';
 import { HistoryThread } from '@stormglass/history';
-import type { SignIns } from '../class/access/sign-ins.ts';
+import type { SignIns } from '../access/sign-ins.ts';
 import { refusalOf, type SpaceAction } from './space-rights.ts';
 import { Space, type SpaceDependencies } from './space.ts';
 

@@ -3,7 +3,7 @@
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { SpaceRecord } from '@stormglass/control';
-import { checkTokenRole, roleNeeded } from '../class/access/role-needed.ts';
+import { checkTokenRole, roleNeeded } from '../access/role-needed.ts';
 
 /** `change` includes running. `manage` sets the title and the people, or deletes the space. */
 export type SpaceAction = 'read' | 'change' | 'manage';

@@ -2,10 +2,10 @@
  * The additions of `npm run class` to a start: a token if there is none, and the owner's one-time link.
  */
 import { join } from 'node:path';
-import { networkAddresses } from '../class/access/network-addresses.ts';
+import { networkAddresses } from '../class/network/network-addresses.ts';
 import { isWildcard } from '../config/setting-texts.ts';
-import { joinLink, linkSecretOf } from '../class/access/secrets.ts';
-import { wslAdvice } from '../class/access/wsl.ts';
+import { joinLink, linkSecretOf } from '../access/secrets.ts';
+import { wslAdvice } from '../class/network/wsl.ts';
 import type { Config } from '../config/config.ts';
 import { readOrMakeToken, TOKEN_FILE } from '../data/token-file.ts';
 

@@ -23,7 +23,7 @@ import { connectOutbound, type ProxySettings, ServerOutbound } from '@stormglass
 import type { Timers } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
-import { SignIns } from '../class/access/sign-ins.ts';
+import { SignIns } from '../access/sign-ins.ts';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { ClassHooks } from '../class/classroom/class-hooks.ts';
 import { Classroom } from '../class/classroom/classroom.ts';

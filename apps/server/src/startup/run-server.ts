@@ -10,7 +10,7 @@ import { openJail, SILENT_LOG, tuneV8, watchProcessPauses } from '@stormglass/no
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
-import { networkAddresses } from '../class/access/network-addresses.ts';
+import { networkAddresses } from '../class/network/network-addresses.ts';
 import { isWildcard } from '../config/setting-texts.ts';
 import type { Cluster } from '../adapters/cluster/cluster.ts';
 import { startEmbeddedCluster } from '../adapters/cluster/embedded-cluster.ts';

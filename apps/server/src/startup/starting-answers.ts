@@ -5,8 +5,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Condition } from '@stormglass/contract';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import { isSameSecret } from '../class/access/secrets.ts';
-import { bearerOf } from '../class/access/sign-ins.ts';
+import { isSameSecret } from '../access/secrets.ts';
+import { bearerOf } from '../access/sign-ins.ts';
 import type { Config } from '../config/config.ts';
 import { type Conditions, withoutDetails } from '../data/conditions.ts';
 import { writeProblem } from '../http/answer.ts';

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { bearerOf } from '../../class/access/sign-ins.ts';
+import { bearerOf } from '../../access/sign-ins.ts';
 
 /** The texts in `Authorization: Bearer` and `X-Api-Key`. */
 export const apiKeySecretsIn = (headers: IncomingHttpHeaders): readonly string[] =>

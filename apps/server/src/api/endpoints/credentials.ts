@@ -3,7 +3,7 @@
  * host, and accept one from every port.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { bearerOf } from '../../class/access/sign-ins.ts';
+import { bearerOf } from '../../access/sign-ins.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 
 /** The headers that may have a secret. */

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isApiKeySecret, isReserved, LAMBDA_SEGMENT } from '@stormglass/control';
 import { StoreRefusal, type Timers } from '@stormglass/runtime';
-import { isSameSecret } from '../../class/access/secrets.ts';
+import { isSameSecret } from '../../access/secrets.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { answerTrigger, pathsAt } from './answer-trigger.ts';
 import type { CallDependencies } from './call-endpoint.ts';

@@ -6,7 +6,7 @@ import { RESUME_SEGMENT, SPACES_SEGMENT } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import type { FetchService } from '@stormglass/runtime';
 import type { SessionTokenSigner } from '../../adapters/cluster/session-token-signer.ts';
-import { isSameSecret } from '../../class/access/secrets.ts';
+import { isSameSecret } from '../../access/secrets.ts';
 import type { EndpointsAccess } from '../../spaces/endpoints-access.ts';
 
 type Signer = Pick<SessionTokenSigner, 'signLink'>;

@@ -2,7 +2,7 @@
  * Decides who answers a request in a cluster: the machine that it reached, or the controller.
  */
 import type { IncomingMessage } from 'node:http';
-import { readCookie } from '../../class/access/sign-in-cookie.ts';
+import { readCookie } from '../../access/sign-in-cookie.ts';
 import type { EndpointDescription } from '../../http/endpoint-description.ts';
 
 export interface Destination {

@@ -20,7 +20,7 @@ import type { WebSocket } from 'ws';
 import type { ClassConnection, ClassStream } from '../../class/classroom/class-stream.ts';
 import type { ImageSource } from '../../adapters/cluster/cluster-image.ts';
 import { problemFor, schemaProblem } from '../../http/problem-document.ts';
-import { checkTokenRole } from '../../class/access/role-needed.ts';
+import { checkTokenRole } from '../../access/role-needed.ts';
 import { Subscription } from './subscription.ts';
 import { TrafficWatches } from './traffic-watches.ts';
 

@@ -7,7 +7,7 @@ import type { PersonDetail, Problem } from '@stormglass/contract';
 import { type EventLog, type EventRouter, listening, type Service } from '@stormglass/control';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
-import { isInvited, type SignIns } from '../../class/access/sign-ins.ts';
+import { isInvited, type SignIns } from '../../access/sign-ins.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';

@@ -31,7 +31,7 @@ import type { EndpointInput } from '../../http/endpoint.ts';
 import { dagDetailOf, refuseDag } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';
-import { mayInstallPackages } from '../../class/access/role-needed.ts';
+import { mayInstallPackages } from '../../access/role-needed.ts';
 
 export type SentDraft = NonNullable<z.output<typeof dagInvocationBody>['draft']>;
 

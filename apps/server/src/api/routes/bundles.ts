@@ -45,8 +45,8 @@ import {
 } from '../../http/released-clients.ts';
 import { loadIndexes } from './queries.ts';
 import type { ServerContext } from './server-context.ts';
-import { mayInstallPackages } from '../../class/access/role-needed.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { mayInstallPackages } from '../../access/role-needed.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 const tag = 'Bundles';
 const flag = z.enum(['true', 'false']).optional();

@@ -15,7 +15,7 @@ import { json, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { targetFilters } from './invocation-list.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 /** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
 export const CANCEL_WAIT_MS_MAX = 2_000;

@@ -11,7 +11,7 @@ import { parseQuery } from '../../http/parse-query.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import { originalOfDag, originalOfLesson } from '../../spaces/originals.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 const copyQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
 

@@ -28,7 +28,7 @@ import { contractHeader, readableRows, withStoredFields } from '../../http/relea
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';

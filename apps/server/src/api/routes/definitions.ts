@@ -16,7 +16,7 @@ import {
   revalidationHeader,
 } from '../../http/preconditions.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 export interface Resource<T extends Definition> {
   readonly definitions: Definitions<T>;

@@ -7,7 +7,7 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import { contractHeader, hasReadableShapes, readableRows } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 const tag = 'Examples';
 

@@ -5,7 +5,7 @@
 import { boundReached, SPACE_BOUNDS } from '@stormglass/control';
 import { MAIN_SPACE, must } from '@stormglass/core';
 import type { FastifyRequest } from 'fastify';
-import { roleNeeded } from '../../class/access/role-needed.ts';
+import { roleNeeded } from '../../access/role-needed.ts';
 import { type HttpAnswer, refuse } from '../../http/answer.ts';
 import { type Endpoint, paramOf } from '../../http/endpoint.ts';
 import { problemOf } from '../../http/problem-document.ts';

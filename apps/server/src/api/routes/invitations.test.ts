@@ -2,10 +2,10 @@
 import { createHash, createHmac } from 'node:crypto';
 import { storedCodec } from '@stormglass/node';
 import { afterEach, expect, test, vi } from 'vitest';
-import { CODE_WORDS } from '../../class/access/code-words.ts';
-import { INVITATIONS_MAX } from '../../class/access/invitations.ts';
-import { readSecret } from '../../class/access/secrets.ts';
-import { WRONG_TRIES_MAX } from '../../class/access/wrong-tries.ts';
+import { CODE_WORDS } from '../../access/code-words.ts';
+import { INVITATIONS_MAX } from '../../access/invitations.ts';
+import { readSecret } from '../../access/secrets.ts';
+import { WRONG_TRIES_MAX } from '../../access/wrong-tries.ts';
 import { makeTestClass, OWNER_SECRET, TOKEN } from '../../testkit/test-class.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 

@@ -10,9 +10,9 @@ import {
 } from '@stormglass/contract';
 import { type Invitation, shown } from '@stormglass/control';
 import * as z from 'zod';
-import { untilOf } from '../../class/access/invitations.ts';
-import { mayManage, roleNeeded } from '../../class/access/role-needed.ts';
-import { isCode, joinLink } from '../../class/access/secrets.ts';
+import { untilOf } from '../../access/invitations.ts';
+import { mayManage, roleNeeded } from '../../access/role-needed.ts';
+import { isCode, joinLink } from '../../access/secrets.ts';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import {
   answerResult,

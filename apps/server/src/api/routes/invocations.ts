@@ -51,7 +51,7 @@ import { loadFamily } from './run-family.ts';
 import { loadGraph, loadSources } from './run-program.ts';
 import { loadWaits } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 import { contractHeader, readableEvents } from '../../http/released-clients.ts';
 
 const tag = 'Invocations';

@@ -39,8 +39,8 @@ import { traceparentHeader, traceparentOf } from '../../http/traceparent.ts';
 import { bindDraft, type SentDraft } from './bind-draft.ts';
 import { loadFamily } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
-import { checkTokenRole } from '../../class/access/role-needed.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { checkTokenRole } from '../../access/role-needed.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 type Options = RunBody['options'] & { readonly draft?: SentDraft | undefined };
 type Kind = InvocationTarget['kind'];

@@ -2,10 +2,10 @@
  * `/api/v1/me`: the caller's own sign-in.
  */
 import { mePatch, personalLinkDetail, personDetail } from '@stormglass/contract';
-import { cleanName } from '../../class/access/person-names.ts';
-import { joinLink } from '../../class/access/secrets.ts';
-import { cookieHeader, readCookie } from '../../class/access/sign-in-cookie.ts';
-import { detailOf } from '../../class/access/sign-ins.ts';
+import { cleanName } from '../../access/person-names.ts';
+import { joinLink } from '../../access/secrets.ts';
+import { cookieHeader, readCookie } from '../../access/sign-in-cookie.ts';
+import { detailOf } from '../../access/sign-ins.ts';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import { NO_CONTENT, privateJson, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';

@@ -3,7 +3,7 @@
  */
 import { moveBody, movedInvocations } from '@stormglass/contract';
 import { notFound } from '@stormglass/control';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 import { json, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { targetFilters } from './invocation-list.ts';

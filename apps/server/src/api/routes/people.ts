@@ -3,9 +3,9 @@
  */
 import { personList, personPatch, personSummary } from '@stormglass/contract';
 import { shown, type SignIn } from '@stormglass/control';
-import { cleanName } from '../../class/access/person-names.ts';
-import { mayManage, roleNeeded } from '../../class/access/role-needed.ts';
-import type { SignIns } from '../../class/access/sign-ins.ts';
+import { cleanName } from '../../access/person-names.ts';
+import { mayManage, roleNeeded } from '../../access/role-needed.ts';
+import type { SignIns } from '../../access/sign-ins.ts';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import { type HttpAnswer, NO_CONTENT, privateJson, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';

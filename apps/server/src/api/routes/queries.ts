@@ -23,7 +23,7 @@ import {
   type Result,
 } from '@stormglass/core';
 import type { IndexState } from '@stormglass/runtime';
-import { checkTokenRole } from '../../class/access/role-needed.ts';
+import { checkTokenRole } from '../../access/role-needed.ts';
 import {
   answerResult,
   type HttpAnswer,

@@ -13,7 +13,7 @@ import {
   requestIdentityOf,
 } from '../../http/idempotency-key.ts';
 import type { ServerContext } from './server-context.ts';
-import { actorOf } from '../../class/access/sign-ins.ts';
+import { actorOf } from '../../access/sign-ins.ts';
 
 type WithRun = (
   input: EndpointInput,

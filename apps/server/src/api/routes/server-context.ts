@@ -1,7 +1,7 @@
 /**
  * The services that routes use: those of the whole server, and those of one space.
  */
-import type { SignIns } from '../../class/access/sign-ins.ts';
+import type { SignIns } from '../../access/sign-ins.ts';
 import type { ClassHooks } from '../../class/classroom/class-hooks.ts';
 import type { LectureStore } from '../../class/lessons/lecture-store.ts';
 import type { LessonStore } from '../../class/lessons/lesson-store.ts';

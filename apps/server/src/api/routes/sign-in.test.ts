@@ -4,8 +4,8 @@
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { SIGN_IN_LIFETIME_MS } from '../../class/access/sign-ins.ts';
-import { WRONG_TRIES_MAX } from '../../class/access/wrong-tries.ts';
+import { SIGN_IN_LIFETIME_MS } from '../../access/sign-ins.ts';
+import { WRONG_TRIES_MAX } from '../../access/wrong-tries.ts';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 
 const token = 'correct horse battery';

@@ -8,8 +8,8 @@ import {
   signInPreview,
   signInPreviewBody,
 } from '@stormglass/contract';
-import { cookieHeader } from '../../class/access/sign-in-cookie.ts';
-import { detailOf } from '../../class/access/sign-ins.ts';
+import { cookieHeader } from '../../access/sign-in-cookie.ts';
+import { detailOf } from '../../access/sign-ins.ts';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import { privateJson, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';

@@ -14,8 +14,8 @@ import {
 import { shown, type SignIn } from '@stormglass/control';
 import { isSpaceId } from '@stormglass/core';
 import type { SpaceUsage } from '@stormglass/runtime';
-import { roleNeeded } from '../../class/access/role-needed.ts';
-import { PERSONAL_SPACE_PREFIX } from '../../class/access/sign-ins.ts';
+import { roleNeeded } from '../../access/role-needed.ts';
+import { PERSONAL_SPACE_PREFIX } from '../../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
 import { conflictAnswer, existenceConflict, existenceHeaders } from '../../http/preconditions.ts';

@@ -4,7 +4,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ClassPoll, ClassPollBody, PersonDetail } from '@stormglass/contract';
-import { detailOf, type SignIns } from '../access/sign-ins.ts';
+import { detailOf, type SignIns } from '../../access/sign-ins.ts';
 import { type ClassStates, FRAME_INTERVAL_MS } from './class-stream.ts';
 import { questionFor } from './question.ts';
 import { Throttle } from '../throttle.ts';

@@ -10,8 +10,8 @@ import {
   type Problem,
 } from '@stormglass/contract';
 import type { WebSocket } from 'ws';
-import { roleNeeded } from '../access/role-needed.ts';
-import { detailOf } from '../access/sign-ins.ts';
+import { roleNeeded } from '../../access/role-needed.ts';
+import { detailOf } from '../../access/sign-ins.ts';
 import { problemOf } from '../../http/problem-document.ts';
 import type { Rounds } from '../rounds/rounds.ts';
 import type { LeadRegister } from './lead-register.ts';

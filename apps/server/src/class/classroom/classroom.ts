@@ -4,11 +4,11 @@
 import type { Server } from 'node:http';
 import type { ClassExport } from '@stormglass/contract';
 import type { SignIn } from '@stormglass/control';
-import { Admission } from '../access/admission.ts';
-import { Invitations } from '../access/invitations.ts';
-import { PersonalLinks } from '../access/personal-links.ts';
-import { Reachability } from '../access/reachability.ts';
-import { isInvited, type SignIns } from '../access/sign-ins.ts';
+import { Admission } from '../../access/admission.ts';
+import { Invitations } from '../../access/invitations.ts';
+import { PersonalLinks } from '../../access/personal-links.ts';
+import { Reachability } from '../network/reachability.ts';
+import { isInvited, type SignIns } from '../../access/sign-ins.ts';
 import { exportRound } from '../rounds/round.ts';
 import { Rounds } from '../rounds/rounds.ts';
 import type { Shop } from '../rounds/shop.ts';

@@ -3,7 +3,7 @@
  */
 import type { PersonSummary } from '@stormglass/contract';
 import type { SignIn } from '@stormglass/control';
-import type { SignIns } from '../access/sign-ins.ts';
+import type { SignIns } from '../../access/sign-ins.ts';
 import type { LeadRegister } from './lead-register.ts';
 import { Throttle } from '../throttle.ts';
 

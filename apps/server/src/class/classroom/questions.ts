@@ -10,7 +10,7 @@ import {
 } from '@stormglass/contract';
 import { type Question, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
-import { newId } from '../access/secrets.ts';
+import { newId } from '../../access/secrets.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
 
 /** Beyond this many, the oldest question is forgotten. */

@@ -7,7 +7,7 @@ import type { SolutionDetail } from '@stormglass/contract';
 import { type StoredSolution, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { SOLUTION_LENGTH_MAX } from '@stormglass/lessons';
-import type { SignIns } from '../access/sign-ins.ts';
+import type { SignIns } from '../../access/sign-ins.ts';
 import { streamedList } from '../../http/json-chunks.ts';
 
 export const SOLUTIONS_MAX = 12_000;

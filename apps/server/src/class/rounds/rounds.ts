@@ -12,8 +12,8 @@ import {
 import { type Round, Table, type TableCluster, TABLES, type TapRecord } from '@stormglass/control';
 import { fail, oneAtATime, type Result, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { isPlatformFault } from '@stormglass/runtime';
-import { newId } from '../access/secrets.ts';
-import type { SignIns } from '../access/sign-ins.ts';
+import { newId } from '../../access/secrets.ts';
+import type { SignIns } from '../../access/sign-ins.ts';
 import { Throttle } from '../throttle.ts';
 import { judgeTaps, roundFor, wayOf } from './round.ts';
 import type { Receipt, Shop } from './shop.ts';

@@ -9,7 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { MACHINES_MAX } from '@stormglass/core';
 import type { LocalPostgres } from '@stormglass/node';
 import * as z from 'zod';
-import { networkAddresses } from '../../class/access/network-addresses.ts';
+import { networkAddresses } from '../../class/network/network-addresses.ts';
 import { isWildcard } from '../../config/setting-texts.ts';
 import { CommandFailed } from '../command-failed.ts';
 import type { Config } from '../../config/config.ts';

@@ -9,7 +9,7 @@ import {
   type Problem,
   type TokenRole,
 } from '@stormglass/contract';
-import { problemFor } from '../../http/problem-document.ts';
+import { problemFor } from '../http/problem-document.ts';
 
 const ROLE_NAMES: Readonly<Record<AccessRole, string>> = {
   follow: 'Follow',

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { type AccessRole, hasRole, up, type Up } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import type { OpenApiDocument } from '../../http/openapi-document.ts';
-import { needsOf } from '../../testkit/route-needs.ts';
-import { makeTestClass } from '../../testkit/test-class.ts';
+import type { OpenApiDocument } from '../http/openapi-document.ts';
+import { needsOf } from '../testkit/route-needs.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
 
 const at = { lesson: { id: 'a-cache-hit' } };
 

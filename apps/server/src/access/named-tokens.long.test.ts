@@ -8,11 +8,11 @@ import {
   type Up,
 } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import type { Method } from '../../http/endpoint-description.ts';
-import type { OpenApiDocument } from '../../http/openapi-document.ts';
-import { makeTestApp } from '../../testkit/test-app.ts';
-import { makeTestClass } from '../../testkit/test-class.ts';
-import { startTestMachines } from '../../testkit/test-machines.ts';
+import type { Method } from '../http/endpoint-description.ts';
+import type { OpenApiDocument } from '../http/openapi-document.ts';
+import { makeTestApp } from '../testkit/test-app.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
+import { startTestMachines } from '../testkit/test-machines.ts';
 
 const IN_MAIN =
   '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|deleted|invocations|holds|keys?|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|projects|bundles?)\\b';

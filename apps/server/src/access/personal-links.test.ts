@@ -1,6 +1,6 @@
 /** Coming back as the same person, without the cookie. */
 import { expect, test } from 'vitest';
-import { makeTestClass } from '../../testkit/test-class.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
 
 type Room = Awaited<ReturnType<typeof makeTestClass>>;
 

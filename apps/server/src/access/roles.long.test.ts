@@ -1,10 +1,10 @@
 // A walk over all routes, of which those of lessons start a thread.
 import { type AccessRole, accessRoles, hasRole } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import type { Method } from '../../http/endpoint-description.ts';
-import type { OpenApiDocument } from '../../http/openapi-document.ts';
-import { needsOf } from '../../testkit/route-needs.ts';
-import { makeTestClass } from '../../testkit/test-class.ts';
+import type { Method } from '../http/endpoint-description.ts';
+import type { OpenApiDocument } from '../http/openapi-document.ts';
+import { needsOf } from '../testkit/route-needs.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
 
 /** Calls every route, and returns those that answer against {@link needsOf}. */
 async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: AccessRole | undefined) {

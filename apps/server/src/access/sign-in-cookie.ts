@@ -3,7 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { parseCookie, stringifySetCookie } from 'cookie';
-import { prefixOf, publicOriginOf } from '../../http/public-address.ts';
+import { prefixOf, publicOriginOf } from '../http/public-address.ts';
 
 /** Browsers share cookies between the ports of a host, so the name includes the port. */
 function cookieName({ host = '' }: IncomingHttpHeaders): string {
