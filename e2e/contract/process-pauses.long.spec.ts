@@ -1,6 +1,6 @@
 /**
- * Processes are stopped for longer than a function may take (docs/internals/scheduling.md#process-pauses). The
- * simulator has the rules; here real clocks, isolates and the watchdog meet SIGSTOP.
+ * Processes are stopped for longer than a function may take (docs/internals/scheduling.md#process-pauses).
+ * The simulator has the rules; here real clocks, isolates and the watchdog meet SIGSTOP.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';

@@ -1,6 +1,6 @@
 /**
- * A running time (docs/internals/scheduling.md#process-pauses) that does not depend on the machine's speed. In a
- * test cluster the functions share their thread with the server and its clients, whose work would use up
+ * A running time (docs/internals/scheduling.md#process-pauses) that does not depend on the machine's speed.
+ * In a test cluster the functions share their thread with the server and its clients, whose work would use up
  * their time limits.
  */
 import { onTestFinished } from 'vitest';

@@ -62,7 +62,7 @@ export function timeRun(
   const isRead = (event: StoryEvent) => event.kind === 'read';
   const played = events.filter(isRead).length;
   const hasCache = kind !== 'no-cache';
-  const trip = (kind: 'get' | 'put'): Part => ({ kind, count: 1, ms: tripMs });
+  const trip = (operation: 'get' | 'put'): Part => ({ kind: operation, count: 1, ms: tripMs });
   const hop: Part = { kind: 'hop', count: 1, ms: PRICES.hop };
   const hit: Part = { kind: 'hits', count: 1, ms: PRICES.hit };
   const nodes = [...new Set(events.map(({ node }) => node))];

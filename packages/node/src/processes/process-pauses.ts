@@ -13,7 +13,9 @@ let tick = { dueMs: Infinity, delayedMs: 0 };
 /** 0 until {@link watchProcessPauses} is called. */
 export const processPauseUs = (): number => meter?.() ?? 0;
 
-/** By how much the readings have come late so far. A throttled process has many delays and no process pause. */
+/**
+ * By how much the readings have come late so far. A throttled process has many delays and no process pause.
+ */
 export const delayedMs = (): number => tick.delayedMs + Math.max(0, performance.now() - tick.dueMs);
 
 /** For the time-outs of what the server does for a function. */

@@ -1,6 +1,6 @@
 /**
- * The roles and stores of a machine that is a member. They follow the cluster's state: the machine bootstraps a
- * generation or joins one, opens and closes storage nodes, and may become the controller.
+ * The roles and stores of a machine that is a member. They follow the cluster's state: the machine bootstraps
+ * a generation or joins one, opens and closes storage nodes, and may become the controller.
  */
 import {
   firstNumberOf,

@@ -64,7 +64,9 @@ export interface MachineOptions extends Pick<
   readonly leaseMs: number;
   /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
   readonly monotonicMs: () => number;
-  /** The sum of this thread's delays, however short each was. By default only the pauses of its process count. */
+  /**
+   * The sum of this thread's delays, however short each was. By default only the pauses of its process count.
+   */
   readonly delayedMs?: (() => number) | undefined;
   /** The machine gets no storage nodes from others until {@link Machine.takeNodes}. */
   readonly takesNodesLater?: boolean | undefined;

@@ -189,8 +189,8 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * For a server, or the bootstrapping machine of a generation. The time since the watermark may be a downtime of any
-   * length, so the source counts at once, unless it was in doubt before.
+   * For a server, or the bootstrapping machine of a generation. The time since the watermark may be a
+   * downtime of any length, so the source counts at once, unless it was in doubt before.
    */
   goOnFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {
     const nowMs = this.sourceMs();

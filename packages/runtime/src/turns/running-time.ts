@@ -39,8 +39,8 @@ export function runningTimers<Given extends Pick<Timers, 'after'>>(
 }
 
 /**
- * Detects process pauses from the gaps between its readings. So something must read it often, or say how long the
- * process has run.
+ * Detects process pauses from the gaps between its readings. So something must read it often, or say how long
+ * the process has run.
  */
 export function processPauseMeter(
   nowMs: () => number,

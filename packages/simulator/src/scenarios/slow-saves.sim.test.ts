@@ -1,4 +1,5 @@
-// The controller's disk holds up the requests of an accepted run (docs/internals/scheduling.md#process-pauses).
+// The controller's disk holds up the requests of an accepted run
+// (docs/internals/scheduling.md#process-pauses).
 import { expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
 import { exitDagOf } from '../schedule/exit-step.ts';

@@ -122,7 +122,10 @@ export const digestOfRequest = (parts: RequestParts, body: Uint8Array = new Uint
     .update(body)
     .digest('base64url');
 
-/** Whether a request that repeats an earlier one may get its response. Rejects as {@link resolveIdentity} does. */
+/**
+ * Whether a request that repeats an earlier one may get its response. Rejects as {@link resolveIdentity}
+ * does.
+ */
 export async function maySeeReplay(
   { address, route }: Pick<KeyedRequest, 'address' | 'route'>,
   { key, digests }: RequestIdentity,

@@ -27,7 +27,7 @@ const signatureOf = (node: DagDocument['nodes'][number]) => signatureIn(CALLEES)
 function withFixes(document: DagDocument, left = 3): DagDocument {
   const [mark] = marksOf(document);
   const fix =
-    mark && quickFixesOf(document, CALLEES, mark).find((fix) => fix.fix.kind === 'edit')?.fix;
+    mark && quickFixesOf(document, CALLEES, mark).find((offer) => offer.fix.kind === 'edit')?.fix;
   return fix?.kind === 'edit' && left > 0
     ? withFixes(edited(document, fix.commands), left - 1)
     : document;

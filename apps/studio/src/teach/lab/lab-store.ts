@@ -235,10 +235,8 @@ export function selectInterleaving(interleavingIndex: number): void {
       ways:
         program === undefined
           ? interleavings
-          : interleavings.map((interleaving) =>
-              interleaving.program === program
-                ? interleavingOf(interleaving)
-                : { program: own, ...interleaving },
+          : interleavings.map((other) =>
+              other.program === program ? interleavingOf(other) : { program: own, ...other },
             ),
       experiment: {
         ...(program ?? own),

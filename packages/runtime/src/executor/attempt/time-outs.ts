@@ -1,6 +1,6 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses). Only
- * the scheduler knows whether the server has been paused, and a retry or an error edge must not catch a
+ * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses).
+ * Only the scheduler knows whether the server has been paused, and a retry or an error edge must not catch a
  * time-out that is the platform's.
  */
 import type { NodeId } from '@stormglass/core';

@@ -793,8 +793,8 @@ export class Invocations {
   }
 
   /**
-   * Call before an external effect. The run keeps its locks after that, so predicted ones stay only if the external effect rests on
-   * them.
+   * Call before an external effect. The run keeps its locks after that, so predicted ones stay only if the
+   * external effect rests on them.
    */
   #settlePrediction(invocation: Owned, validated: Dependencies | undefined): void {
     const { lost } = invocation.contention;

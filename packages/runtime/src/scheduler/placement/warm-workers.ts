@@ -82,9 +82,9 @@ export class WarmWorkers {
     this.#fleet.warm(executor, definition.name);
     const [requester, nowUs] = [{ request, from }, this.#ports.clock.nowUs()];
     const { requesters } = this.#warmthOf(worker);
-    for (const [requester, atUs] of requesters) {
+    for (const [earlier, atUs] of requesters) {
       if (nowUs - atUs < WARM_TIMEOUT_MS * 1_000) break;
-      requesters.delete(requester);
+      requesters.delete(earlier);
     }
     requesters.set(requester, nowUs);
     const message = {

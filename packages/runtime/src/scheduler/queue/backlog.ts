@@ -11,7 +11,10 @@ const WAITING_MIN = 10;
 const BURST_MIN = 250;
 /** The longest wait, in multiples of `QUEUE_MS`, for the calls that came before an overload was recognised. */
 const FIRST_WAIT_MAX = 4;
-/** A function queue that stays full needs no new calls for this share of `QUEUE_MS`, if a call leaves it in that time. */
+/**
+ * A function queue that stays full needs no new calls for this share of `QUEUE_MS`, if a call leaves it in
+ * that time.
+ */
 const FULL_SHARE = 1 / 20;
 
 export class Backlog {

@@ -1,8 +1,8 @@
 /**
  * The one place where invocations wait for a worker (docs/internals/adr/0030-one-run-queue.md). Each function
- * or DAG has a function queue for its calls, and another for its accepted invocations. The function queues take turns by
- * start-time fair queueing: the one that has been given the least work goes first. All limited spaces have
- * one share together.
+ * or DAG has a function queue for its calls, and another for its accepted invocations. The function queues
+ * take turns by start-time fair queueing: the one that has been given the least work goes first. All limited
+ * spaces have one share together.
  */
 import { SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';

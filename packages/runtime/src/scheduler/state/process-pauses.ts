@@ -1,6 +1,6 @@
 /**
- * The pauses of the server and the workers during one attempt, from its placement on. They put its deadline off
- * (docs/internals/scheduling.md#process-pauses).
+ * The pauses of the server and the workers during one attempt, from its placement on. They put its deadline
+ * off (docs/internals/scheduling.md#process-pauses).
  */
 import type { Ports } from '../../ports/ports.ts';
 
