@@ -152,7 +152,7 @@ export default defineConfig({
     },
     {
       // The blocks are user functions, whose ports take any value.
-      files: ['apps/studio/src/author/library/block-code/**'],
+      files: ['apps/studio/src/base/blocks/code/**', 'apps/studio/src/base/blocks/kinds/*/run*.ts'],
       rules: {
         'import/no-default-export': 'off',
         'no-restricted-globals': 'off',

@@ -18,7 +18,12 @@ import { whileBusy } from '../../base/ui/busy.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { setAnswer } from '../example/example-store.ts';
-import { type CardPreview, hasUnknown, readable, type SentRequest } from '../example/preview.ts';
+import {
+  type CardPreview,
+  hasUnknown,
+  readable,
+  type SentRequest,
+} from '../../base/blocks/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
 import styles from './BlockPanels.module.css';
 

@@ -1,21 +1,34 @@
 /** The body of the panel of a block with a form, or of a wait. */
-import { useEffect, useState } from 'react';
+import { type ComponentType, createElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { Chip } from '../../base/document/form-values.ts';
-import type { Form } from '../../base/document/forms.ts';
+import type { Form, FormBlock } from '../../base/document/forms.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { changeForm, waitingForms } from '../edits/actions.ts';
 import { setTrialForm, usePreview } from '../example/example-store.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { type Edit, FillingContext } from '../slots/FormSlot.tsx';
-import { EachPanel } from './EachPanel.tsx';
-import { RequestPanel } from './RequestPanel.tsx';
-import { RespondPanel } from './RespondPanel.tsx';
-import { ResumePanel } from './ResumePanel.tsx';
-import { AddPanel, IfPanel, KeyPanel, MakePanel } from './ValuePanels.tsx';
+import { BLOCK_KINDS, BLOCKS } from '../../base/blocks/kinds/table.ts';
+import type { PanelProps } from './FormBody.tsx';
 import { WaitPanel } from './WaitPanel.tsx';
+
+const panels: { [Kind in FormBlock]?: ComponentType<PanelProps<Kind>> } = {};
+
+async function loadPanelOf<Kind extends FormBlock>(kind: Kind): Promise<void> {
+  const loaded: { [Own in Kind]?: ComponentType<PanelProps<Own>> } = panels;
+  loaded[kind] = await BLOCKS[kind].panel();
+}
+
+/** Loads the panels of all blocks before the first is shown, so that selecting a card never has to wait. */
+export const loadBlockPanels = () => Promise.all(BLOCK_KINDS.map((kind) => loadPanelOf(kind)));
+
+function panelOf<Kind extends FormBlock>(kind: Kind): ComponentType<PanelProps<Kind>> {
+  const panel = panels[kind];
+  if (panel === undefined) throw new Error('Call loadBlockPanels before showing a block’s panel.');
+  return panel;
+}
 
 /** Each time a control gets the focus, its keystrokes begin a new step of undo. */
 let visits = 0;
@@ -53,30 +66,11 @@ function FormPanel({ card, stored }: { readonly card: Card; readonly stored: For
   const count = stayingOf(box?.items).length;
   const subject = count > 0 ? `item ${Math.min((box?.shown ?? 0) + 1, count)}` : label;
   const props = { card, preview, edit, note: subject === '' ? undefined : `for ${subject}` };
-  const both = <Own extends Form>(own: Own) => ({ form: own, shown: { ...own, ...tried } });
-
-  function body() {
-    switch (form.block) {
-      case 'get':
-      case 'put':
-        return <KeyPanel {...props} {...both(form)} />;
-      case 'add':
-        return <AddPanel {...props} {...both(form)} />;
-      case 'make':
-        return <MakePanel {...props} {...both(form)} />;
-      case 'request':
-        return <RequestPanel {...props} {...both(form)} />;
-      case 'if':
-        return <IfPanel {...props} {...both(form)} />;
-      case 'each':
-        return <EachPanel {...props} {...both(form)} />;
-      case 'respond':
-        return <RespondPanel {...props} {...both(form)} />;
-      case 'resume':
-        return <ResumePanel {...props} {...both(form)} />;
-    }
-  }
-  return <FillingContext value={filling}>{body()}</FillingContext>;
+  return (
+    <FillingContext value={filling}>
+      {createElement(panelOf(form.block), { ...props, form, shown: { ...form, ...tried } })}
+    </FillingContext>
+  );
 }
 
 export const BlockPanel = ({ card }: { readonly card: Card }) =>

@@ -18,7 +18,7 @@ import { readingText } from '../slots/field-texts.ts';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
-import type { TestedCondition } from '../example/preview.ts';
+import type { TestedCondition } from '../../base/blocks/preview.ts';
 import { fitted, readAsNumbers } from './condition-edits.ts';
 import styles from './BlockPanels.module.css';
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { leavesOf } from '../../base/document/form-values.ts';
 import { type Form, type SlotPath, slotsOf } from '../../base/document/forms.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
-import { type CardPreview, readable } from '../example/preview.ts';
+import { type CardPreview, readable } from '../../base/blocks/preview.ts';
 import { Hint, PreviewBox, PreviewFoot } from '../panel-parts/parts.tsx';
 import { useFilling } from '../slots/FormSlot.tsx';
 import { Pager } from './Pager.tsx';

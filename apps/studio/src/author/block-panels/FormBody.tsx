@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { Form, FormBlock } from '../../base/document/forms.ts';
-import type { CardPreview } from '../example/preview.ts';
+import type { CardPreview } from '../../base/blocks/preview.ts';
 import { FailsRow, MoreRow } from '../panel/CommonRows.tsx';
 import { PanelBody, PanelNotice } from '../panel-parts/parts.tsx';
 import { FieldColumn } from '../slots/FieldColumn.tsx';

@@ -16,7 +16,7 @@ import {
   RUN_KEY,
   type SentRequest,
   type TestedCondition,
-} from '../example/preview.ts';
+} from '../../base/blocks/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
 import { pointField } from '../example/field-drag.ts';
 import { isEmpty, rowsOf } from '../drawing/row-edits.ts';

@@ -10,7 +10,7 @@ import { namesText } from '../../base/text/phrases.ts';
 import type { WaitKind } from '../../base/text/wait-outcomes.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { setAnswer, usePreview } from '../example/example-store.ts';
-import { isUnknown, readable, TIMED_OUT } from '../example/preview.ts';
+import { isUnknown, readable, TIMED_OUT } from '../../base/blocks/preview.ts';
 import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Hint, PreviewFoot, Segments } from '../panel-parts/parts.tsx';
 import { shortText } from '../slots/field-texts.ts';

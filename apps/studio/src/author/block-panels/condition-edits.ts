@@ -11,7 +11,7 @@ import type { Condition } from '../../base/document/forms.ts';
 import { isEmpty } from '../drawing/row-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { isUntyped } from '../example/fields.ts';
-import type { Preview, TestedCondition } from '../example/preview.ts';
+import type { Preview, TestedCondition } from '../../base/blocks/preview.ts';
 
 const isOrder = ({ test }: Condition): boolean => /^[<>]/u.test(test);
 

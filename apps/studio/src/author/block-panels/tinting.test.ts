@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { UNKNOWN } from '../example/preview.ts';
+import { UNKNOWN } from '../../base/blocks/preview.ts';
 import { jsonPieces, pairPieces, type Piece, textPieces } from './tinting.ts';
 
 const [ID, NAME] = [{ $field: 'request.id' }, { $field: 'request.name' }];

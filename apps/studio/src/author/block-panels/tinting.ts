@@ -4,7 +4,7 @@
  */
 import { type Chip, type FormValue, isChip, shapeOf } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { readable, UNKNOWN } from '../example/preview.ts';
+import { readable, UNKNOWN } from '../../base/blocks/preview.ts';
 
 export interface Piece {
   readonly text: string;

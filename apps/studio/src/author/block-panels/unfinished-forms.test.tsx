@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { EMPTY } from '../../base/document/form-values.ts';
-import { UNKNOWN } from '../example/preview.ts';
+import { UNKNOWN } from '../../base/blocks/preview.ts';
 import { ifMissingOf } from '../slots/field-texts.ts';
 import { OperationLines } from './PreviewLines.tsx';
 import { operandPieces } from './tinting.ts';

@@ -8,7 +8,7 @@ import { acceptCommands } from '../drawing/line-edits.ts';
 import { Drawer } from '../edits/testkit/drawer.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { offeredChip } from '../example/offered-chip.ts';
-import { TIMED_OUT } from '../example/preview.ts';
+import { TIMED_OUT } from '../../base/blocks/preview.ts';
 import { APPROVAL } from '../library/blocks.ts';
 import { lateCommands, waitCommands, withKind } from './wait-edits.ts';
 

@@ -22,7 +22,6 @@ import {
   takenIds,
   unusedNodeId,
 } from '../../base/document/unused-node-id.ts';
-import { FIRST_NAMES } from './card-names.ts';
 import { type FunctionOfBlock, rowCommands, rowOf } from './form-edits.ts';
 import { joinedCommands } from './join.ts';
 import {
@@ -37,6 +36,7 @@ import {
   type WayOut,
 } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
+import { definitionOf, entryOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
 
 /** A block, or else a function, a sub-DAG or a wait. */
 export type NewCard = { readonly form: Form } | (CalleeName & { readonly form?: undefined });
@@ -106,10 +106,10 @@ function newNodes(
   }
   const { form } = card;
   if (form.block !== 'each') {
-    const id = unusedNodeId(sketch.document, FIRST_NAMES[form.block]);
+    const id = unusedNodeId(sketch.document, entryOf(form).firstName);
     return { id, commands: [formNode(id, form, place, functionOf)] };
   }
-  const id = freeBoxId(sketch, FIRST_NAMES.each);
+  const id = freeBoxId(sketch, entryOf(form).firstName);
   const { list, item } = boxIds(id);
   const count = { items: { $field: list }, results: { $field: item }, isRow: true, mayFail: false };
   return {
@@ -161,9 +161,8 @@ function addToBox(
   }
   const { form } = card;
   if (holdsCode) return 'This For each holds a function or a sub-DAG, and so no blocks.';
-  if (form.block === 'each') return 'For a list in a list, put a sub-DAG into the box.';
-  if (form.block === 'respond') return 'A run responds once. Put the Respond after the box.';
-  const [id, row] = [unusedNodeId(sketch.document, FIRST_NAMES[form.block]), rowOf(box)];
+  if (!fitsInForEach(form)) return definitionOf(form).refusalInForEach?.(form) ?? '';
+  const [id, row] = [unusedNodeId(sketch.document, entryOf(form).firstName), rowOf(box)];
   const commands = rowCommands(sketch, box, row.toSpliced(at ?? row.length, 0, { id, ...form }));
   if (typeof commands === 'string') return commands;
   // One bad address must not mail everybody again tomorrow.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { betterNameOf, FIRST_NAMES } from './card-names.ts';
+import { betterNameOf } from './card-names.ts';
+import { entryOf } from '../../base/blocks/kinds/table.ts';
 
 const request = (method: string, url: string) => ({ block: 'request', method, url });
 
@@ -14,7 +15,7 @@ test.each([
   [request('GET', 'https://api.pay.example'), 'get-pay'],
   [request('GET', ''), undefined],
 ])('a new block with %j is called %s', (form, name) => {
-  expect(betterNameOf({ id: `${FIRST_NAMES[form.block]}2`, form })).toBe(name);
+  expect(betterNameOf({ id: `${entryOf(form).firstName}2`, form })).toBe(name);
   expect(betterNameOf({ id: 'mine', form })).toBeUndefined();
 });
 

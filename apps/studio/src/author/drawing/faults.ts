@@ -28,6 +28,7 @@ import { isFieldPort } from '../../base/document/templates.ts';
 import { joinOf, runsWith } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
+import { definitionOf } from '../../base/blocks/kinds/table.ts';
 
 export interface Fault {
   readonly card: string;
@@ -55,17 +56,10 @@ type Found = Omit<Fault, 'card'>;
 
 const MISSING = 'One value is missing.';
 
-function askFor({ block }: Form, [slot = '', ...path]: SlotPath): string {
+function askFor(form: Form, [slot = '', ...path]: SlotPath): string {
   if (slot === 'conditions') return 'Complete the condition.';
   if (path.length > 0) return `Fill in the row \`${path.join('.')}\`.`;
-  const advice = new Map([
-    ['key', `Say which key to ${block}.`],
-    ['url', 'Say where to send the request.'],
-    ['list', 'Say which list to go through.'],
-    ['name', 'Say which run to resume.'],
-    ['value', block === 'put' ? 'Say what to put.' : 'Say what the value is.'],
-  ]);
-  return advice.get(slot) ?? `Fill in the ${slot}.`;
+  return definitionOf(form).prompts[slot] ?? `Fill in the ${slot}.`;
 }
 
 /** The chip, after those for which it stands in. */
@@ -180,11 +174,9 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
     row,
     headline: [MISSING, advice],
   });
-  const unset = [
-    form.block === 'resume' && form.dag === '' && empty('dag', 'Say whose run to resume.'),
-    form.block === 'resume' && form.wait === '' && empty('wait', 'Say which wait to answer.'),
-    form.block === 'if' && form.conditions.length === 0 && empty('conditions', 'Add a condition.'),
-  ].filter((one) => one !== false);
+  const unset = (definitionOf(form).unsetRows?.(form) ?? []).map(({ row, advice }) =>
+    empty(row, advice),
+  );
   const found = slotsOf(form).flatMap(({ value, at: slot }) =>
     [...leavesOf(value, slot)].flatMap(({ shape, at }, index, all) => {
       // The chip before it tells of its empty stand-in.

@@ -33,6 +33,7 @@ import { memberPath } from '../fields/fields.ts';
 import { runsWith } from './join.ts';
 import { type Edit, removeEdges } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
+import { definitionOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
 
 /** The name of the function that has a block's code. */
 export type FunctionOfBlock = (block: StoredBlock | 'receive') => FunctionName;
@@ -127,7 +128,7 @@ function ownFormCommands(
 ): Edit {
   if (card.isReleased) return moveReleased(sketch, card, form, functionOf);
   if (card.box === undefined) return storeForm(sketch, card.entry, form);
-  if (form.block === 'each' || form.block === 'respond') return [];
+  if (!fitsInForEach(form)) return definitionOf(form).refusalInForEach?.(form) ?? '';
   return rowCommands(
     sketch,
     card,

@@ -15,7 +15,7 @@ import { pickedCards } from '../canvas/picked-cards.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { changeLinesOf } from '../saving/change-lines.ts';
 import { changeForm, waitingForms } from './actions.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
 
 const KEEP = { block: 'put', key: 'k', value: { $item: '' } };

@@ -25,7 +25,7 @@ import {
   type Where,
 } from '../drawing/card-edits.ts';
 import { betterNameOf, unusedNameOf } from '../drawing/card-names.ts';
-import { BLANK_FORMS, eachKeyOf, firstFormOf } from './first-forms.ts';
+import { eachKeyOf, firstFormOf } from './first-forms.ts';
 import {
   formCommands,
   type FunctionOfBlock,
@@ -35,6 +35,7 @@ import {
 import { type Edit, removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
+import { BLOCKS } from '../../base/blocks/kinds/table.ts';
 
 export type Refusal = string | undefined;
 
@@ -120,7 +121,8 @@ export function addCard(
   place: NodePlace,
   further: (sketch: Sketch, id: NodeId) => readonly Command[] = () => [],
 ): Promise<{ readonly id: NodeId } | string> {
-  const card: NewCard = 'block' in what ? { form: what.form ?? BLANK_FORMS[what.block] } : what;
+  const card: NewCard =
+    'block' in what ? { form: what.form ?? BLOCKS[what.block].entries[0].blank } : what;
   const isInBox =
     where.kind === 'box' ||
     (where.kind === 'after' && getSketch(backend).card(where.from)?.box !== undefined);

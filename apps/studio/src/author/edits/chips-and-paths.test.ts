@@ -14,7 +14,7 @@ import { FAILED } from '../../base/blocks/outcomes.ts';
 import { portFieldCommands } from '../drawing/form-edits.ts';
 import { connectCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { choices, damage, drawLines, fillForms } from './testkit/random-drawing.ts';
 

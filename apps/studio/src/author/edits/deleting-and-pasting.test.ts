@@ -8,7 +8,7 @@ import { currentDocument } from '../../base/document/undo-history.ts';
 import { removeReceiverCommands, renameCommands } from '../drawing/card-edits.ts';
 import { portFieldCommands, portFieldsOf } from '../drawing/form-edits.ts';
 import { joinOf } from '../drawing/join.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 
 const field = (path: string) => ({ $field: path });

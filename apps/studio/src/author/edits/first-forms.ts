@@ -2,7 +2,6 @@
 import { isErrorEdge, NEVER } from '@stormglass/core';
 import { START } from '../../base/blocks/drawing.ts';
 import {
-  EMPTY,
   type FormValue,
   isChip,
   isFieldChip,
@@ -10,23 +9,11 @@ import {
   type Chip,
   chipId,
 } from '../../base/document/form-values.ts';
-import type { Form, FormBlock, FormOf } from '../../base/document/forms.ts';
+import type { Form } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { chipFor, fieldGroupsOf } from '../example/fields.ts';
-import type { Preview } from '../example/preview.ts';
+import type { Preview } from '../../base/blocks/preview.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-
-export const BLANK_FORMS: { readonly [Block in FormBlock]: Form & FormOf<Block> } = {
-  get: { block: 'get', key: EMPTY },
-  put: { block: 'put', key: EMPTY, value: EMPTY },
-  add: { block: 'add', number: EMPTY, amount: 1 },
-  make: { block: 'make', name: 'value', value: EMPTY },
-  request: { block: 'request', method: 'POST', url: EMPTY },
-  if: { block: 'if', match: 'all', conditions: [{ left: EMPTY, test: 'is', right: EMPTY }] },
-  each: { block: 'each', list: EMPTY, match: 'all', conditions: [] },
-  respond: { block: 'respond', status: 200 },
-  resume: { block: 'resume', dag: '', name: EMPTY, wait: '', answer: { ok: true } },
-};
 
 const GIVERS = new Set(['get', 'add', 'make', 'function', 'dag']);
 

@@ -3,7 +3,7 @@ import { FAILED } from '../../base/blocks/outcomes.ts';
 import { dataValue } from '../../base/document/form-values.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
-import { readable, TIMED_OUT } from '../example/preview.ts';
+import { readable, TIMED_OUT } from '../../base/blocks/preview.ts';
 
 const field = (name: string, reading = {}) => ({ $field: `request.${name}`, ...reading });
 const BODY = {

@@ -6,10 +6,10 @@ import { readAsNumbers } from '../block-panels/condition-edits.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { recordingScope } from '../example/play-form.ts';
-import { playCount } from '../library/block-code/form-count.ts';
-import { playEach } from '../library/block-code/form-each.ts';
-import { playRow } from '../library/block-code/form-row.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { playCount } from '../../base/blocks/kinds/each/run-count.ts';
+import { playEach } from '../../base/blocks/kinds/each/run.ts';
+import { playRow } from '../../base/blocks/kinds/each/run-row.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 
 const POST = { block: 'request', method: 'POST', url: 'https://mail.example/send', body: {} };

@@ -16,7 +16,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
 import { toDagBody } from '../../base/document/document.ts';
 import { mockResultsOf } from '../../base/run/form/start-run.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
 import {
   ANSWER,
@@ -28,7 +28,7 @@ import {
 } from './testkit/random-drawing.ts';
 import { startRecordingService } from '../library/testkit/recording-service.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
-import { hasUnknown } from '../example/preview.ts';
+import { hasUnknown } from '../../base/blocks/preview.ts';
 
 const { api } = await startRealServer();
 const { client } = api;

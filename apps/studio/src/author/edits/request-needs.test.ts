@@ -4,7 +4,7 @@ import { START } from '../../base/blocks/drawing.ts';
 import { FAILED } from '../../base/blocks/outcomes.ts';
 import { neededNamesOf } from '../../base/document/request-needs.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
-import { BLANK_FORMS } from './first-forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 
 const field = (name: string, reading = {}) => ({ $field: `request.${name}`, ...reading });

@@ -7,7 +7,7 @@ import type { Form } from '../../base/document/forms.ts';
 import { changeForm, formOf, mockId } from '../../base/document/run-form-store.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { choiceStore, previewStore } from './preview-store.ts';
-import type { CardPreview, Preview } from './preview.ts';
+import type { CardPreview, Preview } from '../../base/blocks/preview.ts';
 
 export const getPreview = (): Preview => previewStore.getState();
 

@@ -14,7 +14,7 @@ import {
   memberAt,
   type Preview,
   readable,
-} from './preview.ts';
+} from '../../base/blocks/preview.ts';
 import { stayingOf } from './shown-item.ts';
 
 export interface ExampleWords {

@@ -15,9 +15,17 @@ import type { FormBlock, SlotPath } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { startOf } from '../library/block-code/start-of.ts';
-import { LINK, memberAt, type Preview, RUN_KEY, secretMark, UNKNOWN } from './preview.ts';
+import { startOf } from '../../base/blocks/code/start-of.ts';
+import {
+  LINK,
+  memberAt,
+  type Preview,
+  RUN_KEY,
+  secretMark,
+  UNKNOWN,
+} from '../../base/blocks/preview.ts';
 import { shownItemOf } from './shown-item.ts';
+import { definitionOf } from '../../base/blocks/kinds/table.ts';
 
 export interface Field {
   /** As it is, without *or else*. {@link chipFor} gives the chip that a slot takes. */
@@ -118,8 +126,9 @@ function* namesIn(value: unknown, names: readonly string[] = []): Generator<read
     for (const [name, member] of Object.entries(value)) yield* namesIn(member, [...names, name]);
 }
 
-/** Cards whose result says nothing new. */
-const GIVES_NOTHING = new Set(['if', 'put', 'respond', 'resume']);
+/** False for a card whose result says nothing new. A released *Put* may have no form. */
+const hasFields = ({ form, kind }: Card): boolean =>
+  form === undefined ? kind !== 'put' : definitionOf(form).effects(form).hasFields;
 
 /** The fields of a result that its card always has, or may have, whatever the example knows. */
 function declaredFieldsOf({ kind, node }: Card): readonly string[] | undefined {
@@ -212,7 +221,7 @@ export function fieldGroupsOf(
   const others = [
     ...(card.box === undefined ? [] : (box?.row.toReversed() ?? [])),
     ...drawing.cards.toSorted((a, b) => nearest.indexOf(a.id) - nearest.indexOf(b.id)),
-  ].filter((one) => one !== card && one !== box && !GIVES_NOTHING.has(one.kind));
+  ].filter((one) => one !== card && one !== box && hasFields(one));
   const groups = others.flatMap((other) => [
     groupOf(other, false),
     ...[groupOf(other, true)].filter(({ isUsable }) => isUsable && other.box === undefined),

@@ -21,7 +21,7 @@ import { triedKey, triedStoreOf } from '../fields/tried-store.ts';
 import { exampleLabelOf } from './examples.ts';
 import { choiceStore, previewStore } from './preview-store.ts';
 import { type Example, playExample } from './play-example.ts';
-import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from './preview.ts';
+import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from '../../base/blocks/preview.ts';
 
 /** A key that is being typed is asked for only once it rests. */
 const REST_MS = 150;

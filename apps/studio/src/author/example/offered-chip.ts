@@ -10,7 +10,7 @@ import {
 } from '../../base/document/form-values.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { chipFor, fieldGroupsOf, isOptional } from './fields.ts';
-import type { Preview } from './preview.ts';
+import type { Preview } from '../../base/blocks/preview.ts';
 
 const rootOf = (chip: FieldChip): string => chipId(chipAt({ ...originOf(chip), names: [] }));
 

@@ -3,7 +3,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { isFieldChip, leavesOf, originOf } from '../../base/document/form-values.ts';
 import { chipsInForm, slotsOf } from '../../base/document/forms.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import type { CardPreview } from './preview.ts';
+import type { CardPreview } from '../../base/blocks/preview.ts';
 
 /** `undefined` if the field's source may be another on that way: the request, an item, or one that an *If* tests. */
 export function failureOnItsWay(

@@ -2,8 +2,8 @@
 import { checkItemNames } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import type { FormOf } from '../../base/document/forms.ts';
-import { countOf } from '../library/block-code/form-count.ts';
-import { listOf } from '../library/block-code/form-each.ts';
+import { countOf } from '../../base/blocks/kinds/each/run-count.ts';
+import { listOf } from '../../base/blocks/kinds/each/run.ts';
 import {
   errorOf,
   knownForm,
@@ -20,7 +20,7 @@ import {
   type ItemPreview,
   memberAt,
   UNKNOWN,
-} from './preview.ts';
+} from '../../base/blocks/preview.ts';
 
 /** Each keystroke plays them all. Of a longer list, what follows the box is unknown. */
 const ITEMS_MAX = 300;

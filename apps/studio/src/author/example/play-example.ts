@@ -24,9 +24,9 @@ import { checksRequest } from '../../base/document/request-needs.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import checkedReceive from '../library/block-code/checked-receive.ts';
-import { playParts } from '../library/block-code/form-parts.ts';
-import receive from '../library/block-code/receive.ts';
+import checkedReceive from '../../base/blocks/code/checked-receive.ts';
+import { playParts } from '../../base/blocks/code/parts.ts';
+import receive from '../../base/blocks/code/receive.ts';
 import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
 import { playForm, playReleasedAdd, type PlayContext } from './play-form.ts';
@@ -40,7 +40,7 @@ import {
   TIMED_OUT,
   UNKNOWN,
   type ItemPreview,
-} from './preview.ts';
+} from '../../base/blocks/preview.ts';
 import { shownItemOf } from './shown-item.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 

@@ -16,12 +16,10 @@ import {
   type SlotPath,
   slotsOf,
 } from '../../base/document/forms.ts';
-import add from '../library/block-code/add.ts';
-import { holds, sidesOf } from '../library/block-code/conditions.ts';
-import { playRespond } from '../library/block-code/form-respond.ts';
-import { playBlock } from '../library/block-code/form-row.ts';
-import type { FormCloud, Scope } from '../library/block-code/scope.ts';
-import type { Sender } from '../library/block-code/send.ts';
+import add from '../../base/blocks/code/add.ts';
+import { holds, sidesOf } from '../../base/blocks/code/conditions.ts';
+import type { FormCloud, Scope } from '../../base/blocks/code/scope.ts';
+import type { Sender } from '../../base/blocks/code/send.ts';
 import {
   type PreviewOperation,
   hasUnknown,
@@ -33,7 +31,8 @@ import {
   secretMark,
   type TestedCondition,
   UNKNOWN,
-} from './preview.ts';
+} from '../../base/blocks/preview.ts';
+import { definitionOf } from '../../base/blocks/kinds/table.ts';
 
 export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'> {
   readonly startedAtMs: number;
@@ -159,12 +158,7 @@ export async function playForm(
   if (known.block === 'add' && [known.number, known.amount].some(isUnknown))
     return { result: UNKNOWN, operations };
   try {
-    return {
-      result: await (known.block === 'respond'
-        ? playRespond(known, scope)
-        : playBlock(known, scope)),
-      operations,
-    };
+    return { result: await definitionOf(known).run(known, scope), operations };
   } catch (thrown) {
     if (thrown instanceof Recorded) return { result: around.answer, operations };
     // A value in place of a missing field may be the unknown one.

@@ -1,7 +1,7 @@
 /** The last preview of the open document, and the choices with which the next one is played. */
 import { createStore } from 'zustand';
 import type { Form } from '../../base/document/forms.ts';
-import { NO_PREVIEW, type Preview } from './preview.ts';
+import { NO_PREVIEW, type Preview } from '../../base/blocks/preview.ts';
 
 export const previewStore = createStore<Preview>(() => NO_PREVIEW);
 

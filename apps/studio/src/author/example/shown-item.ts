@@ -1,5 +1,5 @@
 /** The item of a *For each* whose values the editor shows. */
-import type { ItemPreview, Preview } from './preview.ts';
+import type { ItemPreview, Preview } from '../../base/blocks/preview.ts';
 
 /** The items that the filter keeps, or may keep. */
 export const stayingOf = (items: readonly ItemPreview[] = []): readonly ItemPreview[] =>

@@ -11,7 +11,7 @@ import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { BLOCKS, matchBlocks } from './blocks.ts';
+import { matchBlocks, NEW_FUNCTION } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
 import { foldFunctions, matchFunctions } from './match-functions.ts';
@@ -87,7 +87,7 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
   const [text, setText] = useState('');
   const [isCreating, setCreating] = useState(false);
   const blocks = matchBlocks(text).filter(({ id }) => id !== 'new');
-  const groups = Map.groupBy([...blocks, BLOCKS.new], ({ group }) => group);
+  const groups = Map.groupBy([...blocks, NEW_FUNCTION], ({ group }) => group);
   return (
     <nav className={styles['library']} aria-label="Library" data-region>
       <div className={styles['head']}>

@@ -1,5 +1,5 @@
 /**
- * The blocks' stored code is that of the files in `block-code`. After a change there, run this test with
+ * The blocks' stored code is that of the typed source in `base/blocks`. After a change there, run this test with
  * `--update`, and give block-versions.ts the fingerprints that it then names.
  */
 import { fileURLToPath } from 'node:url';

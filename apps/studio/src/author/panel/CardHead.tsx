@@ -3,7 +3,6 @@ import { Ellipsis, Workflow } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
-import { LOOKS } from '../../base/blocks/looks.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -14,6 +13,7 @@ import { openSubDag } from '../canvas/sub-dag-navigation.ts';
 import { renameCard } from '../edits/actions.ts';
 import { CodeButton, PanelHead } from './PanelFrame.tsx';
 import { useAskedRow } from '../panel-parts/use-asked-row.ts';
+import { lookOfKind } from '../../base/blocks/form-words.ts';
 import styles from './Panel.module.css';
 
 const MENU = [
@@ -87,10 +87,11 @@ export function CardHead({ card, isCodeShown, onToggleCode }: CardHeadProps) {
   const callee = node.function ?? node.dag;
   const isCode = kind === 'function' || kind === 'dag';
   const { dag } = node;
+  const look = lookOfKind(kind, card.form);
   return (
     <PanelHead
-      look={LOOKS[kind]}
-      title={isCode ? own : LOOKS[kind].title}
+      look={look}
+      title={isCode ? own : look.title}
       name={isCode ? (callee === id ? undefined : callee) : own}
     >
       {kind === 'function' && <CodeButton onPress={() => openWorkbench('focus')} />}

@@ -2,10 +2,17 @@
 import type { NodeId } from '@stormglass/core';
 import { Precedence } from '../../base/document/field-edges.ts';
 import { chipsOf, type FormValue, isFieldChip, originOf } from '../../base/document/form-values.ts';
-import { type FormOf, slotsOf, type StoredForm, storedFormOf } from '../../base/document/forms.ts';
+import {
+  type FormOf,
+  isDrawnForm,
+  slotsOf,
+  type StoredForm,
+  storedFormOf,
+} from '../../base/document/forms.ts';
 import { dropsPuts, type Rollbacks } from '../triggers/rollbacks.ts';
 import type { Mark } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
+import { definitionOf } from '../../base/blocks/kinds/table.ts';
 
 const formOf = (paths: PathAnalysis, node: NodeId) => storedFormOf(paths.node(node));
 
@@ -28,7 +35,8 @@ export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     }));
 }
 
-const isCommitted = ({ block }: StoredForm): boolean => block === 'put' || block === 'resume';
+const isCommitted = (form: StoredForm): boolean =>
+  isDrawnForm(form) && definitionOf(form).effects(form).needsCommit === true;
 
 export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollbacks): Mark[] {
   const form = formOf(paths, node);

@@ -16,7 +16,7 @@ import { addCommands } from '../drawing/card-edits.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import type { Field, FieldGroup } from '../example/fields.ts';
-import { UNKNOWN } from '../example/preview.ts';
+import { UNKNOWN } from '../../base/blocks/preview.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { hostOf } from '../library/request-hosts.ts';
 import { AddButton } from '../panel-parts/parts.tsx';

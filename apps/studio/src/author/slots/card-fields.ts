@@ -12,7 +12,7 @@ import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import { type FieldGroup, fieldGroupsOf, valueOfChip } from '../example/fields.ts';
 import { offeredChip } from '../example/offered-chip.ts';
-import type { Preview } from '../example/preview.ts';
+import type { Preview } from '../../base/blocks/preview.ts';
 import { heldToken, tokenStart } from '../pasting/held-tokens.ts';
 import { isSame } from './slot-text.ts';
 

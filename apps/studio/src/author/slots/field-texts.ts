@@ -1,7 +1,7 @@
 /** The words for a field's value, and for the way in which a chip reads it. Pure. */
 import { type Chip, type FieldChip, isFieldChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { readable, UNKNOWN } from '../example/preview.ts';
+import { readable, UNKNOWN } from '../../base/blocks/preview.ts';
 
 const LENGTH_MAX = 200;
 

@@ -14,7 +14,7 @@ const group = (
   ...{ source, title: node, note: undefined, isUsable },
   fields: ['', ...names].map((name) => ({
     chip: { $field: name === '' ? node : `${node}.${name}` },
-    ...{ name: name || node, depth: name === '' ? 0 : 1, look: LOOKS.get },
+    ...{ name: name || node, depth: name === '' ? 0 : 1, look: LOOKS.function },
     ...{ value: 1, mayBeMissing: false, isStored: false },
   })),
 });

@@ -10,16 +10,33 @@ import {
   type Reading,
   shapeOf,
 } from '../document/form-values.ts';
-import { type Conditions, slotsOf, type StoredForm, storedFormOf } from '../document/forms.ts';
+import {
+  type Conditions,
+  isDrawnForm,
+  slotsOf,
+  type StoredBlock,
+  type StoredForm,
+  storedFormOf,
+} from '../document/forms.ts';
 import { countText } from '../text/format-amount.ts';
-import { saying, sayRequest, type Wording } from './wording.ts';
+import { saying, type Wording } from './wording.ts';
 import { type Look, LOOKS } from './looks.ts';
 import { code, type FieldChip, namesInBraces, type Part, valueText, words } from './parts.ts';
 import type { Row } from './ports.ts';
 import { hasOwnCode, type Program } from './program.ts';
+import { BLOCKS, definitionOf, entryOf, isFormBlock } from './kinds/table.ts';
 
 /** The value that a chip's field had in a run. */
 export type Got = (chip: Chip) => FieldChip['got'];
+
+/** The phrases from which a block makes its sentence. */
+export interface FormWords {
+  /** A slot's value. An empty slot reads “which `question`?”, and with `isText` a string has no quotes. */
+  readonly partsOf: (value: FormValue | undefined, question: string, isText?: boolean) => Part[];
+  readonly chipsIn: (value: FormValue | undefined) => Part[];
+  readonly summaryOf: (value: FormValue, lead: string) => Part[];
+  readonly conditionsOf: (conditions: Conditions) => Part[];
+}
 
 /** The form of a node, or of a block in a box. */
 function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
@@ -31,25 +48,21 @@ function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
     .find((one) => one.id === id);
 }
 
-/** The first typed word of a key, such as `customer` of `customer:‹id›`. */
-function keyWordOf(key: FormValue): string | undefined {
-  const shape = shapeOf(key);
-  if (shape.kind === 'plain') return String(shape.value) || undefined;
-  const typed = shape.kind === 'text' ? shape.parts.filter((part) => typeof part === 'string') : [];
-  return /[\p{L}\d_-]+/u.exec(typed.join(' '))?.[0];
-}
+const wholeNameOf = (id: NodeId, form: StoredForm | undefined): string =>
+  (form && isDrawnForm(form) ? definitionOf(form).resultName?.(form, id) : undefined) ?? id;
 
-function wholeNameOf(id: NodeId, form: StoredForm | undefined): string {
-  if (form?.block === 'get') return keyWordOf(form.key) ?? id;
-  if (form?.block === 'make') return form.name || id;
-  return form?.block === 'add' ? id.replace(/^add(?=\d*$)/u, 'sum') : id;
+/** The look of a node's kind. Only its form tells apart the entries of a block that has several. */
+export function lookOfKind(kind: StoredBlock | keyof typeof LOOKS, form?: StoredForm): Look {
+  if (form !== undefined && isDrawnForm(form)) return entryOf(form);
+  if (kind === 'row' || kind === 'count') return BLOCKS.each.entries[0];
+  return isFormBlock(kind) ? BLOCKS[kind].entries[0] : LOOKS[kind];
 }
 
 /** The icon and the colour of any node, which the chips of its fields share. */
 export function lookOf(node: DagNode | undefined, program: Pick<Program, 'functions'>): Look {
   if (node?.wait !== undefined) return LOOKS.wait;
   const kind = node && !hasOwnCode(node, program) && (storedFormOf(node)?.block ?? blockOf(node));
-  if (typeof kind === 'string') return LOOKS[kind];
+  if (typeof kind === 'string') return lookOfKind(kind, storedFormOf(node));
   return node?.dag === undefined ? LOOKS.function : LOOKS.dag;
 }
 
@@ -69,12 +82,13 @@ export function chipNameOf(
     return { name: RUN_NAMES[$run] + shift, look: LOOKS.run };
   }
   const { node: id, isError, names } = originOf(chip);
-  if (id === undefined) return { name: names.join('.') || 'item', look: LOOKS.each };
+  if (id === undefined) return { name: names.join('.') || 'item', look: lookOfKind('each') };
   const [node, form] = [
     program.nodes.find((candidate) => candidate.id === id),
     formAt(id, program),
   ];
-  const look = node === undefined && form !== undefined ? LOOKS[form.block] : lookOf(node, program);
+  const look =
+    node === undefined && form !== undefined ? lookOfKind(form.block, form) : lookOf(node, program);
   if (isError) return { name: ['error', ...names].join('.'), look };
   const path = form?.block === 'parts' && names.length > 1 ? names.slice(1) : names;
   return { name: path.join('.') || wholeNameOf(id, form), look };
@@ -179,69 +193,10 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
     return more > 0 ? [...shown, words(` +${more}`)] : shown;
   }
 
-  function answerOf(answer: FormValue): Part[] {
-    const [ok, choice] = ['ok', 'choice'].map((name) => ownMemberOf(answer, name));
-    if (typeof ok === 'boolean') return [words(ok ? 'Yes' : 'No')];
-    return typeof choice === 'string' ? [code(choice)] : partsOf(answer, 'answer');
-  }
-
   function say(form: StoredForm): Wording {
+    if (isDrawnForm(form))
+      return definitionOf(form).sentence(form, { partsOf, chipsIn, summaryOf, conditionsOf });
     switch (form.block) {
-      case 'get':
-        return saying('Get', partsOf(form.key, 'key', true));
-      case 'put':
-        return saying(
-          'Put',
-          partsOf(form.key, 'key', true),
-          words(' = '),
-          ...partsOf(form.value, 'value'),
-        );
-      case 'add':
-        return saying(
-          'Add',
-          partsOf(form.amount, 'amount'),
-          words(' to '),
-          ...partsOf(form.number, 'number'),
-        );
-      case 'make':
-        return saying('Make', [code(form.name)], ...summaryOf(form.value, ' of'));
-      case 'request':
-        return sayRequest(
-          [code(form.method)],
-          partsOf(form.url, 'URL', true),
-          chipsIn(form.url),
-          chipsIn(form.body),
-        );
-      case 'if': {
-        const parts = saying('If', conditionsOf(form)).parts;
-        return { parts, brief: saying('If', partsOf(form.conditions[0]?.left, 'field')).brief };
-      }
-      case 'each': {
-        const filter =
-          form.conditions.length === 0 ? [] : [words(' where '), ...conditionsOf(form)];
-        return saying('For each', [words('of '), ...partsOf(form.list, 'list')], ...filter);
-      }
-      case 'respond': {
-        const headers = shapeOf(form.headers ?? null);
-        const [, location] =
-          (headers.kind === 'rows' && headers.rows.find(([name]) => /^location$/iu.test(name))) ||
-          [];
-        return saying(
-          'Respond',
-          [code(`${form.status}`)],
-          ...(location === undefined ? [] : [words(' to '), ...partsOf(location, 'URL', true)]),
-          ...(form.body === undefined ? [] : summaryOf(form.body, '')),
-        );
-      }
-      case 'resume': {
-        const dag: Part = form.dag === '' ? { kind: 'empty', text: 'which DAG?' } : code(form.dag);
-        return saying(
-          'Resume',
-          [dag, words(' '), ...partsOf(form.name, 'run', true)],
-          words(' with '),
-          ...answerOf(form.answer),
-        );
-      }
       case 'row': {
         const parts = form.row.flatMap((step, at) => [
           ...(at === 0 ? [] : [words(', ')]),

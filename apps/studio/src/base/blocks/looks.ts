@@ -1,23 +1,5 @@
-/** The title, icon and colour of each kind of node. */
-import {
-  Code,
-  Diff,
-  Download,
-  Globe,
-  Hourglass,
-  Braces,
-  Clock,
-  Copy,
-  Link,
-  Lock,
-  Reply,
-  Split,
-  StepForward,
-  Zap,
-  type LucideIcon,
-  Upload,
-  Workflow,
-} from 'lucide-react';
+/** The title, icon and colour of the nodes and chips that are no entry in the table of blocks. */
+import { Code, Hourglass, Clock, Link, Lock, Zap, type LucideIcon, Workflow } from 'lucide-react';
 
 export interface Look {
   readonly title: string;
@@ -25,21 +7,9 @@ export interface Look {
   readonly tone: 'start' | 'key' | 'web' | 'value' | 'flow' | 'code';
 }
 
-const EACH = { title: 'For each', icon: Copy, tone: 'flow' } as const;
 const REQUEST = { title: 'Fields of a request', icon: Zap, tone: 'key' } as const;
 
 export const LOOKS = {
-  get: { title: 'Get a key', icon: Upload, tone: 'key' },
-  put: { title: 'Put a key', icon: Download, tone: 'key' },
-  add: { title: 'Add to a number', icon: Diff, tone: 'value' },
-  request: { title: 'HTTP request', icon: Globe, tone: 'web' },
-  make: { title: 'Make a value', icon: Braces, tone: 'value' },
-  if: { title: 'If', icon: Split, tone: 'flow' },
-  each: EACH,
-  row: EACH,
-  count: EACH,
-  respond: { title: 'Respond', icon: Reply, tone: 'start' },
-  resume: { title: 'Resume a run', icon: StepForward, tone: 'flow' },
   receive: REQUEST,
   parts: REQUEST,
   run: { title: 'This run', icon: Clock, tone: 'code' },

@@ -15,15 +15,14 @@ import {
 } from '../document/outputs.ts';
 import { outputKindOf } from '../text/conditions.ts';
 import { waitsForValue } from '../text/wait-outcomes.ts';
+import type { Form } from '../document/forms.ts';
+import { BLOCKS, definitionOf, isFormBlock } from './kinds/table.ts';
 
-export const YES: Output = { when: 'result.ok' };
-/** Unlike `else`, it means the same while Yes has no line. */
-export const NO: Output = { when: '!result.ok' };
+export { NO, YES } from './kinds/if/block.ts';
 export const FAILED: Output = { when: 'error' };
 export const LATE: Output = { when: 'timeout' };
 /** The label of the plain way out of a wait for a value. */
 export const ANSWERED = 'Answered';
-const SOME_FAILED: Output = { when: 'result.failed > 0' };
 
 export interface Outcome {
   /** Its `outputId`, as that of the lines that leave it. */
@@ -56,26 +55,18 @@ export const endIntent = (node: NodeId, label: string): Intent => ({
   subject: label.toLowerCase().replaceAll(' ', '-'),
 });
 
-const LABELS = new Map([
-  [
-    'if',
-    new Map([
-      [YES.when, 'Yes'],
-      [NO.when, 'No'],
-      ['else', 'No'],
-    ]),
-  ],
-  ['each', new Map([[SOME_FAILED.when, 'Some failed']])],
-]);
+const labelsOf = (kind: string | undefined) =>
+  isFormBlock(kind) ? BLOCKS[kind].outcomeLabels : undefined;
 
 /** `Yes`, `No` or `Some failed`. The node of a box's items stands for the box. */
 export const blockOutcomeOf = (block: string | undefined, { when }: Output): string | undefined =>
-  LABELS.get(block === 'row' ? 'each' : (block ?? ''))?.get(when);
+  labelsOf(block === 'row' ? 'each' : block)?.get(when);
 
 interface Subject {
   readonly id: NodeId;
   readonly kind: string;
   readonly node: DagNode;
+  readonly form?: Form | undefined;
 }
 
 interface Draft {
@@ -84,7 +75,7 @@ interface Draft {
 }
 
 function outputsOfCard(
-  { kind, node }: Subject,
+  { kind, node, form }: Subject,
   added: readonly Output[],
   drawn: readonly Output[],
 ) {
@@ -93,11 +84,7 @@ function outputsOfCard(
   if (waitsForValue(node) && all.every((one) => /always|error/u.test(outputKindOf(one))))
     return outputsAmong(node, [...added, LATE], drawn);
   const isDrawn = (output: Output) => drawn.some((one) => outputId(one) === outputId(output));
-  const own = new Map([
-    ['if', [YES, drawn.find(({ when }) => when === 'else') ?? NO]],
-    ['each', node.continueOnError === true ? [{}, SOME_FAILED] : [{}]],
-    ['respond', []],
-  ]).get(kind);
+  const own = form && definitionOf(form).outcomes?.(form, node, drawn);
   if (own === undefined) return all;
   const others = all.filter((one) => isDrawn(one) || isErrorEdge(one));
   return [...new Map([...own, ...others].map((one) => [outputId(one), one])).values()];
@@ -119,7 +106,7 @@ export function outcomesOf(
 
   function labelOf(output: Output): string {
     if (isPlain(output)) return isForValue ? ANSWERED : hasFailed ? 'Done' : '';
-    const own = output.value === undefined ? LABELS.get(kind)?.get(output.when) : undefined;
+    const own = output.value === undefined ? labelsOf(kind)?.get(output.when) : undefined;
     const label = own ?? labelAmong(node, output, whens);
     return { error: 'Failed', else: 'otherwise' }[label] ?? label;
   }
@@ -143,7 +130,7 @@ export function outcomesOf(
     const end = hasLine || label === '' ? undefined : endOf(output);
     // Only an edit adds the output, so the wait of a DAG that is merely opened is not amber.
     const isNewlyLate = goesOn({ end }) && added.some((one) => isTimeoutEdge(one));
-    const asks = isNewlyLate || LABELS.get(kind)?.has(output.when) === true;
+    const asks = isNewlyLate || labelsOf(kind)?.has(output.when) === true;
     return {
       id: outputId(output),
       output,

@@ -32,8 +32,8 @@ export type Part =
     };
 
 export const verb = (text: string): Part => ({ kind: 'verb', text });
-export const words = (text: string): Part => ({ kind: 'words', text });
-export const code = (text: string): Part => ({ kind: 'code', text });
+export const words = (text: string) => ({ kind: 'words', text }) as const;
+export const code = (text: string) => ({ kind: 'code', text }) as const;
 
 const VALUE_LENGTH_MAX = 24;
 const NAMES_LENGTH_MAX = 14;

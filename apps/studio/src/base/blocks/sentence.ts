@@ -15,7 +15,7 @@ import {
   type StoredForm,
   storedFormOf,
 } from '../document/forms.ts';
-import { formWordsOf, type Got, lookOf } from './form-words.ts';
+import { formWordsOf, type Got, lookOf, lookOfKind } from './form-words.ts';
 import { code, words } from './parts.ts';
 import { gotOf, type Ports, portsOf, type Row } from './ports.ts';
 import { hasOwnCode, type Program } from './program.ts';
@@ -122,7 +122,7 @@ export const gotIn =
 
 function sentenceOfForm(form: StoredForm, program: Program, got?: Got): BlockSentence {
   const { say, rowsOf } = formWordsOf(program, got);
-  return { kind: form.block, look: LOOKS[form.block], rows: rowsOf(form), ...say(form) };
+  return { kind: form.block, look: lookOfKind(form.block, form), rows: rowsOf(form), ...say(form) };
 }
 
 /** `undefined` for a function and a sub-DAG. */
@@ -151,5 +151,5 @@ export function sentenceOf(
   const given = node.each === undefined ? values : undefined;
   const ports = portsOf(node, lines, (id) => sourceOf(id, program), given);
   const rows = Object.entries(labels).flatMap(([port, label]) => ports.rows(port, label));
-  return { kind, look: LOOKS[kind], rows, ...say(ports, node) };
+  return { kind, look: lookOfKind(kind), rows, ...say(ports, node) };
 }

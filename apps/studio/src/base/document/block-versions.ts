@@ -3,10 +3,10 @@ import { hashOfText } from '@stormglass/core';
 import type { CodeBlockId } from './block-functions.ts';
 import { FORM_FUNCTIONS, isBlock, type StoredBlock } from './forms.ts';
 
-/** The file in `library/block-code` of a block with a form. */
+/** The name of the stored code of a block with a form. */
 export const codeOfBlock = (block: StoredBlock) => `form-${block}` as const;
 
-/** The files in `library/block-code`. Each keeps its ports in all releases. */
+/** The names of all stored code. Each keeps its ports in all releases. */
 export const BLOCK_CODES = [
   'get',
   'get-by-fields',

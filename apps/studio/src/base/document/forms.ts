@@ -91,6 +91,10 @@ export type StoredForm = (
 
 export type StoredBlock = StoredForm['block'];
 
+/** Whether it is the form of a card, and not that of a node that the studio keeps by itself. */
+export const isDrawnForm = (form: StoredForm): form is StoredForm & Form =>
+  form.block !== 'row' && form.block !== 'count' && form.block !== 'parts';
+
 /** A number follows the name if a function with other code has it. */
 export const FORM_FUNCTIONS: Readonly<Record<StoredBlock, string>> = {
   get: 'blockGet',

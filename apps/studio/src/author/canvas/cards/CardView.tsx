@@ -5,7 +5,6 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useRun } from '../../../base/backend/run-store.ts';
 import type { Card } from '../../../base/blocks/drawing.ts';
-import { LOOKS } from '../../../base/blocks/looks.ts';
 import { documentStore, useDocument } from '../../../base/document/document-store.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
@@ -13,7 +12,7 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import { pointedStore } from '../../example/pointed-store.ts';
-import { readable } from '../../example/preview.ts';
+import { readable } from '../../../base/blocks/preview.ts';
 import { stayingOf } from '../../example/shown-item.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import type { CardData, FlowNode } from '../flow-model.ts';
@@ -29,7 +28,10 @@ import { Exits, Next } from './Exits.tsx';
 import { type CardGeometry, MEASURES } from '../measure/card-geometry.ts';
 import { LinkEnds, PickNumber } from './link-state.tsx';
 import { PortRow } from './PortRow.tsx';
+import { lookOfKind } from '../../../base/blocks/form-words.ts';
 import styles from './Card.module.css';
+
+const LoopIcon = lookOfKind('each').icon;
 
 const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
 
@@ -199,7 +201,7 @@ function DrawnCard({
       {loop > 0 && (
         <>
           <p className={styles['loop']} style={{ height: loop }}>
-            <LOOKS.each.icon aria-hidden />
+            <LoopIcon aria-hidden />
             <b>For each</b> <span>{node.each}</span>
           </p>
           <div className={styles['held']} style={{ top: loop }} />

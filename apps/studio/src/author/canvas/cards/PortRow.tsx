@@ -16,7 +16,7 @@ import { startOf, usePressLink } from '../interactions/dragged-link.ts';
 import { portOfLine } from '../scene.ts';
 import { portPartsOf } from '../measure/card-words.ts';
 import { CardSentence } from './CardSentence.tsx';
-import { briefValue } from './example-line.ts';
+import { briefValue } from '../../../base/blocks/preview-pieces.ts';
 import { MEASURES, type PortGeometry } from '../measure/card-geometry.ts';
 import { PickNumber, useIsTargeted, useLinkFit } from './link-state.tsx';
 import styles from './Card.module.css';

@@ -16,7 +16,7 @@ import { kindOf, nearestRunText, triggerText } from '../../triggers/trigger-text
 import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
-import { briefValue } from './example-line.ts';
+import { briefValue } from '../../../base/blocks/preview-pieces.ts';
 import {
   BY_HAND,
   type StartField,

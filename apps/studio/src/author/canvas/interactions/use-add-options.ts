@@ -5,7 +5,7 @@ import { type Look, LOOKS } from '../../../base/blocks/looks.ts';
 import { useCallees, useDags } from '../../../base/document/callee-store.ts';
 import { calleeKey } from '../../../base/document/callees.ts';
 import { useOpenDocument } from '../../../base/document/document-store.ts';
-import { BLOCKS, isTrigger, matchBlocks } from '../../library/blocks.ts';
+import { isTrigger, matchBlocks, NEW_FUNCTION, SUB_DAG } from '../../library/blocks.ts';
 import { nameErrorOf } from '../../library/create-function.ts';
 import type { LibraryEntry } from '../../library/library-store.ts';
 import { matchFunctions } from '../../library/match-functions.ts';
@@ -41,7 +41,7 @@ function useDagOptions(text: string): readonly AddOption[] {
         name,
         hint: `DAG (${ports.join(', ')})`,
         look: LOOKS.dag,
-        group: BLOCKS.dag.group,
+        group: SUB_DAG.group,
         entry: { dag: name },
       };
     });
@@ -55,14 +55,14 @@ export function useAddOptions(
 ): readonly AddOption[] {
   const backend = useBackend();
   const dags = useDagOptions(text);
-  const { group } = BLOCKS.new;
+  const { group } = NEW_FUNCTION;
   const found = matchFunctions(useListedFunctions() ?? [], text)
     .slice(0, MATCHES_MAX)
     .map(({ name, parameters }): AddOption => ({
       ...{ id: name, name, hint: `(${parameters.join(', ')})`, look: LOOKS.function, group },
       entry: { function: name },
     }));
-  const fresh = { id: 'new', name: text, hint: 'New function', look: BLOCKS.new, group };
+  const fresh = { id: 'new', name: text, hint: 'New function', look: NEW_FUNCTION, group };
   const created =
     nameErrorOf(backend, text) === undefined
       ? [{ ...fresh, entry: { function: text, isNew: true } }]

@@ -7,7 +7,7 @@ import { FORM_FUNCTIONS } from '../../../base/document/forms.ts';
 import type { Selection } from '../../../base/document/selection-store.ts';
 import { currentDocument, perform, startHistory } from '../../../base/document/undo-history.ts';
 import { addCommands } from '../../drawing/card-edits.ts';
-import { BLANK_FORMS } from '../../edits/first-forms.ts';
+import { BLANK_FORMS } from '../../edits/testkit/blank-forms.ts';
 import type { FunctionOfBlock } from '../../drawing/form-edits.ts';
 import { Sketch } from '../../drawing/sketch.ts';
 import { BY_HAND } from '../measure/start-rows.ts';

@@ -7,7 +7,7 @@ import { type FormValue, isFieldChip, originOf } from '../../../base/document/fo
 import type { Condition, Form } from '../../../base/document/forms.ts';
 import { fieldGroupsOf } from '../../example/fields.ts';
 import type { Example } from '../../example/play-example.ts';
-import { BLANK_FORMS } from '../first-forms.ts';
+import { BLANK_FORMS } from './blank-forms.ts';
 import { portFieldCommands } from '../../drawing/form-edits.ts';
 import { joinOf } from '../../drawing/join.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from '../../drawing/line-edits.ts';

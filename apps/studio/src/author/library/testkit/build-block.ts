@@ -7,7 +7,8 @@ import { stripTypeScriptTypes } from 'node:module';
 import { format } from 'oxfmt';
 import { FROM_PORTS } from '../../../base/document/forms.ts';
 
-const CODE = new URL('../block-code/', import.meta.url);
+const CODE = new URL('../../../base/blocks/code/', import.meta.url);
+const KINDS = new URL('../kinds/', CODE);
 const CORE = new URL(import.meta.resolve('@stormglass/core'));
 
 const IMPORT = /^import \{([^}]*)\} from '([^']+)';\n/gmu;
@@ -46,8 +47,16 @@ function entryOf(code: string): string[] {
       ];
 }
 
+/** `form-get` is the `run.ts` of the block *Get*. A name without `form-` is a released block, or the start. */
+function fileOf(code: string): URL {
+  const block = code.replace(/^form-/u, '');
+  if (block === code || block === 'parts') return new URL(`${block}.ts`, CODE);
+  const isOfBox = block === 'row' || block === 'count';
+  return new URL(isOfBox ? `each/run-${block}.ts` : `${block}/run.ts`, KINDS);
+}
+
 export async function buildBlock(code: string): Promise<string> {
-  const files = new Set([new URL(`${code}.ts`, CODE).href]);
+  const files = new Set([fileOf(code).href]);
   const texts = entryOf(code);
   if (texts.join().includes('scopeOf')) files.add(new URL('scope.ts', CODE).href);
   for (const file of files) {

@@ -1,0 +1,47 @@
+/** The node `request`, with which a drawn endpoint begins. That of earlier releases is `receive.ts`. */
+import type { RequestNeeds } from '../../document/request-needs.ts';
+import { fieldError } from './field-error.ts';
+
+interface Received {
+  readonly body?: unknown;
+  readonly query?: object;
+  readonly params?: object;
+  readonly headers?: object;
+}
+
+// The fields of the body, or without one those of the query, and the parameters of the path.
+// It fails if the request lacks a field that its form names, so no block runs.
+export default (request: Received, form: unknown = {}): unknown => {
+  const { needs = [], needsValues = [], needsParts = [], runName }: RequestNeeds = Object(form);
+  const { body, query, params } = request;
+  const given = body ?? query ?? {};
+  const isObject = Object.getPrototypeOf(given) === Object.prototype;
+  const fields = isObject ? { ...given, ...params } : given;
+  const headers = Object.fromEntries(
+    Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]),
+  );
+  const whole = { ...request, headers };
+  for (const names of needs) if (valueAt(fields, names) === undefined) throw refusalOf(names);
+  for (const names of needsValues) if (valueAt(fields, names) === null) throw refusalOf(names);
+  for (const names of needsParts) if (valueAt(whole, names) === undefined) throw refusalOf(names);
+  if (runName === undefined) return fields;
+  const name = valueAt(whole, runName) ?? '';
+  const shown = runName.slice(runName.length > 1 && runName[0] === 'body' ? 1 : 0);
+  if (name === '') throw refusalOf(shown);
+  if (typeof name === 'number' || (typeof name === 'string' && name.length <= 200)) return fields;
+  throw refusalOf(shown, 'cannot be the name of a run', 'unfit-in-request');
+};
+
+function valueAt(whole: unknown, names: readonly string[]): unknown {
+  return names.reduce(
+    (holder, one) => Object.getOwnPropertyDescriptor(holder ?? {}, one)?.value,
+    whole,
+  );
+}
+
+// The code of the error's cause makes the endpoint answer 400.
+function refusalOf(names: readonly string[], fault = 'is missing', code = 'missing-in-request') {
+  const error = fieldError(names.join('.'), fault);
+  Object.assign(Object(error.cause), { code });
+  return error;
+}

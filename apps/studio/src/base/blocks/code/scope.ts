@@ -1,0 +1,41 @@
+/** All that a block with a form works with. */
+import type { StoredForm } from '../../document/forms.ts';
+import type { Cloud } from './block-cloud.ts';
+import type { Sender } from './send.ts';
+
+export interface FormCloud extends Cloud {
+  readonly invocation: { readonly key: string; readonly startedAt: string };
+  readonly resumeUrl: (wait: string) => Promise<string>;
+  readonly resume: (
+    run: { dag: string; name: unknown },
+    wait: string,
+    value: unknown,
+  ) => Promise<void>;
+}
+
+export interface Scope {
+  readonly cloud: FormCloud;
+  /** The editor's example has one that sends nothing. */
+  readonly sender?: Sender | undefined;
+  readonly item: unknown;
+  /** By the names in a form's `from`. */
+  readonly results: Map<string | null, unknown>;
+  readonly ofCaller?: StoredForm['ofCaller'];
+}
+
+export type Sources = Pick<Scope, 'results' | 'ofCaller'>;
+
+// The list form.from names the node whose result comes into each of from1 to from8.
+export function scopeOf(
+  form: StoredForm | string,
+  item: unknown,
+  sources: readonly unknown[],
+  cloud: FormCloud,
+): Scope {
+  if (typeof form === 'string')
+    throw new TypeError(
+      'The endpoint’s path has a parameter {form}, which blocks need. Rename it.',
+    );
+  const { from = [], ofCaller } = form;
+  return { cloud, item, ofCaller, results: new Map(from.map((name, at) => [name, sources[at]])) };
+}

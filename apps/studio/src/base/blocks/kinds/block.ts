@@ -1,0 +1,87 @@
+/** What the studio has to know about a kind of block. Each folder beside this file defines one. */
+import type { DagNode, NodeId } from '@stormglass/core';
+import type { ComponentType } from 'react';
+import type { PanelProps } from '../../../author/block-panels/FormBody.tsx';
+import type { FormValue } from '../../document/form-values.ts';
+import type { Form, FormBlock } from '../../document/forms.ts';
+import type { Output } from '../../document/outputs.ts';
+import type { Scope } from '../code/scope.ts';
+import type { FormWords } from '../form-words.ts';
+import type { Look } from '../looks.ts';
+import type { Piece } from '../preview-pieces.ts';
+import type { CardPreview, PreviewOperation } from '../preview.ts';
+import type { Wording } from '../wording.ts';
+
+export type FormOfKind<Kind extends FormBlock> = Extract<Form, { readonly block: Kind }>;
+
+/** The headings of the library, in their order. */
+export const LIBRARY_GROUPS = [
+  'Start and answer',
+  'Keys and services',
+  'Values',
+  'Flow',
+  'Code',
+] as const;
+
+/** An entry of the library. Its look is also that of the cards that it adds. */
+export interface Entry<Own extends Form = Form> extends Look {
+  readonly group: (typeof LIBRARY_GROUPS)[number];
+  readonly hint: string;
+  /** Other words under which a search finds it. */
+  readonly searchWords: string;
+  /** The name of its node until the form says more. */
+  readonly firstName: string;
+  readonly blank: Own;
+}
+
+export interface Effects {
+  /** The key that it reads. */
+  readonly reads?: FormValue;
+  /** The key that it changes. */
+  readonly writes?: FormValue;
+  /** What it does takes effect only when the run commits. */
+  readonly needsCommit?: boolean;
+  /** Later blocks are offered the fields of its result. */
+  readonly hasFields: boolean;
+}
+
+export interface LinePreview extends CardPreview {
+  /** The last operation of the block. */
+  readonly operation: PreviewOperation | undefined;
+  /** The width of the line, in monospaced characters. */
+  readonly room: number;
+  readonly isInBox: boolean;
+}
+
+/** A setting that has yet to be chosen. */
+export interface UnsetRow {
+  readonly row: string;
+  readonly advice: string;
+}
+
+export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kind>> {
+  readonly entries: readonly [Entry<Own>, ...Entry<Own>[]];
+  /** Needed only by a block with several entries. */
+  entryOf?(form: Own): Entry<Own>;
+  /** By slot, the sentence that asks for its value. */
+  readonly prompts: Readonly<Partial<Record<string, string>>>;
+  /** The reason why a *For each* cannot hold it, if there is one. */
+  refusalInForEach?(form: Own): string | undefined;
+  /** The function of its `run.ts`, which is stored on the server and also plays the example. */
+  run(form: Own, scope: Scope): Promise<unknown>;
+  /** Such as `put-order`; `undefined` while the form says too little. */
+  nodeName(form: Own): string | undefined;
+  /** The name of the chip of its whole result. By default that is the node's. */
+  resultName?(form: Own, id: NodeId): string | undefined;
+  sentence(form: Own, words: FormWords): Wording;
+  /** The line below the sentence. By default it shows the result. */
+  previewLine?(form: Own, preview: LinePreview): Piece[] | undefined;
+  /** Its ways out, if they are not the single plain one. `drawn` are those that have a line. */
+  outcomes?(form: Own, node: DagNode, drawn: readonly Output[]): readonly Output[] | undefined;
+  /** The label of each of those ways, by its `when`. */
+  readonly outcomeLabels?: ReadonlyMap<string | undefined, string>;
+  effects(form: Own): Effects;
+  unsetRows?(form: Own): readonly UnsetRow[];
+  /** A dynamic import, because screens that only show a DAG must not load the editor. */
+  panel(): Promise<ComponentType<PanelProps<Kind>>>;
+}

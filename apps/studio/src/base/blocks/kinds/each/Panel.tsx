@@ -1,0 +1,246 @@
+/** The panel of *For each*. */
+import { FLOW_LIMITS } from '@stormglass/core';
+import { Fragment } from 'react';
+import type { Card } from '../../drawing.ts';
+import { isFieldChip } from '../../../document/form-values.ts';
+import { namesText } from '../../../text/phrases.ts';
+import { showItem } from '../../../../author/example/example-store.ts';
+import { type CardPreview, type ItemPreview, memberAt, readable } from '../../preview.ts';
+import { stayingOf } from '../../../../author/example/shown-item.ts';
+import { countError, countOf } from '../../../../author/flow-forms/port-form.ts';
+import { changeOptions } from '../../../../author/panel/change-options.ts';
+import { FailsRow, MoreRow } from '../../../../author/panel/CommonRows.tsx';
+import { LiveField } from '../../../../author/panel-parts/LiveField.tsx';
+import {
+  Fold,
+  Hint,
+  LabelledRow,
+  PanelNotice,
+  Segments,
+} from '../../../../author/panel-parts/parts.tsx';
+import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
+import { ConditionRows } from '../../../../author/block-panels/ConditionRows.tsx';
+import {
+  OperationLines,
+  Pieces,
+  TestedLines,
+} from '../../../../author/block-panels/PreviewLines.tsx';
+import { ExampleFoot, Problem } from '../../../../author/block-panels/ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { ItemTable } from './ItemTable.tsx';
+import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
+
+const VERBS: Readonly<Partial<Record<string, string>>> = {
+  request: 'send',
+  put: 'put',
+  resume: 'answer',
+  function: 'call',
+  dag: 'call',
+};
+
+const IF_FAILED = [
+  { id: 'fails', label: 'The run fails' },
+  { id: 'goes-on', label: 'The others go on' },
+] as const;
+
+function Step({ card, preview }: { readonly card: Card; readonly preview: CardPreview }) {
+  const { id, form, node } = card;
+  if (form === undefined)
+    return (
+      <div>
+        <b>{node.function ?? node.dag}</b>{' '}
+        <Pieces
+          card={id}
+          pieces={jsonPieces(Object.fromEntries(preview.ports), {
+            [node.each ?? '']: { $item: '' },
+          })}
+        />
+      </div>
+    );
+  const isValue = (form.block === 'make' || form.block === 'add') && preview.error === undefined;
+  return (
+    <>
+      {preview.operations.map((operation, at) => (
+        <OperationLines key={at} card={id} form={form} operation={operation} isBrief />
+      ))}
+      {form.block === 'if' && (
+        <TestedLines card={id} conditions={form.conditions} tested={preview.conditions ?? []} />
+      )}
+      {isValue && (
+        <div>
+          <b>{id}</b> ={' '}
+          <Pieces
+            card={id}
+            pieces={jsonPieces(preview.result, 'value' in form ? form.value : undefined)}
+          />
+        </div>
+      )}
+      <Problem form={form} preview={preview} />
+    </>
+  );
+}
+
+function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview }) {
+  const steps = card.row.flatMap((step) => {
+    const preview = item.row.get(step.id);
+    return preview === undefined || preview.way === 'skipped' ? [] : { one: step, preview };
+  });
+  return steps.map(({ one: step, preview }, at) => (
+    <Fragment key={step.id}>
+      {at > 0 && <hr />}
+      <Step card={step} preview={preview} />
+    </Fragment>
+  ));
+}
+
+function LastRows({ card }: { readonly card: Card }) {
+  const { node } = card;
+  const goesOn = node.continueOnError === true;
+  const takesTurns = card.row.some(({ kind }) => kind === 'get');
+  const atOnce = node.concurrency ?? FLOW_LIMITS.concurrencyDefault;
+  return (
+    <>
+      <Fold
+        row="item-fails"
+        holds={['fails']}
+        title="If an item fails"
+        summary={
+          goesOn ? 'The others go on, and their puts are kept' : 'The run fails, and keeps no put'
+        }
+      >
+        <Segments
+          label="If an item fails"
+          choices={IF_FAILED}
+          value={goesOn ? 'goes-on' : 'fails'}
+          onChange={(id) =>
+            changeOptions(
+              node,
+              'failures',
+              { continueOnError: id === 'goes-on' || undefined },
+              'once',
+            )
+          }
+        />
+        <Hint>
+          {goesOn ? (
+            <>
+              The box then has the outcome <b>Some failed</b>.
+            </>
+          ) : (
+            'What other items have sent stays sent, and the next run sends it again.'
+          )}
+        </Hint>
+        <FailsRow card={card} />
+      </Fold>
+      <MoreRow
+        card={card}
+        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} at once`}${node.eachKey === undefined ? '' : `, told apart by ${node.eachKey}`}`}
+      >
+        <LiveField
+          label="Items at once"
+          placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
+          hint={
+            takesTurns
+              ? 'With a Get inside, items take turns, so that two of one key both count.'
+              : undefined
+          }
+          isDisabled={takesTurns}
+          value={node.concurrency}
+          check={(text) => countError(text, 1, FLOW_LIMITS.concurrencyMax)}
+          onChange={(text = '') =>
+            changeOptions(node, 'items at once', { concurrency: countOf(text) })
+          }
+        />
+        <LiveField
+          label="Items are told apart by"
+          placeholder="their place in the list"
+          hint="A field such as id, or a dot for the item itself. Idempotency keys then follow it, also if the list changes."
+          value={node.eachKey}
+          onChange={(eachKey) => changeOptions(node, 'item’s key', { eachKey })}
+        />
+      </MoreRow>
+    </>
+  );
+}
+
+export function EachPanel(props: PanelProps<'each'>) {
+  const { card, form, shown, preview, edit } = props;
+  const { items, length } = preview ?? {};
+  const staying = stayingOf(items);
+  const untested = items?.find(({ error }) => error !== undefined);
+  const place = Math.min(preview?.shown ?? 0, staying.length - 1);
+  const item = staying[place];
+  const steps = item ?? (items === undefined ? preview?.standIn : undefined);
+  const verbs = [...new Set(card.row.flatMap(({ kind }) => VERBS[kind] ?? []))];
+  const name =
+    card.node.eachKey && memberAt(item?.item, card.node.eachKey.split('.').filter(Boolean));
+  const hasOwnError = item !== undefined && preview?.error?.at?.[0] !== 'conditions';
+  const foot = (
+    <ExampleFoot
+      title={verbs.length === 0 ? 'It will go through' : `It will ${namesText(verbs)}`}
+      note={item && `for ${typeof name === 'string' && name !== '' ? name : `item ${place + 1}`}`}
+
+      form={shown}
+      preview={
+        preview && hasOwnError && [...item.row.values()].some(({ error }) => error)
+          ? { ...preview, error: undefined }
+          : preview
+      }
+    >
+      {item !== undefined && card.row.length === 0 && (
+        <Pieces card={card.id} pieces={jsonPieces(item.item, { $item: '' })} />
+      )}
+      {item === undefined && preview?.error === undefined && (
+        <div>
+          <i>{items === undefined ? 'The example does not know the list.' : 'No item stays.'}</i>
+        </div>
+      )}
+      {steps !== undefined && <Steps card={card} item={steps} />}
+    </ExampleFoot>
+  );
+  return (
+    <FormBody {...props} foot={foot} last={<LastRows card={card} />}>
+      <LabelledRow label="List">
+        <FormSlot
+          at={['list']}
+          label="List"
+          mode="value"
+          placeholder="A field that holds a list"
+          takes={(chip) => isFieldChip(chip) && !('$item' in chip)}
+          value={form.list}
+          onEdit={(list, how) => edit({ ...form, list }, how)}
+        />
+      </LabelledRow>
+      <ConditionRows
+        title="Only those where"
+        needsOne={false}
+        tested={(item ?? items?.[0])?.conditions}
+        value={form}
+        onEdit={(next, how) => edit({ ...form, ...next }, how)}
+      />
+      {untested?.error !== undefined && (
+        <PanelNotice>
+          An item that the filter cannot test counts as failed. {readable(untested.error.message)}
+        </PanelNotice>
+      )}
+      {untested === undefined &&
+        form.conditions.length > 0 &&
+        card.node.continueOnError === true && (
+          <Hint>An item that the filter cannot test counts as failed.</Hint>
+        )}
+      {items !== undefined && items.length < (length ?? 0) && (
+        <Hint>
+          The example plays the first {items.length} of {length} items.
+        </Hint>
+      )}
+      {items !== undefined && items.length > 0 && (
+        <ItemTable
+          items={items}
+          conditions={shown.conditions}
+          shown={item}
+          onShow={(at) => showItem(card.id, at)}
+        />
+      )}
+    </FormBody>
+  );
+}

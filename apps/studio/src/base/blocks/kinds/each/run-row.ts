@@ -1,0 +1,47 @@
+/** The node of a *For each* that is called for each item. */
+import type { FormOf, RowForm } from '../../../document/forms.ts';
+import { playAdd } from '../add/run.ts';
+import { playGet } from '../get/run.ts';
+import { playIf } from '../if/run.ts';
+import { playMake } from '../make/run.ts';
+import { playPut } from '../put/run.ts';
+import { playRequest } from '../request/run.ts';
+import { playResume } from '../resume/run.ts';
+import type { Scope } from '../../code/scope.ts';
+
+// The item passes all blocks of the row, unless an If says No.
+export async function playRow({ row }: FormOf<'row'>, scope: Scope) {
+  const { cloud, results } = scope;
+  let result = scope.item;
+  for (const form of row) {
+    // Two requests of one item must not share a key.
+    const invocation = {
+      ...cloud.invocation,
+      key: `${cloud.invocation.key}-${form.firstId ?? form.id}`,
+    };
+    const own = await playBlock(form, { ...scope, cloud: { ...cloud, invocation } });
+    results.set(form.id, own);
+    if (form.block !== 'if') result = own;
+    else if (Object(own).ok !== true) return { isSkipped: true };
+  }
+  return { result };
+}
+
+export function playBlock(form: FormOf<RowForm['block']>, scope: Scope): Promise<unknown> {
+  switch (form.block) {
+    case 'get':
+      return playGet(form, scope);
+    case 'put':
+      return playPut(form, scope);
+    case 'add':
+      return playAdd(form, scope);
+    case 'make':
+      return playMake(form, scope);
+    case 'request':
+      return playRequest(form, scope);
+    case 'if':
+      return playIf(form, scope);
+    case 'resume':
+      return playResume(form, scope);
+  }
+}

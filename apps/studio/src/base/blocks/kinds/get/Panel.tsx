@@ -1,0 +1,22 @@
+/** The panel of *Get a key*. */
+import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
+import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+
+import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
+
+export function GetPanel(props: PanelProps<'get'>) {
+  const { card, form, shown, preview, note, edit } = props;
+  const foot = (
+    <ExampleFoot title="It will get" note={note} form={shown} preview={preview}>
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
+      ))}
+    </ExampleFoot>
+  );
+  return (
+    <FormBody {...props} foot={foot}>
+      <KeyRow value={form.key} onEdit={(key, how) => edit({ ...form, key }, how)} />
+    </FormBody>
+  );
+}

@@ -1,0 +1,13 @@
+/** The block *Put a key*. */
+import type { FormOf } from '../../../document/forms.ts';
+import type { Scope } from '../../code/scope.ts';
+import { fillNeeded } from '../../code/fill.ts';
+import { inKey } from '../../code/in-key.ts';
+
+// The store gets it when the run commits.
+export async function playPut(form: FormOf<'put'>, scope: Scope): Promise<unknown> {
+  const key = await fillNeeded(form.key, scope, inKey);
+  const value = await fillNeeded(form.value, scope);
+  await scope.cloud.put(key, value);
+  return value;
+}

@@ -1,0 +1,197 @@
+/** The panel of *HTTP request*. */
+import { X } from 'lucide-react';
+import {
+  type ClipboardEvent,
+  type SyntheticEvent,
+  useEffect,
+  useEffectEvent,
+  useState,
+} from 'react';
+import { useStore } from 'zustand';
+import { useBackend } from '../../../backend/backend.ts';
+import { textValue } from '../../../document/form-values.ts';
+import type { FormOf } from '../../../document/forms.ts';
+import { useNodeRun } from '../../../document/use-node-run.ts';
+import { countText } from '../../../text/format-amount.ts';
+import { Button, IconButton } from '../../../ui/Button.tsx';
+import { Select } from '../../../ui/Select.tsx';
+import { getSketch } from '../../../../author/drawing/use-drawing.ts';
+import { AllowHost } from '../../../../author/block-panels/AllowHost.tsx';
+import { isCurl, urlOf } from '../../../../author/library/pasted-text.ts';
+import { hostOf } from '../../../../author/library/request-hosts.ts';
+import { Line, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
+import { type Edit, FormSlot } from '../../../../author/slots/FormSlot.tsx';
+import { declineToken } from '../../../../author/pasting/held-tokens.ts';
+import { isSame } from '../../../../author/slots/slot-text.ts';
+import { AnswerRow } from '../../../../author/block-panels/AnswerRow.tsx';
+import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
+import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { BodyRows, HeaderRows } from '../../../../author/block-panels/MessageRows.tsx';
+import {
+  pasteCurl,
+  type Pasted,
+  pastedStore,
+  withHeldTokens,
+} from '../../../../author/pasting/paste-curl.ts';
+import { SecretNotices, SecretOffers } from '../../../../author/block-panels/SecretNotices.tsx';
+import { textPartsOf, tokensIn } from '../../../../author/pasting/tokens.ts';
+import styles from '../../../../author/block-panels/BlockPanels.module.css';
+
+type Request = FormOf<'request'>;
+
+const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
+
+function Differences({ pasted }: { readonly pasted: Pasted }) {
+  const [isShown, setShown] = useState(false);
+  if ('refusal' in pasted)
+    return (
+      <PanelNotice asks>
+        <b role="alert">The command was not taken.</b> {pasted.refusal}
+      </PanelNotice>
+    );
+  const notes = pasted.notes.filter((note) => isShown || !pasted.usual.includes(note));
+  return (
+    <PanelNotice>
+      {' '}
+      <section aria-label="What differs from your command" className={styles['differences']}>
+        <header>
+          <b>What differs from your command</b>
+          <Button variant="link" size="small" onPress={() => setShown(!isShown)}>
+            {isShown
+              ? 'Less'
+              : `${notes.length === 0 ? 'Show' : 'And'} ${countText(pasted.usual.length, 'detail')}`}
+          </Button>
+          <IconButton
+            label="Close what differs"
+            onPress={() => pastedStore.setState({ pasted: undefined })}
+          >
+            <X size={14} aria-hidden />
+          </IconButton>
+        </header>
+        {isShown && <pre>{pasted.command}</pre>}
+        <ul>
+          {notes.map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
+      </section>
+    </PanelNotice>
+  );
+}
+
+/** `post pay.example` has a method, and a URL that lacks its scheme. */
+function withWholeUrl(form: Request): Request {
+  const [first, ...rest] = textPartsOf(form.url) ?? [];
+  if (typeof first !== 'string' || first.trim() === '') return form;
+  const [, word = '', typed = ''] = /^\s*(?:([a-z]+)\s+(?=\S))?(.*)$/isu.exec(first) ?? [];
+  const method = METHODS.find((candidate) => candidate === word.toUpperCase());
+  const start = method === undefined ? first.trimStart() : typed;
+  return {
+    ...form,
+    method: method ?? form.method,
+    url: textValue([urlOf(rest.length === 0 ? start.trimEnd() : start), ...rest]),
+  };
+}
+
+export function RequestPanel(props: PanelProps<'request'>) {
+  const { card, form, shown, preview, note } = props;
+  const backend = useBackend();
+  const pasted = useStore(pastedStore, (state) =>
+    state.pasted?.card === card.id ? state.pasted : undefined,
+  );
+  // What the form has at first, its author has decided on before.
+  const acceptOwn = useEffectEvent(() =>
+    tokensIn(form).forEach(({ value }) => declineToken(value)),
+  );
+  useEffect(() => acceptOwn(), []);
+
+  const edit: Edit<Partial<Request>> = (change, how) => {
+    const next = { ...form, ...change };
+    props.edit(how === undefined ? withHeldTokens(withWholeUrl(next)) : next, how);
+  };
+  function changeLater(change: (now: Request) => Request) {
+    const now = getSketch(backend).card(card.id)?.form;
+    if (now?.block === 'request') props.edit(change(now));
+  }
+  // A typed text is whole only when its slot is left. The change joins the typing, so undo keeps no token.
+  function settle({ target }: SyntheticEvent) {
+    const next = withHeldTokens(withWholeUrl(form));
+    if (target instanceof Element && target.matches('[contenteditable]') && !isSame(next, form))
+      props.edit(next, 'typed');
+  }
+  function paste(event: ClipboardEvent) {
+    const text = event.clipboardData.getData('text/plain');
+    if (
+      !isCurl(text) ||
+      !(event.target instanceof Node && event.currentTarget.contains(event.target))
+    )
+      return;
+    event.preventDefault();
+    void pasteCurl(backend, card.id, text);
+  }
+
+  const host = hostOf(form.url);
+  const hasRun = useNodeRun(card.node.id) !== undefined;
+  const offers = <SecretOffers form={form} onChange={changeLater} />;
+  const foot = (
+    <ExampleFoot
+      title="It will send"
+      note={note}
+      action={preview?.origin === undefined && !hasRun ? 'Nothing has been sent.' : undefined}
+      form={shown}
+      preview={preview}
+      after={<AnswerRow card={card.id} form={form} preview={preview} />}
+    >
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
+      ))}
+    </ExampleFoot>
+  );
+  return (
+    <FormBody
+      {...props}
+      foot={foot}
+      more={pasted === undefined && tokensIn(form).length > 0 && offers}
+    >
+      <div
+        className={styles['form']}
+        onPasteCapture={paste}
+        onBlurCapture={settle}
+        onKeyDownCapture={(event) => {
+          // These keys may run or publish the draft. In the search of a field, Enter takes that.
+          const isEnd =
+            event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey));
+          if (isEnd && event.currentTarget.querySelector('[role="combobox"]') === null)
+            settle(event);
+        }}
+      >
+        <SecretNotices form={form} onChange={changeLater} />
+        {pasted !== undefined && offers}
+        {pasted !== undefined && <Differences pasted={pasted} />}
+        <Line>
+          <Select
+            label="Method"
+            isLabelHidden
+            choices={[...new Set([...METHODS, form.method])].map((id) => ({ id, label: id }))}
+            value={form.method}
+            onChange={(method) => edit({ method })}
+          />
+          <FormSlot
+            at={['url']}
+            label="URL"
+            mode="text"
+            placeholder="A URL, or paste a curl command"
+            value={form.url}
+            onEdit={(url, how) => edit({ url }, how)}
+          />
+        </Line>
+        {host !== undefined && <AllowHost hosts={[host]} />}
+        <HeaderRows message={form} onEdit={edit} />
+        {(form.body !== undefined || !/^(?:GET|HEAD)$/u.test(form.method)) && (
+          <BodyRows message={form} onEdit={edit} />
+        )}
+      </div>
+    </FormBody>
+  );
+}

@@ -1,0 +1,16 @@
+/** The block *HTTP request*. */
+import type { FormOf } from '../../../document/forms.ts';
+import type { Scope } from '../../code/scope.ts';
+import { fill, fillNeeded } from '../../code/fill.ts';
+import { headersOf } from '../../code/headers-of.ts';
+import { inHeader, inTextOfBody, inUrl } from '../../code/in-request.ts';
+import { send } from '../../code/send.ts';
+
+// Fills the fields into the request, and sends it. The result is the body of the response.
+export async function playRequest(form: FormOf<'request'>, scope: Scope): Promise<unknown> {
+  const url = await fillNeeded(form.url, scope, inUrl);
+  const headers = headersOf(await fill(form.headers, scope, inHeader));
+  const encode = '$text' in Object(form.body) ? inTextOfBody(headers) : undefined;
+  const body = await fill(form.body, scope, encode);
+  return send(String(url), form.method, headers, body, scope.cloud, scope.sender);
+}
