@@ -11,7 +11,7 @@ import { CommandFailure, refused, unreachable, wrongUsage } from './command-fail
  */
 
 /** The server keeps the stored fields that are newer than this. */
-export const CONTRACT_VERSION = 23;
+export const CONTRACT_VERSION = 24;
 
 export const URL_DEFAULT = 'http://127.0.0.1:4600';
 

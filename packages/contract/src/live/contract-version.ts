@@ -90,8 +90,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `traffic` counts the trips that hits have `spared`.
  *     Lectures; a lead may be at an item of a `lecture`.
  *     A run may say that it `lacksArguments`.
+ * 24: the release 1.4.0.
  */
-export const CONTRACT_VERSION = 23;
+export const CONTRACT_VERSION = 24;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

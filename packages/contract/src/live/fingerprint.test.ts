@@ -34,6 +34,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   21: '10439fdc',
   22: '959b8887',
   23: 'e961ed69',
+  24: 'e961ed69',
 };
 
 /** FNV-1a over UTF-16 code units. */
