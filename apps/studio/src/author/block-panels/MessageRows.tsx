@@ -12,7 +12,7 @@ import {
   headersValue,
   type Message,
   withBodyKind,
-} from './message-body.ts';
+} from '../drawing/message-body.ts';
 
 interface MessageProps {
   readonly message: Message;

@@ -11,8 +11,9 @@ import { sourceOfCode } from '../library/block-sources.ts';
 import { readCurl } from '../library/curl/read-curl.ts';
 import { type Arrived, startRecordingService } from '../library/testkit/recording-service.ts';
 import { formOfCurl } from '../pasting/curl-form.ts';
-import { warningsOf } from './form-warnings.ts';
+import { textWarningsOf } from '../problems/text-warnings.ts';
 import { tokensIn, withoutTokens } from '../pasting/tokens.ts';
+import { checkRequest } from '../../base/blocks/kinds/request/check.ts';
 
 const { api } = await startRealServer();
 const { host, ledger } = await startRecordingService();
@@ -37,7 +38,11 @@ async function byBlock(command: string) {
   const read = readCurl(withHost(command));
   assert(typeof read !== 'string', JSON.stringify(read));
   const pasted = formOfCurl(read);
-  expect(warningsOf(pasted).filter(({ subject }) => subject !== '{id}')).toEqual([]);
+  expect(
+    [...checkRequest(pasted), ...textWarningsOf(pasted)].filter(
+      ({ headline }) => !headline[0].startsWith('`{id}`'),
+    ),
+  ).toEqual([]);
   const tokens = tokensIn(pasted).filter(({ isLikely }) => isLikely);
   const secrets = new Map(tokens.map(({ value }, at) => [value, { $secret: `TOKEN${at}` }]));
   for (const [value, { $secret }] of secrets)

@@ -1,4 +1,7 @@
-/** The amber and grey places of a drawing. While it has any, *Run* and *Publish…* only lead there. Pure. */
+/**
+ * The errors among a drawing's problems: its amber and grey places. While it has any, *Run* and *Publish…*
+ * only lead there. Pure.
+ */
 import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
@@ -29,30 +32,9 @@ import { joinOf, runsWith } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
+import type { CardFinding, Finding } from './finding.ts';
 
-export interface Fault {
-  readonly card: string;
-  readonly kind:
-    | 'grey'
-    | 'empty'
-    | 'token'
-    | 'chip'
-    | 'or-else'
-    | 'outcome'
-    | 'join'
-    | 'responses'
-    | 'row';
-  /**
-   * For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if only the
-   * canvas fixes it.
-   */
-  readonly row: string | undefined;
-  /** The fault, and its remedy. Backticks stand around names. */
-  readonly headline: readonly [what: string, advice: string];
-  readonly chip?: Chip | undefined;
-}
-
-type Found = Omit<Fault, 'card'>;
+type Found = Omit<Finding, 'severity'>;
 
 const MISSING = 'One value is missing.';
 
@@ -174,9 +156,7 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
     row,
     headline: [MISSING, advice],
   });
-  const unset = (definitionOf(form).unsetRows?.(form) ?? []).map(({ row, advice }) =>
-    empty(row, advice),
-  );
+  const own = definitionOf(form).check?.(form, card, sketch) ?? [];
   const found = slotsOf(form).flatMap(({ value, at: slot }) =>
     [...leavesOf(value, slot)].flatMap(({ shape, at }, index, all) => {
       // The chip before it tells of its empty stand-in.
@@ -190,7 +170,11 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
       return chipFault(sketch, card, shape.chip, at) ?? emptyStandIn(sketch, shape.chip, at) ?? [];
     }),
   );
-  return [...unset, ...found, ...standInFaults(sketch, form)];
+  return [
+    ...own.filter(({ severity }) => severity === 'error'),
+    ...found,
+    ...standInFaults(sketch, form),
+  ];
 }
 
 /** A released block whose needed port has lost its value would take it from the caller. */
@@ -344,16 +328,20 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
 
 const known = new WeakMap<
   Sketch,
-  { readonly published: unknown; readonly faults: readonly Fault[] }
+  { readonly published: unknown; readonly faults: readonly CardFinding[] }
 >();
 
 /** In the order of the cards, and those of outcomes last, since they are open for as long as one draws on. */
-export function faultsOf(sketch: Sketch, published?: DagDocument): readonly Fault[] {
+export function faultsOf(sketch: Sketch, published?: DagDocument): readonly CardFinding[] {
   const before = known.get(sketch);
   if (before !== undefined && before.published === published) return before.faults;
   const faults = [...sketch.drawing.cardById.values()]
     .flatMap((card) =>
-      cardFaults(sketch, card, published).map((fault) => ({ ...fault, card: card.id })),
+      cardFaults(sketch, card, published).map((fault): CardFinding => ({
+        ...fault,
+        severity: 'error',
+        card: card.id,
+      })),
     )
     .toSorted((a, b) => Number(a.kind === 'outcome') - Number(b.kind === 'outcome'));
   known.set(sketch, { published, faults });

@@ -1,20 +1,21 @@
-/** The amber and grey places of the open document. */
+/** The errors of the open document, for code that loads before the checks for warnings do. */
 import type { Backend } from '../../base/backend/backend.ts';
 import { documentStore, useOpenDocument } from '../../base/document/document-store.ts';
-import { type Fault, faultsOf } from './faults.ts';
+import { faultsOf } from './faults.ts';
 import { getSketch, useSketch } from './use-drawing.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
+import type { CardFinding } from './finding.ts';
 
-export const useFaults = (): readonly Fault[] =>
+export const useFaults = (): readonly CardFinding[] =>
   faultsOf(
     useSketch(),
     useOpenDocument(({ saved }) => saved?.document),
   );
 
-export const getFaults = (backend: Backend): readonly Fault[] =>
+export const getFaults = (backend: Backend): readonly CardFinding[] =>
   faultsOf(getSketch(backend), documentStore.getState().saved?.document);
 
 /** Shows the card, and gives the focus to the row that fixes it. */
-export const leadTo = ({ card, row }: Fault): void =>
+export const leadTo = ({ card, row }: CardFinding): void =>
   row === undefined ? selectNode(card) : openPanel(card, row);

@@ -36,6 +36,7 @@ import { type Edit, removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { BLOCKS } from '../../base/blocks/kinds/table.ts';
+import type { Fix } from '../drawing/finding.ts';
 
 export type Refusal = string | undefined;
 
@@ -91,6 +92,11 @@ function withFunctions<T>(
   waiting = done;
   return whileBusy(done);
 }
+
+export const applyFix = (backend: Backend, fix: Fix): Promise<Refusal> =>
+  withFunctions(backend, fix.blocks ?? [], (functionOf) =>
+    edit(backend, fix.label, (sketch) => fix.edit(sketch, functionOf)),
+  );
 
 /** Distinct ids in the example's list tell a box's items apart. */
 function eachKeyCommands(sketch: Sketch, id: NodeId, form: Form): Command[] {

@@ -4,12 +4,12 @@ import { Button } from '../../base/ui/Button.tsx';
 import { commands } from '../../base/ui/commands.ts';
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { useSketch } from '../drawing/use-drawing.ts';
-import { leadTo, useFaults } from '../drawing/use-faults.ts';
-import { usePaths } from '../paths/use-paths.ts';
 import { withCode } from '../paths/Words.tsx';
 import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { usePreview } from './example-store.ts';
 import { exampleWordsOf } from './example-words.ts';
+import { isOpenWarning } from '../problems/find-problems.ts';
+import { showProblem, useProblems } from '../problems/use-problems.ts';
 import styles from './ExampleHeadline.module.css';
 
 /** A longer sentence gets smaller print, and two lines. */
@@ -34,14 +34,18 @@ const Words = ({ tone, lead, rest }: WordsProps) => (
 );
 
 export function ExampleHeadline() {
-  const [sketch, preview, faults] = [useSketch(), usePreview(), useFaults()];
-  const [[fault], [mark]] = [faults, usePaths().marks];
+  const [sketch, preview, problems] = [useSketch(), usePreview(), useProblems()];
+  const fault = problems.find(({ severity }) => severity === 'error');
+  // The example's own sentence ends with the warning of a lost update.
+  const warning = problems.find(
+    (problem) => isOpenWarning(problem) && problem.kind !== 'lost-update',
+  );
   const { lead, rest, failing } = exampleWordsOf(sketch, preview, useRollbacks());
   if (fault !== undefined)
     return (
       <div className={styles['line']}>
         <Words tone="amber" lead={fault.headline[0]} rest={fault.headline[1]} />
-        <Button data-testid="show-fault" onPress={() => leadTo(fault)}>
+        <Button data-testid="show-fault" onPress={() => showProblem(fault)}>
           {fault.kind === 'empty' ? 'Fill it in' : 'Show it'}
           <Shortcut keys={commands['next-mark'].keys[0]} />
         </Button>
@@ -71,14 +75,15 @@ export function ExampleHeadline() {
         <Button onPress={() => openPanel(doubted, error.at?.join('.'))}>Show it</Button>
       </div>
     );
-  if (mark === undefined)
+  if (warning === undefined)
     return <Words tone={lead.endsWith('.') ? 'plain' : 'example'} lead={lead} rest={rest} />;
-  const [effect, situation] = mark.headline;
+  const words = <Words tone="amber" lead={warning.headline[0]} rest={warning.headline[1]} />;
+  // A mark has its own button beside the headline.
+  if (warning.mark !== undefined) return words;
   return (
-    <Words
-      tone="amber"
-      lead={situation === '' ? `${effect}.` : effect}
-      rest={situation && `${situation}.`}
-    />
+    <div className={styles['line']}>
+      {words}
+      <Button onPress={() => showProblem(warning)}>Show it</Button>
+    </div>
   );
 }

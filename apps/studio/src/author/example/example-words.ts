@@ -5,7 +5,7 @@ import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
 import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { racingPutOf } from '../drawing/lost-updates.ts';
+import { lostUpdateWarnings } from '../problems/lost-updates.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { dropsPuts, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import {
@@ -184,7 +184,7 @@ export function exampleWordsOf(
   const open = played.find(({ way }) => way === 'maybe');
   const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;
   const race =
-    racingPutOf(sketch) !== undefined ||
+    lostUpdateWarnings(sketch).length > 0 ||
     mayLoseUpdate(
       sketch,
       running.flatMap(({ operations }) => operations),

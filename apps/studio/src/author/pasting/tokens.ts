@@ -1,6 +1,7 @@
 /** Finds the typed texts of a request that may be tokens, and puts secrets in their place. Pure. */
 import { isDistinct, isIdempotencyHeader } from '@stormglass/core';
 import {
+  textPartsOf,
   type Chip,
   type FormValue,
   rowsValue,
@@ -49,13 +50,6 @@ function likelihoodOf(name: string, value: string): boolean | undefined {
 }
 
 type Replace = (found: Token) => TextPart;
-
-/** `undefined` for a value that is no text. */
-export function textPartsOf(value: FormValue): readonly TextPart[] | undefined {
-  const shape = shapeOf(value);
-  if (shape.kind === 'text') return shape.parts;
-  return typeof value === 'string' ? [value] : undefined;
-}
 
 function inValue(name: string, typed: string, replace: Replace): FormValue {
   const [, scheme = '', value = ''] =

@@ -11,7 +11,7 @@ import { Field } from '../../base/ui/Field.tsx';
 import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
-import { DagWarnings } from '../paths/DagWarnings.tsx';
+import { DagWarnings } from './DagWarnings.tsx';
 import { followInAddress } from './catch-up.ts';
 import type { Change, Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';

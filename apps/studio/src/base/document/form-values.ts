@@ -117,6 +117,13 @@ export function textValue(parts: readonly TextPart[]): FormValue {
   return joined.length <= 1 && typeof first === 'string' ? first : { $text: joined };
 }
 
+/** `undefined` for a value that is no text. */
+export function textPartsOf(value: FormValue): readonly TextPart[] | undefined {
+  const shape = shapeOf(value);
+  if (shape.kind === 'text') return shape.parts;
+  return typeof value === 'string' ? [value] : undefined;
+}
+
 /** The value that makes exactly this JSON, even if that looks like a chip. */
 export function dataValue(data: unknown): FormValue {
   if (typeof data === 'string' || typeof data === 'number' || typeof data === 'boolean')

@@ -11,6 +11,9 @@ import type { Look } from '../looks.ts';
 import type { Piece } from '../preview-pieces.ts';
 import type { CardPreview, PreviewOperation } from '../preview.ts';
 import type { Wording } from '../wording.ts';
+import type { Finding } from '../../../author/drawing/finding.ts';
+import type { Sketch } from '../../../author/drawing/sketch.ts';
+import type { Card } from '../drawing.ts';
 
 export type FormOfKind<Kind extends FormBlock> = Extract<Form, { readonly block: Kind }>;
 
@@ -53,11 +56,13 @@ export interface LinePreview extends CardPreview {
   readonly isInBox: boolean;
 }
 
-/** A setting that has yet to be chosen. */
-export interface UnsetRow {
-  readonly row: string;
-  readonly advice: string;
-}
+/** The error of a setting that has yet to be chosen. */
+export const missingValue = (row: string, advice: string): Finding => ({
+  severity: 'error',
+  kind: 'empty',
+  row,
+  headline: ['One value is missing.', advice],
+});
 
 export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kind>> {
   readonly entries: readonly [Entry<Own>, ...Entry<Own>[]];
@@ -81,7 +86,8 @@ export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kin
   /** The label of each of those ways, by its `when`. */
   readonly outcomeLabels?: ReadonlyMap<string | undefined, string>;
   effects(form: Own): Effects;
-  unsetRows?(form: Own): readonly UnsetRow[];
+  /** Its own errors and warnings. Empty slots and unusable chips are found for every block. */
+  check?(form: Own, card: Card, sketch: Sketch): readonly Finding[];
   /** A dynamic import, because screens that only show a DAG must not load the editor. */
   panel(): Promise<ComponentType<PanelProps<Kind>>>;
 }

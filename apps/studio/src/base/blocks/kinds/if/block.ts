@@ -8,7 +8,7 @@ import { code, words } from '../../parts.ts';
 import { strong, briefValue } from '../../preview-pieces.ts';
 import type { CardPreview } from '../../preview.ts';
 import { saying } from '../../wording.ts';
-import type { Block } from '../block.ts';
+import { type Block, missingValue } from '../block.ts';
 import { playIf } from './run.ts';
 
 export const YES: Output = { when: 'result.ok' };
@@ -68,7 +68,7 @@ export const ifBlock: Block<'if'> = {
     ['else', 'No'],
   ]),
   effects: () => ({ hasFields: false }),
-  unsetRows: ({ conditions }) =>
-    conditions.length === 0 ? [{ row: 'conditions', advice: 'Add a condition.' }] : [],
+  check: ({ conditions }) =>
+    conditions.length === 0 ? [missingValue('conditions', 'Add a condition.')] : [],
   panel: async () => (await import('./Panel.tsx')).IfPanel,
 };

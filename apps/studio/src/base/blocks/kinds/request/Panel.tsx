@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../backend/backend.ts';
-import { textValue } from '../../../document/form-values.ts';
+import { textPartsOf, textValue } from '../../../document/form-values.ts';
 import type { FormOf } from '../../../document/forms.ts';
 import { useNodeRun } from '../../../document/use-node-run.ts';
 import { countText } from '../../../text/format-amount.ts';
@@ -35,7 +35,7 @@ import {
   withHeldTokens,
 } from '../../../../author/pasting/paste-curl.ts';
 import { SecretNotices, SecretOffers } from '../../../../author/block-panels/SecretNotices.tsx';
-import { textPartsOf, tokensIn } from '../../../../author/pasting/tokens.ts';
+import { tokensIn } from '../../../../author/pasting/tokens.ts';
 import styles from '../../../../author/block-panels/BlockPanels.module.css';
 
 type Request = FormOf<'request'>;

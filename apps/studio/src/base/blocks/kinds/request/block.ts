@@ -9,6 +9,7 @@ import { readable, UNKNOWN } from '../../preview.ts';
 import { sayRequest } from '../../wording.ts';
 import type { Block } from '../block.ts';
 import { playRequest } from './run.ts';
+import { checkRequest } from './check.ts';
 
 /** A node's name is shown everywhere, so it must not begin a token. */
 const isIdOrToken = (segment: string): boolean =>
@@ -53,5 +54,6 @@ export const requestBlock: Block<'request'> = {
     return operation.method === 'GET' ? [address, words(' answers '), code('?')] : [address];
   },
   effects: () => ({ hasFields: true }),
+  check: checkRequest,
   panel: async () => (await import('./Panel.tsx')).RequestPanel,
 };

@@ -12,7 +12,7 @@ import { isEmpty, rowsOf } from '../../../../author/drawing/row-edits.ts';
 import { HeaderLines, Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
 import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
 import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { bodyKindOf, headersValue } from '../../../../author/block-panels/message-body.ts';
+import { bodyKindOf, headersValue } from '../../../../author/drawing/message-body.ts';
 import { BodyRows, HeaderRows } from '../../../../author/block-panels/MessageRows.tsx';
 import { jsonPieces, textPieces } from '../../../../author/block-panels/tinting.ts';
 import { useState } from 'react';

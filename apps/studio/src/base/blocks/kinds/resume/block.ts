@@ -7,7 +7,7 @@ import { nameAfter } from '../../node-names.ts';
 import { code, type Part, words } from '../../parts.ts';
 import { strong, briefValue, valuePieces } from '../../preview-pieces.ts';
 import { saying } from '../../wording.ts';
-import type { Block } from '../block.ts';
+import { type Block, missingValue } from '../block.ts';
 import { playResume } from './run.ts';
 
 function answerParts(answer: FormValue, { partsOf }: FormWords): Part[] {
@@ -50,9 +50,9 @@ export const resumeBlock: Block<'resume'> = {
         ]
       : undefined,
   effects: () => ({ needsCommit: true, hasFields: false }),
-  unsetRows: ({ dag, wait }) => [
-    ...(dag === '' ? [{ row: 'dag', advice: 'Say whose run to resume.' }] : []),
-    ...(wait === '' ? [{ row: 'wait', advice: 'Say which wait to answer.' }] : []),
+  check: ({ dag, wait }) => [
+    ...(dag === '' ? [missingValue('dag', 'Say whose run to resume.')] : []),
+    ...(wait === '' ? [missingValue('wait', 'Say which wait to answer.')] : []),
   ],
   panel: async () => (await import('./Panel.tsx')).ResumePanel,
 };

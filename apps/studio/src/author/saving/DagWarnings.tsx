@@ -5,13 +5,14 @@ import { performGesture, useOpenDocument } from '../../base/document/document-st
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
-import { racingPutOf } from '../drawing/lost-updates.ts';
+import { headlineOf } from '../paths/mark.ts';
+import { withCode } from '../paths/Words.tsx';
+import { isOpenWarning, type Problem } from '../problems/find-problems.ts';
+import { showProblem, useProblems } from '../problems/use-problems.ts';
+import { WarningButtons } from '../problems/WarningButtons.tsx';
+import type { Fix } from '../drawing/finding.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
-import { openMark } from './mark-store.ts';
-import { headlineOf, type Mark } from './mark.ts';
-import { usePaths } from './use-paths.ts';
-import { withCode } from './Words.tsx';
-import styles from './Words.module.css';
+import styles from '../paths/Words.module.css';
 
 interface DagWarningsProps {
   /** The server's. */
@@ -26,18 +27,24 @@ interface DagWarningsProps {
 export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWarningsProps) {
   const open = useOpenDocument(({ name }) => name);
   const isPublished = changes.some(({ kind, name }) => kind === 'dag' && name === open);
-  const { marks } = usePaths();
+  const all = useProblems().filter((problem) => isPublished && isOpenWarning(problem));
+  const marks = all.flatMap(({ mark }) => mark ?? []);
   const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
-  const [first] = isPublished ? marks : [];
-  const racing = racingPutOf(useSketch());
-  function serialize() {
-    performGesture('Change the level', { type: 'configure', consistency: 'serializable' });
+  const first = all.find(({ mark }) => mark !== undefined);
+  const sketch = useSketch();
+  // The dialog has its own notice of fixed idempotency keys, which also covers older blocks.
+  const ofCards = all.filter(({ mark, kind }) => mark === undefined && kind !== 'fixed-key');
+  function apply(warning: Problem, fix: Fix) {
+    const commands = fix.blocks === undefined ? fix.edit(sketch, (block) => block) : '';
+    // The panel can load the functions that a fix needs, and can say why one is refused.
+    if (typeof commands === 'string') return show(warning);
+    performGesture(fix.label, ...commands);
     onEdited();
   }
-  function show(mark: Mark) {
+  function show(problem: Problem) {
     onLeave();
     // The dialog must have given the focus back before the card takes it.
-    requestAnimationFrame(() => requestAnimationFrame(() => openMark(mark)));
+    requestAnimationFrame(() => requestAnimationFrame(() => showProblem(problem)));
   }
   return (
     <>
@@ -60,20 +67,25 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
           </ul>
         </Notice>
       )}
-      {isPublished && racing !== undefined && (
+      {ofCards.map((warning) => (
         <Notice
+          key={`${warning.card} ${warning.kind}`}
           tone="warning"
-          data-testid="lost-update"
+          data-testid={warning.kind}
           actions={
-            <Button size="small" onPress={serialize}>
-              Use Serializable
-            </Button>
+            <WarningButtons
+              warning={warning}
+              onFix={(fix) => apply(warning, fix)}
+              onToggled={onEdited}
+            />
           }
         >
-          <strong>Two runs at once can lose an update.</strong> Both may read the key before{' '}
-          {racing.id} has put it.
+          <strong>
+            {warning.card}: {withCode(warning.headline[0])}
+          </strong>{' '}
+          {withCode(warning.headline[1])}
         </Notice>
-      )}
+      ))}
       {others.length > 0 && <WarningList title="A DAG may not run as drawn" warnings={others} />}
     </>
   );

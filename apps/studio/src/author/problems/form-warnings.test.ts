@@ -1,16 +1,20 @@
 import { expect, test } from 'vitest';
 import type { FormOf } from '../../base/document/forms.ts';
-import { warningsOf } from './form-warnings.ts';
+import { toDagBody } from '../../base/document/document.ts';
+import { renameCommands } from '../drawing/card-edits.ts';
+import { Drawer } from '../edits/testkit/drawer.ts';
+import { findProblems } from './find-problems.ts';
 
 const ID = { $field: 'request.id' };
 const KEY = { $run: 'key' } as const;
 
 type Part = Partial<FormOf<'request'>>;
 
-const textsOf = (part: Part): string[] =>
-  warningsOf({ block: 'request', method: 'POST', url: 'https://pay.example/', ...part }).map(
-    ({ subject = '', text }) => `${subject} ${text}`.trim(),
-  );
+function textsOf(part: Part): string[] {
+  const drawer = new Drawer();
+  drawer.add('pay', { block: 'request', method: 'POST', url: 'https://pay.example/', ...part });
+  return findProblems(drawer.sketch).map(({ headline }) => headline.join(' ').replaceAll('`', ''));
+}
 
 test.each<[Part, RegExp]>([
   [{ url: { $text: ['https://pay.example', ID] } }, /part of the host/u],
@@ -36,4 +40,15 @@ test.each<[Part]>([
   [{ body: { idempotency_key: KEY, other: { idempotency_key: null } } }],
 ])('%j is fine', (part) => {
   expect(textsOf(part)).toEqual([]);
+});
+
+test('a dismissed warning stays dismissed after its block is renamed and the DAG is saved', () => {
+  const drawer = new Drawer();
+  drawer.add('get', { block: 'get', key: 'order:{id}' });
+  const [warning] = findProblems(drawer.sketch);
+  expect(warning).toMatchObject({ card: 'get', kind: 'braces', isDismissed: false });
+  drawer.edit([{ type: 'set-intent', ...warning!.intent!, isIntended: true }]);
+  drawer.edit(renameCommands(drawer.sketch, 'get', 'load'));
+  const reopened = new Drawer(toDagBody(drawer.sketch.document));
+  expect(findProblems(reopened.sketch)).toMatchObject([{ card: 'load', isDismissed: true }]);
 });

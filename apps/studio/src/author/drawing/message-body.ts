@@ -6,7 +6,7 @@ import {
   type Row,
   rowsValue,
 } from '../../base/document/form-values.ts';
-import { laidOut, layoutOf, rowsOf } from '../drawing/row-edits.ts';
+import { laidOut, layoutOf, rowsOf } from './row-edits.ts';
 
 export interface Message {
   readonly headers?: FormValue | undefined;

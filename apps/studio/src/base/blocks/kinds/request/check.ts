@@ -1,0 +1,39 @@
+/** The warnings of an *HTTP request*. Pure. */
+import type { Finding } from '../../../../author/drawing/finding.ts';
+import { FIXED_KEY_EFFECT, fixedKeyOfForm } from '../../../document/fixed-key.ts';
+import { chipsOf, textPartsOf } from '../../../document/form-values.ts';
+import type { FormOfKind } from '../block.ts';
+
+export function checkRequest(form: FormOfKind<'request'>): Finding[] {
+  const { method, url, body } = form;
+  const findings: Finding[] = [];
+  const warn = (kind: string, row: string | undefined, ...headline: [string, string]) =>
+    findings.push({ severity: 'warning', kind, row, headline });
+  const [first, second] = textPartsOf(url) ?? chipsOf(url);
+  const isInHost =
+    typeof first === 'object' ||
+    (second !== undefined && !/^(?:\w+:\/\/)?[^/?#]*[^/?#:][/?#]/u.test(first ?? ''));
+  if (isInHost)
+    warn(
+      'field-in-host',
+      'url',
+      'A field or a secret cannot be a part of the host.',
+      'Type the host and a / before it.',
+    );
+  if (body !== undefined && /^(?:GET|HEAD)$/u.test(method))
+    warn(
+      'body-of-get',
+      'body',
+      `A ${method} has no body.`,
+      'Choose another method, or None for the body.',
+    );
+  const fixed = fixedKeyOfForm(form);
+  if (fixed !== undefined)
+    warn(
+      'fixed-key',
+      undefined,
+      `\`${fixed}\` ${FIXED_KEY_EFFECT}`,
+      'Put this run’s key or a field in its place.',
+    );
+  return findings;
+}
