@@ -246,11 +246,19 @@ test('machines of the last release are replaced one by one, and refused once the
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
     await triggers.check({ isIdle: true });
     expect(await storedKeys(cluster.roaming())).toEqual(stored);
+  });
+
+  await test.step('a machine of the last release is refused', async () => {
+    const byFormat = /A newer release has written/u;
+    const byProtocol = /Run the cluster's release here/u;
+    await expect(second!.start(release)).rejects.toThrow('exit code 1');
+    await expect
+      .poll(() => second!.output)
+      .toMatch(new RegExp(`${byFormat.source}|${byProtocol.source}`, 'u'));
+    // The protocol binds only running machines. A newer data format also keeps it from starting alone.
+    if (!byFormat.test(second!.output)) return;
     await first.stop();
     await expect(first.start(release)).rejects.toThrow('exit code 1');
-    // The data format is checked first, and the protocol if both releases have the same format.
-    await expect
-      .poll(() => first.output)
-      .toMatch(/A newer release has written|Run the cluster's release here/u);
+    await expect.poll(() => first.output).toMatch(byFormat);
   });
 });
