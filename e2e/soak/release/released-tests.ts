@@ -3,7 +3,7 @@
  * checkout's server and test kit.
  */
 import { execFile } from 'node:child_process';
-import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
@@ -80,6 +80,14 @@ async function replaceIn(folder: string, { file, was, now }: Replacement): Promi
   await writeFile(join(folder, file), parts.join(now));
 }
 
+/** Without a toolchain in its folder, the release's `races` would install a copy from the registry. */
+async function linkToolchain(folder: string): Promise<void> {
+  const bin = '.toolchain/bin';
+  await mkdir(join(folder, bin), { recursive: true });
+  for (const name of ['node', 'pnpm'])
+    await symlink(join(projectRoot, bin, name), join(folder, bin, name));
+}
+
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
     for (const replacement of [
@@ -90,6 +98,7 @@ export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
       ...replacements,
     ])
       await replaceIn(folder, replacement);
+    await linkToolchain(folder);
     // Or its `init` would build the release's kit over this one.
     await rm(join(folder, 'tools/kit'), { recursive: true });
     await ensureKitBuilt();
