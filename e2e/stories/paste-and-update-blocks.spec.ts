@@ -3,7 +3,14 @@
  * today's blocks.
  */
 import { readFileSync } from 'node:fs';
-import { getDag, getKey, putOutboundHosts, putTrigger, unwrap } from '@stormglass/client';
+import {
+  getDag,
+  getFunction,
+  getKey,
+  putOutboundHosts,
+  putTrigger,
+  unwrap,
+} from '@stormglass/client';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -149,10 +156,15 @@ test('a DAG of 1.2.0 opens unchanged, and gets the fixes when its author asks', 
 
   await studio.pressPublish();
   await expect(page.getByTestId('fixed-key')).toContainText('PayPal-Request-Id of post-order');
+  await expect(page.getByRole('dialog')).toContainText('The new code of post-order keeps every');
   await studio.confirmPublish();
   await studio.expectSaved();
   expect((await post(url, {})).status).toBe(200);
   expect(await unwrap(getKey(api.client, `order:${LONG_ID}`))).toMatchObject({
     value: { id: LONG_ID },
+  });
+  // Other DAGs may use the released function.
+  expect(await unwrap(getFunction(api.client, 'httpRequest'))).toMatchObject({
+    source: releasedSource('request'),
   });
 });

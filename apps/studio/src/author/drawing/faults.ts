@@ -28,6 +28,7 @@ import {
 } from '../../base/document/forms.ts';
 import { chipOfEdge } from '../../base/document/released-forms.ts';
 import { isFieldPort } from '../../base/document/templates.ts';
+import { outdatedCodeErrors } from './code-updates.ts';
 import { joinOf, runsWith } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
@@ -282,6 +283,7 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
       row: undefined,
       headline: [`Nothing leads to ${id}.`, 'Draw a line to it, or delete it.'],
     },
+    ...(card.box === undefined ? outdatedCodeErrors(sketch, card) : []),
     ...unfilled,
     ...(hasForms && card.isReached ? lackingFaults(sketch, card) : []),
     ...(form === undefined

@@ -25,6 +25,7 @@ import {
   type Where,
 } from '../drawing/card-edits.ts';
 import { betterNameOf, unusedNameOf } from '../drawing/card-names.ts';
+import { changedCardsOf, outdatedBlocksOf, updateCodeCommands } from '../drawing/code-updates.ts';
 import { eachKeyOf, firstFormOf } from './first-forms.ts';
 import {
   formCommands,
@@ -93,10 +94,29 @@ function withFunctions<T>(
   return whileBusy(done);
 }
 
-export const applyFix = (backend: Backend, fix: Fix): Promise<Refusal> =>
-  withFunctions(backend, fix.blocks ?? [], (functionOf) =>
-    edit(backend, fix.label, (sketch) => fix.edit(sketch, functionOf)),
+/** The blocks whose current functions {@link withCurrentCode} needs for this edit. */
+function outdatedBlocksIn(sketch: Sketch, commands: Edit): StoredBlock[] {
+  if (typeof commands === 'string') return [];
+  return outdatedBlocksOf(sketch, changedCardsOf(sketch, commands));
+}
+
+/** Gives the changed cards today's code, because older code would ignore a new setting. */
+function withCurrentCode(sketch: Sketch, commands: Edit, functionOf: FunctionOfBlock): Edit {
+  if (typeof commands === 'string' || outdatedBlocksIn(sketch, commands).length === 0)
+    return commands;
+  const cards = changedCardsOf(sketch, commands);
+  return [...commands, ...updateCodeCommands(sketch.after(commands), cards, functionOf)];
+}
+
+export function applyFix(backend: Backend, fix: Fix): Promise<Refusal> {
+  const before = getSketch(backend);
+  const outdated = outdatedBlocksIn(before, fix.edit(before, NO_FUNCTIONS));
+  return withFunctions(backend, [...(fix.blocks ?? []), ...outdated], (functionOf) =>
+    edit(backend, fix.label, (sketch) =>
+      withCurrentCode(sketch, fix.edit(sketch, functionOf), functionOf),
+    ),
   );
+}
 
 /** Distinct ids in the example's list tell a box's items apart. */
 function eachKeyCommands(sketch: Sketch, id: NodeId, form: Form): Command[] {
@@ -129,17 +149,20 @@ export function addCard(
 ): Promise<{ readonly id: NodeId } | string> {
   const card: NewCard =
     'block' in what ? { form: what.form ?? BLOCKS[what.block].entries[0].blank } : what;
-  const isInBox =
-    where.kind === 'box' ||
-    (where.kind === 'after' && getSketch(backend).card(where.from)?.box !== undefined);
-  const block = isInBox ? undefined : card.form?.block;
+  const neighbour = getSketch(backend).card(where.kind === 'after' ? where.from : undefined);
+  const box = where.kind === 'box' ? where.box : neighbour?.box;
+  const block = box === undefined ? card.form?.block : undefined;
+  const boxes = box === undefined ? [] : [box];
+  const outdated = outdatedBlocksOf(getSketch(backend), boxes);
   const blocks =
     block === 'each' ? ([block, 'row', 'count'] as const) : block === undefined ? [] : [block];
-  return withFunctions(backend, blocks, (functionOf) => {
+  return withFunctions(backend, [...blocks, ...outdated], (functionOf) => {
     const sketch = getSketch(backend);
     const added = addCommands(sketch, card, where, place, functionOf);
     if (typeof added === 'string') return added;
-    const { id, commands } = added;
+    const { id } = added;
+    const updates = updateCodeCommands(sketch.after(added.commands), boxes, functionOf);
+    const commands = [...added.commands, ...updates];
     const after = sketch.after(commands);
     const first =
       'block' in what && what.form === undefined ? firstFormOf(after, getPreview(), id) : undefined;
@@ -176,9 +199,17 @@ export function changeForm(
     ...(usesParts(form) && sketches.some(({ drawing }) => drawing.start.parts === undefined)
       ? (['parts'] as const)
       : []),
+    ...sketches.flatMap((candidate) =>
+      outdatedBlocksOf(candidate, [candidate.card(id)?.box ?? id]),
+    ),
   ];
   const changed = withFunctions(backend, blocks, (functionOf) =>
-    edit(backend, `Change ${id}`, (now) => withEachKey(now, id, form, functionOf), key),
+    edit(
+      backend,
+      `Change ${id}`,
+      (now) => withCurrentCode(now, withEachKey(now, id, form, functionOf), functionOf),
+      key,
+    ),
   );
   if (waiting === undefined) return changed;
   waitingForms.setState((forms) => new Map(forms).set(id, form), true);

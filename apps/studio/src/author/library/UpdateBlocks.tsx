@@ -2,38 +2,36 @@
 import { CircleArrowUp } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { blockOf } from '../../base/document/block-functions.ts';
-import type { BlockCode } from '../../base/document/block-versions.ts';
-import { performGesture, useDocument } from '../../base/document/document-store.ts';
-import { editFunction, loadSource, useFunctions } from '../../base/document/function-store.ts';
+import { isBlockNode, stemOf } from '../../base/document/block-functions.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { loadSource, useFunctions } from '../../base/document/function-store.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
-import { checkTyped } from '../saving/function-drafts.ts';
-import { type BlockUpdate, blockUpdateOf } from './block-updates.ts';
+import { repointCommands } from '../drawing/code-updates.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { edit } from '../edits/actions.ts';
+import { type BlockUpdate, blockUpdateOf, differenceLinesOf } from './block-updates.ts';
 import styles from './UpdateBlocks.module.css';
-
-const READS =
-  'keeps every digit of a long id, reads a response in its charset, and keeps a body that is no JSON';
-const LISTS = 'takes fields inside lists';
-
-const FIXES: Readonly<Partial<Record<BlockCode, string>>> = {
-  request: `${READS}. It also ${LISTS}`,
-  'plain-request': READS,
-  'put-by-fields': LISTS,
-  add: 'fails on a long id, which it would round',
-};
 
 async function update(
   backend: Backend,
   { functions, respondWith }: BlockUpdate,
-): Promise<undefined> {
-  const { sourceOfCode } = await import('./block-sources.ts');
-  if (respondWith !== undefined)
-    performGesture('Update the blocks', { type: 'configure', respondWith });
-  for (const [name, code] of functions)
-    editFunction(backend, name, { source: sourceOfCode(code), language: 'javascript' });
-  await Promise.all(functions.keys().map((name) => checkTyped(backend, name)));
+): Promise<string | undefined> {
+  const [{ sourceOfCode }, { functionWith }] = await Promise.all([
+    import('./block-sources.ts'),
+    import('./code-blocks.ts'),
+  ]);
+  const successors = new Map<string | undefined, string>();
+  for (const [name, code] of functions) {
+    const found = await functionWith(backend, stemOf(name), sourceOfCode(code));
+    if (typeof found === 'string') return found;
+    successors.set(name, found.function);
+  }
+  return edit(backend, 'Update the blocks', (sketch) => [
+    ...(respondWith === undefined ? [] : [{ type: 'configure', respondWith } as const]),
+    ...repointCommands(sketch, (node) => successors.get(node.function)),
+  ]);
 }
 
 export function UpdateBlocks() {
@@ -41,7 +39,7 @@ export function UpdateBlocks() {
   const { functions, details, drafts } = useFunctions((state) => state);
   const [shown, setShown] = useState<BlockUpdate>();
   const sourceOf = (name: string) => (drafts.get(name) ?? details.get(name))?.source;
-  const names = document.nodes.flatMap((node) => (blockOf(node) && node.function) ?? []);
+  const names = document.nodes.flatMap((node) => (isBlockNode(node) ? (node.function ?? []) : []));
   const unloaded = [...new Set(names)]
     .filter((name) => functions?.has(name) === true && !details.has(name))
     .join(' ');
@@ -76,15 +74,11 @@ export function UpdateBlocks() {
                   `An endpoint responds with the result of ${namesText(shown.respondWith)}.`}
               </li>
             )}
-            {Array.from(shown.functions, ([name, code]) => (
-              <li key={name}>
-                <code>{name}</code> {FIXES[code] ?? 'gets today’s code'}.
-              </li>
+            {differenceLinesOf(getSketch(backend).program, () => true).map((line) => (
+              <li key={line}>{line}</li>
             ))}
           </ul>
-          {shown.functions.size > 0 && (
-            <p>Other DAGs with these functions get the new code too. Publishing names them.</p>
-          )}
+          {shown.functions.size > 0 && <p>Only this DAG changes. Other DAGs keep their code.</p>}
         </ActionDialog>
       )}
     </>

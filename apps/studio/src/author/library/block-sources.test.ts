@@ -1,6 +1,6 @@
 /**
  * The blocks' stored code is that of the typed source in `base/blocks`. After a change there, run this test with
- * `--update`, and give block-versions.ts the fingerprints that it then names.
+ * `--update`, which writes the code and its fingerprints.
  */
 import { fileURLToPath } from 'node:url';
 import { checkFunction } from '@stormglass/functions/check';
@@ -18,11 +18,16 @@ function portsOf(source: string) {
 
 test('the stored code is built from the typed source', async () => {
   const built = await Promise.all(
-    BLOCK_CODES.map(async (code) => [code, (await buildBlock(code)).split('\n')]),
+    BLOCK_CODES.map(async (code) => [code, await buildBlock(code)] as const),
   );
-  await expect(`${JSON.stringify(Object.fromEntries(built), undefined, 2)}\n`).toMatchFileSnapshot(
-    fileURLToPath(new URL('built-blocks.json', import.meta.url)),
-  );
+  const expectFile = (path: string, entryOf: (source: string) => unknown) => {
+    const entries = Object.fromEntries(built.map(([code, source]) => [code, entryOf(source)]));
+    return expect(`${JSON.stringify(entries, undefined, 2)}\n`).toMatchFileSnapshot(
+      fileURLToPath(new URL(path, import.meta.url)),
+    );
+  };
+  await expectFile('built-blocks.json', (source) => source.split('\n'));
+  await expectFile('../../base/document/current-fingerprints.json', fingerprintOf);
 });
 
 test.each(BLOCK_CODES)('the code of %s is known as today’s, until a user changes it', (code) => {

@@ -1,8 +1,44 @@
 /** The changes that *Update the blocks* offers to a DAG that an earlier release has drawn. Pure. */
 import { type DagNode, type FunctionName, type NodeId, sinksOf } from '@stormglass/core';
+import { drawingOf, START } from '../../base/blocks/drawing.ts';
+import { outdatedCodeOf, type Program } from '../../base/blocks/program.ts';
 import { type BlockCode, blockOfSource } from '../../base/document/block-versions.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import { respondersOf } from '../../base/document/responders.ts';
+import { namesText } from '../../base/text/phrases.ts';
+
+const READS =
+  'keeps every digit of a long id, reads a response in its charset, and keeps a body that is no JSON';
+const LISTS = 'takes fields inside lists';
+
+/** What today's code does differently from that of an earlier release, given the same settings. */
+const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
+  request: `${READS}. It also ${LISTS}`,
+  'plain-request': READS,
+  'put-by-fields': LISTS,
+  add: 'fails on a long id, which it would round',
+};
+
+/** For each kind of outdated code among these nodes, a sentence that says what today's code does differently. */
+export function differenceLinesOf(
+  program: Program,
+  isUpdated: (node: DagNode) => boolean,
+): string[] {
+  const { ownerOf } = drawingOf(program);
+  const updated = program.nodes.flatMap((node) => {
+    const code = outdatedCodeOf(node, program);
+    if (code === undefined || !isUpdated(node)) return [];
+    const owner = ownerOf.get(node.id) ?? node.id;
+    return { card: owner === START ? 'the start' : owner, difference: DIFFERENCES[code] };
+  });
+  const differing = new Set(updated.flatMap(({ card, difference }) => (difference ? card : [])));
+  const told = updated.filter(({ card, difference }) => difference ?? !differing.has(card));
+  return Array.from(
+    Map.groupBy(told, ({ difference }) => difference),
+    ([difference = 'behaves as before, and knows the new settings', group]) =>
+      `The new code of ${namesText([...new Set(group.map(({ card }) => card))])} ${difference}.`,
+  );
+}
 
 export interface BlockUpdate {
   /** The functions with a release's code, each with its successor. */

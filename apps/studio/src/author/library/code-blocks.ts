@@ -17,7 +17,7 @@ async function sourceOf(backend: Backend, name: FunctionName): Promise<string | 
 }
 
 /** A function that has the name and other code stays as it is, and the block takes the next name. */
-async function functionWith(
+export async function functionWith(
   backend: Backend,
   stem: string,
   source: string,

@@ -3,6 +3,7 @@ import { type Intent, intentName } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import type { DagDocument } from '../../base/document/document.ts';
+import { changedCodeWarnings } from '../drawing/code-updates.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import type { CardFinding } from '../drawing/finding.ts';
 import type { Sketch } from '../drawing/sketch.ts';
@@ -21,7 +22,10 @@ export interface Problem extends CardFinding {
 }
 
 /** The checks that look at several cards. That of a single block is the `check` of its definition. */
-const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [lostUpdateWarnings];
+const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [
+  lostUpdateWarnings,
+  changedCodeWarnings,
+];
 
 function cardWarnings(sketch: Sketch): Problem[] {
   const dismissed = new Set(sketch.document.intents?.map(intentName));

@@ -36,6 +36,7 @@ import { fetchDag } from '../../base/document/open-document.ts';
 import { moveDocument } from '../../base/document/rename-document.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp, followInAddress } from './catch-up.ts';
+import { differenceLinesOf } from '../library/block-updates.ts';
 import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { fixedKeysOf } from '../../base/document/fixed-key.ts';
@@ -199,7 +200,14 @@ async function confirmAndSend(
   const open = after && {
     name: after.name,
     proposed: isUntitled(after.name) ? nameFromPath(changed, dags) : undefined,
-    lines: changeLinesOf(before, after),
+    lines: [
+      ...changeLinesOf(before, after),
+      ...(before
+        ? differenceLinesOf({ ...before, functions }, (node) =>
+            after.nodes.some(({ id, function: name }) => id === node.id && name !== node.function),
+          )
+        : []),
+    ],
     blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
   const dagOf = (name: DagName) => dags.find((candidate) => candidate.name === name);

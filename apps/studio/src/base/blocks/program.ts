@@ -1,6 +1,6 @@
 /** A DAG with the sources of those of its functions that are known. Pure. */
 import type { DagEdge, DagNode, Intent } from '@stormglass/core';
-import { blockOfSource } from '../document/block-versions.ts';
+import { type BlockCode, blockOfSource } from '../document/block-versions.ts';
 
 export interface Program {
   readonly nodes: readonly DagNode[];
@@ -18,6 +18,15 @@ function blockCodeOf(node: DagNode, { functions }: Pick<Program, 'functions'>) {
   if (found === undefined) return 'unloaded';
   if (!known.has(found)) known.set(found, blockOfSource(found.source));
   return known.get(found);
+}
+
+/** The name of the node's code, if that is a block's code from an earlier release. */
+export function outdatedCodeOf(
+  node: DagNode,
+  program: Pick<Program, 'functions'>,
+): BlockCode | undefined {
+  const found = blockCodeOf(node, program);
+  return typeof found === 'object' && !found.isCurrent ? found.code : undefined;
 }
 
 export const hasOwnCode = (node: DagNode, program: Pick<Program, 'functions'>): boolean =>

@@ -1,6 +1,6 @@
 /** Knows the code of every block that a release has stored, by its fingerprint. Pure. */
 import { hashOfText } from '@stormglass/core';
-import type { CodeBlockId } from './block-functions.ts';
+import current from './current-fingerprints.json' with { type: 'json' };
 import { FORM_FUNCTIONS, isBlock, type StoredBlock } from './forms.ts';
 
 /** The name of the stored code of a block with a form. */
@@ -22,42 +22,39 @@ export const BLOCK_CODES = [
 
 export type BlockCode = (typeof BLOCK_CODES)[number];
 
-interface Versions {
-  readonly block: CodeBlockId | StoredBlock;
-  /** Today's comes first. Those of releases stay for ever. */
-  readonly fingerprints: readonly string[];
-}
-
-const VERSIONS: Readonly<Record<BlockCode, Versions>> = {
-  get: { block: 'get', fingerprints: ['2mdkz4cnv3'] },
-  'get-by-fields': { block: 'get', fingerprints: ['1wtju69hmi', 'mkphbt4ev'] },
-  put: { block: 'put', fingerprints: ['2m2x7yey84'] },
-  'put-by-fields': { block: 'put', fingerprints: ['35qlxb7uw', '2mn6hh84ms'] },
-  add: { block: 'add', fingerprints: ['2e8rbxm3hx', '2qo421nlt2'] },
-  request: { block: 'request', fingerprints: ['5y109t5bg', '23azo9wws0'] },
-  'plain-request': { block: 'request', fingerprints: ['25ocbyzuxa', '1yneoootr6'] },
-  receive: { block: 'receive', fingerprints: ['24qatpo11t'] },
-  'checked-receive': { block: 'receive', fingerprints: ['ky8tbwugx'] },
-  'form-get': { block: 'get', fingerprints: ['1a6i1qwnr8'] },
-  'form-put': { block: 'put', fingerprints: ['2qeo60xff2'] },
-  'form-add': { block: 'add', fingerprints: ['x1kmlt6z4'] },
-  'form-make': { block: 'make', fingerprints: ['u9e9hjf8i'] },
-  'form-request': { block: 'request', fingerprints: ['1jf9wakeai'] },
-  'form-if': { block: 'if', fingerprints: ['vbo503nz3'] },
-  'form-each': { block: 'each', fingerprints: ['24mfvoiveh'] },
-  'form-row': { block: 'row', fingerprints: ['147nbfbi4'] },
-  'form-count': { block: 'count', fingerprints: ['f2yca1tb0'] },
-  'form-respond': { block: 'respond', fingerprints: ['1pennrcahj'] },
-  'form-resume': { block: 'resume', fingerprints: ['2g6h0s3zf6'] },
-  'form-parts': { block: 'parts', fingerprints: ['gt8bqh3cw'] },
+/** The code of the releases, newest first. An entry stays for ever. A block that no release has needs none. */
+const RELEASED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
+  get: ['2mdkz4cnv3'],
+  'get-by-fields': ['1wtju69hmi', 'mkphbt4ev'],
+  put: ['2m2x7yey84'],
+  'put-by-fields': ['35qlxb7uw', '2mn6hh84ms'],
+  add: ['2e8rbxm3hx', '2qo421nlt2'],
+  request: ['5y109t5bg', '23azo9wws0'],
+  'plain-request': ['25ocbyzuxa', '1yneoootr6'],
+  receive: ['24qatpo11t'],
+  'checked-receive': ['ky8tbwugx'],
+  'form-get': ['1a6i1qwnr8'],
+  'form-put': ['2qeo60xff2'],
+  'form-add': ['x1kmlt6z4'],
+  'form-make': ['u9e9hjf8i'],
+  'form-request': ['1jf9wakeai'],
+  'form-if': ['vbo503nz3'],
+  'form-each': ['24mfvoiveh'],
+  'form-row': ['147nbfbi4'],
+  'form-count': ['f2yca1tb0'],
+  'form-respond': ['1pennrcahj'],
+  'form-resume': ['2g6h0s3zf6'],
+  'form-parts': ['gt8bqh3cw'],
 };
+
+/** `library/block-sources.test.ts` writes that file. */
+const CURRENT: Readonly<Partial<Record<BlockCode, string>>> = current;
 
 /** A checkout on Windows changes the line ends of a pulled folder. */
 export const fingerprintOf = (source: string): string =>
   hashOfText(source.replaceAll('\r\n', '\n').trim()).toString(36);
 
 export interface KnownBlock {
-  readonly block: CodeBlockId | StoredBlock;
   readonly code: BlockCode;
   readonly isCurrent: boolean;
 }
@@ -65,10 +62,9 @@ export interface KnownBlock {
 /** `undefined` for code that a user has written or changed. */
 export function blockOfSource(source: string): KnownBlock | undefined {
   const fingerprint = fingerprintOf(source);
-  const code = BLOCK_CODES.find((candidate) =>
-    VERSIONS[candidate].fingerprints.includes(fingerprint),
+  const code = BLOCK_CODES.find(
+    (candidate) =>
+      CURRENT[candidate] === fingerprint || RELEASED[candidate]?.includes(fingerprint) === true,
   );
-  if (code === undefined) return undefined;
-  const { block, fingerprints } = VERSIONS[code];
-  return { block, code, isCurrent: fingerprints[0] === fingerprint };
+  return code && { code, isCurrent: CURRENT[code] === fingerprint };
 }

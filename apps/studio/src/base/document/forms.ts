@@ -23,6 +23,12 @@ export interface Conditions {
   readonly conditions: readonly Condition[];
 }
 
+/** The setting *At most N*. With more than that, the block fails, unless it is to stop there. */
+export interface Limit {
+  readonly atMost: number;
+  readonly thenStop?: true | undefined;
+}
+
 interface Message {
   /** Rows of texts. Its `Content-Type` says how the body is encoded, which is JSON by default. */
   readonly headers?: FormValue | undefined;

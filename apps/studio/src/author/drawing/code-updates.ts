@@ -1,0 +1,92 @@
+/**
+ * Moves the nodes of a card from the code of an earlier release to today's. DAGs share a function by its name,
+ * so today's code is in another function, and no other DAG changes. Pure.
+ */
+import type { DagNode, FunctionName } from '@stormglass/core';
+import type { Card } from '../../base/blocks/drawing.ts';
+import { hasOwnCode, outdatedCodeOf } from '../../base/blocks/program.ts';
+import type { Command } from '../../base/document/command.ts';
+import { optionsOf } from '../../base/document/document.ts';
+import { type StoredBlock, storedFormOf } from '../../base/document/forms.ts';
+import { newerSettingsOf } from '../../base/document/newer-settings.ts';
+import type { CardFinding } from './finding.ts';
+import type { FunctionOfBlock } from './form-edits.ts';
+import type { Sketch } from './sketch.ts';
+
+/** The cards whose settings the commands change. A block in a box counts as its box. */
+export const changedCardsOf = ({ drawing }: Sketch, commands: readonly Command[]): string[] =>
+  commands.flatMap((command) =>
+    command.type === 'set-options' ? (drawing.ownerOf.get(command.id) ?? []) : [],
+  );
+
+const nodesOf = ({ document, drawing }: Sketch, cards: readonly string[]): DagNode[] =>
+  document.nodes.filter(({ id }) => cards.includes(drawing.ownerOf.get(id) ?? id));
+
+/** The three nodes of a *For each* pass data to each other, so they always change together. */
+const outdatedNodesOf = (sketch: Sketch, cards: readonly string[]) =>
+  nodesOf(sketch, cards).flatMap((node) => {
+    const form = storedFormOf(node);
+    return form && outdatedCodeOf(node, sketch.program) ? { node, block: form.block } : [];
+  });
+
+/** The blocks whose functions {@link updateCodeCommands} needs. */
+export const outdatedBlocksOf = (sketch: Sketch, cards: readonly string[]): StoredBlock[] =>
+  outdatedNodesOf(sketch, cards).map(({ block }) => block);
+
+/** @param successorOf the function that a node gets, or `undefined` if it stays as it is */
+export function repointCommands(
+  { document }: Sketch,
+  successorOf: (node: DagNode) => FunctionName | undefined,
+): Command[] {
+  return document.nodes.flatMap((node): Command | [] => {
+    const name = successorOf(node);
+    if (name === undefined) return [];
+    return { type: 'set-options', id: node.id, options: optionsOf(node), function: name };
+  });
+}
+
+export function updateCodeCommands(
+  sketch: Sketch,
+  cards: readonly string[],
+  functionOf: FunctionOfBlock,
+): Command[] {
+  const outdated = outdatedNodesOf(sketch, cards);
+  const successors = new Map(outdated.map(({ node, block }) => [node, functionOf(block)]));
+  return repointCommands(sketch, (node) => successors.get(node));
+}
+
+function newerSettingsAmong(nodes: readonly DagNode[]): string {
+  const names = nodes.flatMap((node) => storedFormOf(node) ?? []).flatMap(newerSettingsOf);
+  return [...new Set(names)].map((name) => `\`${name}\``).join(', ');
+}
+
+/** An edit in the studio updates the code, so this finds DAGs that were imported, pasted or edited as files. */
+export function outdatedCodeErrors(sketch: Sketch, { id }: Card): CardFinding[] {
+  const settings = newerSettingsAmong(outdatedNodesOf(sketch, [id]).map(({ node }) => node));
+  if (settings === '') return [];
+  return [
+    {
+      severity: 'error',
+      kind: 'outdated-code',
+      card: id,
+      headline: [
+        `The code of ${id} is too old.`,
+        `It would ignore ${settings}. Press Update the blocks.`,
+      ],
+    },
+  ];
+}
+
+/** The studio cannot tell from which release a user's changed copy of a block's code comes. */
+export const changedCodeWarnings = (sketch: Sketch): CardFinding[] =>
+  sketch.drawing.cards.flatMap(({ id }): CardFinding | [] => {
+    const changed = nodesOf(sketch, [id]).filter((node) => hasOwnCode(node, sketch.program));
+    const settings = newerSettingsAmong(changed);
+    if (settings === '') return [];
+    return {
+      severity: 'warning',
+      kind: 'changed-code',
+      card: id,
+      headline: [`The code of ${id} has been changed.`, `Check that it handles ${settings}.`],
+    };
+  });
