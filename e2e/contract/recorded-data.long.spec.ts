@@ -22,6 +22,7 @@ import {
 } from './recorded-folders.ts';
 import { keepsItsLectures } from './recorded-lectures.ts';
 import { keepsItsNames } from './recorded-names.ts';
+import { keepsItsDeliveries } from './recorded-redeliveries.ts';
 import { SHOP_SETTINGS, shopGoesOn } from './recorded-shop.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
@@ -572,3 +573,6 @@ testRecorded(
   keepsItsLectures,
 );
 testRecordedEngine('format 18: those three in an engine', '18-lectures', keepsItsLectures);
+
+testRecorded('format 19: retries and redeliveries stay the same work', 19, keepsItsDeliveries);
+testRecordedEngine('format 19: the same in an engine', 19, keepsItsDeliveries);

@@ -240,4 +240,5 @@ export {
   type RunBody,
   type RunCaller,
 } from './requests/request-run.ts';
+export { asDelivery } from './requests/as-delivery.ts';
 export { responseRulesOf } from './requests/response-rules.ts';

@@ -66,6 +66,10 @@ export type { KeyWrite } from './gateway/key-writer.ts';
 export {
   acceptedIdentity,
   identityAfterTimeOut,
+  INCLUDING_EXPIRED,
+  isKeyOfEndpoint,
+  isSuccessfulAnswer,
+  keyAfterFailure,
   isOpenTimeOut,
   mayBeOfCall,
   differingParts,

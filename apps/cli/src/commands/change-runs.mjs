@@ -90,6 +90,11 @@ async function retryOne(call, run) {
       `The run ${handledBy} of onFailure has undone its work.`,
       'already-handled',
     );
+  if (newest.supersededBy !== undefined) {
+    const detail = `The run ${newest.supersededBy} had the same idempotency key, and has done its work.`;
+    if (options.all) return passOver(call, `${detail} Name its id to retry it anyway.`);
+    await remark(`${invocation}: warning: ${detail} A retry does that work again.`);
+  }
   if (newest.error?.hasCommitted === true)
     return passOver(
       call,
@@ -124,9 +129,19 @@ async function retryOne(call, run) {
     run.dag === undefined ? ['functions', run.function] : ['dags', run.dag];
   const path = `/${collection}/${encodeURIComponent(name)}/invocations`;
   const onMismatch = options.send ? 'send' : undefined;
-  const body = JSON.stringify({ rerun: { invocation: run.invocation, renamed }, onMismatch });
+  // A redelivery, or the retry of another delivery, may have succeeded since the run was read.
+  const unlessSuperseded = newest.supersededBy === undefined ? newest.mayBeSuperseded : undefined;
+  const rerun = { invocation: run.invocation, renamed, unlessSuperseded };
+  const body = JSON.stringify({ rerun, onMismatch });
   // Accepted, so that the retry goes on if this command ends.
-  const answer = await server.send('POST', path, body, { prefer: 'respond-async' });
+  const answer = await server
+    .send('POST', path, body, { prefer: 'respond-async' })
+    .catch((error) => {
+      const { type, detail } = failureOf(error).problem;
+      if (unlessSuperseded !== true || type !== 'already-handled') throw error;
+      return passOver(call, detail, type);
+    });
+  if (typeof answer !== 'string') return answer;
   /** @type {{ invocation: string }} */
   const { invocation: retriedBy } = JSON.parse(answer);
   if (options.async) return { outcome: 'retried', retriedBy, detail: `Its retry is ${retriedBy}.` };

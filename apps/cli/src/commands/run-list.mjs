@@ -16,6 +16,8 @@ import { splitTarget, withTargets } from './target.mjs';
  * @property {string} [startedBy]
  * @property {string} [retryOf]
  * @property {string} [retriedBy]
+ * @property {string} [supersededBy]
+ * @property {boolean} [mayBeSuperseded]
  * @property {string} [handledBy]
  * @property {string} [handles]
  * @property {boolean} [isDraft]

@@ -44,6 +44,7 @@ function rowOf(run) {
     run.isDryRun && 'dry run',
     retryOf && `retry of ${retryOf}`,
     retriedBy && `retried by ${retriedBy}`,
+    run.supersededBy && `superseded by ${run.supersededBy}`,
     handledBy && `handled by ${handledBy}`,
   ];
   const state = oneLine((status === 'failed' ? error?.detail : waitsText(run)) ?? '');

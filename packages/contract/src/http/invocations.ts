@@ -50,6 +50,8 @@ const rerun = z
     from: nodeIds.optional(),
     /** For a retry: the new path of each node that has another one now, or `null` if it is gone. */
     renamed: z.record(z.string(), z.string().nullable()).optional(),
+    /** For a retry: it is refused with `already-handled` if the run has a `supersededBy`. */
+    unlessSuperseded: z.boolean().optional(),
   })
   .refine(({ only, from, renamed }) => renamed === undefined || (only ?? from) === undefined, {
     path: ['renamed'],
@@ -183,6 +185,10 @@ export const invocationStatus = z.object({
   retryOf: z.string().optional(),
   /** The run that has retried this one. */
   retriedBy: z.string().optional(),
+  /** The run with the same idempotency key that has done the work of this failed one. */
+  supersededBy: z.string().optional(),
+  /** The run has failed at an endpoint with an idempotency key, so a redelivery supersedes it. */
+  mayBeSuperseded: z.boolean().optional(),
   /** The run of `onFailure` that the end of this one has started. */
   handledBy: z.string().optional(),
   /** For a run of `onFailure`: the run that has failed. */
@@ -409,6 +415,8 @@ const traceHead = invocationStatus.pick({
   startedBy: true,
   retryOf: true,
   retriedBy: true,
+  supersededBy: true,
+  mayBeSuperseded: true,
   handledBy: true,
   handles: true,
   isDraft: true,

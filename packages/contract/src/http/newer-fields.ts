@@ -31,6 +31,7 @@ const newerFields: readonly NewerField[] = [
   { path: ['nodes', 'eachKey'], since: 21, qualifies: 'each' },
   { path: ['nodes', 'shield'], since: 21 },
   { path: ['key', 'on'], since: 21 },
+  { path: ['http', 'stableKeys'], since: 24 },
 ];
 
 /** The contract version of the release whose machines may be in a cluster during a rolling upgrade. */

@@ -28,6 +28,8 @@ const httpTrigger = z.strictObject({
   cors: z.strictObject({ origins: z.union([z.array(origin).max(100), z.literal('*')]) }).optional(),
   /** A dotted path such as `request.body.id`. By default the header `Idempotency-Key`. */
   idempotencyKey: z.string().min(1).max(300).optional(),
+  /** With true, all requests with one idempotency key get the same `cloud.invocation.key`. */
+  stableKeys: z.boolean().optional(),
   /** With false, the history keeps neither arguments nor results of the runs. By default true. */
   keepBodies: z.boolean().optional(),
   /** With true, a run whose response has a status of 500 or above fails, and commits nothing. */
@@ -107,6 +109,7 @@ export const triggerDetail = z.object({
       auth,
       cors: z.object({ origins: z.union([z.array(z.string()), z.literal('*')]) }).optional(),
       idempotencyKey: z.string().optional(),
+      stableKeys: z.boolean().optional(),
       keepBodies: z.boolean().optional(),
       rollbackOn5xx: z.boolean().optional(),
       rollbackOn4xx: z.boolean().optional(),

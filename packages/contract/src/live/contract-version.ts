@@ -91,6 +91,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     Lectures; a lead may be at an item of a `lecture`.
  *     A run may say that it `lacksArguments`.
  * 24: the release 1.4.0.
+ *     An endpoint may say `stableKeys`, a failed run `supersededBy` and `mayBeSuperseded`, and a retry
+ *     `unlessSuperseded`.
  */
 export const CONTRACT_VERSION = 24;
 

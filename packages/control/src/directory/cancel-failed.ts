@@ -16,7 +16,7 @@ import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { lacksArguments, type RunRecord } from '../protocol/run-record.ts';
+import { keySourceOf, lacksArguments, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { KeyedAccount } from '../runs/keyed-account.ts';
@@ -83,7 +83,7 @@ export async function cancelFailed(
       failure: withCanceller(cancellationOf(run), caller),
       arguments: past.arguments || '{}',
       results: resultsOfCalls(given ?? new Map()),
-      requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, run.related?.firstRun ?? id),
+      requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, keySourceOf(run)),
     });
   // A handler that finds no result takes it that nothing has to be undone.
   const lacksRequests =

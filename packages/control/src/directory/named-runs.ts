@@ -100,13 +100,15 @@ export class NamedRuns {
     return run;
   }
 
-  /** Whether a resume repeats one that the newest run at this address has got before its end. */
-  async wasResumed(address: RunAddress, node: string): Promise<boolean> {
+  /** The newest run at this address, if it was resumed at this wait. A further resume is then a duplicate. */
+  async resumedRunAt(address: RunAddress, node: string): Promise<InvocationId | undefined> {
     const { invocations, runs } = this.#deps;
     const [run] = await this.#listed(address, ['succeeded', 'failed', 'cancelled']);
-    if (run === undefined) return false;
+    if (run === undefined) return undefined;
     const ends = await invocations.accepted.store.ends.find(run.id, node, KEPT_DAYS);
-    return isResume(ends.at(-1)) && !takesEachValue((await runs.dagsOf(run.id)) ?? [], node);
+    const isRepeat =
+      isResume(ends.at(-1)) && !takesEachValue((await runs.dagsOf(run.id)) ?? [], node);
+    return isRepeat ? run.id : undefined;
   }
 
   /** With the synchronous calls under way, which have no entry in the index. */

@@ -225,6 +225,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
     cut,
     given,
     related,
+    supersededAtMs: run.superseded?.atMs,
     nominalStartMs: nominalStartOf(run),
     family: end?.family,
     senders: sendersIn(events),

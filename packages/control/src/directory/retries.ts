@@ -2,17 +2,33 @@
  * Retries the newest run of a family (docs/internals/runs.md#families-and-handlers). Any machine binds
  * the request, and the controller decides whether it starts a run.
  */
-import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
-import { failureOfRefusal, type RequestIdentity } from '@stormglass/runtime';
+import {
+  fail,
+  type Failure,
+  type InvocationId,
+  type Result,
+  segmentOfId,
+  succeed,
+} from '@stormglass/core';
+import {
+  failureOfRefusal,
+  keyAfterFailure,
+  type RequestIdentity,
+  speaks,
+  type StoreEntry,
+} from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
-import { unlessAborted } from '../ports/within.ts';
+import { unlessAborted, within } from '../ports/within.ts';
+import { decodeDeliveryKey } from '../protocol/delivery-key.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { RETRY_RUN, type RetryAnswer, type RetryRequest } from '../protocol/run-topics.ts';
 import { type BoundRequest, withFreshSession } from '../runs/bound-request.ts';
-import type { InvocationService } from '../runs/invocation-service.ts';
+import type { InvocationService, SubmitOptions } from '../runs/invocation-service.ts';
 import { retryIdOf } from '../runs/retry-links.ts';
+import { sleep } from '../service/repeat.ts';
 import type { RunDirectory } from './run-directory.ts';
+import { hasTakenEvent } from './supersessions.ts';
 
 interface RetriesDependencies {
   readonly cluster: ControlCluster;
@@ -31,6 +47,33 @@ const FAMILY_ENDED: Failure = {
   type: 'already-handled',
   detail: 'It was cancelled after it had failed, which has ended its family. Start a new run.',
 };
+
+const supersededBy = (run: InvocationId): Failure => ({
+  type: 'already-handled',
+  detail: `The run ${run} had the same idempotency key, and has done this run's work. No retry was started.`,
+});
+
+const COMMITTED_ANYWAY: Failure = {
+  type: 'already-handled',
+  detail: 'It has committed, although its caller got a failure. A retry would repeat its work.',
+};
+
+const deliveryInProgress = (run: InvocationId): Failure => ({
+  type: 'unavailable',
+  detail: `The run ${run} has the same idempotency key, and has not ended. Try again when it has.`,
+});
+
+/** How long a retry waits for another run that holds the key of its delivery. */
+const KEY_WAIT_MS_MAX = 30_000;
+/** The holder of a key may not be a run yet, and then has no end to wait for. */
+const KEY_POLL_MS = 10;
+
+type Caller = Pick<RetryRequest, 'identity' | 'isAsync' | 'actor'>;
+
+type SubmitRetry<T> = (
+  request: BoundRequest,
+  options: SubmitOptions & { readonly id: InvocationId; readonly savedWith: readonly StoreEntry[] },
+) => Promise<Result<T>>;
 
 export const forgottenRetry = (id: InvocationId): Failure => ({
   type: 'invocation-not-found',
@@ -77,21 +120,83 @@ export class Retries {
     return answer ?? fail(NO_CONTROLLER);
   }
 
-  async #decide({
-    newest,
-    bound,
-    identity,
-    isAsync,
-    actor,
-  }: RetryRequest): Promise<Result<RetryAnswer>> {
+  async #decide({ newest, bound, ...caller }: RetryRequest): Promise<Result<RetryAnswer>> {
+    const { cluster, invocations, runs } = this.#deps;
+    const { identity, isAsync } = caller;
     if (bound === undefined) return this.#answerOf(newest, identity, isAsync);
-    const { name } = (await this.#deps.runs.find(newest)) ?? {};
-    const started = await this.#start(newest, await this.#withOrigin({ ...bound, name }), {
-      identity,
-      isAsync,
-      actor,
-    });
-    return started?.submitted ?? this.#answerOf(retryIdOf(newest), identity, isAsync);
+    const { firstRun = newest, deliveryKey } = bound.related ?? {};
+    const family = await invocations.accepted.store.retries.familyFrom(firstRun);
+    const started = identity && (await runs.retryRequests.startedBy(identity, family));
+    if (started !== undefined)
+      return started.ok ? this.#answerOf(started.value, undefined, isAsync) : started;
+    const { name } = (await runs.find(newest)) ?? {};
+    const retry = await this.#withOrigin({ ...bound, name });
+    if (deliveryKey === undefined) return this.#startWithOwnKey(newest, retry, caller);
+    // Neither of these starts a run: both get the answer of an earlier request.
+    const isRepeat =
+      family[0] !== newest ||
+      (identity && (await cluster.gateway.recall(identity.key))) !== undefined;
+    if (isRepeat) return this.#startWithOwnKey(newest, retry, caller);
+    const superseded = await runs.supersessions.find(newest, deliveryKey);
+    if (superseded !== undefined) return fail(supersededBy(superseded.by));
+    return speaks('shared-retry-keys', cluster.machines.view().protocol)
+      ? this.#startWithDeliveryKey(newest, retry, deliveryKey, caller)
+      : this.#startWithOwnKey(newest, retry, caller);
+  }
+
+  async #startWithOwnKey(
+    failed: InvocationId,
+    retry: BoundRequest,
+    { identity, isAsync, actor }: Caller,
+  ): Promise<Result<RetryAnswer>> {
+    const started = await this.#start(failed, retry, actor, (request, options) =>
+      this.#deps.invocations.submit(succeed(request), identity, isAsync, options),
+    );
+    return started?.submitted ?? this.#answerOf(retryIdOf(failed), identity, isAsync);
+  }
+
+  /**
+   * The retry takes the key that the next redelivery would take, so the commit lets only one of them take
+   * effect (docs/internals/runs.md#redeliveries).
+   */
+  async #startWithDeliveryKey(
+    failed: InvocationId,
+    retry: BoundRequest,
+    deliveryKey: string,
+    { identity, isAsync, actor }: Caller,
+  ): Promise<Result<RetryAnswer>> {
+    const { cluster, invocations, runs } = this.#deps;
+    const { scope } = invocations;
+    const first = decodeDeliveryKey(deliveryKey);
+    const deadlineMs = cluster.ports.nowMs() + KEY_WAIT_MS_MAX;
+    for (let { key } = first; !scope.signal.aborted;) {
+      const shared = { ...first, key };
+      const started = await this.#start(failed, retry, actor, (request, options) => {
+        const ofRequest = identity ? [runs.retryRequests.entryOf(options.id, identity)] : [];
+        const savedWith = [...options.savedWith, ...ofRequest];
+        return invocations.submitIfKeyIsFree(request, shared, isAsync, { ...options, savedWith });
+      });
+      if (started === undefined) return this.#answerOf(retryIdOf(failed), undefined, isAsync);
+      const submitted = await started.submitted;
+      if (!submitted.ok) return submitted;
+      const { value } = submitted;
+      if (value.status === 'key-locked') {
+        const leftMs = deadlineMs - cluster.ports.nowMs();
+        if (leftMs <= 0) return fail(deliveryInProgress(value.holder));
+        const ended = invocations.whenSettled(value.holder);
+        await (ended ? within(scope.timers, leftMs, ended) : sleep(scope, KEY_POLL_MS));
+      } else if (value.status === 'key-recorded') {
+        const { answer } = value;
+        if (hasTakenEvent(answer)) {
+          if (!(await runs.supersessions.isOfFamily(answer, retry.related?.firstRun ?? failed)))
+            return fail(supersededBy(segmentOfId(answer.invocation).run));
+          // The retry continues from a checkpoint of its own family.
+          if (answer.checkpoint === undefined) return fail(COMMITTED_ANYWAY);
+        }
+        key = keyAfterFailure(first.key, answer.invocation);
+      } else return succeed(value);
+    }
+    return fail(NO_CONTROLLER);
   }
 
   /** The failure triggers take a retry as they take the first run of its family. */
@@ -111,11 +216,12 @@ export class Retries {
   /**
    * `undefined` if another request has been first. The failed run's turn lasts until its retry is durable.
    */
-  #start(
+  #start<T>(
     failed: InvocationId,
     bound: BoundRequest,
-    { identity, isAsync, actor }: Pick<RetryRequest, 'identity' | 'isAsync' | 'actor'>,
-  ) {
+    actor: string | undefined,
+    submit: SubmitRetry<T>,
+  ): Promise<{ readonly submitted: Promise<Result<T>> } | undefined> {
     const { invocations, runs } = this.#deps;
     const { table, store } = invocations.accepted;
     return table.withRun(failed, async () => {
@@ -129,7 +235,7 @@ export class Retries {
       const { promise: durable, resolve } = Promise.withResolvers<unknown>();
       const id = retryIdOf(failed);
       const ofActor = actor === undefined ? [] : [runs.actors.entryOfRetry(id, actor)];
-      const submitted = invocations.submit(succeed(request), identity, isAsync, {
+      const submitted = submit(request, {
         kept,
         id,
         savedWith: [store.retries.entryOf(failed), ...ofActor],

@@ -40,10 +40,12 @@ import { asCancelled, cancelFailed } from './cancel-failed.ts';
 import { eventsAfterMoves } from './moved-events.ts';
 import type { RemoteRuns } from './remote-runs.ts';
 import { pastRunOf, withCommittedBefore, withSentBy } from './rerun.ts';
+import { RetryRequests } from './retry-requests.ts';
 import { RunActors } from './run-actors.ts';
 import { RunGroups } from './run-groups.ts';
 import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
 import { SendingDryRuns } from './sending-dry-runs.ts';
+import { Supersessions } from './supersessions.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 
@@ -76,6 +78,8 @@ export class RunDirectory {
   readonly groups: RunGroups;
   readonly actors: RunActors;
   readonly sendingDryRuns: SendingDryRuns;
+  readonly supersessions: Supersessions;
+  readonly retryRequests: RetryRequests;
   readonly #dismissals: RunSideRecords<true>;
   readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
@@ -101,7 +105,11 @@ export class RunDirectory {
     concerns.records.retain(whileKnown);
     this.actors = new RunActors(cluster.ports, side, whileKnown);
     this.sendingDryRuns = new SendingDryRuns(cluster.ports, side, whileKnown);
+    const findRecord = (id: InvocationId) => this.#findRecord(id);
+    this.supersessions = new Supersessions({ cluster, invocations, findRecord }, whileKnown);
+    this.retryRequests = new RetryRequests(cluster.ports, side, whileKnown);
     this.groups = new RunGroups({
+      supersessions: this.supersessions,
       ...{ history, turns, find },
       store: invocations.accepted.store,
       onEnd: (id, listener) => this.onEnd(id, listener),
@@ -259,6 +267,11 @@ export class RunDirectory {
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
+    const run = await this.#findRecord(id);
+    return run && this.#withSettlement(this.#withEarlyPin(run));
+  }
+
+  async #findRecord(id: InvocationId): Promise<RunRecord | undefined> {
     const { invocations, history, remote } = this.#deps;
     const record = invocations.find(id);
     let run = record === undefined ? await history.find(id) : runOf(record);
@@ -266,8 +279,7 @@ export class RunDirectory {
     // Its next segment may have begun meanwhile.
     const resumed = run === undefined ? invocations.find(id) : undefined;
     if (resumed !== undefined) run = runOf(resumed);
-    run ??= (await history.find(id)) ?? (await invocations.waits.find(id));
-    return run && this.#withSettlement(this.#withEarlyPin(run));
+    return run ?? (await history.find(id)) ?? (await invocations.waits.find(id));
   }
 
   /**
@@ -303,7 +315,9 @@ export class RunDirectory {
     ]);
     if (sequel !== undefined && sequel.retriedBy === undefined)
       return asCancelled(run, sequel.handledBy);
-    return { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
+    const linked = { ...run, ...sequel, ...(dismissal && { isDismissed: true }) };
+    const superseded = await this.supersessions.forDisplay(linked);
+    return superseded === undefined ? linked : { ...linked, superseded };
   }
 
   /** A run that is retried keeps only the entries that its retry does not take on. */
@@ -321,13 +335,14 @@ export class RunDirectory {
     return { ...run, concerns: all, isDismissed: isDismissed === true || undefined };
   }
 
-  /** How many of these failed runs have been retried or dismissed; none while the store is out of reach. */
+  /** How many of these failed runs are retried, dismissed or superseded; none if the store refuses. */
   async countSettled(failed: readonly InvocationId[]): Promise<number> {
-    const [retried, dismissed] = await Promise.all([
+    const settled = await Promise.all([
       this.#deps.invocations.accepted.store.retries.sequels.ids().catch(ignoreRefusal),
       this.#dismissals.ids().catch(ignoreRefusal),
+      this.supersessions.links.ids().catch(ignoreRefusal),
     ]);
-    return failed.filter((id) => retried?.has(id) === true || dismissed?.has(id) === true).length;
+    return failed.filter((id) => settled.some((ids) => ids?.has(id) === true)).length;
   }
 
   async #withSettledRuns(filter: RunFilter): Promise<RunFilter> {
@@ -339,12 +354,15 @@ export class RunDirectory {
     const found = await retries.cancelled.ids().catch(ignoreRefusal);
     const cancelledRuns = found?.size === 0 ? undefined : found;
     const linked = retried === undefined ? undefined : await retries.sequels.ids();
+    const retriedRuns = cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns);
+    // Scripts and older commands retry whatever this filter finds.
+    const superseded = retried === false ? await this.groups.supersededRuns() : undefined;
     const isSettled = retried === true || dismissed === true;
     return {
       ...filter,
       status: filter.status ?? (isSettled ? ['failed', 'cancelled'] : undefined),
       cancelledRuns,
-      retriedRuns: cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns),
+      retriedRuns: superseded === undefined ? retriedRuns : retriedRuns?.union(superseded),
       dismissedRuns: dismissed === undefined ? undefined : await this.#dismissals.ids(),
     };
   }

@@ -12,6 +12,7 @@ import type { RunSideRecords } from '../runs/run-side-records.ts';
 import type { RunStore } from '../runs/run-store.ts';
 import { ConcernedRuns, type RunFinder } from './concerned-runs.ts';
 import { FailedRuns } from './failed-runs.ts';
+import type { Supersessions } from './supersessions.ts';
 
 export interface CountedGroup extends Group {
   cause: string;
@@ -41,6 +42,7 @@ interface RunGroupsDependencies extends RunFinder {
   readonly store: Pick<RunStore, 'retries' | 'suspended'>;
   readonly dismissals: RunSideRecords<true>;
   readonly concerns: Concerns;
+  readonly supersessions: Supersessions;
   readonly turns: ControlPorts['turns'];
   /** The failed runs that the history may lack. */
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
@@ -48,6 +50,9 @@ interface RunGroupsDependencies extends RunFinder {
 
 /** Looking at the clock costs more than counting a run. */
 const RUNS_PER_LOOK = 1_024;
+
+/** A reader waits for the lookups of the newest failed deliveries. The periodic sweep takes all. */
+const DELIVERIES_PER_READ_MAX = 2_000;
 
 /** Nobody else has heard of a concern, so it must not lie beneath many failures. */
 const URGENCY = ['suspended', 'succeeded', 'failed'];
@@ -130,16 +135,49 @@ export class RunGroups {
     };
   }
 
+  /** The failed runs whose work another run with the same idempotency key has done. */
+  async supersededRuns(): Promise<ReadonlySet<string>> {
+    return this.#supersededAmong((await this.#allFailed()).runs);
+  }
+
+  /** Looks up every failed delivery, while the idempotency record of a redelivery still exists. */
+  async sweepDeliveries(): Promise<void> {
+    const { runs } = await this.#allFailed();
+    await this.#deps.supersessions.update(await this.#openDeliveries(runs));
+  }
+
+  async #allFailed(): ReturnType<FailedRuns['all']> {
+    // Taken first, because a run leaves the memory when the history has it.
+    return this.failed.all((await this.#deps.recentFailures()).flatMap(membersOf));
+  }
+
+  /** Those of the failed runs that a redelivery can still supersede, newest first. */
+  async #openDeliveries(failed: readonly Member[]): Promise<readonly Member[]> {
+    const { store, supersessions } = this.#deps;
+    const settled = await Promise.all([store.retries.sequels.ids(), supersessions.links.ids()]);
+    return failed
+      .filter(
+        ({ id, deliveryKey }) => deliveryKey !== undefined && !settled.some((ids) => ids.has(id)),
+      )
+      .toSorted((a, b) => b.ordinal - a.ordinal);
+  }
+
+  async #supersededAmong(failed: readonly Member[]): Promise<ReadonlySet<string>> {
+    const { supersessions } = this.#deps;
+    const open = await this.#openDeliveries(failed);
+    await supersessions.updateForDisplay(open.slice(0, DELIVERIES_PER_READ_MAX));
+    return supersessions.links.ids();
+  }
+
   /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
   async #visit(
     { targets, isWanted, needsPerson = false, with: added }: Choice,
     visit: (run: Member) => void,
   ): Promise<Totals> {
-    const { store, dismissals, turns, recentFailures } = this.#deps;
-    // Taken first, because a run leaves the memory when the history has it.
-    const recent = (await recentFailures()).flatMap(membersOf);
-    const [{ runs, exact }, asking, retried, cancelled, dismissed] = await Promise.all([
-      this.failed.all(recent),
+    const { store, dismissals, turns } = this.#deps;
+    const { runs, exact } = await this.#allFailed();
+    const superseded = await this.#supersededAmong(runs.filter(({ group }) => isWanted(group)));
+    const [asking, retried, cancelled, dismissed] = await Promise.all([
       store.suspended.asking.of(targets),
       store.retries.sequels.ids(),
       store.retries.cancelled.ids(),
@@ -157,6 +195,7 @@ export class RunGroups {
     for (const run of runs) {
       if (isSliceOver()) await turns.nextTurn();
       if (!isWanted(run.group) || cancelled.has(run.id)) continue;
+      if (superseded.has(run.id) && !retried.has(run.id)) continue;
       const state = retried.has(run.id)
         ? 'retried'
         : dismissed.has(run.id)

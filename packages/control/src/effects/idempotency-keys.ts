@@ -3,6 +3,7 @@
  */
 import type { RequestEffect } from '@stormglass/contract';
 import { withoutCallKey } from '@stormglass/core';
+import { keySourceOf } from '../protocol/run-record.ts';
 import { committedSegmentsOf, jsonOrNothing, type TracedRun } from './traced-run.ts';
 
 export interface KeyUse {
@@ -42,7 +43,7 @@ export function keyJudgeOf(
   runs: readonly TracedRun[],
 ): (uses: readonly KeyUse[]) => NonNullable<RequestEffect['idempotencyKey']> {
   const ids = runs.map(({ run }) => run.id);
-  const first = runs[0]?.run.related?.firstRun ?? ids[0] ?? '';
+  const first = runs[0] === undefined ? '' : keySourceOf(runs[0].run);
   /** The values that every retry has again. */
   const lasting = new Set([
     ...runs.flatMap(({ run }) => scalarsOf(jsonOrNothing(run.arguments))),

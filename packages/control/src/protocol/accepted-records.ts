@@ -104,7 +104,7 @@ const lineage = z.object({
 });
 export type Lineage = z.infer<typeof lineage>;
 
-/** The other runs that a run's record names. */
+/** The other runs that a run's record names, and the keys that it shares with other runs. */
 export const relatedRuns = z.object({
   /**
    * For a retry: the run that it goes on with, and the first one of their family. A dry run with the keys
@@ -115,8 +115,31 @@ export const relatedRuns = z.object({
   /** For a run of `onFailure`, and for its retries: the run that has failed. */
   handles: z.string().optional(),
   handledBy: z.string().optional(),
+  /**
+   * For a request to an endpoint with an idempotency key, and for its retries: that request's identity, as
+   * `encodeDeliveryKey` writes it. The history keeps it only for a run that has failed or was cancelled.
+   */
+  deliveryKey: z.string().optional(),
+  /** With `stableKeys`: replaces the id of the family's first run in `cloud.invocation.key`. */
+  keySource: z.string().optional(),
 });
 export type RelatedRuns = z.infer<typeof relatedRuns>;
+
+/** The run that has done the work of a failed one, because it had the same idempotency key. */
+export const supersession = z.object({
+  by: z.string(),
+  /** About when that run has committed, in milliseconds since 1970. */
+  atMs: z.number(),
+});
+export type Supersession = z.infer<typeof supersession>;
+
+/** The request that has started a retry whose own idempotency key is that of its endpoint. */
+export const retryRequestRecord = z.object({
+  identity: storedIdentity,
+  /** Milliseconds since 1970. */
+  atMs: z.number(),
+});
+export type RetryRequestRecord = z.infer<typeof retryRequestRecord>;
 
 /** The slot under limits with `whileSuspended` that a failed run leaves to its handler. */
 const keptSlot = z.object({
@@ -243,6 +266,8 @@ export const waitEnd = z.object({
   atMs: z.number(),
   /** Set if the resume had an idempotency key. */
   request: storedIdentity.optional(),
+  /** Tells a duplicate of the resume from another value. It is too short to reveal the value. */
+  valueTag: z.string().optional(),
   /** Only under the node {@link UNUSED_VALUES}. */
   kept: keptValues.optional(),
 });

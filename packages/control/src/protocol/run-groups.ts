@@ -29,6 +29,8 @@ export interface Member {
   readonly text: string;
   /** A handler has taken the failure on, or a call was refused, which its caller can repeat or correct. */
   readonly needsNobody?: true;
+  /** Set for a failed run that a redelivery may supersede. */
+  readonly deliveryKey?: string | undefined;
   /** These three for a concern. */
   readonly passesToRetry?: boolean;
   readonly runStatus?: string;
@@ -117,7 +119,11 @@ function failedMemberOf(run: RunRecord): Member {
   const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
   const cut = (text: string): string =>
     text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
-  const member = memberOf(run, node, cut(whole), cut(cause));
+  const { deliveryKey } = run.related ?? {};
+  const member = {
+    ...memberOf(run, node, cut(whole), cut(cause)),
+    ...(deliveryKey !== undefined && { deliveryKey: copyOfText(deliveryKey) }),
+  };
   return needsNobody(run, { type, limit, trigger, parameter })
     ? { ...member, needsNobody: true }
     : member;
@@ -151,6 +157,7 @@ export function membersOf(run: RunRecord): readonly Member[] {
 
 /** The id of the first group of a run that waits or has failed, unless it is settled. */
 export const groupIdOf = (run: RunRecord): string | undefined =>
-  run.retriedBy !== undefined || (run.status === 'failed' && run.isDismissed === true)
+  (run.retriedBy ?? run.superseded) !== undefined ||
+  (run.status === 'failed' && run.isDismissed === true)
     ? undefined
     : membersOf(run)[0]?.group.id;

@@ -3,7 +3,7 @@
  */
 import type { HeldBy, OpenWait } from '@stormglass/contract';
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
-import type { Concern, RelatedRuns, RunMove } from './accepted-records.ts';
+import type { Concern, RelatedRuns, RunMove, Supersession } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
 /** The last fault of the platform that an accepted run has met. */
@@ -69,9 +69,10 @@ export interface RunRecord {
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
-  /** These four are not stored in the record. */
+  /** These five are not stored in the record. */
   readonly concerns?: readonly Concern[] | undefined;
   readonly retriedBy?: InvocationId | undefined;
+  readonly superseded?: Supersession | undefined;
   readonly isDismissed?: boolean | undefined;
   readonly isPinned?: boolean | undefined;
   /** Only until the run ends, and so not stored. */
@@ -95,6 +96,8 @@ const MOVES_WORD = QUEUED_WORD + 2;
 const LACKS_WORD = MOVES_WORD + 1;
 const NAME_WORD = LACKS_WORD + 1;
 const NOMINAL_START_WORD = NAME_WORD + 1;
+const KEY_SOURCE_WORD = NOMINAL_START_WORD + 1;
+const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
 
 /** The words that most runs do without. */
 function optionalText({
@@ -114,6 +117,8 @@ function optionalText({
     lacks === undefined ? undefined : Number(lacks),
     name && encodeURIComponent(name),
     nominalStartMs,
+    related?.keySource,
+    related?.deliveryKey && encodeURIComponent(related.deliveryKey),
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -140,6 +145,10 @@ const headText = (run: RunRecord): string =>
 /** `cloud.invocation.startedAt` of a run, in milliseconds since 1970. */
 export const nominalStartOf = (run: Pick<RunRecord, 'startedAtMs' | 'nominalStartMs'>): number =>
   run.nominalStartMs ?? run.startedAtMs;
+
+/** The text with which `cloud.invocation.key` begins in all runs of this one's family. */
+export const keySourceOf = ({ id, related }: Pick<RunRecord, 'id' | 'related'>): string =>
+  related?.keySource ?? related?.firstRun ?? id;
 
 export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status !== 'running' && status !== 'suspended';
@@ -185,10 +194,15 @@ export const runPieces = (run: RunRecord): readonly string[] => [
 
 export const runText = (run: RunRecord): string => runPieces(run).join('');
 
-const relatedIn = (words: readonly string[]): RelatedRuns =>
-  Object.fromEntries(
-    RELATIONS.map((name, at) => [name, words[FIRST_RELATION_WORD + at]]).filter(([, id]) => id),
-  );
+function relatedIn(words: readonly string[]): RelatedRuns | undefined {
+  if (words.length <= FIRST_RELATION_WORD) return undefined;
+  const entries = [
+    ...RELATIONS.map((name, at) => [name, words[FIRST_RELATION_WORD + at]]),
+    ['keySource', words[KEY_SOURCE_WORD]],
+    ['deliveryKey', decodeURIComponent(words[DELIVERY_KEY_WORD] ?? '')],
+  ].filter(([, value]) => value);
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
 
 export function parseRuns(text: string): readonly RunRecord[] {
   if (text === '') return [];
@@ -202,6 +216,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
     const program = programs.get(programText) ?? parseProgram(programText);
     programs.set(programText, program);
     const [outputField = '', onlySink] = word(10).split(':');
+    const related = relatedIn(words);
     return {
       id: word(0),
       ordinal: Number(word(1)),
@@ -218,9 +233,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       isAccepted: word(11) === '1',
       ...(word(12) !== '' && { trigger: word(12) }),
       ...(word(13) !== '' && { startedBy: word(13) }),
-      ...(words.slice(FIRST_RELATION_WORD, QUEUED_WORD).some(Boolean) && {
-        related: relatedIn(words),
-      }),
+      ...(related && { related }),
       ...(word(QUEUED_WORD) !== '' && { queuedMs: Number(word(QUEUED_WORD)) }),
       ...(word(QUEUED_WORD + 1) !== '' && { waitedMs: Number(word(QUEUED_WORD + 1)) }),
       ...(word(MOVES_WORD) !== '' && { moves: JSON.parse(decodeURIComponent(word(MOVES_WORD))) }),

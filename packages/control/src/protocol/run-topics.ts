@@ -145,6 +145,8 @@ const pastRun = z.object({
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
   newest: z.string().optional(),
+  /** When another run with its idempotency key has done its work, in milliseconds since 1970. */
+  supersededAtMs: z.number().optional(),
 });
 export type PastRun = z.infer<typeof pastRun>;
 
@@ -299,6 +301,7 @@ const assignment = z.object({
   program: storedDefinitions.extend({ isOnlyForNodes: z.boolean().optional() }).optional(),
   /** The controller sends it again after a fault of the platform. Earlier releases do not. */
   isAccepted: z.boolean().optional(),
+  sharesKey: z.boolean().optional(),
   earlier: earlierAttempts.optional(),
   secrets: readableSecrets.optional(),
   /** Another machine had it, and may have committed it. */

@@ -19,6 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   26: 'a6e880f8',
   27: 'bda55185',
   28: 'b7a89666',
+  29: '2a99b66b',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

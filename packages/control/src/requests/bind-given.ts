@@ -31,7 +31,7 @@ import { dagOfFunction, dagOfTarget, fitRetry } from '../runs/renamed-nodes.ts';
 import { givenOfRerun, mocked } from '../directory/rerun.ts';
 import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
-import { hasRunFailed } from '../protocol/run-record.ts';
+import { hasRunFailed, keySourceOf } from '../protocol/run-record.ts';
 import { FIND_PAST_RUN, type PastRun } from '../protocol/run-topics.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { isRecord, isReference, shown } from '../service/json-values.ts';
@@ -46,7 +46,7 @@ export interface TargetName {
 export interface BoundGiven {
   readonly given: GivenOutcomes;
   readonly only: readonly string[] | undefined;
-  /** The first run of the family, if the new run is a retry. */
+  /** For a retry: the source of the keys of its calls. */
   readonly firstRun: string | undefined;
   readonly nominalStartMs: number | undefined;
   readonly family: BoundRequest['family'];
@@ -248,6 +248,8 @@ interface GivenRequest {
   readonly rerun: Rerun | undefined;
   readonly brought: BroughtDefinitions | undefined;
   readonly isDryRun: boolean | undefined;
+  /** When the request has arrived, in milliseconds since 1970. */
+  readonly askedAtMs: number;
 }
 
 const isRetryBy = (rerun: Rerun | undefined): boolean =>
@@ -326,6 +328,23 @@ export function bindGiven(
   return definition && rerun && bindRetryOfFunction(services, definition, { ...request, rerun });
 }
 
+/**
+ * A retry is the same work as a redelivery, and so takes over the key of its delivery. But whoever asks for
+ * the retry of a run that is already superseded wants that work done again.
+ */
+function relatedOfRetry(
+  { id, related = {}, supersededAtMs = Infinity }: Earlier,
+  { rerun, askedAtMs }: GivenRequest,
+): BoundRequest['related'] {
+  const { firstRun = id, handles, keySource, deliveryKey } = related;
+  const isOnPurpose = supersededAtMs <= askedAtMs && rerun?.unlessSuperseded !== true;
+  return {
+    ...{ retryOf: id, firstRun, handles },
+    ...(keySource !== undefined && { keySource }),
+    ...(deliveryKey !== undefined && !isOnPurpose && { deliveryKey }),
+  };
+}
+
 function bindEarlier(
   context: RequestServices,
   target: InvocationTarget,
@@ -338,7 +357,6 @@ function bindEarlier(
   const retried = isRetryBy(rerun) ? past : undefined;
   if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
     return succeed({ newest: retried.id });
-  const firstRun = retried?.related?.firstRun ?? retried?.id;
   const before = rerun && past && givenOfRerun(rerun, past, dag, mocks);
   if (before?.ok === false) return before;
   const fitted =
@@ -359,15 +377,13 @@ function bindEarlier(
   return succeed({
     given,
     only: rerun?.only && [...new Set(rerun.only)],
-    firstRun,
+    firstRun: retried && keySourceOf(retried),
     nominalStartMs: retried?.nominalStartMs,
     family: fitted?.value.family,
     fittedTo: fitted?.value.family && context.catalog.programOf(target, brought).text,
     requestLog: retried && requestLogOf(context, dag, retried),
     keyedRequests: retried?.keyedRequests,
-    related: isInFamily
-      ? { retryOf: retried?.id, firstRun, handles: retried?.related?.handles }
-      : undefined,
+    related: isInFamily ? retried && relatedOfRetry(retried, request) : undefined,
     responseRules: retried && rulesOfRetry(context, retried),
     warnings: retried?.cancellationPending === true ? [AGAINST_CANCELLATION] : undefined,
     unused: fitted === undefined ? new Map() : unusedArgumentsOf(fitted.value.past, dag, given),

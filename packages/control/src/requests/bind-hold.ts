@@ -17,7 +17,7 @@ import { parseArchived } from '../responses/kept-responses.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import { shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
-import { nominalStartOf } from '../protocol/run-record.ts';
+import { keySourceOf, nominalStartOf } from '../protocol/run-record.ts';
 
 /** The traces and the archived responses of earlier runs, which only a server keeps. */
 export interface PastTraces {
@@ -84,11 +84,11 @@ function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send 
       : [[own, movedPath(node, new Map(family.keyNames))]];
   // A list may have other items for as long as none of their keys leaves.
   const lists = send === undefined ? [] : family.lists;
-  const firstRun = run.related?.firstRun ?? run.id;
+  const { firstRun = run.id, keySource } = run.related ?? {};
   return {
-    firstRun,
+    firstRun: keySourceOf(run),
     nominalStartMs: nominalStartOf(run),
-    related: { firstRun },
+    related: { firstRun, ...(keySource !== undefined && { keySource }) },
     family: JSON.stringify({ ...family, lists, keyNames }),
   };
 }

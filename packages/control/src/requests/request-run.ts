@@ -95,7 +95,8 @@ async function submitHeld(
   caller: RunCaller,
 ): Promise<Requested> {
   const { invocations, runs } = services;
-  const { hold, firstRun, family } = bound.ok ? bound.value : {};
+  const { hold, related, family } = bound.ok ? bound.value : {};
+  const firstRun = related?.firstRun;
   if (hold?.send === undefined || firstRun === undefined) return submit(services, bound, caller);
   const id = invocations.newId(caller.isAsync !== true);
   const { keyNames } = parseFamilyKeys(family);
@@ -116,7 +117,13 @@ export async function bindRun(
   const { raw, options, drafted } = body;
   const [brought, isDryRun] = [drafted?.definitions, body.dryRun !== undefined || undefined];
   const found = hasGiven(body)
-    ? await bindGiven(services, target, { rawBody: raw, rerun: options.rerun, brought, isDryRun })
+    ? await bindGiven(services, target, {
+        rawBody: raw,
+        rerun: options.rerun,
+        brought,
+        isDryRun,
+        askedAtMs: services.cluster.ports.nowMs(),
+      })
     : undefined;
   if (found?.ok === false) return found;
   const given = found?.value;

@@ -26,7 +26,7 @@ import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
-import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
+import { type Run, segmentIdOfRun, segmentOf, sharesDeliveryKey } from './run.ts';
 import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
 import { nominalStartOf } from '../protocol/run-record.ts';
@@ -47,6 +47,7 @@ export interface BoundRequest extends Omit<
   | 'tryNumber'
   | 'shield'
   | 'recordsOnlyWrites'
+  | 'sharesKey'
   | 'savesCheckpoint'
   | 'secrets'
 > {
@@ -221,6 +222,7 @@ export function segmentRequestOf(
     ...requestOf(context, segmentIdOfRun(run), bound, request.identity, nominalStartOf(run.saved)),
     program,
     isAccepted: true,
+    ...(sharesDeliveryKey(run) && { sharesKey: true }),
     keyedRequests: request.keyedRequests && context.masking.unseal(request.keyedRequests),
     earlier:
       failure && attempts > 0 ? { attempts, cause: failure.detail, lostValidations } : undefined,

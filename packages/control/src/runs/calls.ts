@@ -204,7 +204,8 @@ export class SynchronousCalls {
     const isDuplicate = answer.invocation !== id;
     const own = isDuplicate ? { ...answer, invocation: id } : answer;
     try {
-      const ended = handledBy === undefined ? record : { ...record, related: { handledBy } };
+      const ended =
+        handledBy === undefined ? record : { ...record, related: { ...record.related, handledBy } };
       onSettled(this.#records.end(ended, own, isDuplicate), false);
     } catch (error) {
       // The invocation has taken effect, so its answer stands.

@@ -220,6 +220,14 @@ function timesOf(
   return { ...(queuedMs > 0 && { queuedMs }), ...(waitedMs > 0 && { waitedMs }) };
 }
 
+/** Only a retry needs the key of the delivery, so a run that has succeeded saves that room in the history. */
+function relatedToKeep({ related, answer }: InvocationRecord): RunRecord['related'] {
+  if (related?.deliveryKey === undefined || answer === undefined || answer.failure !== undefined)
+    return related;
+  const { deliveryKey: _deliveryKey, ...rest } = related;
+  return Object.keys(rest).length === 0 ? undefined : rest;
+}
+
 /** @param isAccepted by default whether it has `times`, as an accepted run has from its first answer on */
 export function runOf(
   record: InvocationRecord,
@@ -235,7 +243,7 @@ export function runOf(
     ...(record.name !== undefined && { name: record.name }),
     trigger: record.trigger,
     startedBy: record.note?.by,
-    related: record.related,
+    related: relatedToKeep(record),
     ...(record.moves && { moves: record.moves }),
     draft: record.draft,
     isDryRun: record.isDryRun,

@@ -71,6 +71,11 @@ export interface SubmitOptions extends CallOptions {
   readonly kept?: WaitEnd['kept'];
 }
 
+/** The reason why a run could not have an idempotency key. */
+export type TakenKey =
+  | { readonly status: 'key-recorded'; readonly answer: InvocationAnswer }
+  | { readonly status: 'key-locked'; readonly holder: InvocationId };
+
 export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
 /** @param draft the JSON text of the draft that the call brought */
@@ -185,6 +190,21 @@ export class InvocationService {
           : this.#replay(answer),
       join:
         isAsync && bound.ok ? (running) => this.#join(running, bound.value, identity) : undefined,
+    });
+  }
+
+  /** Like {@link submit}, for a run that is no repeat of the key's first request, and so never joins that. */
+  submitIfKeyIsFree(
+    bound: BoundRequest,
+    identity: RequestIdentity,
+    isAsync: boolean,
+    options: SubmitOptions & { readonly id: InvocationId },
+  ): Promise<Result<Submission | TakenKey>> {
+    const { id } = options;
+    return this.#deps.cluster.gateway.idempotency.runOnce<Submission | TakenKey>(identity, id, {
+      run: () => this.#run(succeed(bound), id, identity, isAsync, options),
+      replay: (answer) => ({ status: 'key-recorded', answer }),
+      join: async (holder) => ({ status: 'key-locked', holder }),
     });
   }
 

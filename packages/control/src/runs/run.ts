@@ -3,7 +3,12 @@
  * run without a wait is a run of one segment.
  */
 import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
-import type { InvocationAnswer, InvocationRequest, MachinePeer } from '@stormglass/runtime';
+import {
+  type InvocationAnswer,
+  type InvocationRequest,
+  isKeyOfEndpoint,
+  type MachinePeer,
+} from '@stormglass/runtime';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import type { Retry } from '../protocol/run-record.ts';
@@ -83,6 +88,10 @@ export const segmentOf = (run: Run | undefined): Segment | undefined =>
 
 export const hasSavedCancellation = ({ isCancelled, waiting }: AcceptedInvocation): boolean =>
   isCancelled === true || waiting?.isCancelled === true;
+
+/** Whether the run is a retry whose segment has the idempotency key of the request to an endpoint. */
+export const sharesDeliveryKey = ({ saved: { related, request } }: Run): boolean =>
+  related?.retryOf !== undefined && isKeyOfEndpoint(request?.identity.key ?? '');
 
 /** The id under which the roles know the run now. */
 export const segmentIdOfRun = ({ saved }: Run): InvocationId =>

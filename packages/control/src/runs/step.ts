@@ -58,6 +58,7 @@ import {
   type Run,
   type Segment,
   segmentOf,
+  sharesDeliveryKey,
 } from './run.ts';
 import { timesAfter } from './run-times.ts';
 import { leftValuesOf, progressOf, withProgress, withState } from './waiting-record.ts';
@@ -126,6 +127,7 @@ export type RunEvent =
       readonly node: string;
       readonly resume: Resume;
       readonly request: WaitEnd['request'];
+      readonly valueTag?: WaitEnd['valueTag'];
       /** Set if the path names no round. */
       readonly early?: EarlyRule | undefined;
     }
@@ -678,6 +680,8 @@ function afterTimeOutOfCall(
   const { failure, attempts } = answer;
   if (failure === undefined || !isOpenTimeOut(answer) || before.isCancelled) return undefined;
   if (request === undefined || !mayBeOfCall(request.identity)) return undefined;
+  // Redeliveries would not find a retry that commits under that other key.
+  if (sharesDeliveryKey(run)) return undefined;
   const segment = withFault({ ...before, isOfCall: undefined }, { failure, attempts }, now);
   const identity = identityAfterTimeOut(request.identity);
   return {
@@ -767,7 +771,7 @@ export const timeOfWaits = (run: Run, now: Pick<StepContext, 'nowMs' | 'isOnHold
 
 function resume(
   run: Run,
-  { node, resume: value, request, early }: Extract<RunEvent, { type: 'resumed' }>,
+  { node, resume: value, request, early, valueTag }: Extract<RunEvent, { type: 'resumed' }>,
   now: StepContext,
 ): Step {
   const { saved, state } = run;
@@ -782,7 +786,7 @@ function resume(
   // A run with a depth has fresh sessions, so it sees what the caller has committed.
   const depth = saved.request.depth ?? (value.caller === undefined ? undefined : 0);
   const resumed = withProgress({ ...saved, request: { ...saved.request, depth } }, progress.value);
-  const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request };
+  const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request, valueTag };
   // The link of the round that takes the value has to tell of it too.
   const rounds = waitsIn(before.given).filter(
     ([path]) => path !== node && progress.value.kept.has(path) && !before.kept.has(path),

@@ -3,7 +3,7 @@
  * first answer, and a late one is told what came first. The runs that a request has chosen by their name are
  * kept as long.
  */
-import type { InvocationId } from '@stormglass/core';
+import { canonicalJson, type InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
 import { type ControlCluster, lastingMsOf } from '../ports/cluster.ts';
 import {
@@ -34,6 +34,12 @@ const nameOf = (run: InvocationId, node: string): string => `${digestOf(`${run} 
 
 export const isResume = (end: WaitEnd | undefined): boolean =>
   end?.by === 'request' || end?.by === 'link';
+
+const VALUE_TAG_BYTES = 2;
+
+/** @param value JSON text. The order of an object's fields makes no difference. */
+export const valueTagOf = (value: string): string =>
+  base64UrlOf(sha256Of(canonicalJson(JSON.parse(value))).subarray(0, VALUE_TAG_BYTES));
 
 export class WaitEnds {
   readonly #cluster: ControlCluster;

@@ -34,7 +34,7 @@ import { suspendedRecordOf } from './bound-request.ts';
 import { currentPathOf } from './former-paths.ts';
 import { type Run, segmentOf } from './run.ts';
 import { timeOfWaits } from './step.ts';
-import { KEPT_DAYS } from './wait-ends.ts';
+import { KEPT_DAYS, valueTagOf } from './wait-ends.ts';
 import { openWaitsOf, progressOf, resumedWaitsOf, sealedValue } from './waiting-record.ts';
 
 export const unknownWait = (node: string): Failure => ({
@@ -187,7 +187,14 @@ export class Waits {
           detail: `${schemaError.detail} The wait is still open.`,
         });
       const resume = { value: sealedValue(value, masking), ...source };
-      const { refusal } = await take({ type: 'resumed', node, resume, request: identity, early });
+      const { refusal } = await take({
+        type: 'resumed',
+        node,
+        resume,
+        request: identity,
+        early,
+        valueTag: valueTagOf(value),
+      });
       if (refusal === undefined) return succeed('resumed');
       // No earlier value has ended this path, so the refusal must not name one.
       if (early !== undefined) return fail(withRule(refusal, early));

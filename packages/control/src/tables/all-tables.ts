@@ -10,9 +10,11 @@ import {
   deployMove,
   failureNotice,
   listedRun,
+  retryRequestRecord,
   sendingDryRuns,
   storedDefinitions,
   storedResponse,
+  supersession,
   waitEnd,
 } from '../protocol/accepted-records.ts';
 import {
@@ -117,6 +119,8 @@ export const RECORDS = {
   sendingDryRuns: { prefix: 'sending-dry-runs/', schema: sendingDryRuns },
   runActions: { prefix: 'run-actions/', schema: runActions },
   concerns: { prefix: 'concerns/', schema: z.array(concern) },
+  superseded: { prefix: 'superseded/', schema: supersession },
+  retryRequests: { prefix: 'retry-request/', schema: retryRequestRecord },
   deployMoves: { prefix: 'deploy-move/', schema: deployMove },
   deploys: { prefix: 'deploy/', schema: deployRecord },
   spaces: { prefix: 'space/', schema: spaceRecord },

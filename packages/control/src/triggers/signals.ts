@@ -19,7 +19,7 @@ import { NamedRuns, type NamedRunsDependencies, onlyRun } from '../directory/nam
 import { unlessAborted, within } from '../ports/within.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { shownName } from '../runs/run-names.ts';
-import { isResume, KEPT_DAYS } from '../runs/wait-ends.ts';
+import { isResume, KEPT_DAYS, valueTagOf } from '../runs/wait-ends.ts';
 import { type LateResume, takesEachValue } from '../runs/waits.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
@@ -185,10 +185,23 @@ export class Signals {
     const outcome = tried === 'unknown' ? NO_SUCH_RUN : tried;
     // The chosen run may have ended meanwhile.
     const hasNoRun = !run.ok || !(await this.#deps.invocations.isUnfinished(run.value));
-    const isMissed = typeof outcome === 'object' && outcome.missed !== undefined;
-    if (isMissed && hasNoRun && !(await this.#named.wasResumed(address, resume.node)))
+    if (typeof outcome !== 'object' || outcome.missed === undefined || !hasNoRun) return outcome;
+    const earlier = await this.#named.resumedRunAt(address, resume.node);
+    if (earlier === undefined)
       await this.#addConcern(note, resume.node, 'no run with this name was under way');
-    return outcome;
+    return earlier === undefined || run.ok
+      ? outcome
+      : this.#asDuplicate(earlier, resume, outcome.missed);
+  }
+
+  /** The outcome of a resume that is taken for a duplicate. Its warning says if the value is another one. */
+  async #asDuplicate(id: InvocationId, { node, value }: Resume, missed: string): Promise<Outcome> {
+    const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
+    const { valueTag } = ends.at(-1) ?? {};
+    if (valueTag === undefined || valueTag === valueTagOf(value)) return { missed };
+    return {
+      missed: `${missed} It was dropped as a duplicate, although its value differs from the one that resumed the run ${id}.`,
+    };
   }
 
   async #cancelAt(note: SignalNote, address: RunAddress, cancelled: Cancelled): Promise<Try> {
@@ -220,20 +233,23 @@ export class Signals {
     if (resumed?.ok === true) return resumed.value === 'unordered' ? 'unordered' : {};
     if (resumed !== undefined) {
       const why = await this.#whyNoWait(id, node, resumed.failure);
-      if (why !== undefined) await this.#addConcern(note, node, why);
+      if (why === undefined) return this.#asDuplicate(id, { node, value }, resumed.failure.detail);
+      await this.#addConcern(note, node, why);
       return { missed: resumed.failure.detail };
     }
     if (run === undefined) return 'unknown';
     const [newest] = await invocations.accepted.store.retries.familyFrom(id);
     const last = newest === run.id ? run : await runs.find(newest);
+    const missed = hasRunEnded(run)
+      ? `The run has ended: ${run.status}.`
+      : 'The run has no open wait.';
     if (last !== undefined && !hasRunEnded(last))
       await this.#addConcern(note, node, 'the run has no such wait');
     // Under such a path no value is the second delivery of another.
     else if (takesEachValue((await runs.dagsOf(id)) ?? [], node))
       await this.#addConcern(note, node, 'the run had ended');
-    return {
-      missed: hasRunEnded(run) ? `The run has ended: ${run.status}.` : 'The run has no open wait.',
-    };
+    else return this.#asDuplicate(id, { node, value }, missed);
+    return { missed };
   }
 
   /** For the refusal by a run that has not ended. `undefined` for a second delivery. */

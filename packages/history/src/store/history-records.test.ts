@@ -14,6 +14,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   16: '37c906a9',
   17: '37c906a9',
   18: '37c906a9',
+  19: '37c906a9',
 };
 
 test("the schema of the history's records is that of this storage version", () => {

@@ -20,6 +20,7 @@ export type RunOptions = Omit<
   | 'identity'
   | 'sessionToken'
   | 'recordsOnlyWrites'
+  | 'sharesKey'
   | 'savesCheckpoint'
   | 'secrets'
   | 'program'

@@ -66,6 +66,16 @@ export const identityAfterTimeOut = ({ key, digests }: RequestIdentity): Request
   digests,
 });
 
+/**
+ * The key that takes the place of an endpoint's key while that has the record of a failed run. A record stays
+ * for its whole time, so every later request for the same event derives this key from it.
+ */
+export const keyAfterFailure = (firstKey: string, failed: InvocationId): string =>
+  `${firstKey}\n${failed}`;
+
+/** In place of a run's id in a lookup: it also finds an expired record that has not been removed yet. */
+export const INCLUDING_EXPIRED = '*';
+
 /** Whether a synchronous call may have this identity too. */
 export const mayBeOfCall = ({ key }: RequestIdentity): boolean =>
   !key.startsWith(ACCEPTED_PREFIX) && !key.endsWith(AFTER_TIME_OUT);
@@ -145,6 +155,8 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
   return {
     ...{ invocation, consistency, attempts, durationUs, workers, commit },
     ...(answer.checkpoint && { checkpoint: new Map() }),
+    ...(answer.leavesKeyFree === true && { leavesKeyFree: true }),
+    ...(isSuccessfulAnswer(answer) && { wasSuccess: true }),
     results: new Map(),
     sessionToken: '',
     failure: {
@@ -155,15 +167,25 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
   };
 }
 
-/** The result that an endpoint answers with the status of these results, and with nothing else. */
-function statusOnlyOf({ results, responder }: InvocationAnswer): EncodedValue | undefined {
+/** The HTTP status with which an endpoint sends these results; `undefined` if there is no result. */
+function responseStatusOf({ results, responder }: InvocationAnswer): number | undefined {
   const response = responseAmong(results, responder);
   const [first, second] = response === undefined ? results : [response];
   if (second === undefined && first?.[1] === undefined) return undefined;
   const [, only = ''] = response ?? [];
   const value: Record<string, unknown> = mayDescribeResponse(only) ? JSON.parse(only) : {};
   const head = Object.hasOwn(value, 'statusCode') ? headOfResponse(value) : { status: 200 };
-  const status = 'status' in head ? head.status : 500;
+  return 'status' in head ? head.status : 500;
+}
+
+/** Whether the run has succeeded with a result that an endpoint sends with a status below 400. */
+export const isSuccessfulAnswer = (answer: InvocationAnswer): boolean =>
+  answer.wasSuccess ?? (answer.failure === undefined && (responseStatusOf(answer) ?? 204) < 400);
+
+/** The result that an endpoint answers with the status of these results, and with nothing else. */
+function statusOnlyOf(answer: InvocationAnswer): EncodedValue | undefined {
+  const status = responseStatusOf(answer);
+  if (status === undefined) return undefined;
   // A redirect would lack its `Location`.
   return `{"statusCode":${status >= 300 && status < 400 ? 204 : status}}`;
 }
@@ -183,6 +205,8 @@ export function forgottenAnswerOf(answer: InvocationAnswer, key: string): Invoca
     commit,
     sessionToken: '',
     ...(answer.isVoid === true && { isVoid: true }),
+    ...(answer.leavesKeyFree === true && { leavesKeyFree: true }),
+    ...(answer.wasSuccess === true && { wasSuccess: true }),
   };
   const detail =
     'A request with this idempotency key has already run, and did not run again. Its run was forgotten.';

@@ -429,7 +429,7 @@ const invokeOptions = {
   only: z.array(z.string()).readonly().optional(),
   /** `sessionToken` binds reads at every level. */
   isTokenBinding: z.boolean().optional(),
-  /** The first run of the family, if this one is a retry. Its calls have that run's idempotency keys. */
+  /** In place of the run's id in the keys of its calls: a retry's first run, or the source of stable keys. */
   firstRun: z.string().optional(),
   /** `cloud.invocation.startedAt`, in milliseconds since 1970. Without it, as in the Lab, each attempt's start. */
   nominalStartMs: z.number().optional(),
@@ -457,6 +457,8 @@ const schedulerInvoke = z.object({
   identity: requestIdentity.optional(),
   /** A run that writes nothing gets no idempotency record. Its caller decides on one. */
   recordsOnlyWrites: z.boolean().optional(),
+  /** The run retries a request to an endpoint under that request's key. Only a success uses the key up. */
+  sharesKey: z.boolean().optional(),
   /** The sender saves the checkpoint, so a read-only segment that reaches one gets no idempotency record. */
   savesCheckpoint: z.boolean().optional(),
   /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */

@@ -21,6 +21,7 @@ import { checkPayments } from './check-payments.ts';
 import { checkBudgets } from './check-budgets.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkOrders } from './check-orders.ts';
+import { checkRedeliveries } from './check-redeliveries.ts';
 import { checkQueries } from './check-queries.ts';
 import { checkRepeats } from './check-repeats.ts';
 import { checkSchedules } from './check-schedules.ts';
@@ -74,6 +75,7 @@ const violationsOfKept = (
   ...checkAccepted(history, meet),
   ...checkWaits(history, scenario, meet),
   ...checkOrders(history, scenario, meet),
+  ...checkRedeliveries(history, scenario, meet),
   ...checkLimits(history, scenario, meet),
   ...checkBudgets(history, scenario, meet),
   ...checkExits(history, scenario, meet),

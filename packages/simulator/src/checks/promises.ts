@@ -51,6 +51,8 @@ export const PROMISES = {
   'several retries ship once': 'SVC20',
   'a retry that fails is retried in turn': 'SVC20',
   'a link leads on to the retry': 'SVC20',
+  'a redelivery gets the answer of a retry': 'SVC20',
+  'a retry finds its run superseded': 'SVC20',
   'a failure starts its handler once': 'SVC21',
   'a cancellation starts its handler once': 'SVC21',
   'a synchronous failure starts its handler once': 'SVC21',

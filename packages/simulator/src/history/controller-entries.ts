@@ -19,6 +19,8 @@ export interface RequestedEntry {
     | 'twin'
     | 'run-with-waits'
     | 'order'
+    | 'redelivery'
+    | 'retry of delivery'
     | 'limited'
     | 'lift limits'
     | 'tighten limits'

@@ -3,6 +3,7 @@
  * route do.
  */
 import {
+  asDelivery,
   bindRun,
   type Requested,
   requestRun,
@@ -10,6 +11,7 @@ import {
   type RunCaller,
 } from '@stormglass/control';
 import { assert, type InvocationId, type Result, succeed } from '@stormglass/core';
+import { ENDPOINT_KEY_PREFIX, isSuccessfulAnswer } from '@stormglass/runtime';
 import type { Services } from '../machines/sim-services.ts';
 import { runOf } from './service-line.ts';
 
@@ -61,6 +63,21 @@ export async function sendWithRollback(
   if (!bound.ok) return bound;
   assert(!('newest' in bound.value), 'Only a retry has a newest run');
   return own.invocations.submit(succeed({ ...bound.value, on4xx: 'roll-back' }), identity, true);
+}
+
+/** Starts the run as an endpoint does for a request with this idempotency key. */
+export async function sendDelivery(
+  own: Services,
+  request: RunRequest,
+  key: string,
+  isAsync: boolean,
+): Promise<Requested> {
+  const bound = await bindRun(own, ...partsOf(request));
+  if (!bound.ok) return bound;
+  assert(!('newest' in bound.value), 'Only a retry has a newest run');
+  const identity = { key: ENDPOINT_KEY_PREFIX + key, digests: new Map() };
+  const delivery = asDelivery({ ...bound.value, usesUpKey: isSuccessfulAnswer }, identity, false);
+  return own.invocations.submit(succeed(delivery), identity, isAsync);
 }
 
 export const startedBy = (answer: RunAnswer): ReturnType<typeof runOf> =>

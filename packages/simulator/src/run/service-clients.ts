@@ -22,6 +22,7 @@ import { NoteClients } from './note-clients.ts';
 import { sendExits } from './exit-client.ts';
 import { LimitedClient } from './limited-client.ts';
 import { OrderClients } from './order-clients.ts';
+import { RedeliveryClient } from './redelivery-client.ts';
 import {
   REST_POLL_MS,
   runOf,
@@ -95,6 +96,8 @@ export class ServiceClients {
     if (step.do === 'run-with-waits') return runWithWaits(this.#line, client, step);
     if (step.do === 'checkpoints') return runWithCheckpoints(this.#line, client, step);
     if (step.do === 'order') return this.#orders.do(client, step);
+    if (step.do === 'redelivery')
+      return new RedeliveryClient(this.#line, this.#options, step).play();
     if (step.do === 'limited')
       return new LimitedClient(this.#line, this.#options, client, step).play();
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);

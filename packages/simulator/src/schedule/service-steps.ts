@@ -8,6 +8,7 @@ import type { ExitStep } from './exit-step.ts';
 import type { NoteStep } from './note-steps.ts';
 import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
+import type { RedeliveryStep } from './redelivery-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
 import type { BillStep } from './bill-step.ts';
 import type { ChatStep } from './chat-step.ts';
@@ -68,6 +69,7 @@ export type ServiceStep =
   | AcceptStep
   | WaitingStep
   | OrderStep
+  | RedeliveryStep
   | LimitedStep
   | ExitStep
   | BillStep

@@ -11,6 +11,7 @@ import {
   orderKeyOf,
   type OrderStep,
 } from '../schedule/order-step.ts';
+import type { RedeliveryStep } from '../schedule/redelivery-step.ts';
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { get, merge, put, work } from '../world/script.ts';
@@ -63,5 +64,21 @@ export function drawOrder(random: Random, name: string, level: ConsistencyLevel)
     ...{ do: 'order', name, level, manner, workMs },
     cancelsAfterMs: drawChance(random, 0.5) ? cancelsAfterMs : undefined,
     failingRetries: drawOne(random, [0, 0, 1]),
+  };
+}
+
+export function drawRedelivery(
+  random: Random,
+  name: string,
+  level: ConsistencyLevel,
+): RedeliveryStep {
+  const workMs = drawOne(random, [1, 20, 300]);
+  return {
+    ...{ do: 'redelivery', name, level, workMs },
+    isAsync: drawChance(random, 0.2),
+    failingDeliveries: drawOne(random, [1, 1, 2]),
+    hasFailingRetry: drawChance(random, 0.3),
+    // The two overlap, or one begins just after the other has committed.
+    redeliversAfterMs: drawInteger(random, { min: -workMs - 20, max: workMs + 40 }),
   };
 }

@@ -9,6 +9,7 @@ import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
 import { exitDagOf } from '../schedule/exit-step.ts';
 import { limitedDagOf } from '../schedule/limited-step.ts';
 import { orderDagOf } from '../schedule/order-step.ts';
+import { redeliveryDagOf } from '../schedule/redelivery-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
@@ -28,7 +29,7 @@ import {
 } from './limited-runs.ts';
 import { copyThenWait, noteFunctions } from './note-functions.ts';
 import { signalDags, signalFunctions } from './signal-functions.ts';
-import { drawOrder, failingOrderFunctions } from './failing-orders.ts';
+import { drawOrder, drawRedelivery, failingOrderFunctions } from './failing-orders.ts';
 import { stageFunctions } from './stage-functions.ts';
 import { billFunctions, drawBills } from './changing-lists.ts';
 import { billDagOf, BILLED_ITEM } from '../schedule/bill-step.ts';
@@ -121,6 +122,12 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
       const before = waitUntil(Math.max(0, atMs - drawOne(own, [100, 300, 900])));
       return [[before, drawDeploy(own, 'deployed', level), waitUntil(atMs + 1_000)]];
     }),
+    ...part('redeliveries', 0.25, (own) =>
+      burstsAtMs.map((atMs, burst) => [
+        waitUntil(Math.max(0, atMs - drawOne(own, [0, 50, 400]))),
+        drawRedelivery(own, `event${burst}`, level),
+      ]),
+    ),
   ];
   const budgets = drawBudgets(random.fork('budgets'));
   const isCrowded = budgets?.queue !== undefined;
@@ -173,6 +180,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const steps = scenario.clients.flat();
   const waiting = steps.filter((step) => step.do === 'run-with-waits');
   const orders = steps.filter((step) => step.do === 'order');
+  const redeliveries = steps.filter((step) => step.do === 'redelivery');
   const limited = steps.filter((step) => step.do === 'limited');
   const bills = steps.filter((step) => step.do === 'bill');
   const exits = steps.filter((step) => step.do === 'exits');
@@ -190,7 +198,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(hasSignals ? signalFunctions : []),
       ...(hasNotes ? noteFunctions : []),
       ...(waiting.length > 0 ? stageFunctions : []),
-      ...(orders.length > 0 ? failingOrderFunctions : []),
+      ...(orders.length + redeliveries.length > 0 ? failingOrderFunctions : []),
       ...(limited.length > 0 ? limitedFunctions : []),
       ...(bills.length > 0 ? billFunctions : []),
       ...(exits.length > 0 ? exitFunctions : []),
@@ -203,6 +211,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...waiting.flatMap((step) => planOf(step).dags),
       ...(hasSignals ? signalDags : []),
       ...orders.map(orderDagOf),
+      ...redeliveries.map(redeliveryDagOf),
       ...limited.map(limitedDagOf),
       ...exits.map(exitDagOf),
       ...shipments.map(shipDagOf),

@@ -4,6 +4,7 @@
 import type { ServerResponse } from 'node:http';
 import {
   ARGUMENTS_BYTES_MAX,
+  asDelivery,
   fillPorts,
   type Port,
   type PortValues,
@@ -215,7 +216,7 @@ export async function callEndpoint(
   const isSent = (name: string): boolean =>
     (content.ok && content.value.fields.has(name)) || parts.query().has(name);
   const warnings = [...warningsOfIgnored(ports, isSent), ...warningsOfMissingKey(keyed)];
-  const request = bound.ok
+  const withRules = bound.ok
     ? succeed({
         ...bound.value,
         usesUpKey: isSuccess,
@@ -233,6 +234,10 @@ export async function callEndpoint(
         open.ok ? failureOfCall(failure, open.value, route.trigger.name, isVoid) : failure,
     };
     if (!identity.ok) return identity;
+    const request =
+      withRules.ok && identity.value !== undefined
+        ? succeed(asDelivery(withRules.value, identity.value, route.http.stableKeys === true))
+        : withRules;
     if (isAsync) {
       const delivery = {
         address,

@@ -5,7 +5,12 @@
  */
 import { type BoundRequest, type InvocationService, within } from '@stormglass/control';
 import { fail, type Failure, type Result } from '@stormglass/core';
-import { DELIVERY_PART, type RequestIdentity, type Timers } from '@stormglass/runtime';
+import {
+  DELIVERY_PART,
+  keyAfterFailure,
+  type RequestIdentity,
+  type Timers,
+} from '@stormglass/runtime';
 import type { TriggerAddress } from './endpoint-address.ts';
 import { isSuccess } from './respond.ts';
 
@@ -63,6 +68,6 @@ export async function submitQueued(
     )
       return made;
     // A record stays for its time, so the key goes on under a name that all later repeats come to.
-    else key = `${first.key}\n${recorded.answer.invocation}`;
+    else key = keyAfterFailure(first.key, recorded.answer.invocation);
   }
 }

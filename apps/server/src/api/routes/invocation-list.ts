@@ -107,7 +107,10 @@ const listQuery = pageQuery.extend({
       'A number at the end of `argument` must end there: `"user":7` does not find user 70.',
     ),
   pinned: z.stringbool().optional(),
-  retried: z.stringbool().optional().describe('Runs that have a `retriedBy`, or that have none.'),
+  retried: z
+    .stringbool()
+    .optional()
+    .describe('Runs that have a `retriedBy`, or that have neither that nor a `supersededBy`.'),
   dismissed: z.stringbool().optional().describe('Runs that are `dismissed`, or that are not.'),
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),

@@ -58,6 +58,8 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     startedBy,
     retryOf: related?.retryOf,
     retriedBy: run.retriedBy,
+    supersededBy: run.superseded?.by,
+    mayBeSuperseded: (hasRunFailed(run) && related?.deliveryKey !== undefined) || undefined,
     handledBy: related?.handledBy,
     handles: related?.handles,
     isDraft: run.draft && true,

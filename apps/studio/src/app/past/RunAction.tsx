@@ -1,5 +1,11 @@
 /** The one main action of a run's page, which follows the run's state. */
-import { dismissInvocation, getEffects, listRunGroups, queryText } from '@stormglass/client';
+import {
+  dismissInvocation,
+  getEffects,
+  getInvocation,
+  listRunGroups,
+  queryText,
+} from '@stormglass/client';
 import {
   type InvocationEffects,
   type InvocationStatus,
@@ -35,6 +41,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { Mismatch } from './Mismatch.tsx';
 import { Requests } from './RunCards.tsx';
+import { SupersededRun } from './SupersededRun.tsx';
 import type { RunPage } from './use-run-page.ts';
 import { useFailedBlock } from './use-failed-block.ts';
 import { runTitleOf } from '../../base/text/run-label.ts';
@@ -66,9 +73,13 @@ function Retry({ page }: { readonly page: RunPage }) {
   const mismatch = record.isDryRun === true ? undefined : effects?.mismatch;
   async function press() {
     setPending(true);
-    // The page may be behind: somebody else may have retried the run, and sent more.
-    const fresh = await getEffects(backend, record.invocation);
-    if (!fresh.ok) setQuestion({ unknown: fresh.problem.detail });
+    // The page may be behind: a redelivery may have succeeded, or somebody else may have retried the run.
+    const [fresh, now] = await Promise.all([
+      getEffects(backend, record.invocation),
+      getInvocation(backend, record.invocation),
+    ]);
+    if (now.ok && now.value.supersededBy !== undefined) await reloadQueries(backend);
+    else if (!fresh.ok) setQuestion({ unknown: fresh.problem.detail });
     else if (fresh.value.runs.at(-1)?.invocation !== record.invocation)
       await reloadQueries(backend);
     else if (record.isDryRun !== true && retryAsksFirst(fresh.value))
@@ -203,7 +214,7 @@ function GroupLinks({
 function AfterFailure({ page }: { readonly page: RunPage }) {
   const showsActions = useShowsActions();
   const { record, effects } = page;
-  const { dag, retriedBy, handledBy, deleted = false } = record;
+  const { dag, retriedBy, supersededBy, handledBy, deleted = false } = record;
   if (retriedBy !== undefined) {
     const newest = effects?.runs.at(-1)?.invocation;
     const invocation = newest === undefined || newest === record.invocation ? retriedBy : newest;
@@ -225,6 +236,17 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
     record.error?.hasCommitted === true &&
       'It has called cloud.commit(), so it has no retry. Again starts a new run.',
   ].find(Boolean);
+  if (supersededBy !== undefined)
+    return (
+      <>
+        <div className={styles['main']}>
+          <MainLink href={listedRunAddress({ ...record, invocation: supersededBy })}>
+            Open the run that did it
+          </MainLink>
+        </div>
+        <SupersededRun run={record} canRetry={!obstacle} />
+      </>
+    );
   return (
     <>
       {record.isDryRun === true && !obstacle && <HeldRun key={record.invocation} run={record} />}

@@ -79,8 +79,9 @@ function watchedText(keys: readonly string[]): string {
   return rest > 0 ? `${shown} and ${rest} more` : shown;
 }
 
-function settlementOf({ retriedBy, dismissed }: InvocationStatus) {
+function settlementOf({ retriedBy, supersededBy, dismissed }: InvocationStatus) {
   if (retriedBy !== undefined) return 'retried';
+  if (supersededBy !== undefined) return 'superseded';
   return dismissed === true ? 'dismissed' : undefined;
 }
 

@@ -25,11 +25,19 @@ export interface RunPage extends PastRun {
 /** No event of a run tells that somebody has retried or dismissed it, or answered an untraced wait. */
 const QUIET_POLL_MS = 5_000;
 
-const stageOf = ({ status, waits = [], retriedBy, handledBy, moves }: InvocationStatus): string =>
+const stageOf = ({
+  status,
+  waits = [],
+  retriedBy,
+  supersededBy,
+  handledBy,
+  moves,
+}: InvocationStatus): string =>
   JSON.stringify([
     status,
     waits.map(({ node, until }) => node + until),
     retriedBy,
+    supersededBy,
     handledBy,
     moves,
   ]);

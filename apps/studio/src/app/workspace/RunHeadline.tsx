@@ -243,7 +243,8 @@ function Sentence({ run }: { readonly run: RunState }) {
 /** The run's page retries with the code that is published, so a fixed draft is tried from here. */
 export function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
   const [isAsking, setAsking] = useState(false);
-  const isLeft = run.status === 'failed' && (run.retriedBy ?? run.handledBy) === undefined;
+  const isLeft =
+    run.status === 'failed' && (run.retriedBy ?? run.supersededBy ?? run.handledBy) === undefined;
   const isTrial = run.isDraft === true || run.isDryRun === true;
   if (!useIsDraft() || !isLeft || isTrial || run.error?.hasCommitted === true) return null;
   return (

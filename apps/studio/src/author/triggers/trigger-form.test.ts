@@ -1,7 +1,7 @@
 import type { TriggerDetail } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { curlLineOf, type OpenPort } from './open-ports.ts';
-import { bodyOf, errorsOf, formOf, newForm } from './trigger-form.ts';
+import { bodyOf, changedForm, errorsOf, formOf, newForm } from './trigger-form.ts';
 import { triggerText } from './trigger-texts.ts';
 
 const now = new Date('2027-01-04T10:15:00Z');
@@ -71,4 +71,14 @@ test('the curl line has the values that only the caller can give', () => {
   expect(curlLineOf({ ...trigger, http: { ...http, method: 'DELETE', auth: 'none' } }, ports)).toBe(
     "curl -X DELETE 'http://h/orders/ID?item=ITEM'",
   );
+});
+
+test('only a new endpoint gets stable keys when it drops repeats by a field', () => {
+  const form = newForm('http', undefined, [], now);
+  const byField = { idempotencyKey: 'request.body.id' };
+  const added = changedForm(form, byField, false);
+  expect(bodyOf(added, true).http).toMatchObject({ ...byField, stableKeys: true });
+  expect(changedForm(added, { idempotencyKey: '' }, false).stableKeys).toBeUndefined();
+  expect(changedForm(added, { idempotencyKey: 'request.body.no' }, true).stableKeys).toBe(true);
+  expect(changedForm(form, byField, true).stableKeys).toBeUndefined();
 });

@@ -26,6 +26,7 @@ export interface TriggerForm extends TriggerSettings {
   readonly auth: HttpTrigger['auth'];
   readonly origins: string;
   readonly idempotencyKey: string;
+  readonly stableKeys?: boolean | undefined;
   /** No field changes it, and saving keeps it. */
   readonly keepBodies?: boolean | undefined;
   readonly rollbackOn5xx?: boolean | undefined;
@@ -112,6 +113,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       auth: http.auth,
       origins: [http.cors?.origins ?? []].flat().join(', '),
       idempotencyKey: http.idempotencyKey ?? '',
+      stableKeys: http.stableKeys,
       keepBodies: http.keepBodies,
       rollbackOn5xx: http.rollbackOn5xx,
       rollbackOn4xx: http.rollbackOn4xx,
@@ -131,12 +133,27 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
 
 const unlessBlank = (text: string): string | undefined => text.trim() || undefined;
 
+/**
+ * Applies an edit. A new endpoint that drops repeats by a field gets `stableKeys`. A published one keeps its
+ * setting, because services remember the keys that its runs have sent.
+ */
+export function changedForm(
+  form: TriggerForm,
+  change: Partial<TriggerForm>,
+  isPublished: boolean,
+): TriggerForm {
+  if (isPublished || change.idempotencyKey === undefined) return { ...form, ...change };
+  const stableKeys = unlessBlank(change.idempotencyKey) === undefined ? undefined : true;
+  return { ...form, ...change, stableKeys };
+}
+
 function httpOf({
   method,
   path,
   auth,
   origins,
   idempotencyKey,
+  stableKeys,
   keepBodies,
   rollbackOn5xx,
   rollbackOn4xx,
@@ -150,6 +167,7 @@ function httpOf({
     auth,
     cors: listed.length === 0 ? undefined : { origins: listed },
     idempotencyKey: unlessBlank(idempotencyKey),
+    stableKeys,
     keepBodies,
     rollbackOn5xx,
     rollbackOn4xx,

@@ -33,6 +33,7 @@ function notesOf(run: InvocationStatus): string {
     run.deleted === true && ', deleted',
     run.retryOf !== undefined && ', retry',
     run.retriedBy !== undefined && ', retried',
+    run.supersededBy !== undefined && ', superseded',
     run.dismissed === true && ', dismissed',
     run.handledBy !== undefined && ', handled',
   ]

@@ -26,8 +26,10 @@ const Cell = ({ title, children }: { readonly title: string; readonly children: 
   </td>
 );
 
-const failureClassOf = ({ retriedBy, dismissed }: InvocationStatus) =>
-  retriedBy !== undefined || dismissed === true ? page['quiet'] : styles['failure'];
+const failureClassOf = ({ retriedBy, supersededBy, dismissed }: InvocationStatus) =>
+  (retriedBy ?? supersededBy) !== undefined || dismissed === true
+    ? page['quiet']
+    : styles['failure'];
 
 /** All runs of one version share the request for its program. */
 function FailedBlock({ run, failure }: Props & { readonly failure: RunFailure }) {

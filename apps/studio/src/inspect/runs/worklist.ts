@@ -42,19 +42,26 @@ async function forEach<T>(items: readonly T[], work: (item: T) => Promise<void>)
 
 const refused = ({ detail }: Problem): Outcome => ({ type: 'refused', text: detail });
 
+const SUPERSEDED: Outcome = { type: 'late', text: 'Done by another delivery' };
+
 async function retry(client: Client, { invocation }: InvocationStatus): Promise<Outcome> {
   const now = await getInvocation(client, invocation);
   if (!now.ok) return refused(now.problem);
   const { dag, function: name = '', consistency, retriedBy, dismissed } = now.value;
   if (retriedBy !== undefined) return { type: 'late', text: 'Already retried' };
   if (dismissed === true) return { type: 'late', text: 'Already dismissed' };
+  if (now.value.supersededBy !== undefined) return SUPERSEDED;
   const options = { idempotencyKey: retryKeyOf(invocation) };
-  const body = { rerun: { invocation }, consistency, keepResults: true };
+  const unlessSuperseded = now.value.mayBeSuperseded;
+  const body = { rerun: { invocation, unlessSuperseded }, consistency, keepResults: true };
   const started = await (dag === undefined
     ? startFunction(client, name, { rerun: body.rerun }, options)
     : startDag(client, dag, body, options));
-  if (!started.ok) return refused(started.problem);
-  return { type: 'retried', retry: started.value.invocation, status: 'running' };
+  if (started.ok) return { type: 'retried', retry: started.value.invocation, status: 'running' };
+  const after = unlessSuperseded === true ? await getInvocation(client, invocation) : undefined;
+  return after?.ok === true && after.value.supersededBy !== undefined
+    ? SUPERSEDED
+    : refused(started.problem);
 }
 
 async function send(

@@ -48,15 +48,15 @@ function TraceNoticesView({ run: { trace, status, graph }, isOtherMissing }: Tra
     trace.othersOmitted === true && 'Other runs did more with these keys than is shown.',
     graph.isFromTrace && 'The DAG of then could not be loaded. Its nodes are placed anew.',
   ].filter((sentence) => typeof sentence === 'string');
-  const { retryOf, retriedBy, handles, handledBy } = trace;
-  const isRelated = (retryOf ?? retriedBy ?? handles ?? handledBy) !== undefined;
+  const { retryOf, retriedBy, supersededBy, handles, handledBy } = trace;
+  const isRelated = (retryOf ?? retriedBy ?? supersededBy ?? handles ?? handledBy) !== undefined;
   if (sentences.length === 0 && !isRelated) return null;
   return (
     <div className={styles['notices']}>
       {sentences.length > 0 && <Notice tone="warning">{sentences.join(' ')}</Notice>}
       {isRelated && (
         <Notice tone="info">
-          <RelatedRuns run={{ retryOf, retriedBy, handles, handledBy }} />
+          <RelatedRuns run={{ retryOf, retriedBy, supersededBy, handles, handledBy }} />
         </Notice>
       )}
     </div>

@@ -37,6 +37,10 @@ export const invocationAnswer = z.object({
   lostValidations: z.number().optional(),
   /** The accepted or failed run of an endpoint has committed nothing, and nothing has left it. */
   isVoid: z.boolean().optional(),
+  /** The record of this answer counts only for its own run, so another request with the key still runs. */
+  leavesKeyFree: z.boolean().optional(),
+  /** In a fact: the dropped answer was a result with a status below 400. */
+  wasSuccess: z.boolean().optional(),
   /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
   tryNumber: z.number().optional(),
   /** With keyed requests: the receipts that the segment has committed. */

@@ -14,7 +14,7 @@ import {
   type Session,
   sessionTokenSteps,
 } from '@stormglass/core';
-import { isOpenTimeOut } from '../../idempotency/request-identity.ts';
+import { isOpenTimeOut, isSuccessfulAnswer } from '../../idempotency/request-identity.ts';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { keptGiven } from '../../protocol/values/item-results.ts';
@@ -201,7 +201,7 @@ export class Answers {
     const hasOtherSinks =
       only === undefined ? attempt.results.hasOtherSinks : only.length > Math.max(1, results.size);
     const hasResults = checkpoint === undefined && !attempt.isUnconfirmed;
-    return {
+    const answer: InvocationAnswer = {
       invocation: id,
       consistency: level,
       attempts: attempt.number,
@@ -218,8 +218,17 @@ export class Answers {
       failure,
       workers,
     };
+    return request.sharesKey === true && leavesKeyFree(answer, committed)
+      ? { ...answer, leavesKeyFree: true }
+      : answer;
   }
 }
+
+/** A retry that neither succeeds nor commits must not keep the sender's next delivery from running. */
+const leavesKeyFree = (answer: InvocationAnswer, committed: Session | undefined): boolean =>
+  (answer.checkpoint ?? answer.commit) === undefined &&
+  (committed === undefined || !hasChanges(committed)) &&
+  !isSuccessfulAnswer(answer);
 
 /** The field `keyedRequests`. A run that has sent without it is one of an earlier release. */
 function keptKeyed(

@@ -2,11 +2,16 @@
  * A storage node's idempotency records. They and their indexes are on disk, so memory holds only what is
  * under way. A record stays for a day. If its answer has no room, it stays as a fact.
  *
- * A record never expires for the invocation that wrote it, which may be resumed after any downtime.
+ * A record never expires for the invocation that wrote it, which may be resumed after any downtime. One that
+ * says `leavesKeyFree` counts only for that invocation, and the next commit with its key replaces it.
  */
 import { type Failure, type InvocationId, type SpaceId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
-import { isKeyOfOwnRecord, OWN_RECORD_PREFIX } from '../../idempotency/request-identity.ts';
+import {
+  INCLUDING_EXPIRED,
+  isKeyOfOwnRecord,
+  OWN_RECORD_PREFIX,
+} from '../../idempotency/request-identity.ts';
 import { ANSWER_TTL_MS } from '../../limits.ts';
 import { StoreRefusal } from '../../ports/store.ts';
 import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
@@ -83,8 +88,11 @@ export class IdempotencyStore {
       return;
     }
     const { store, codec, clock, failed } = this.#options;
-    const counts = ({ answer, keptAtMs }: IdempotencyRecord): boolean =>
-      answer.invocation === requester || clock.wallMs() - keptAtMs <= ANSWER_TTL_MS;
+    const counts = ({ answer, keptAtMs }: IdempotencyRecord): boolean => {
+      if (answer.invocation === requester) return true;
+      if (answer.leavesKeyFree === true) return false;
+      return requester === INCLUDING_EXPIRED || clock.wallMs() - keptAtMs <= ANSWER_TTL_MS;
+    };
     store.load(ANSWER_PREFIX + key).then(
       (bytes) => {
         const record = bytes && codec.decode(bytes);

@@ -51,6 +51,8 @@ export const storedAnswer = z.object({
   checkpoint: storedOutcomes.optional(),
   lostValidations: z.number().optional(),
   isVoid: z.boolean().optional(),
+  leavesKeyFree: z.boolean().optional(),
+  wasSuccess: z.boolean().optional(),
   tryNumber: z.number().optional(),
   receipts: z.array(z.string()).optional(),
   marks: marks.optional(),

@@ -115,8 +115,11 @@
  *    A DAG may have `respondWith`, and the answer of its run a `responder`.
  *     The history has `cache.refused`, and a read in a run line may have `raised`.
  *     Uploaded lectures, under `lectures/`. A run may have `nominalStartMs`.
+ * 19: an endpoint may say `stableKeys`, and its run have a `deliveryKey` and a `keySource`. An answer may say
+ *    `leavesKeyFree`, and a fact `wasSuccess`. A failed run may have a record under `superseded/`, and a retry
+ *    one under `retry-request/`. The end of a wait may have a `valueTag`.
  */
-export const STORAGE_VERSION = 18;
+export const STORAGE_VERSION = 19;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

@@ -10,6 +10,7 @@ import { getSketch, useDrawing } from '../../drawing/use-drawing.ts';
 import { parametersIn } from '../../example/request-example.ts';
 import {
   bodyOf,
+  changedForm,
   errorsOf,
   type FormErrors,
   formOf,
@@ -112,7 +113,7 @@ export function useTriggerForm(
     form,
     saved: published,
     errors: allErrorsOf(form, hasBlocks),
-    change: (change) => apply({ ...form, ...change }, trigger.enabled),
+    change: (change) => apply(changedForm(form, change, published !== undefined), trigger.enabled),
     setEnabled: (isEnabled) => apply(form, isEnabled),
   };
 }

@@ -24,6 +24,8 @@ interface RerunOptions {
   readonly renamed?: Record<NodeId, NodeId | null> | undefined;
   /** Lets the requests leave that do not fit those of the failed run. */
   readonly onMismatch?: 'send' | undefined;
+  /** The user has confirmed that a superseded run is to be retried. */
+  readonly isConfirmed?: boolean;
   /** Words the refusal of a retry that would make the call of a node again, under another id. */
   readonly onGone?: (node: NodeId) => string;
 }
@@ -32,15 +34,22 @@ interface RerunOptions {
 export async function startRerun(
   backend: Backend,
   run: InvocationStatus,
-  { from, dryRun, send, renamed, onMismatch, onGone }: RerunOptions,
+  { from, dryRun, send, renamed, onMismatch, onGone, isConfirmed = false }: RerunOptions,
   navigate: (address: string) => void,
 ): Promise<string | undefined> {
   const { invocation, dag = '', consistency } = run;
   const hold = dryRun ? { mockResponses: mocksOf(backend), send } : undefined;
   const held = dryRun && 'hold';
+  // A redelivery may have succeeded since the run was read.
+  const unlessSuperseded = isConfirmed ? undefined : run.mayBeSuperseded;
   if (run.function !== undefined) {
     const idempotencyKey = dryRun ? undefined : retryKeyOf(invocation);
-    const body = { rerun: { invocation }, hold, onMismatch, draft: dryRun ? run.draft : undefined };
+    const body = {
+      rerun: { invocation, unlessSuperseded },
+      hold,
+      onMismatch,
+      draft: dryRun ? run.draft : undefined,
+    };
     const made = await startFunction(backend, run.function, body, { dryRun: held, idempotencyKey });
     if (!made.ok) return made.problem.detail;
     if (send !== undefined) noteAllowedToSend(made.value.invocation);
@@ -51,7 +60,12 @@ export async function startRerun(
   const prepared = prepare === undefined ? { name: dag, draft: run.draft } : await prepare();
   if (prepared === undefined) return 'The draft has a problem, which the editor shows.';
   const { name, draft } = prepared;
-  const rerun = { invocation, from: from === undefined ? undefined : [from], renamed };
+  const rerun = {
+    invocation,
+    from: from === undefined ? undefined : [from],
+    renamed,
+    unlessSuperseded,
+  };
   // A try goes the same way again, past the waits that it has had answered.
   const tried = dryRun && from === undefined ? requestOfTry(invocation) : undefined;
   const body = {

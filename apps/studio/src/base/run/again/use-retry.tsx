@@ -23,6 +23,7 @@ export function useRetry(run: InvocationStatus) {
   const options = { dryRun: run.isDryRun === true, renamed, onGone };
   return {
     start: () => startRerun(backend, run, options, navigate),
+    startSuperseded: () => startRerun(backend, run, { ...options, isConfirmed: true }, navigate),
     startAndSend: () => startRerun(backend, run, { ...options, onMismatch: 'send' }, navigate),
     questions: Array.from(newIds, ([node, id]) => (
       <div key={node} className={styles['stack']}>

@@ -13,6 +13,7 @@ const RELATIONS = [
   ['handles', 'Cleans up after', 'run-handles'],
   ['retryOf', 'Retry of', 'run-retry-of'],
   ['retriedBy', 'Retried by', 'run-retried-by'],
+  ['supersededBy', 'Superseded by', 'run-superseded-by'],
   ['handledBy', 'Handled by', 'run-handled-by'],
 ] as const;
 

@@ -7,11 +7,15 @@ import { anomaliesOf } from '../../text/run-texts.ts';
 import { Mark } from './Mark.tsx';
 import { StateMark } from './StateMark.tsx';
 
-type State = Pick<InvocationStatus, 'status' | 'marks' | 'retriedBy' | 'dismissed'>;
+type State = Pick<
+  InvocationStatus,
+  'status' | 'marks' | 'retriedBy' | 'supersededBy' | 'dismissed'
+>;
 
 export function RunState(run: State) {
   if (anomaliesOf(run).length > 0) return <Mark kind="lost" size={14} />;
   const isSettled =
-    run.status === 'failed' && (run.retriedBy !== undefined || run.dismissed === true);
+    run.status === 'failed' &&
+    ((run.retriedBy ?? run.supersededBy) !== undefined || run.dismissed === true);
   return <StateMark status={isSettled ? 'cancelled' : run.status} />;
 }

@@ -41,6 +41,7 @@ export function RunRow({ run, code }: RunRowProps) {
           <span className={styles['second']}>
             <span className={styles['level']}>{levelWords(run.consistency)}</span>
             {run.retriedBy !== undefined && <span>retried</span>}
+            {run.supersededBy !== undefined && <span>superseded</span>}
             {run.handledBy !== undefined && <span>handled</span>}
             <code className={styles['id']}>
               {run.name === undefined ? shortId(invocation) : runLabelOf(run).text}

@@ -1,0 +1,42 @@
+/**
+ * Links superseded runs periodically, so that the link exists even if nobody looks at *To do* before the
+ * idempotency record of the redelivery is removed.
+ */
+import { ignoreRefusal } from '@stormglass/runtime';
+import type { InvocationService } from '../runs/invocation-service.ts';
+import { sleep } from '../service/repeat.ts';
+import type { Triggers } from './triggers.ts';
+import type { RunDirectory } from '../directory/run-directory.ts';
+
+interface SweepDependencies {
+  readonly invocations: InvocationService;
+  readonly runs: RunDirectory;
+  readonly triggers: Pick<Triggers, 'all' | 'onChange'>;
+  readonly onBug: (error: unknown) => void;
+}
+
+/** Well below the hour for which storage keeps expired records after a downtime. */
+const SWEEP_MS = 20 * 60_000;
+
+/**
+ * Works in the background until `signal` aborts. It begins with the first endpoint, because the index of
+ * failed runs costs memory that a space without endpoints can save.
+ */
+export function sweepDeliveries(
+  { invocations, runs, triggers, onBug }: SweepDependencies,
+  signal: AbortSignal,
+): void {
+  const scope = { timers: invocations.scope.timers, signal };
+  const sweep = async (): Promise<void> => {
+    for (await sleep(scope, SWEEP_MS); !signal.aborted; await sleep(scope, SWEEP_MS))
+      await runs.groups.sweepDeliveries().catch(ignoreRefusal).catch(onBug);
+  };
+  const beginIfNeeded = (): void => {
+    if (triggers.all().every(({ http }) => http === undefined)) return;
+    stopListening();
+    sweep().catch(onBug);
+  };
+  const stopListening = triggers.onChange(beginIfNeeded);
+  signal.addEventListener('abort', stopListening);
+  beginIfNeeded();
+}
