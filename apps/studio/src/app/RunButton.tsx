@@ -37,6 +37,10 @@ const CallDialog = lazyComponent(
   async () => (await import('../base/run/form/CallDialog.tsx')).CallDialog,
 );
 
+const RealKeysDialog = lazyComponent(
+  async () => (await import('./RealKeysDialog.tsx')).RealKeysDialog,
+);
+
 const opener = (open: string | undefined) => () => changeQuery({ open });
 const close = opener(undefined);
 
@@ -140,6 +144,14 @@ export function RunButton() {
         </div>
       )}
       <Suspense>
+        {state.question && (
+          <RealKeysDialog
+            risks={state.question.risks}
+            onRun={state.question.way === 'twice' ? state.runTwo : run}
+            onTry={state.tryAll}
+            onClose={state.closeQuestion}
+          />
+        )}
         {open === 'call' && (
           <CallDialog dag={dag} functions={functions} isSaved={!isDraft} onClose={close} />
         )}

@@ -24,6 +24,7 @@ import { openPanel } from '../base/document/panel-store.ts';
 import { leadsToFault, loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
+import type { DraftRisk } from '../author/problems/draft-risks.ts';
 
 export async function prepareDraft(backend: Backend) {
   if (await leadsToFault(backend)) return undefined;
@@ -61,6 +62,10 @@ export function useRunForm() {
   const { from } = useAddressQuery();
   const [problem, setProblem] = useRefusal();
   const [isStarting, setIsStarting] = useState(false);
+  const [question, setQuestion] = useState<{
+    readonly risks: readonly DraftRisk[];
+    readonly way: 'once' | 'twice';
+  }>();
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const prepare = () => prepareDraft(backend);
   useOfferedDraft(name, prepare);
@@ -89,11 +94,19 @@ export function useRunForm() {
     }
     const sendTry = async (to: string, body: DagInvocationBody) =>
       (await import('../base/run/held/start-try.ts')).startTry(backend, to, body);
+    async function prepareOrAsk() {
+      const prepared = await prepare();
+      if (way === 'try' || prepared?.draft === undefined) return prepared;
+      const risks = (await import('./RealKeysDialog.tsx')).unacceptedRisksOf(backend);
+      if (risks.length === 0) return prepared;
+      setQuestion({ risks, way });
+      return undefined;
+    }
     const begun = await startRun(backend, {
       send: { once: undefined, twice: sendTwo, try: sendTry }[way],
       session: form.continuesSession ? session : undefined,
       dag,
-      prepare,
+      prepare: prepareOrAsk,
     });
     setIsStarting(false);
     if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
@@ -134,5 +147,7 @@ export function useRunForm() {
     run,
     runTwo,
     tryAll,
+    question,
+    closeQuestion: () => setQuestion(undefined),
   };
 }

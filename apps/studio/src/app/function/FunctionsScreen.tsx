@@ -14,6 +14,7 @@ import { Panel, PanelNote } from '../../inspect/health/Panel.tsx';
 import { useDefinitions } from '../../inspect/health/use-definitions.ts';
 import { useHealth } from '../../base/backend/use-health.ts';
 import { NewFunctionButton } from './NewFunctionButton.tsx';
+import { blockOfSource } from '../../base/document/block-versions.ts';
 import page from '../../base/page/Page.module.css';
 
 export function FunctionsScreen() {
@@ -24,7 +25,9 @@ export function FunctionsScreen() {
     name.toLowerCase().includes(find.toLowerCase()),
   );
   const unpublished = [...useFunctions(({ drafts }) => drafts).values()]
-    .flatMap((draft) => draft.unpublished?.name ?? [])
+    .flatMap(
+      (draft) => (blockOfSource(draft.source) === undefined && draft.unpublished?.name) || [],
+    )
     .filter((name) => definitions.functions?.every((fn) => fn.name !== name));
   return (
     <Page

@@ -1,7 +1,7 @@
 /** The lines of a preview, which show what a block does with the example. */
 import { parseJsonText } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import {
   type Chip,
   chipsOf,
@@ -70,6 +70,20 @@ export const Pieces = ({
   pieces.map(({ text, chip }, at) =>
     chip === undefined ? text : <Filled key={at} card={card} chip={chip} text={text} />,
   );
+
+/** A line of a preview with a quiet label in a column of its own, such as `stored 5`. */
+export const LabelledLine = ({
+  label,
+  children,
+}: {
+  readonly label: string;
+  readonly children: ReactNode;
+}) => (
+  <div className={styles['labelledLine']}>
+    <i>{label} </i>
+    <span>{children}</span>
+  </div>
+);
 
 interface MessageProps {
   readonly card: string;
@@ -211,13 +225,28 @@ export function OperationLines({ card, form, operation, isBrief = false }: Opera
       </div>
     );
   }
+  if (operation.kind === 'find') return null;
+  const key = show(textPieces(operation.key, form && 'key' in form ? form.key : undefined));
+  if (operation.kind === 'delete')
+    return (
+      <div>
+        <b>Delete</b> {key} <i>{operation.stored === undefined ? 'has no value' : 'holds'}</i>{' '}
+        {operation.stored !== undefined && show(jsonPieces(operation.stored, undefined))}
+      </div>
+    );
+  if (operation.kind === 'merge')
+    return (
+      <div>
+        <b>Merge</b> {show(jsonPieces(operation.offered, undefined))} into {key}
+      </div>
+    );
+  // A merge reads its key only to check its kind.
+  if (form?.block === 'merge') return null;
   const value = jsonPieces(operation.value, form?.block === 'put' ? form.value : undefined);
   const isLong = value.some(({ text }) => text.includes('\n'));
   return (
     <div>
-      <b>{operation.kind === 'get' ? 'Get' : 'Put'}</b>{' '}
-      {show(textPieces(operation.key, form && 'key' in form ? form.key : undefined))}{' '}
-      {operation.kind === 'get' ? '→' : '='}
+      <b>{operation.kind === 'get' ? 'Get' : 'Put'}</b> {key} {operation.kind === 'get' ? '→' : '='}
       {isLong ? '\n' : ' '}
       {operation.kind === 'get' && (operation.value ?? undefined) === undefined ? (
         <i>nothing is there yet</i>

@@ -20,6 +20,7 @@ import { Port, PortSlot } from '../panel/Ports.tsx';
 import { FieldColumn } from '../slots/FieldColumn.tsx';
 import { lateCommands, lateLinesOf, waitCommands, withKind } from './wait-edits.ts';
 import { WaitFoot } from './WaitFoot.tsx';
+import { DurationFields } from './DurationFields.tsx';
 import styles from './BlockPanels.module.css';
 
 const KINDS = [
@@ -27,13 +28,6 @@ const KINDS = [
   { id: 'choices', label: 'Choices' },
   { id: 'time', label: 'A time' },
   { id: 'value', label: 'A value' },
-] as const;
-
-const UNITS = [
-  { id: 'days', label: 'days', ms: 86_400_000 },
-  { id: 'hours', label: 'hours', ms: 3_600_000 },
-  { id: 'minutes', label: 'minutes', ms: 60_000 },
-  { id: 'seconds', label: 'seconds', ms: 1_000 },
 ] as const;
 
 /** No card has these names. */
@@ -55,42 +49,14 @@ function Length({
   readonly timeoutMs: number | undefined;
   readonly set: SetWait;
 }) {
-  const [chosen, choose] = useState(
-    UNITS.find(({ ms }) => (timeoutMs ?? 0) % ms === 0) ?? UNITS[3],
-  );
-  // An undo may bring back a length that the chosen unit cannot say.
-  const unit = [chosen, ...UNITS].find(({ ms }) => (100 * (timeoutMs ?? 0)) % ms === 0) ?? UNITS[3];
-  const amount = timeoutMs === undefined ? undefined : timeoutMs / unit.ms;
-  function check(text: string) {
-    if (!/^\d+(?:\.\d\d?)?$/u.test(text.trim())) return 'A number, such as 3 or 1.5.';
-    return Number(text) * unit.ms > FLOW_LIMITS.waitMsMax ? 'At most a year.' : undefined;
-  }
   return (
     <LabelledRow label={label} row="time">
-      <LiveField
-        label={`${label}, in ${unit.label}`}
-        isLabelHidden
+      <DurationFields
+        label={label}
         placeholder="a year"
-        value={amount}
-        check={check}
-        onChange={(text) =>
-          set(
-            { timeoutMs: text === undefined ? undefined : Math.round(Number(text) * unit.ms) },
-            'time',
-          )
-        }
-      />
-      <Select
-        label="Unit of time"
-        isLabelHidden
-        choices={UNITS}
-        value={unit.id}
-        onChange={(id) => {
-          const next = UNITS.find((candidate) => candidate.id === id) ?? unit;
-          choose(next);
-          if (amount !== undefined)
-            set({ timeoutMs: Math.min(Math.round(amount * next.ms), FLOW_LIMITS.waitMsMax) });
-        }}
+        ms={timeoutMs}
+        longest={{ ms: FLOW_LIMITS.waitMsMax, text: 'a year' }}
+        onChange={(ms, isTyped) => set({ timeoutMs: ms }, isTyped ? 'time' : undefined)}
       />
     </LabelledRow>
   );

@@ -3,20 +3,21 @@ import type { NodeId, NodePlace } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
-import type { Form, FormBlock } from '../../base/document/forms.ts';
+import type { FormBlock } from '../../base/document/forms.ts';
 import type { LinkSource } from '../../base/document/lines.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import type { Selection } from '../../base/document/selection-store.ts';
 import { offeredPorts } from '../../base/document/templates.ts';
-import type { Where } from '../drawing/card-edits.ts';
+import { formOfNew, type NewBlock, type Where } from '../drawing/card-edits.ts';
 import type { Destination } from './interaction-store.ts';
 import { bringsValue, labelOf, nameOf, wayOf } from './links.ts';
 import { inReadingOrder } from './placement.ts';
 import { outerCards, type Scene, takesMore } from './scene.ts';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { MEASURES } from './measure/card-geometry.ts';
+import { fitsInForEach } from '../../base/blocks/kinds/table.ts';
 
-export type Addition = { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName;
+export type Addition = NewBlock | CalleeName;
 
 const blockOf = (what: Addition): FormBlock | undefined =>
   'block' in what ? what.block : undefined;
@@ -26,7 +27,7 @@ const isCode = (what: Addition): boolean => !('block' in what) && what.wait === 
 
 function fitsIn(box: Card, what: Addition): boolean {
   if (isCode(what)) return box.row.length === 0;
-  return takesMore(box) && !['each', 'respond', undefined].includes(blockOf(what));
+  return takesMore(box) && 'block' in what && fitsInForEach(formOfNew(what));
 }
 
 /** After a card, or after the start: into its box, its first open outcome, or the one line that leaves it. */

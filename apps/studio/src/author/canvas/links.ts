@@ -1,6 +1,6 @@
 /** Where a link can end, and what it will then do. Pure. */
 import { hasDefault, isErrorEdge, type NodeId } from '@stormglass/core';
-import { type Card, START } from '../../base/blocks/drawing.ts';
+import { type Card, hasFields, START } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import { edgeBetween, type LinkSource, type LinkTarget } from '../../base/document/lines.ts';
 import { outputId, outputOfId } from '../../base/document/outputs.ts';
@@ -41,8 +41,6 @@ export const labelOf = (sketch: Sketch, source: LinkSource): string =>
 const portsOf = ({ callees }: Sketch, card: Card): readonly string[] =>
   portNamesOf(card, callees?.get(calleeKey(card.node)));
 
-const GIVE_NOTHING = new Set(['if', 'put', 'respond', 'resume']);
-
 /** The answer of an *If*, and a start without fields, are of no use in a port. */
 const hasValue = (sketch: Sketch, source: LinkSource): boolean =>
   sketch.exitOf(source.node) !== undefined &&
@@ -51,7 +49,8 @@ const hasValue = (sketch: Sketch, source: LinkSource): boolean =>
 /** Whether a line from here is meant to bring a value too. */
 export function bringsValue(sketch: Sketch, { node, when }: LinkSource): boolean {
   if (sketch.exitOf(node) === undefined) return false;
-  return when === undefined && !GIVE_NOTHING.has(sketch.card(node)?.kind ?? '');
+  const card = sketch.card(node);
+  return when === undefined && (card === undefined || hasFields(card));
 }
 
 /** The port that a value gets unless the pointer is on one: the only one, or else the first that is empty. */

@@ -9,6 +9,7 @@ import { renameInForm } from '../../base/document/form-renames.ts';
 import {
   FILTERED_ITEMS,
   type Form,
+  type FormBlock,
   FORM_PORT,
   ITEM_PORT,
   type StoredForm,
@@ -36,7 +37,7 @@ import {
   type WayOut,
 } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
-import { definitionOf, entryOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
+import { BLOCKS, definitionOf, entryOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
 
 /** A block, or else a function, a sub-DAG or a wait. */
 export type NewCard = { readonly form: Form } | (CalleeName & { readonly form?: undefined });
@@ -50,6 +51,16 @@ export type Where =
   | { readonly kind: 'box'; readonly box: NodeId; readonly at?: number | undefined }
   /** Without a line. A block is then grey, and a function hangs on the start. */
   | { readonly kind: 'apart' };
+
+/** A block to add. Without `form`, it begins with `blank` and what the cards before it propose. */
+export interface NewBlock {
+  readonly block: FormBlock;
+  readonly form?: Form | undefined;
+  readonly blank?: Form | undefined;
+}
+
+export const formOfNew = ({ block, form, blank }: NewBlock): Form =>
+  form ?? blank ?? BLOCKS[block].entries[0].blank;
 
 export interface Added {
   readonly id: NodeId;

@@ -163,7 +163,7 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
       // The chip before it tells of its empty stand-in.
       const before = all[index - 1];
       if (shape.kind === 'empty' && before?.shape.kind === 'chip' && before.at === at) return [];
-      const isBlank = value === '' && ['key', 'url', 'name'].includes(at.join());
+      const isBlank = value === '' && ['key', 'prefix', 'url', 'name'].includes(at.join());
       if (shape.kind === 'empty' || isBlank) return empty(at.join('.'), askFor(form, at));
       if (shape.kind === 'rows' && shape.rows.some(([name]) => name === ''))
         return empty([...at, ''].join('.'), 'Give the new row a name.');

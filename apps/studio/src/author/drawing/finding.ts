@@ -1,4 +1,4 @@
-/** What a check says about one card. `problems/find-problems.ts` gathers the findings of all checks. */
+/** The result of a check for one card. `problems/find-problems.ts` gathers the findings of all checks. */
 import type { Chip } from '../../base/document/form-values.ts';
 import type { StoredBlock } from '../../base/document/forms.ts';
 import type { FunctionOfBlock } from './form-edits.ts';

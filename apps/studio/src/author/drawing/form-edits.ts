@@ -1,5 +1,11 @@
 /** The commands that change what a card is given: a block's form, or a field in a port. Pure. */
-import { type DagEdge, type FunctionName, hasDefault, type NodeId } from '@stormglass/core';
+import {
+  type DagEdge,
+  type FunctionName,
+  hasDefault,
+  isErrorEdge,
+  type NodeId,
+} from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
@@ -31,7 +37,7 @@ import { unfilledCommand, withoutPort } from '../../base/document/port-chips.ts'
 import { chipOfEdge } from '../../base/document/released-forms.ts';
 import { memberPath } from '../fields/fields.ts';
 import { runsWith } from './join.ts';
-import { type Edit, removeEdges } from './line-edits.ts';
+import { type Edit, removeEdges, removeLineCommands } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 import { definitionOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
 
@@ -152,6 +158,29 @@ function withoutRedundantElse(form: Form): Form {
   return { ...form, conditions };
 }
 
+/**
+ * A setting such as *Only if new* changes a block's outcomes. The lines of its first outcome move to the new
+ * first one, since they would otherwise be taken in every case. Those of its other outcomes are removed.
+ */
+function outcomeCommands(sketch: Sketch, { id, node, form: before }: Card, form: Form): Edit {
+  const outputsOf = (of: Form) => definitionOf(of).outcomes?.(of, node, []) ?? [{}];
+  const [[first, ...others], [next]] = [outputsOf(before ?? form), outputsOf(form)];
+  if (first === undefined || next === undefined || first.when === next.when) return [];
+  const leaving = sketch.document.edges.filter(({ from }) => from === id);
+  const user = leaving.find((edge) => edge.parameter !== undefined && !isErrorEdge(edge));
+  if (user !== undefined)
+    return `${user.to} uses the result of ${id}, which this setting would change.`;
+  const edges = leaving.filter(({ when }) => when === first.when);
+  const lost = sketch.drawing.lines.filter(
+    ({ from, output }) => from === id && others.some(({ when }) => when === output.when),
+  );
+  return [
+    ...removeLineCommands(sketch, new Set(lost.map(({ key }) => key))),
+    removeEdges(edges),
+    ...drawCommands(edges.map(({ when: _when, ...edge }) => ({ ...edge, ...next }))),
+  ];
+}
+
 export function formCommands(
   sketch: Sketch,
   id: NodeId,
@@ -161,9 +190,11 @@ export function formCommands(
   const card = sketch.card(id);
   if (card?.form?.block !== form.block) return `${id} is no longer there.`;
   const commands = ownFormCommands(sketch, card, withoutRedundantElse(form), functionOf);
-  return typeof commands === 'string'
-    ? commands
-    : [...partsCommands(sketch, form, functionOf), ...commands];
+  if (typeof commands === 'string') return commands;
+  const moved = outcomeCommands(sketch, card, form);
+  return typeof moved === 'string'
+    ? moved
+    : [...partsCommands(sketch, form, functionOf), ...commands, ...moved];
 }
 
 /** Gives every *start day* the time zone of the DAG's schedule. Without one it is UTC's. */

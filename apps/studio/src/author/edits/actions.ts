@@ -10,7 +10,7 @@ import type { Command, Gesture } from '../../base/document/command.ts';
 import { amendGesture, documentStore, performGesture } from '../../base/document/document-store.ts';
 import { optionsOf } from '../../base/document/document.ts';
 import { type FieldChip, isChip } from '../../base/document/form-values.ts';
-import type { Form, FormBlock, StoredBlock } from '../../base/document/forms.ts';
+import type { Form, StoredBlock } from '../../base/document/forms.ts';
 import { fieldId, renameFields } from '../../base/document/run-form-store.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
@@ -18,6 +18,8 @@ import { getPreview } from '../example/example-store.ts';
 import { valueOfChip } from '../example/fields.ts';
 import {
   addCommands,
+  formOfNew,
+  type NewBlock,
   type NewCard,
   receiverCommands,
   removeCardCommands,
@@ -36,7 +38,6 @@ import {
 import { type Edit, removeLineCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { BLOCKS } from '../../base/blocks/kinds/table.ts';
 import type { Fix } from '../drawing/finding.ts';
 
 export type Refusal = string | undefined;
@@ -142,13 +143,12 @@ function withEachKey(sketch: Sketch, id: NodeId, form: Form, functionOf: Functio
  */
 export function addCard(
   backend: Backend,
-  what: { readonly block: FormBlock; readonly form?: Form | undefined } | CalleeName,
+  what: NewBlock | CalleeName,
   where: Where,
   place: NodePlace,
   further: (sketch: Sketch, id: NodeId) => readonly Command[] = () => [],
 ): Promise<{ readonly id: NodeId } | string> {
-  const card: NewCard =
-    'block' in what ? { form: what.form ?? BLOCKS[what.block].entries[0].blank } : what;
+  const card: NewCard = 'block' in what ? { form: formOfNew(what) } : what;
   const neighbour = getSketch(backend).card(where.kind === 'after' ? where.from : undefined);
   const box = where.kind === 'box' ? where.box : neighbour?.box;
   const block = box === undefined ? card.form?.block : undefined;
@@ -261,7 +261,8 @@ export function renameCard(backend: Backend, from: NodeId, to: string): Refusal 
 
 /**
  * Names the new blocks after their forms, as a part of the last step. A name that changed with each keystroke
- * would take the focus away, so the selected card is left out unless `all` is set. A published one keeps its name.
+ * would take the focus away, so the selected card is left out unless `all` is set. A published one keeps
+ * its name.
  */
 export function settleNames(backend: Backend, { all = false } = {}): void {
   const { saved } = documentStore.getState();

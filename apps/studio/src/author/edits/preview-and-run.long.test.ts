@@ -4,7 +4,6 @@ import {
   getInvocation,
   listKeys,
   getKey,
-  putKey,
   putOutboundHosts,
   putTrigger,
   resumeInvocation,
@@ -25,10 +24,13 @@ import {
   fillForms,
   knownIn,
   REQUESTS,
+  STORED,
+  storedKeysOf,
 } from './testkit/random-drawing.ts';
 import { startRecordingService } from '../library/testkit/recording-service.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { hasUnknown } from '../../base/blocks/preview.ts';
+import { withWrites, writesAmong } from '../example/example-keys.ts';
 
 const { api } = await startRealServer();
 const { client } = api;
@@ -37,6 +39,11 @@ const URL_OF_SERVICE = `http://${host}/?type=application/json&answer=${Buffer.fr
 
 beforeAll(async () => {
   for (const { name, source } of FUNCTIONS) await api.putFunction(name, source);
+  await api.putFunction(
+    'store',
+    `export default (key, value, kind, cloud) =>
+    kind === 'counter' ? cloud.merge(key, cloud.lattice.counter(value)) : cloud.put(key, value)`,
+  );
   await unwrap(putOutboundHosts(client, [host]));
 });
 
@@ -54,7 +61,18 @@ async function ended(id: string) {
 const sorted = (all: readonly unknown[]) => all.map((one) => JSON.stringify(one)).toSorted();
 
 test('a run does what its preview has shown', { timeout: 240_000 }, async () => {
-  const seen = { drawings: 0, succeeded: 0, failed: 0, requests: 0, puts: 0, responses: 0 };
+  const seen = {
+    drawings: 0,
+    succeeded: 0,
+    failed: 0,
+    requests: 0,
+    responses: 0,
+    put: 0,
+    merge: 0,
+    delete: 0,
+    find: 0,
+    onlyIfNew: 0,
+  };
   await fc.assert(
     fc.asyncProperty(choices, fc.constantFrom(...REQUESTS), async (draws, request) => {
       const [drawn, name] = [drawLines(draws, false), `d${(seen.drawings += 1)}`];
@@ -62,7 +80,7 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       await fillForms(drawn, { url: URL_OF_SERVICE, prefix });
       const preview = await drawer.play(request, {
         known: knownIn(drawer),
-        read: (key) => (key === `${prefix}stored` ? 5 : undefined),
+        ...storedKeysOf(prefix),
       });
       const running = [...preview.cards].filter(
         ([id, { way }]) => way === 'runs' && drawer.sketch.card(id)?.box === undefined,
@@ -75,7 +93,8 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       );
 
       await api.putDag(name, toDagBody(drawer.sketch.document));
-      await unwrap(putKey(client, `${prefix}stored`, 5));
+      for (const { name: key, value, kind } of STORED)
+        await api.invokeFunction('store', { key: prefix + key, value, kind });
       const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
       const { url } = await unwrap(putTrigger(client, name, { dag: name, edition: 2027, http }));
       ledger.splice(0);
@@ -120,17 +139,16 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
           ]),
         ),
       );
-      const puts = new Map([
-        [`${prefix}stored`, 5],
-        ...operations.flatMap((operation) =>
-          operation.kind === 'put' ? [[operation.key, operation.value] as const] : [],
-        ),
-      ]);
+      const puts = withWrites(storedKeysOf(prefix), writesAmong(operations, true)).find(prefix);
       const { keys } = await unwrap(listKeys(client, { prefix }));
       const stored = await Promise.all(
         keys.map(async ({ key }) => [key, (await unwrap(getKey(client, key))).value] as const),
       );
-      expect(new Map(stored)).toEqual(puts);
+      expect(new Map(stored)).toEqual(new Map(puts.map(({ key, value }) => [key, value])));
+      for (const operation of operations.filter(({ kind }) => kind === 'put'))
+        expect((await unwrap(getKey(client, operation.key))).expiresAt !== undefined).toBe(
+          operation.ttlMs !== undefined,
+        );
       const kinds = new Map(
         running.map(([id, { result }]) => [drawer.sketch.card(id)?.kind, result]),
       );
@@ -142,7 +160,9 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         seen.responses += 1;
       }
       seen.requests += sent.length;
-      seen.puts += puts.size - 1;
+      for (const { kind } of operations)
+        if (kind !== 'get' && kind !== 'request' && kind !== 'resume') seen[kind] += 1;
+      seen.onlyIfNew += running.filter(([id]) => drawer.sketch.card(id)?.form?.onlyIfNew).length;
     }),
     { numRuns: 150, endOnFailure: true },
   );

@@ -16,6 +16,7 @@ import {
   readable,
 } from '../../base/blocks/preview.ts';
 import { stayingOf } from './shown-item.ts';
+import { isWrite } from './example-keys.ts';
 
 export interface ExampleWords {
   /** Such as `This example`. */
@@ -32,12 +33,15 @@ function addressOf({ method, url }: Extract<PreviewOperation, { kind: 'request' 
   return quoted(`${method} ${path.join('') === '' ? host : `/${path.slice(-2).join('/')}`}`);
 }
 
-function putsText(keys: readonly string[]): string[] {
-  const [first, second] = new Set(keys);
-  if (first === undefined) return [];
-  return [
-    second === undefined ? `puts ${quoted(first)}` : `puts ${countText(new Set(keys).size, 'key')}`,
-  ];
+const WRITE_VERBS = { put: 'puts', merge: 'merges into', delete: 'deletes' };
+
+/** Such as "puts `order:7`" and "deletes 2 keys". */
+function writesText(operations: readonly PreviewOperation[]): string[] {
+  return [...Map.groupBy(operations.filter(isWrite), ({ kind }) => kind)].map(([kind, writes]) => {
+    const keys = new Set(writes.map(({ key }) => key));
+    const [first = ''] = keys;
+    return `${WRITE_VERBS[kind]} ${keys.size === 1 ? quoted(first) : countText(keys.size, 'key')}`;
+  });
 }
 
 /** `for 3 of 24 customers` */
@@ -57,6 +61,7 @@ function itemsText(sketch: Sketch, { form }: Card, { items, length }: CardPrevie
 function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
   const sent = played.operations.flatMap((operation) => {
     if (operation.kind === 'request') return `sends ${addressOf(operation)}`;
+    if (operation.kind === 'find') return `finds the keys under ${quoted(operation.prefix)}`;
     return operation.kind === 'resume'
       ? `resumes ${quoted(`${operation.dag} ${String(operation.name)}`)}`
       : [];
@@ -156,11 +161,9 @@ export function exampleWordsOf(
     'statusCode',
   ]);
   const waits = running.some(({ card }) => card.kind === 'wait');
-  const keys = running.flatMap(({ operations }) =>
-    operations.flatMap((operation) => (operation.kind === 'put' ? operation.key : [])),
-  );
-  const puts = dropsPuts(rollbacks, Number(status)) && !waits ? [] : putsText(keys);
-  const firstPut = running.find(({ operations }) => operations.some(({ kind }) => kind === 'put'));
+  const isDropped = dropsPuts(rollbacks, Number(status)) && !waits;
+  const puts = isDropped ? [] : writesText(running.flatMap(({ operations }) => operations));
+  const firstPut = running.find(({ operations }) => operations.some(isWrite));
   const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
   const all = running.flatMap((playedCard) => [
     ...(playedCard === code[0] ? [`runs ${called}`] : []),

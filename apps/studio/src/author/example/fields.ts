@@ -1,6 +1,6 @@
 /** The fields that a card may use, with their values in the example. Pure. */
 import type { NodeId } from '@stormglass/core';
-import { type Card, START } from '../../base/blocks/drawing.ts';
+import { type Card, hasFields, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import type { Look } from '../../base/blocks/looks.ts';
 import {
@@ -126,12 +126,10 @@ function* namesIn(value: unknown, names: readonly string[] = []): Generator<read
     for (const [name, member] of Object.entries(value)) yield* namesIn(member, [...names, name]);
 }
 
-/** False for a card whose result says nothing new. A released *Put* may have no form. */
-const hasFields = ({ form, kind }: Card): boolean =>
-  form === undefined ? kind !== 'put' : definitionOf(form).effects(form).hasFields;
-
 /** The fields of a result that its card always has, or may have, whatever the example knows. */
-function declaredFieldsOf({ kind, node }: Card): readonly string[] | undefined {
+function declaredFieldsOf({ kind, node, form }: Card): readonly string[] | undefined {
+  const own = form && definitionOf(form).effects(form).fields;
+  if (own !== undefined) return own;
   if (kind === 'each') return ['items', 'results', 'count', 'failed', 'failures'];
   const answer = node.each === undefined ? node.wait?.answer : undefined;
   if (answer === undefined) return undefined;

@@ -1,6 +1,6 @@
 /** Plays the example anew after each edit, and loads the keys that it reads. */
-import { getKey } from '@stormglass/client';
-import { parseJsonText } from '@stormglass/core';
+import { getKey, queryKeys } from '@stormglass/client';
+import { type CapsuleKind, KEY_PAGE_SIZE_MAX, parseJsonText } from '@stormglass/core';
 import { type Backend, nowOf } from '../../base/backend/backend.ts';
 import { type RunState, runStoreOf } from '../../base/backend/run-store.ts';
 import { applyGesture } from '../../base/document/command.ts';
@@ -22,6 +22,7 @@ import { exampleLabelOf } from './examples.ts';
 import { choiceStore, previewStore } from './preview-store.ts';
 import { type Example, playExample } from './play-example.ts';
 import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from '../../base/blocks/preview.ts';
+import type { FoundRow } from '../../base/blocks/code/scope.ts';
 
 /** A key that is being typed is asked for only once it rests. */
 const REST_MS = 150;
@@ -85,23 +86,30 @@ function show(next: Preview): void {
 
 /** Returns the function that ends it. */
 export function followExample(backend: Backend): () => void {
-  const [stored, fresh] = [new Map<string, unknown>(), new Set<string>()];
+  const stored = new Map<string, { readonly value: unknown; readonly kind?: CapsuleKind }>();
+  const found = new Map<string, readonly FoundRow[] | undefined>();
+  const [fresh, freshPrefixes] = [new Set<string>(), new Set<string>()];
   const startedAtMs = nowOf(backend).setMilliseconds(0);
   let [round, isEnded] = [0, false];
   // An edit takes the run off the canvas, and its results still count.
   let last: { readonly name: string; readonly run: RunState } | undefined;
   let cancelLoading: (() => void) | undefined;
 
-  async function load(keys: readonly string[]): Promise<void> {
-    await Promise.all(
-      keys.map(async (key) => {
-        fresh.add(key);
-        const response = await getKey(backend, key);
-        if (response.ok) stored.set(key, response.value.value);
-        else stored.set(key, response.problem.type === 'key-not-found' ? undefined : UNKNOWN);
-      }),
+  async function loadKey(key: string): Promise<void> {
+    fresh.add(key);
+    const response = await getKey(backend, key);
+    if (response.ok) stored.set(key, response.value);
+    else
+      stored.set(key, { value: response.problem.type === 'key-not-found' ? undefined : UNKNOWN });
+  }
+
+  async function loadPrefix(prefix: string): Promise<void> {
+    freshPrefixes.add(prefix);
+    const response = await queryKeys(backend, { prefix, limit: KEY_PAGE_SIZE_MAX });
+    found.set(
+      prefix,
+      response.ok && response.value.cursor === undefined ? response.value.rows : undefined,
     );
-    await play();
   }
 
   async function play(): Promise<void> {
@@ -117,8 +125,11 @@ export function followExample(backend: Backend): () => void {
     ];
     const read = (key: string): unknown => (
       wanted.add(key),
-      stored.has(key) ? stored.get(key) : UNKNOWN
+      stored.has(key) ? stored.get(key)?.value : UNKNOWN
     );
+    const kindOf = (key: string) => (wanted.add(key), stored.get(key)?.kind);
+    const prefixes = new Set<string>();
+    const find = (prefix: string) => (prefixes.add(prefix), found.get(prefix));
     const dag = toDagDetail(sketch.document, name, 0);
     const fields = argumentFieldsOf(dag, sketch.callees ?? new Map());
     const { arguments: args } = readArguments(fields, form.texts);
@@ -135,6 +146,8 @@ export function followExample(backend: Backend): () => void {
       label: '',
       startedAtMs,
       read,
+      kindOf,
+      find,
       given,
       known,
     });
@@ -142,11 +155,14 @@ export function followExample(backend: Backend): () => void {
     show({ ...preview, label: exampleLabelOf(dag, fields, form) });
     cancelLoading?.();
     const missing = [...wanted].slice(0, KEYS_MAX).filter((key) => !fresh.has(key));
-    if (missing.length === 0) return;
+    const unlisted = [...prefixes].filter((prefix) => !freshPrefixes.has(prefix));
+    if (missing.length + unlisted.length === 0) return;
     const endWork = beginWork();
     const timer = setTimeout(() => {
       cancelLoading = undefined;
-      void load(missing).finally(endWork);
+      void Promise.all([...missing.map(loadKey), ...unlisted.map(loadPrefix)])
+        .then(play)
+        .finally(endWork);
     }, REST_MS);
     cancelLoading = () => (clearTimeout(timer), endWork());
   }
@@ -164,6 +180,7 @@ export function followExample(backend: Backend): () => void {
       if (outcome === before.outcome) return;
       // The run may have written them.
       fresh.clear();
+      freshPrefixes.clear();
       again();
     }),
   ];

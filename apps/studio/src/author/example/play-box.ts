@@ -21,6 +21,7 @@ import {
   memberAt,
   UNKNOWN,
 } from '../../base/blocks/preview.ts';
+import { type OwnWrite, withWrites, writesAmong } from './example-keys.ts';
 
 /** Each keystroke plays them all. Of a longer list, what follows the box is unknown. */
 const ITEMS_MAX = 300;
@@ -35,24 +36,15 @@ interface Given {
 
 const NOTHING = { operations: [], ports: new Map(), taken: new Set<string>() };
 
-const putsAmong = (operations: readonly PreviewOperation[]) =>
-  operations.flatMap((operation) =>
-    operation.kind === 'put' ? [[operation.key, operation.value] as const] : [],
-  );
-
 /** @param written what earlier items have put, if the items take turns */
 async function playItem(
   box: Card,
   item: unknown,
   { around: [, around], answerOf, ports }: Given,
-  written: Map<string, unknown>,
+  written: OwnWrite[],
 ) {
-  const [results, row, own] = [
-    new Map(around.results),
-    new Map<string, CardPreview>(),
-    new Map(written),
-  ];
-  const read = (key: string) => (own.has(key) ? own.get(key) : around.read(key));
+  const [results, row] = [new Map(around.results), new Map<string, CardPreview>()];
+  const own: OwnWrite[] = [];
   let way: CardPreview['way'] = 'runs';
   let [result, error]: [unknown, CardPreview['error']] = [item, undefined];
   for (const { id, form, node } of box.row) {
@@ -66,7 +58,8 @@ async function playItem(
       });
       return { row, end: UNKNOWN, isSure: node.continueOnError !== true };
     }
-    const played = await playForm(form, { ...around, item, results, read, answer });
+    const keys = withWrites(around, [...written, ...own]);
+    const played = await playForm(form, { ...around, ...keys, item, results, answer });
     row.set(id, {
       ...NOTHING,
       ...played,
@@ -75,16 +68,14 @@ async function playItem(
     });
     results.set(id, played.result);
     if (way === 'skipped') continue;
-    for (const [key, value] of putsAmong(played.operations))
-      own.set(key, way === 'runs' ? value : UNKNOWN);
+    own.push(...writesAmong(played.operations, way === 'runs'));
     const ok = form.block === 'if' ? memberAt(played.result, ['ok']) : true;
-    if (form.block !== 'if') ({ result } = played);
+    if (form.block !== 'if') result = form.block === 'merge' ? undefined : played.result;
     error = played.error;
     if (error !== undefined || ok === false) way = 'skipped';
     else if (isUnknown(ok)) way = 'maybe';
   }
-  if (error === undefined && box.node.concurrency === 1)
-    for (const [key, value] of own) written.set(key, value);
+  if (error === undefined && box.node.concurrency === 1) written.push(...own);
   const end =
     error === undefined
       ? { result, ...(way === 'skipped' && { isSkipped: true }) }
@@ -108,7 +99,7 @@ export async function playBox(
   const scope = recordingScope(given.around[0], []);
   const known = knownForm(form, scope);
   const standIn = async (rest?: Pick<CardPreview, 'error'>) => {
-    const { row } = await playItem(box, UNKNOWN, given, new Map());
+    const { row } = await playItem(box, UNKNOWN, given, []);
     const { conditions } = await playConditions(form, { ...scope, item: UNKNOWN });
     return {
       ...NOTHING,
@@ -131,7 +122,7 @@ export async function playBox(
     unknown[],
     PreviewOperation[],
   ] = [[], [], [], []];
-  const written = new Map<string, unknown>();
+  const written: OwnWrite[] = [];
   let [isSure, error, filterError]: [boolean, CardPreview['error'], CardPreview['error']] = [
     list.length <= ITEMS_MAX,
     undefined,

@@ -43,8 +43,9 @@ import {
 } from '../../base/blocks/preview.ts';
 import { shownItemOf } from './shown-item.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
+import { type ExampleKeys, withWrites, writesAmong } from './example-keys.ts';
 
-export interface Example extends Pick<PlayContext, 'read' | 'startedAtMs'> {
+export interface Example extends ExampleKeys, Pick<PlayContext, 'startedAtMs'> {
   readonly label: string;
   /** The caller's value for a port; `undefined` if there is none. */
   readonly given: (node: NodeId, port: string) => unknown;
@@ -252,20 +253,20 @@ class Play {
       )
         results.set(name, UNKNOWN);
     const before = this.#sketch.drawing.precedence.before(node.id);
-    const read = (key: string): unknown => {
-      const puts = [...this.#ends].flatMap(([id, end]) =>
-        before.has(id) && !end.error && (way === 'skipped' || end.way !== 'skipped')
-          ? end.operations.flatMap((operation) =>
-              operation.kind === 'put' && operation.key === key
-                ? [end.way === 'maybe' ? UNKNOWN : operation.value]
-                : [],
-            )
-          : [],
-      );
-      return puts.length > 0 ? puts.at(-1) : this.#example.read(key);
-    };
+    const writes = [...this.#ends].flatMap(([id, end]) =>
+      before.has(id) && !end.error && (way === 'skipped' || end.way !== 'skipped')
+        ? writesAmong(end.operations, end.way !== 'maybe')
+        : [],
+    );
     const { startedAtMs } = this.#example;
-    return { results, ofCaller, read, answer, item: UNKNOWN, startedAtMs };
+    return {
+      ...withWrites(this.#example, writes),
+      results,
+      ofCaller,
+      answer,
+      item: UNKNOWN,
+      startedAtMs,
+    };
   }
 
   async #play(card: Card, way: Way): Promise<Played> {

@@ -33,11 +33,12 @@ import {
   UNKNOWN,
 } from '../../base/blocks/preview.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
+import { contributionSlotOf } from '../../base/blocks/kinds/merge/block.ts';
+import type { ExampleKeys } from './example-keys.ts';
+import { recordingStore } from './recording-store.ts';
 
-export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'> {
+export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'>, ExampleKeys {
   readonly startedAtMs: number;
-  /** The value of a key: `undefined` for a new one, and `UNKNOWN` while it loads. */
-  readonly read: (key: string) => unknown;
   /** The answer that the service of a request is taken to give. */
   readonly answer: unknown;
 }
@@ -61,19 +62,14 @@ function bodyText(body: BodyInit | null): string | undefined {
 }
 
 export function recordingScope(
-  { item, results, ofCaller, startedAtMs, read }: PlayContext,
+  { item, results, ofCaller, startedAtMs, ...keys }: PlayContext,
   operations: PreviewOperation[],
 ): Scope {
   const cloud: FormCloud = {
     invocation: { key: RUN_KEY, startedAt: new Date(startedAtMs).toISOString() },
     secret: secretMark,
     resumeUrl: async () => LINK,
-    async get(key) {
-      const value = isUnknown(key) ? UNKNOWN : read(String(key));
-      operations.push({ kind: 'get', key: String(key), value });
-      return value;
-    },
-    put: async (key, value) => void operations.push({ kind: 'put', key: String(key), value }),
+    ...recordingStore(keys, operations),
     resume: async ({ dag, name }, wait, answer) =>
       void operations.push({ kind: 'resume', dag, name, wait, answer }),
   };
@@ -144,6 +140,14 @@ export async function playConditions(form: Form & Conditions, scope: Scope) {
   return { conditions, ...(end ?? { holds: hasGap ? undefined : !deciding }) };
 }
 
+const withUnknownMerge = (played: PlayedForm): PlayedForm => ({
+  ...played,
+  result: UNKNOWN,
+  operations: played.operations.map((operation) =>
+    operation.kind === 'merge' ? { ...operation, offered: UNKNOWN, value: UNKNOWN } : operation,
+  ),
+});
+
 export async function playForm(
   form: Exclude<Form, { block: 'each' }>,
   around: PlayContext,
@@ -157,6 +161,11 @@ export async function playForm(
   const known = knownForm(form, scope);
   if (known.block === 'add' && [known.number, known.amount].some(isUnknown))
     return { result: UNKNOWN, operations };
+  // The block would refuse an unknown number, so it merges 0, and the operation is then marked as unknown.
+  if (known.block === 'merge' && known.lattice !== 'set') {
+    const [slot, value] = contributionSlotOf(known);
+    if (isUnknown(value)) return withUnknownMerge(await playForm({ ...known, [slot]: 0 }, around));
+  }
   try {
     return { result: await definitionOf(known).run(known, scope), operations };
   } catch (thrown) {

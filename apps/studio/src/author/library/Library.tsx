@@ -14,7 +14,7 @@ import { Notice } from '../../base/ui/Notice.tsx';
 import { matchBlocks, NEW_FUNCTION } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
-import { foldFunctions, matchFunctions } from './match-functions.ts';
+import { foldFunctions, isNamed, matchFunctions } from './match-functions.ts';
 import { NewFunction } from './NewFunction.tsx';
 import { useListedFunctions } from './use-listed-functions.ts';
 import styles from './Library.module.css';
@@ -87,7 +87,20 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
   const [text, setText] = useState('');
   const [isCreating, setCreating] = useState(false);
   const blocks = matchBlocks(text).filter(({ id }) => id !== 'new');
-  const groups = Map.groupBy([...blocks, NEW_FUNCTION], ({ group }) => group);
+  const isSearching = text.trim() !== '';
+  const functions = matchFunctions(useListedFunctions() ?? [], text);
+  const groups = Map.groupBy([...blocks, NEW_FUNCTION], ({ id, group }) =>
+    isSearching && id !== 'new' ? 'Blocks and settings' : group,
+  );
+  /** Takes what the plus would list first. */
+  function pickFirst() {
+    const [first] = functions;
+    const [block] = first !== undefined && isNamed(first.name, text) ? [] : blocks;
+    if (block !== undefined) pickEntry(block.choice);
+    else if (first !== undefined) pickEntry({ function: first.name });
+    else return;
+    setText('');
+  }
   return (
     <nav className={styles['library']} aria-label="Library" data-region>
       <div className={styles['head']}>
@@ -100,9 +113,7 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
             value={text}
             onChange={(event) => setText(event.target.value)}
             onKeyDown={({ key }) => {
-              if (key !== 'Enter' || text.trim() === '' || blocks[0] === undefined) return;
-              pickEntry({ block: blocks[0].id });
-              setText('');
+              if (key === 'Enter' && isSearching) pickFirst();
             }}
             data-testid="library-search"
           />
@@ -123,9 +134,7 @@ export function Library({ onHide }: { readonly onHide: () => void }) {
                 <BlockItem
                   key={block.id}
                   block={block}
-                  onPress={() =>
-                    block.id === 'new' ? setCreating(true) : pickEntry({ block: block.id })
-                  }
+                  onPress={() => (block.id === 'new' ? setCreating(true) : pickEntry(block.choice))}
                 />
               ))}
             </ul>

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { selectFunction, selectionStore } from '../../base/document/selection-store.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
-import type { Block } from './blocks.ts';
+import type { BlockEntry } from './blocks.ts';
 import { dragProps, type LibraryEntry, pickEntry } from './library-store.ts';
 import styles from './Library.module.css';
 import { LOOKS } from '../../base/blocks/looks.ts';
@@ -41,14 +41,14 @@ export function BlockItem({
   block,
   onPress,
 }: {
-  readonly block: Block;
+  readonly block: BlockEntry;
   readonly onPress: () => void;
 }) {
-  const { id, title, hint } = block;
+  const { id, title, hint, choice } = block;
   return (
     <li className={styles['item']} data-kind={id}>
       <Row
-        entry={{ block: id }}
+        entry={{ ...choice, title }}
         onPress={onPress}
         title={hint || undefined}
         data-testid={id === 'new' ? 'new-function' : `block-${id}`}

@@ -2,11 +2,12 @@
 import type { DagName, FunctionName } from '@stormglass/core';
 import type { DragEvent } from 'react';
 import { createStore } from 'zustand';
-import type { BlockId } from './blocks.ts';
+import type { BlockChoice } from './blocks.ts';
 
 /** It has one of `block`, `function` and `dag`. */
-export interface LibraryEntry {
-  readonly block?: BlockId;
+export interface LibraryEntry extends Partial<BlockChoice> {
+  /** The title of a block, for the pointer that drags it. */
+  readonly title?: string;
   /** The command that an HTTP request begins with. */
   readonly curl?: string | undefined;
   readonly function?: FunctionName;

@@ -11,6 +11,10 @@ function rankOf(summary: FunctionSummary, text: string): number | undefined {
   return summary.parameters.some((parameter) => foldText(parameter).includes(text)) ? 2 : undefined;
 }
 
+/** A function or a DAG with exactly the typed name comes before the blocks that match. */
+export const isNamed = (name: string, text: string): boolean =>
+  foldText(name) === foldText(text.trim());
+
 /** Best first, then by name. */
 export function matchFunctions(
   functions: readonly FunctionSummary[],

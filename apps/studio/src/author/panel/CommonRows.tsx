@@ -26,6 +26,7 @@ import { LiveField } from '../panel-parts/LiveField.tsx';
 import { Outcomes } from './Outcomes.tsx';
 import { Check, Fold, Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import styles from './Panel.module.css';
 
 interface RowProps {
@@ -278,7 +279,9 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
     mock !== undefined && 'mocked',
   ].filter((one) => one !== false);
   // A block has its own outcomes, unless an earlier release has given it conditions.
-  const hasOutcomes = isWait || (form !== undefined && !['if', 'each', 'respond'].includes(kind));
+  const hasOutcomes =
+    isWait ||
+    (form !== undefined && definitionOf(form).outcomes?.(form, card.node, []) === undefined);
   const outcomeRows = hasOutcomes
     ? ['new-outcome', ...card.outcomes.map((outcome) => `outcome:${outcome.id}`)]
     : [];

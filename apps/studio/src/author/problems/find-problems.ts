@@ -10,7 +10,7 @@ import type { Sketch } from '../drawing/sketch.ts';
 import type { Mark } from '../paths/mark.ts';
 import { pathsOf } from '../paths/paths.ts';
 import { type Rollbacks, ROLLS_BACK } from '../triggers/rollbacks.ts';
-import { lostUpdateWarnings } from './lost-updates.ts';
+import { estimateWarnings, lostUpdateWarnings, racingDeleteWarnings } from './lost-updates.ts';
 import { textWarningsOf } from './text-warnings.ts';
 
 export interface Problem extends CardFinding {
@@ -24,6 +24,8 @@ export interface Problem extends CardFinding {
 /** The checks that look at several cards. That of a single block is the `check` of its definition. */
 const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [
   lostUpdateWarnings,
+  racingDeleteWarnings,
+  estimateWarnings,
   changedCodeWarnings,
 ];
 

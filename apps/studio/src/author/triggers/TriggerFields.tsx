@@ -17,6 +17,7 @@ import { Row } from './Row.tsx';
 import type { FormErrors, TriggerForm } from './trigger-form.ts';
 import { targetText } from './trigger-texts.ts';
 import { useNow } from './use-triggers.ts';
+import { useOwnFunctions } from '../../base/blocks/use-block-functions.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Triggers.module.css';
 
@@ -65,7 +66,8 @@ const NO_TARGET = '-';
 function useTargets() {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value ?? [];
-  const functions = useRequest(['functions'], () => listFunctions(backend)).value ?? [];
+  const functions =
+    useOwnFunctions(useRequest(['functions'], () => listFunctions(backend)).value) ?? [];
   const targets = [
     ...dags.map(({ name }) => ({ kind: 'dag', name }) as const),
     ...functions.map(({ name }) => ({ kind: 'function', name }) as const),

@@ -12,6 +12,7 @@ import { formOfReleased } from '../document/released-forms.ts';
 import { hiddenEdgesOf } from './hidden-edges.ts';
 import { type Outcome, outcomesOf } from './outcomes.ts';
 import { hasOwnCode, type Program } from './program.ts';
+import { definitionOf } from './kinds/table.ts';
 
 /** The id of the start's card. No node can have it. */
 export const START = '@start';
@@ -43,6 +44,14 @@ export interface Card {
   readonly outcomes: readonly Outcome[];
   /** False for a grey card. */
   readonly isReached: boolean;
+}
+
+/** False for a card whose result says nothing new. A released *Put* may have no form. */
+export function hasFields({ form, kind, box }: Card): boolean {
+  if (form === undefined) return kind !== 'put';
+  const effects = definitionOf(form).effects(form);
+  // What an item sees of a merged key depends on the items beside it.
+  return effects.hasFields && (box === undefined || effects.merges === undefined);
 }
 
 export interface Line {

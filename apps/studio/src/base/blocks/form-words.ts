@@ -107,7 +107,7 @@ const CONDITIONS_MAX = 2;
 const LABELS = new Map(
   Object.entries({ url: 'URL', headers: 'Header', conditions: 'Condition', name: 'Named' }),
 );
-const TEXT_SLOTS = new Set(['key', 'url', 'headers']);
+const TEXT_SLOTS = new Set(['key', 'prefix', 'url', 'headers']);
 
 export function formWordsOf(program: Program, got: Got = () => undefined) {
   function chipPart(chip: Chip, isInText: boolean): Part {
@@ -256,7 +256,10 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
         : inner.flatMap(([name, one]) => rowsIn(one, [...at, name]));
     };
     const slots = slotsOf(form).filter(({ at }) => at[0] !== 'conditions');
-    return [...settings, ...slots.flatMap(({ value, at }) => rowsIn(value, at)), ...tests];
+    const own = Object.entries(definitionOf(form).settings?.(form) ?? {}).map(([label, text]) =>
+      rowAt([label], [words(text)]),
+    );
+    return [...settings, ...own, ...slots.flatMap(({ value, at }) => rowsIn(value, at)), ...tests];
   }
 
   return { say, rowsOf, partsOf };

@@ -35,7 +35,7 @@ export function fieldName(value: FormValue = null): string {
 
 /** Such as `put-order`; `undefined` if the subject has no word. */
 export function nameAfter(verb: string, subject: string): string | undefined {
-  const words = lastWordsOf(wordsIn(subject));
+  const words = lastWordsOf(wordsIn(subject).filter((word, at) => at > 0 || word !== verb));
   return words === '' ? undefined : `${verb}-${words}`;
 }
 

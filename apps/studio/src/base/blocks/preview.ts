@@ -1,6 +1,6 @@
 /** The preview: the example's way, operations and result at each card. `play-example.ts` makes it. */
 import { ownMemberOf } from '@stormglass/core';
-import type { SlotPath } from '../document/forms.ts';
+import type { FormOf, SlotPath } from '../document/forms.ts';
 
 /** Stands for a value that the example does not know, alone or inside a text. No encoding changes it. */
 export const UNKNOWN = 'q0unknown0q';
@@ -51,7 +51,19 @@ export interface TestedCondition {
 
 export type PreviewOperation =
   | { readonly kind: 'get'; readonly key: string; readonly value: unknown }
-  | { readonly kind: 'put'; readonly key: string; readonly value: unknown }
+  | { readonly kind: 'put'; readonly key: string; readonly value: unknown; readonly ttlMs?: number }
+  | {
+      readonly kind: 'merge';
+      readonly key: string;
+      readonly lattice: FormOf<'merge'>['lattice'];
+      readonly stored: unknown;
+      /** A number, or the list of a set's new items. */
+      readonly offered: unknown;
+      /** The join of the two. */
+      readonly value: unknown;
+    }
+  | { readonly kind: 'delete'; readonly key: string; readonly stored: unknown }
+  | { readonly kind: 'find'; readonly prefix: string }
   | ({ readonly kind: 'request' } & SentRequest)
   | {
       readonly kind: 'resume';

@@ -23,16 +23,31 @@ export function useBlockSources(): ReturnType<typeof blockSourcesOf> {
   return useMemo(() => blockSourcesOf({ drafts, details }), [drafts, details]);
 }
 
-/** Loads the sources that {@link useBlockSources} lacks. One component of a screen calls it. */
-export function useLoadedBlockSources(): void {
+function useSourcesOf(functions: Iterable<string>): void {
   const backend = useBackend();
-  const functions = useFunctions((state) => state.functions);
-  const names = [...(functions?.keys() ?? [])].filter(hasBlockName).join(' ');
+  const names = [...functions].filter(hasBlockName).join(' ');
   useEffect(() => {
     const { details } = functionStoreOf(backend).getState();
     for (const name of names.split(' '))
       if (name !== '' && !details.has(name)) void loadSource(backend, name);
   }, [backend, names]);
+}
+
+/** Loads the sources that {@link useBlockSources} lacks. One component of a screen calls it. */
+export function useLoadedBlockSources(): void {
+  useSourcesOf(useFunctions((state) => state.functions)?.keys() ?? []);
+}
+
+/** The functions that a user has written or changed. The API also lists those of the blocks. */
+export function useOwnFunctions<Listed extends { readonly name: string }>(
+  functions: readonly Listed[] | undefined,
+): readonly Listed[] | undefined {
+  const sources = useBlockSources();
+  useSourcesOf(functions?.map(({ name }) => name) ?? []);
+  return useMemo(
+    () => functions?.filter(({ name }) => !isBlockFunction(name, sources)),
+    [functions, sources],
+  );
 }
 
 /** Until its source has loaded, a function with a block's name counts as the block's. */

@@ -38,7 +38,21 @@ interface Message {
 /** The form that a user fills in. */
 export type Form =
   | { readonly block: 'get'; readonly key: FormValue }
-  | { readonly block: 'put'; readonly key: FormValue; readonly value: FormValue }
+  | {
+      readonly block: 'put';
+      readonly key: FormValue;
+      readonly value: FormValue;
+      /** An existing key keeps its value, and the block has the outcomes New and Exists. */
+      readonly onlyIfNew?: true | undefined;
+      readonly ttlMs?: number | undefined;
+    }
+  | ({ readonly block: 'merge'; readonly key: FormValue } & (
+      | { readonly lattice: 'counter'; readonly amount: FormValue }
+      | { readonly lattice: 'set'; readonly item: FormValue }
+      | { readonly lattice: 'max'; readonly number: FormValue }
+    ))
+  | { readonly block: 'delete'; readonly key: FormValue }
+  | { readonly block: 'find'; readonly prefix: FormValue; readonly limit: Limit }
   | { readonly block: 'add'; readonly number: FormValue; readonly amount: FormValue }
   | { readonly block: 'make'; readonly name: string; readonly value: FormValue }
   | ({ readonly block: 'request'; readonly method: string; readonly url: FormValue } & Message)
@@ -63,7 +77,7 @@ export type FormOf<Block extends StoredBlock> = Extract<StoredForm, { readonly b
 export type FormBlock = Form['block'];
 
 /** A block inside a *For each*. There, an *If* that says No ends the item. */
-export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' }> & {
+export type RowForm = Exclude<Form, { readonly block: 'each' | 'respond' | 'find' }> & {
   readonly id: NodeId;
   /** The id before a rename. It still ends the idempotency key, so that a retry sends nothing twice. */
   readonly firstId?: NodeId | undefined;
@@ -105,6 +119,9 @@ export const isDrawnForm = (form: StoredForm): form is StoredForm & Form =>
 export const FORM_FUNCTIONS: Readonly<Record<StoredBlock, string>> = {
   get: 'blockGet',
   put: 'blockPut',
+  merge: 'blockMerge',
+  delete: 'blockDelete',
+  find: 'blockFind',
   add: 'blockAdd',
   make: 'blockMake',
   request: 'blockRequest',
@@ -133,6 +150,9 @@ export const takesForm = (parameters: readonly string[] = []): boolean =>
 const SLOTS: Readonly<Record<StoredBlock, readonly string[]>> = {
   get: ['key'],
   put: ['key', 'value'],
+  merge: ['key', 'amount', 'item', 'number'],
+  delete: ['key'],
+  find: ['prefix'],
   add: ['number', 'amount'],
   make: ['value'],
   request: ['url', 'headers', 'body'],

@@ -35,7 +35,7 @@ export interface RequestNeeds {
 type Need = Origin & { readonly refusesNull?: true };
 
 /** The slots whose block fails if the whole value is `null`. */
-const REFUSING_NULL = new Set(['key', 'url', 'number', 'amount', 'list', 'conditions']);
+const REFUSING_NULL = new Set(['key', 'prefix', 'url', 'number', 'amount', 'list', 'conditions']);
 
 /** The fields without which the value cannot be made. A stand-in is needed only sometimes. */
 function neededIn(value: FormValue | undefined, refusesNull = false): Need[] {

@@ -4,6 +4,7 @@ import type { DagDetail, TriggerDetail } from '@stormglass/contract';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { HEALTH_INTERVAL_MS } from '../../base/backend/use-health.ts';
+import { useOwnFunctions } from '../../base/blocks/use-block-functions.ts';
 
 export function useDefinitions() {
   const backend = useBackend();
@@ -12,7 +13,7 @@ export function useDefinitions() {
   const triggers = useRequest(['triggers'], () => listTriggers(backend), HEALTH_INTERVAL_MS);
   return {
     dags: dags.value,
-    functions: functions.value,
+    functions: useOwnFunctions(functions.value),
     triggers: triggers.value,
     problem: dags.problem ?? functions.problem ?? triggers.problem,
   };

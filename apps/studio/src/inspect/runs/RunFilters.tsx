@@ -12,6 +12,7 @@ import { levels } from '../../base/text/levels.ts';
 import { statusWords } from '../../base/text/status-words.ts';
 import { nodeFilterNames, nodeFilterText } from './node-filter-text.ts';
 import { parseTimeRange, timeRangeText } from './time-range.ts';
+import { useOwnFunctions } from '../../base/blocks/use-block-functions.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
 
@@ -82,7 +83,7 @@ interface RunFiltersProps {
 export function RunFilters({ filters, isScoped }: RunFiltersProps) {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value;
-  const functions = useRequest(['functions'], () => listFunctions(backend)).value;
+  const functions = useOwnFunctions(useRequest(['functions'], () => listFunctions(backend)).value);
   const triggers = useRequest(['triggers'], () => listTriggers(backend)).value;
   const rareCount = rareNames.filter(
     (name) => name in filters && !(isScoped && name === 'function'),

@@ -9,6 +9,7 @@ import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { CreatedSecret } from './CreatedSecret.tsx';
 import { useChange } from './use-change.ts';
+import { useOwnFunctions } from '../../base/blocks/use-block-functions.ts';
 import styles from './Settings.module.css';
 
 interface ChoicesProps {
@@ -81,6 +82,7 @@ export function NewApiKey({ onCreated, onClose }: NewApiKeyProps) {
   const allFunctions = useRequest(['functions'], () => listFunctions(backend));
   const [name, setName] = useState('');
   const [triggers, setTriggers] = useState<string[]>([]);
+  const ownFunctions = useOwnFunctions(allFunctions.value);
   const [functions, setFunctions] = useState<string[]>([]);
 
   async function create() {
@@ -115,7 +117,7 @@ export function NewApiKey({ onCreated, onClose }: NewApiKeyProps) {
       />
       <Choices
         legend="Functions that it may call through Lambda Invoke"
-        options={allFunctions.value
+        options={ownFunctions
           ?.map((one) => ({ name: one.name }))
           .toSorted((a, b) => a.name.localeCompare(b.name))}
         empty="There are no functions yet."

@@ -5,7 +5,7 @@ import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
-import { isTrigger, LIBRARY_ENTRIES } from '../../library/blocks.ts';
+import { isTrigger } from '../../library/blocks.ts';
 import { DRAG_TYPE, type LibraryEntry, libraryStore } from '../../library/library-store.ts';
 import { MEASURES } from '../measure/card-geometry.ts';
 import { behind, completed, destinationText } from '../destination.ts';
@@ -113,11 +113,7 @@ export function LibraryDrop({ region }: { readonly region: RefObject<HTMLDivElem
       data-right={hint.isRight}
       data-testid="drop-hint"
     >
-      <strong>
-        {entry.block === undefined
-          ? entry.function
-          : LIBRARY_ENTRIES.find(({ id }) => id === entry.block)?.title}
-      </strong>
+      <strong>{entry.title ?? entry.function}</strong>
       Drop to add it {place || 'here'}
     </p>
   );

@@ -8,7 +8,7 @@ import { useOpenDocument } from '../../../base/document/document-store.ts';
 import { isTrigger, matchBlocks, NEW_FUNCTION, SUB_DAG } from '../../library/blocks.ts';
 import { nameErrorOf } from '../../library/create-function.ts';
 import type { LibraryEntry } from '../../library/library-store.ts';
-import { matchFunctions } from '../../library/match-functions.ts';
+import { isNamed, matchFunctions } from '../../library/match-functions.ts';
 import { isCurl } from '../../library/pasted-text.ts';
 import { useListedFunctions } from '../../library/use-listed-functions.ts';
 
@@ -47,7 +47,7 @@ function useDagOptions(text: string): readonly AddOption[] {
     });
 }
 
-/** @param isLinked the new card gets a line, which a trigger cannot have */
+/** @param isLinked the new card gets a line, so only a search lists triggers, which cannot have one */
 export function useAddOptions(
   text: string,
   block: 'dag' | 'new' | undefined,
@@ -69,7 +69,7 @@ export function useAddOptions(
       : [];
   if (block !== undefined) return block === 'new' ? created : dags;
   const blocks = matchBlocks(isCurl(text) ? 'curl' : text)
-    .filter(({ id }) => !isLinked || !isTrigger(id))
+    .filter(({ choice }) => text !== '' || !isLinked || !isTrigger(choice.block))
     .map((definition): AddOption => ({
       ...{
         id: `block-${definition.id}`,
@@ -78,22 +78,10 @@ export function useAddOptions(
         look: definition,
         group: definition.group,
       },
-      entry: { block: definition.id, curl: isCurl(text) ? text : undefined },
+      entry: { ...definition.choice, curl: isCurl(text) ? text : undefined },
     }));
   const others = dags.slice(0, DAG_MATCHES_MAX);
   if (text === '') return [...blocks, ...found, ...others];
-  // These come before the new function only under whole words of their name, so that Enter still creates.
-  const isNamed = (option: AddOption) =>
-    foldText(option.name) === foldText(text) ||
-    option.id === `block-${foldText(text)}` ||
-    (option.entry.block !== undefined &&
-      foldText(`${option.name} `).startsWith(`${foldText(text)} `));
-  const rest = [...blocks, ...others];
-  return [
-    ...found.filter(isNamed),
-    ...rest.filter(isNamed),
-    ...found.filter((one) => !isNamed(one)),
-    ...created,
-    ...rest.filter((one) => !isNamed(one)),
-  ];
+  const named = [...found, ...others].filter(({ name }) => isNamed(name, text));
+  return [...new Set([...named, ...blocks, ...found, ...others]), ...created];
 }

@@ -12,13 +12,15 @@ import { type Destination, interact, stopInteraction } from '../interaction-stor
 import { useReveal } from '../viewport.ts';
 import { getFaults, leadTo } from '../../drawing/use-faults.ts';
 import { isTyping } from '../../../base/ui/commands.ts';
+import { removeOnUndo } from '../../library/remove-on-undo.ts';
 
 /** An entry that still needs its name is placed as any function is. */
-export function additionOf({ block, dag, function: name = '' }: LibraryEntry): Addition {
-  if (block === 'wait') return APPROVAL;
+export function additionOf(entry: LibraryEntry): Addition {
+  const { block, blank, wait, dag, function: name = '' } = entry;
+  if (block === 'wait') return wait === undefined ? APPROVAL : { wait };
   if (block === undefined || block === 'new' || block === 'dag' || isTrigger(block))
     return dag === undefined ? { function: name } : { dag };
-  return { block };
+  return { block, blank };
 }
 
 /** `anchor` is where a list opens, if the entry needs one. */
@@ -32,6 +34,7 @@ export function useTakeEntry(): (entry: LibraryEntry, to: Destination, anchor: N
     if (curl !== undefined) return (await import('./paste.ts')).pasteCommand(backend, curl, to);
     const id = await addAt(backend, additionOf(entry), to);
     if (id === undefined) return;
+    if (isNew === true && entry.function !== undefined) removeOnUndo(backend, entry.function);
     const empty = getFaults(backend).find(({ card, kind }) => card === id && kind === 'empty');
     if (empty !== undefined) leadTo(empty);
     if (isNew === true) openWorkbench();

@@ -12,6 +12,7 @@ import { portFieldCommands } from '../../drawing/form-edits.ts';
 import { joinOf } from '../../drawing/join.ts';
 import { acceptCommands, connectCommands, removeLineCommands } from '../../drawing/line-edits.ts';
 import { Drawer } from './drawer.ts';
+import type { ExampleKeys } from '../../example/example-keys.ts';
 
 /** Each draw of a drawing takes the next number. */
 export const choices = fc.array(fc.nat(999), { minLength: 300, maxLength: 300 });
@@ -50,11 +51,31 @@ const KINDS = [
   'if',
   'request',
   'put',
+  'merge',
+  'merge',
+  'delete',
+  'find',
   'respond',
   'wait',
   'function',
   'function',
 ] as const;
+
+/** The keys that exist before the run. The node `n2` finds its own key taken, and `n3` a counter. */
+export const STORED = [
+  { name: 'n2', value: 'taken', kind: 'register' },
+  { name: 'n3', value: 40, kind: 'counter' },
+  { name: 'stored', value: 5, kind: 'register' },
+] as const;
+
+export function storedKeysOf(prefix: string): ExampleKeys {
+  const rows = STORED.map(({ name, ...row }) => ({ key: prefix + name, ...row }));
+  return {
+    read: (key) => rows.find((row) => row.key === key)?.value,
+    kindOf: (key) => rows.find((row) => row.key === key)?.kind,
+    find: (start) => rows.filter(({ key }) => key.startsWith(start)),
+  };
+}
 
 interface Options {
   readonly url: string;
@@ -84,7 +105,9 @@ export function drawLines(draws: readonly number[], hasFunctions: boolean) {
       kind === 'wait'
         ? { wait: { answer: 'yes-no' as const } }
         : { function: pick(['wrap', 'needs']) };
-    const card = kind === 'wait' || kind === 'function' ? other : BLANK_FORMS[kind];
+    const blank = kind === 'wait' || kind === 'function' ? other : BLANK_FORMS[kind];
+    const card =
+      kind === 'put' && pick([0, 1]) ? { ...BLANK_FORMS.put, onlyIfNew: true as const } : blank;
     const { key } = pick(drawer.sketch.drawing.lines) ?? {};
     drawer.add(
       id,
@@ -101,7 +124,9 @@ export function drawLines(draws: readonly number[], hasFunctions: boolean) {
       for (const inner of ['a', 'b', 'c'].slice(pick([0, 1, 2])))
         drawer.add(
           id + inner,
-          BLANK_FORMS[pick(['put', 'request', 'get', 'add', 'make', 'if', 'put'] as const)],
+          BLANK_FORMS[
+            pick(['put', 'request', 'get', 'add', 'make', 'if', 'put', 'merge', 'delete'] as const)
+          ],
           { kind: 'box', box: id },
         );
     if (cards().length > 0 && pick([0, 1]))
@@ -125,11 +150,11 @@ export async function fillForms(
       drawer.sketch.drawing.precedence.before(a.entry).size -
       drawer.sketch.drawing.precedence.before(b.entry).size,
   );
-  for (const { id, kind, node } of order) {
+  for (const { id, kind, node, form: blank } of order) {
     const offered = async () =>
       fieldGroupsOf(
         drawer.sketch,
-        await drawer.play(REQUESTS[0] ?? {}, { known: knownIn(drawer) }),
+        await drawer.play(REQUESTS[0] ?? {}, { known: knownIn(drawer), ...storedKeysOf(prefix) }),
         id,
       )
         .filter(({ isUsable, source }) => isUsable && source !== 'run')
@@ -181,21 +206,39 @@ export async function fillForms(
     // A key has one writer, since nodes side by side commit in any order.
     const writers = order.filter(
       (card) =>
-        card.kind === 'put' &&
+        ['put', 'merge', 'delete'].includes(card.kind) &&
         drawer.sketch.drawing.precedence.before(drawer.sketch.card(id)?.entry ?? '').has(card.id),
     );
+    const ownKey = (): FormValue =>
+      node.each === undefined
+        ? pick([prefix + id, text(`${prefix}${id}:`)])
+        : { $text: [`${prefix}${id}:`, { $item: 'id' }] };
     const forms: Record<string, () => Form> = {
       get: () => ({
         block: 'get',
         key: `${prefix}${pick([...writers.map((writer) => writer.id), 'stored', 'none'])}`,
       }),
       put: () => ({
+        ...blank,
         block: 'put',
-        key:
-          node.each === undefined
-            ? pick([prefix + id, text(`${prefix}${id}:`)])
-            : { $text: [`${prefix}${id}:`, { $item: 'id' }] },
+        key: ownKey(),
         value: value(),
+        ttlMs: pick([undefined, 3_600_000]),
+      }),
+      merge: () => {
+        // The items of a box all merge into one key.
+        const merge = { block: 'merge', key: prefix + id } as const;
+        return pick<Form>([
+          { ...merge, lattice: 'counter', amount: chip('number') },
+          { ...merge, lattice: 'set', item: value() },
+          { ...merge, lattice: 'max', number: chip('number') },
+        ]);
+      },
+      delete: () => ({ block: 'delete', key: ownKey() }),
+      find: () => ({
+        block: 'find',
+        prefix: `${prefix}${pick([...writers.map((writer) => writer.id), 'sto', 'none'])}`,
+        limit: { atMost: pick([1, 1_000]), thenStop: pick([true, undefined] as const) },
       }),
       add: () => ({ block: 'add', number: chip('number'), amount: chip('number') }),
       make: () => ({ block: 'make', name: id, value: value() }),

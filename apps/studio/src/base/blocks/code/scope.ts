@@ -1,9 +1,38 @@
 /** All that a block with a form works with. */
-import type { StoredForm } from '../../document/forms.ts';
+import type { FormOf, StoredForm } from '../../document/forms.ts';
 import type { Cloud } from './block-cloud.ts';
 import type { Sender } from './send.ts';
 
+export interface FoundRow {
+  readonly key: string;
+  readonly value: unknown;
+}
+
+/** The server's is opaque, and the example's says what is merged. */
+export interface Lattice {
+  readonly kind: FormOf<'merge'>['lattice'];
+  readonly value: unknown;
+}
+
+interface Expiry {
+  readonly ttlMs?: number;
+}
+
 export interface FormCloud extends Cloud {
+  readonly put: (key: unknown, value: unknown, options?: Expiry) => Promise<void>;
+  readonly putIfAbsent: (key: unknown, value: unknown, options?: Expiry) => Promise<boolean>;
+  readonly delete: (key: unknown) => Promise<void>;
+  readonly merge: (key: unknown, lattice: Lattice) => Promise<void>;
+  readonly lattice: {
+    readonly counter: (amount: number) => Lattice;
+    readonly set: (items: readonly unknown[]) => Lattice;
+    readonly max: (number: number) => Lattice;
+  };
+  readonly query: (query: {
+    prefix: unknown;
+    limit: number;
+    cursor?: string;
+  }) => Promise<{ readonly rows: readonly FoundRow[]; readonly cursor?: string | undefined }>;
   readonly invocation: { readonly key: string; readonly startedAt: string };
   readonly resumeUrl: (wait: string) => Promise<string>;
   readonly resume: (

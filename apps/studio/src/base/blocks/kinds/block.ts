@@ -1,4 +1,4 @@
-/** What the studio has to know about a kind of block. Each folder beside this file defines one. */
+/** The definition of a kind of block. Each folder beside this file has one. */
 import type { DagNode, NodeId } from '@stormglass/core';
 import type { ComponentType } from 'react';
 import type { PanelProps } from '../../../author/block-panels/FormBody.tsx';
@@ -28,6 +28,8 @@ export const LIBRARY_GROUPS = [
 
 /** An entry of the library. Its look is also that of the cards that it adds. */
 export interface Entry<Own extends Form = Form> extends Look {
+  /** Unique in the library. By default it is the block's kind. */
+  readonly id?: string;
   readonly group: (typeof LIBRARY_GROUPS)[number];
   readonly hint: string;
   /** Other words under which a search finds it. */
@@ -35,17 +37,25 @@ export interface Entry<Own extends Form = Form> extends Look {
   /** The name of its node until the form says more. */
   readonly firstName: string;
   readonly blank: Own;
+  /** It stands for a setting of the block, and is listed only among the results of a search. */
+  readonly isSetting?: true;
 }
 
 export interface Effects {
   /** The key that it reads. */
   readonly reads?: FormValue;
-  /** The key that it changes. */
-  readonly writes?: FormValue;
-  /** What it does takes effect only when the run commits. */
+  /** The key that it changes, by the kind of the write. */
+  readonly puts?: FormValue;
+  readonly merges?: FormValue;
+  readonly deletes?: FormValue;
+  /** The block takes effect only when the run commits. */
   readonly needsCommit?: boolean;
+  /** Why the *Run* of a draft asks first, as the rest of a sentence that begins with the block's name. */
+  readonly draftRisk?: string | undefined;
   /** Later blocks are offered the fields of its result. */
   readonly hasFields: boolean;
+  /** The fields that it always gives, whatever the example knows. */
+  readonly fields?: readonly string[];
 }
 
 export interface LinePreview extends CardPreview {
@@ -81,6 +91,8 @@ export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kin
   sentence(form: Own, words: FormWords): Wording;
   /** The line below the sentence. By default it shows the result. */
   previewLine?(form: Own, preview: LinePreview): Piece[] | undefined;
+  /** Its settings that are no slots, as texts by label. A run's page and *Changes* list them. */
+  settings?(form: Own): Readonly<Record<string, string>>;
   /** Its ways out, if they are not the single plain one. `drawn` are those that have a line. */
   outcomes?(form: Own, node: DagNode, drawn: readonly Output[]): readonly Output[] | undefined;
   /** The label of each of those ways, by its `when`. */

@@ -2,10 +2,13 @@
 import type { Form, FormBlock, RowForm } from '../../document/forms.ts';
 import type { Block, Entry } from './block.ts';
 import { addBlock } from './add/block.ts';
+import { deleteBlock } from './delete/block.ts';
 import { eachBlock } from './each/block.ts';
+import { findBlock } from './find/block.ts';
 import { getBlock } from './get/block.ts';
 import { ifBlock } from './if/block.ts';
 import { makeBlock } from './make/block.ts';
+import { mergeBlock } from './merge/block.ts';
 import { putBlock } from './put/block.ts';
 import { requestBlock } from './request/block.ts';
 import { respondBlock } from './respond/block.ts';
@@ -16,6 +19,9 @@ export const BLOCKS: { readonly [Kind in FormBlock]: Block<Kind> } = {
   respond: respondBlock,
   get: getBlock,
   put: putBlock,
+  merge: mergeBlock,
+  delete: deleteBlock,
+  find: findBlock,
   request: requestBlock,
   make: makeBlock,
   add: addBlock,

@@ -14,6 +14,7 @@ import { type DagDocument, levelOf, toDagDetail } from '../../../base/document/d
 import { useFunctions } from '../../../base/document/function-store.ts';
 import { listText } from '../figures.ts';
 import type { Offer } from './use-repairs.ts';
+import { blockOfSource } from '../../../base/document/block-versions.ts';
 import styles from './Repair.module.css';
 
 const textOf = (document: DagDocument): string =>
@@ -37,7 +38,7 @@ export function DraftChanges({ dag, offer }: { readonly dag: string; readonly of
       {saved !== undefined && <DiffExcerpt before={textOf(saved)} after={textOf(document)} />}
       {functionsCalledBy(document).map((code) => {
         const draft = drafts.get(code);
-        if (draft === undefined) return null;
+        if (draft === undefined || blockOfSource(draft.source) !== undefined) return null;
         const node = document.nodes.find((candidate) => candidate.function === code)?.id;
         const line = offer.place?.function === code ? offer.place.getLine : undefined;
         return (

@@ -37,11 +37,16 @@ const NOTES: Readonly<Partial<Record<Repair['kind'], string>>> = {
     'The draft now uses cloud.update: of two such runs, one starts again. Try Run two at once.',
 };
 
+const COUNT_NOTE =
+  'The draft now counts: the store adds up what all runs merge. Try Run two at once.';
+
 function Repairs({ run, lostKey, node, dag }: RepairDialogProps & { readonly dag: DagDetail }) {
   const [, navigate] = useLocation();
   const { offer, problem } = useRepairs(dag, { key: lostKey, node });
   if (offer === undefined) return <p>{problem?.detail ?? 'Reading the code…'}</p>;
-  function show({ kind, draft }: Repair) {
+  function show(repair: Repair | 'count') {
+    if (repair === 'count') return navigate(editAddress(dag.name), { state: COUNT_NOTE });
+    const { kind, draft } = repair;
     // A repair by hand is a link.
     if (draft === undefined) return;
     if (run.function !== undefined) navigate(functionAddress(run.function));

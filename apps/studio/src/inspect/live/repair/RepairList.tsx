@@ -6,7 +6,11 @@ import { codeAddress } from '../../../base/address/addresses.ts';
 import { REPAIR_TITLES } from '../../../base/text/repair-words.ts';
 import { linesText, repairText } from './repair-texts.ts';
 import type { Offer } from './use-repairs.ts';
+import { lazyComponent } from '../../../base/ui/lazy-component.ts';
+import { Suspense } from '../../../base/ui/Suspense.tsx';
 import styles from './Repair.module.css';
+
+const BlockRepairs = lazyComponent(async () => (await import('./BlockRepairs.tsx')).BlockRepairs);
 
 export function RepairTitle({ kind }: Pick<Repair, 'kind'>) {
   const [words, code] = REPAIR_TITLES[kind];
@@ -21,11 +25,17 @@ interface RepairListProps {
   readonly dag: string;
   readonly offer: Offer;
   readonly lostKey: string;
-  readonly onApplied: (repair: Repair) => void;
+  readonly onApplied: (repair: Repair | 'count') => void;
 }
 
 export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) {
   const { place, node, repairs, apply } = offer;
+  if (offer.block !== undefined)
+    return (
+      <Suspense>
+        <BlockRepairs offer={offer} put={offer.block} lostKey={lostKey} onApplied={onApplied} />
+      </Suspense>
+    );
   const addressOf = (line: number | undefined, repair?: string) =>
     codeAddress({ dag, node }, { code: place?.function ?? '', line, repair });
   const choiceOf = (repair: Repair) => {

@@ -19,6 +19,8 @@ import { trafficStoreOf } from '../../../base/traffic/traffic-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import type { Loss } from '../updates.ts';
 import { functionsOf, sharersOf } from './neighbours.ts';
+import { hasOwnCode } from '../../../base/blocks/program.ts';
+import { isBlockNode } from '../../../base/document/block-functions.ts';
 
 /** The parser loads only when an update has been lost, or a draft is tried. */
 const useRepairModule = deferredModule(() => import('@stormglass/functions/repair'));
@@ -52,6 +54,8 @@ async function loadPublished(backend: Backend, dag: DagDetail): Promise<ApiResul
 export interface Offer extends Repairs, Published {
   /** The node of this DAG that calls the function at the place. */
   readonly node: string | undefined;
+  /** The node that has lost the update, if it is a block, whose code is not to be repaired. */
+  readonly block: string | undefined;
   /** The repairs that the draft holds. */
   readonly applied: readonly Repair['kind'][];
   /** Takes back the other repair, and keeps what the user has changed. */
@@ -86,8 +90,12 @@ export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | un
     const { place, repairs, warnings } = repairsOf({ dag, functions, sharers, key, node });
     const callers = dag.nodes.filter((candidate) => candidate.function === place?.function);
     const caller = callers.find(({ id }) => id === node) ?? callers[0];
+    const writer = dag.nodes.find(({ id }) => id === node) ?? caller;
+    const isBlock =
+      writer !== undefined && isBlockNode(writer) && !hasOwnCode(writer, { functions });
     return {
       ...published,
+      block: isBlock ? writer.id : undefined,
       place,
       warnings,
       node: caller?.id,
@@ -100,6 +108,8 @@ export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | un
         ...(isRaised ? ['serializable' as const] : []),
       ],
       apply(repair) {
+        // A repair by hand changes nothing yet, so it takes nothing back.
+        if (repair.draft === undefined) return;
         // The old code must not go on writing the key while the draft is judged.
         const sent = trafficStoreOf(backend).getState();
         if (sent?.dag === dag.name) sent.stop();

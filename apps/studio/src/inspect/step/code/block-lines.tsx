@@ -80,7 +80,10 @@ export function blockLinesOf(
       timeline && callViewOf(timeline, isHere ? current.node : node.id, isPast, current.head);
     if (call?.last === undefined) return lastOf(node.id, 'function.skipped') && { text: 'skipped' };
     // A block's access or request says more than its return, which only repeats the value.
-    const access = [...call.byLine.values()].findLast((one) => !isEnd(one));
+    const accesses = [...call.byLine.values()].filter((moment) => !isEnd(moment));
+    // A merge ends by reading its own write.
+    const access =
+      accesses.findLast(({ record }) => record.kind === 'cache.write') ?? accesses.at(-1);
     const operation = isEnd(call.last) ? (access ?? call.last) : call.last;
     const { record } = operation;
     if (record.kind === 'fetch.finished') return { text: answerText(record) };

@@ -15,6 +15,7 @@ import { lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
 import { inputsOfRun } from '../open/run-inputs.ts';
 import { unwrapResponse, playOrThrow, sourcesOf } from '../open/sources.ts';
 import { touchedKeys } from '../open/with-server-data.ts';
+import { takesForm } from '../../../base/document/forms.ts';
 
 export interface RunOffer {
   readonly id: string;
@@ -59,7 +60,10 @@ async function spaceOffers(experiment: Experiment, space: Backend) {
   ]);
   const targets = [
     ...dags.map(({ name }) => ({ dag: name })),
-    ...functions.map(({ name }) => ({ function: name })),
+    // A block's function does nothing without the form that a node gives it.
+    ...functions
+      .filter(({ parameters }) => !takesForm(parameters))
+      .map(({ name }) => ({ function: name })),
   ];
   return [
     writersOf(await fetchHistories(space, keys)).map((writer) => offerOf(writer)),

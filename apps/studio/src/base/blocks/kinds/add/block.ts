@@ -14,7 +14,7 @@ export const addBlock: Block<'add'> = {
       tone: 'value',
       group: 'Values',
       hint: 'Add an amount to it',
-      searchWords: 'plus sum increment',
+      searchWords: 'plus minus sum subtract increment',
       firstName: 'add',
       blank: { block: 'add', number: EMPTY, amount: 1 },
     },

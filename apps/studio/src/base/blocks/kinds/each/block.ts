@@ -18,7 +18,7 @@ export const eachBlock: Block<'each'> = {
       tone: 'flow',
       group: 'Flow',
       hint: 'Once per item of a list',
-      searchWords: 'list loop map filter',
+      searchWords: 'list loop map filter iterate repeat',
       firstName: 'each',
       blank: { block: 'each', list: EMPTY, match: 'all', conditions: [] },
     },

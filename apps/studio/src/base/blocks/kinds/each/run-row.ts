@@ -8,6 +8,8 @@ import { playPut } from '../put/run.ts';
 import { playRequest } from '../request/run.ts';
 import { playResume } from '../resume/run.ts';
 import type { Scope } from '../../code/scope.ts';
+import { playDelete } from '../delete/run.ts';
+import { playMerge } from '../merge/run.ts';
 
 // The item passes all blocks of the row, unless an If says No.
 export async function playRow({ row }: FormOf<'row'>, scope: Scope) {
@@ -33,6 +35,11 @@ export function playBlock(form: FormOf<RowForm['block']>, scope: Scope): Promise
       return playGet(form, scope);
     case 'put':
       return playPut(form, scope);
+    case 'merge':
+      // What an item sees depends on the items beside it, so it is not passed on.
+      return playMerge(form, scope).then(() => undefined);
+    case 'delete':
+      return playDelete(form, scope);
     case 'add':
       return playAdd(form, scope);
     case 'make':

@@ -16,7 +16,7 @@ export const makeBlock: Block<'make'> = {
       tone: 'value',
       group: 'Values',
       hint: 'Build it from fields',
-      searchWords: 'object text variable',
+      searchWords: 'object text variable template format transform',
       firstName: 'make',
       blank: { block: 'make', name: 'value', value: EMPTY },
     },

@@ -8,6 +8,8 @@ import { inKey } from '../../code/in-key.ts';
 export async function playPut(form: FormOf<'put'>, scope: Scope): Promise<unknown> {
   const key = await fillNeeded(form.key, scope, inKey);
   const value = await fillNeeded(form.value, scope);
-  await scope.cloud.put(key, value);
+  const options = form.ttlMs === undefined ? {} : { ttlMs: form.ttlMs };
+  if (form.onlyIfNew) return { isNew: await scope.cloud.putIfAbsent(key, value, options) };
+  await scope.cloud.put(key, value, options);
   return value;
 }

@@ -30,7 +30,7 @@ export const requestBlock: Block<'request'> = {
       tone: 'web',
       group: 'Keys and services',
       hint: 'Call another service',
-      searchWords: 'fetch api url post curl send',
+      searchWords: 'fetch api url post curl send slack discord teams email notify message',
       firstName: 'send',
       blank: { block: 'request', method: 'POST', url: EMPTY },
     },

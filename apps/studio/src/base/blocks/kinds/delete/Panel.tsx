@@ -1,0 +1,23 @@
+/** The panel of *Delete a key*. */
+import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
+import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
+import { Hint } from '../../../../author/panel-parts/parts.tsx';
+
+export function DeletePanel(props: PanelProps<'delete'>) {
+  const { card, form, shown, preview, edit } = props;
+  const foot = (
+    <ExampleFoot title="It will delete" note="when the run commits" form={shown} preview={preview}>
+      {preview?.operations.map((operation, at) => (
+        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
+      ))}
+    </ExampleFoot>
+  );
+  return (
+    <FormBody {...props} foot={foot}>
+      <KeyRow value={form.key} onEdit={(key, how) => edit({ ...form, key }, how)} />
+      <Hint>It removes a key of any kind, also a counter or a set. The key need not exist.</Hint>
+    </FormBody>
+  );
+}
