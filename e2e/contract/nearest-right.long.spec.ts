@@ -12,6 +12,7 @@ import { ApiDriver } from '../drivers/api-driver.ts';
 import { COMMAND, startCommand } from '../drivers/command-process.ts';
 import { clockSetBy } from '../drivers/moved-clock.ts';
 import { HANG_MS, ONE_WORKER, ServerProcess } from '../drivers/server-process.ts';
+import { WEBHOOK_PROGRAMS } from './nearest-right-webhooks.ts';
 
 async function startSite(isLast: boolean) {
   await using stack = new AsyncDisposableStack();
@@ -37,7 +38,7 @@ async function startSite(isLast: boolean) {
 type Site = Awaited<ReturnType<typeof startSite>>;
 
 /** By the title of their test. One that moves the clock comes last. */
-const PROGRAMS: Record<string, (site: Site) => Promise<void>> = {};
+const PROGRAMS: Record<string, (site: Site) => Promise<void>> = { ...WEBHOOK_PROGRAMS };
 
 for (const [title, isLast] of [
   ['the last release', true],

@@ -118,6 +118,7 @@ export {
   parseRuns,
   RECORD_SEPARATOR,
   runPieces,
+  NOT_KEPT,
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';

@@ -39,11 +39,16 @@ export { SentLists } from './gateway/sent-lists.ts';
 export { SentRequests } from './gateway/sent-requests.ts';
 export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
 export { RequestAccount } from './gateway/judge/request-account.ts';
-export { isKeylessCase, marksOfFindings } from './protocol/values/request-findings.ts';
+export {
+  isKeylessCase,
+  isMarkOfRepeat,
+  marksOfFindings,
+} from './protocol/values/request-findings.ts';
 export {
   attemptTagOf,
   keyedRequest,
   maskKeyedRequests,
+  findingKinds,
   NO_KEYED_REQUESTS,
   parseKeyedRequests,
   requestClaim,

@@ -101,13 +101,13 @@ export class RunGroups {
     return { ...totals, groups: [...groups.values()].toSorted(mostUrgentFirst) };
   }
 
-  /** The ids of the runs in the wanted groups. */
-  async ids(isWanted: Choice['isWanted'] = () => true): Promise<readonly string[]> {
-    const ids: string[] = [];
-    await this.#visit({ targets: [], isWanted, needsPerson: true, with: 'concerns' }, ({ id }) =>
-      ids.push(id),
+  /** The runs in the wanted groups, once for each of their groups. */
+  async members(isWanted: Choice['isWanted'] = () => true): Promise<readonly Member[]> {
+    const members: Member[] = [];
+    await this.#visit({ targets: [], isWanted, needsPerson: true, with: 'concerns' }, (member) =>
+      members.push(member),
     );
-    return ids;
+    return members;
   }
 
   /** The group's runs with an ordinal above `after`, oldest first. `reached` is 0 on the last page. */

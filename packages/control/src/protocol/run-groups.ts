@@ -3,7 +3,7 @@
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
-import { isKeylessCase, isPlatformFault, noteIdOf } from '@stormglass/runtime';
+import { isKeylessCase, isMarkOfRepeat, isPlatformFault, noteIdOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Concern } from './accepted-records.ts';
 import type { Program } from './program.ts';
@@ -31,7 +31,8 @@ export interface Member {
   readonly needsNobody?: true;
   /** Set for a failed run that a redelivery may supersede. */
   readonly deliveryKey?: string | undefined;
-  /** These three for a concern. */
+  /** These four for a concern. */
+  readonly keepsWholeRun?: boolean;
   readonly passesToRetry?: boolean;
   readonly runStatus?: string;
   readonly isDismissed?: boolean | undefined;
@@ -133,6 +134,14 @@ function failedMemberOf(run: RunRecord): Member {
 export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
   type === 'repeated-request' && !cases.some((caseId) => isKeylessCase(caseId));
 
+/**
+ * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that edition 2027 had at its
+ * release do, since operators rely on that limit to delete the data of all other runs.
+ */
+const keepsWholeRun = ({ status }: RunRecord, { type, message, cases }: Concern): boolean =>
+  type === 'missed-resume' ||
+  (status === 'succeeded' && (cases === undefined || isMarkOfRepeat({ message, cases })));
+
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;
   // The message of a `repeated-request` is too long for a group's heading.
@@ -140,6 +149,7 @@ export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   return {
     ...memberOf(run, node, text, cause, { type, host }),
     passesToRetry: passesToRetry(concern),
+    keepsWholeRun: keepsWholeRun(run, concern),
     runStatus: run.status,
     isDismissed,
   };

@@ -233,7 +233,14 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     runs,
     loops: deps.loops,
   });
-  const failureTriggers = new FailureTriggers({ ...deps, catalog, triggers, holds, invocations });
+  const failureTriggers = new FailureTriggers({
+    ...deps,
+    catalog,
+    triggers,
+    holds,
+    invocations,
+    runs,
+  });
   const stopSchedules = async (): Promise<void> => {
     scheduling.abort();
     await Promise.all([schedules, noteRuns, failureTriggers].map((one) => one.whenStopped()));

@@ -15,8 +15,9 @@ import {
 import { ignoreRefusal } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
+import type { RunDirectory } from '../directory/run-directory.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
-import type { FailureNotice } from '../protocol/accepted-records.ts';
+import { concern, type FailureNotice } from '../protocol/accepted-records.ts';
 import { makeProgram } from '../protocol/program.ts';
 import { REPORT_FAILURES } from '../protocol/run-topics.ts';
 import { withFreshSession } from '../runs/bound-request.ts';
@@ -43,6 +44,7 @@ interface FailureTriggersDependencies {
   readonly triggers: Triggers;
   readonly holds: Holds;
   readonly invocations: InvocationService;
+  readonly runs: Pick<RunDirectory, 'find'>;
   /** The address of the space's studio. */
   readonly studioUrl?: (() => string) | undefined;
 }
@@ -334,12 +336,18 @@ export class FailureTriggers {
     key: string,
     untold: NonNullable<NotifiedGroup['untold']>,
   ): Promise<boolean> {
-    const { cluster, catalog, triggers, invocations, studioUrl } = this.#deps;
+    const { cluster, catalog, triggers, invocations, runs, studioUrl } = this.#deps;
     const { invocation, group, count, target: failed } = untold;
     const url = `${studioUrl?.() ?? ''}/${failed.kind === 'dag' ? 'd' : 'f'}/${failed.name}/r/${invocation}`;
+    const error: { readonly type?: string } = JSON.parse(untold.error);
+    const isConcern = concern.shape.type.safeParse(error.type).success;
+    // The record of a synchronous run can be lost with its machine, and any run can be forgotten.
+    const { status = isConcern ? 'unknown' : 'failed' } =
+      (await runs.find(invocation).catch(ignoreRefusal)) ?? {};
     const value = JSON.stringify({
       invocation,
-      error: JSON.parse(untold.error),
+      status,
+      error,
       group,
       count,
       url,

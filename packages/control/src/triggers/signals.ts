@@ -46,6 +46,21 @@ type Cancelled = Map<InvocationId, InvocationId>;
 
 type Resume = NonNullable<SignalNote['resume']>;
 
+/** The reasons for which a resume puts its sender into *To do*. Edition 2027 has exactly these. */
+export const missedResumeReasons = [
+  'several runs have this name',
+  'no run with this name was under way',
+  'the run has no such wait',
+  'the run had ended',
+  'the wait does not take this value',
+  'the run had left its loop',
+  'no round was waiting for an answer',
+  'the wait had timed out',
+  'the run was being cancelled',
+  'the run had passed the wait',
+] as const;
+type MissedResumeReason = (typeof missedResumeReasons)[number];
+
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
 /** A reader of a run's log waits so long for the outcome of that run's resumes. */
@@ -257,7 +272,7 @@ export class Signals {
     id: InvocationId,
     node: string,
     { type, endedBy, early }: LateResume,
-  ): Promise<string | undefined> {
+  ): Promise<MissedResumeReason | undefined> {
     if (type === 'unknown-node') return 'the run has no such wait';
     if (type !== 'already-resumed') return 'the wait does not take this value';
     if (early === 'keep') return 'the run had left its loop';
@@ -278,7 +293,7 @@ export class Signals {
   }
 
   /** The text has neither the value nor a refusal that may quote it. */
-  #addConcern(note: SignalNote, wait: string, why: string): Promise<void> {
+  #addConcern(note: SignalNote, wait: string, why: MissedResumeReason): Promise<void> {
     const { concerns } = this.#deps.invocations.accepted;
     const sender = senderOf(note);
     const path = concerns.masked(sender, wait).slice(0, WAIT_NAME_LENGTH_MAX).toWellFormed();

@@ -101,7 +101,7 @@ const MEMBERS_OF_CHANGE: ReadonlySet<string> = new Set(['key', 'value', 'by', 'c
 const FILLED = {
   change: ['change', '{key, value, by}'],
   scheduledAt: ['due time', 'the due time'],
-  failure: ['failure', '{invocation, error, group, count, url}'],
+  failure: ['failure', '{invocation, status, error, group, count, url}'],
 } as const;
 
 /** @param filled the only port that the trigger has a value for, beside a handler's event */

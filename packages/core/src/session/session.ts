@@ -111,7 +111,7 @@ export interface Session {
   readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
   /** The keys of `cloud.watch`, without their space. Those of a failed call are dropped. */
   readonly watched?: readonly Key[] | undefined;
-  /** The receipts of the keyed requests whose answers its calls have got. They share the fate of `writes`. */
+  /** The receipts of its calls' keyed requests and listed pages. They are dropped with `writes`. */
   readonly receipts?: ReadonlyMap<string, true> | undefined;
   /** The session sees all that was committed before it began: its first access to a key asks storage. */
   readonly isFresh?: boolean | undefined;

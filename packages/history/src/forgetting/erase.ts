@@ -2,7 +2,7 @@
  * Takes runs and the past of keys out of a history: on request, or by age. Each step is one transaction, and
  * all of it can be repeated.
  */
-import { hasRunFailed, retryIdOf, type RunRecord } from '@stormglass/control';
+import { hasRunFailed, retryIdOf, type RunRecord, runText } from '@stormglass/control';
 import { copyOfText, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { type BlockStore, termsOfRun } from '../store/block-store.ts';
 import { compress } from '../store/database.ts';
@@ -10,6 +10,7 @@ import { NO_KEY, type PastValue, pastValueNames, removePastValues } from '../sto
 import { eventsWith, parseLine, type StoredEvent } from '../store/stored-events.ts';
 import { pinnedIds, pinnedTrace } from '../traces/pins.ts';
 import { type KeyChoice, keyOfEvent, matcherOf } from './key-choice.ts';
+import { outlineOf } from './run-outline.ts';
 import { blocksWithKeys, keyFinderOf } from './survey.ts';
 
 /** The fields of an event about a key that have its value, or a part of it. */
@@ -121,7 +122,9 @@ export function* erase(store: BlockStore, erasure: Erasure): Generator<undefined
       if (runs.has(runOfLine(line))) return [];
       return hasKey(line) ? parseLine(line, block, clocks).flatMap(linesOf) : [line];
     });
-    database.erasing(() => store.rewrite(block, ({ id }) => runs.has(id), events));
+    database.erasing(() =>
+      store.rewrite(block, (run) => (runs.has(run.id) ? undefined : run), events),
+    );
     yield;
   }
   for (const id of pinnedIds(store, Infinity, Infinity)) {
@@ -146,12 +149,14 @@ const replacedIn = (store: BlockStore, block: number): Omit<PastValue, 'text'>[]
 /**
  * Erases what has ended before a time, in milliseconds since 1970. A run that stays keeps its whole trace.
  * @param spared the runs that stay beside the pinned ones, each with the earlier runs of its family
- * @returns the failed runs among the erased ones
+ * @param outlined of these runs the outline stays, unless they stay whole
+ * @returns the failed runs among the erased ones, and the runs that were reduced to their outline
  */
 export function* expire(
   store: BlockStore,
   beforeMs: number,
   spared: readonly InvocationId[],
+  outlined: readonly InvocationId[] = [],
 ): Generator<undefined, readonly InvocationId[]> {
   const { database } = store;
   const last = database.number(
@@ -172,7 +177,14 @@ export function* expire(
       if (!hasRunFailed(run) || retries === RETRIES_MAX) return false;
     return true;
   };
-  const failed: InvocationId[] = [];
+  const withOutline = new Set(outlined);
+  const remainderOf = (run: RunRecord): RunRecord | undefined => {
+    if (kept.has(run.id)) return run;
+    if (!withOutline.has(run.id)) return undefined;
+    const outline = outlineOf(run);
+    return runText(outline) === runText(run) ? run : outline;
+  };
+  const changedRuns: InvocationId[] = [];
   // A run's events lie before its record, so those of the runs that stay have to be known first.
   for (const block of store.filled(last)) {
     for (const run of store.allRunsOf(block)) if (stays(run)) kept.add(copyOfText(run.id));
@@ -181,15 +193,17 @@ export function* expire(
   const erased = new Set<InvocationId>();
   let hasChanged = false;
   for (const block of store.filled(last)) {
-    const gone = store.allRunsOf(block).filter(({ id }) => !kept.has(id));
+    const changed = store.allRunsOf(block).filter((run) => remainderOf(run) !== run);
+    const gone = changed.filter(({ id }) => !withOutline.has(id));
     const events = changedLines(store, block, (line) => (kept.has(runOfLine(line)) ? [line] : []));
-    if (gone.length > 0 || events !== undefined) {
+    if (changed.length > 0 || events !== undefined) {
       for (const { invocation = '' } of eventsWith(store, block, ' fetch.finished '))
         if (!kept.has(invocation)) erased.add(copyOfText(invocation));
-      for (const run of gone) if (hasRunFailed(run)) failed.push(copyOfText(run.id));
+      for (const run of changed)
+        if (hasRunFailed(run) || withOutline.has(run.id)) changedRuns.push(copyOfText(run.id));
       database.erasing(() => {
         removePastValues(database, replacedIn(store, block));
-        store.rewrite(block, ({ id }) => !kept.has(id), events);
+        store.rewrite(block, remainderOf, events);
         database
           .statement(
             'UPDATE dropped SET runs = runs + ?, until_ms = max(until_ms, (SELECT closed_ms FROM blocks WHERE id = ?))',
@@ -206,5 +220,5 @@ export function* expire(
       ({ key, etag }) => key === NO_KEY && erased.has(runOfResponse(etag)),
     );
   if (hasChanged) database.emptyLog();
-  return failed;
+  return changedRuns;
 }

@@ -151,8 +151,11 @@ export function makeHistoryService(settings: HistorySettings) {
       search(({ newestWritesOf }) => newestWritesOf(store, keys)),
     survey: async (query: SurveyQuery) => searchInSteps((await readers()).survey(store, query)),
     erase: async (erasure: Erasure) => searchInSteps((await readers()).erase(store, erasure)),
-    expire: async (beforeMs: number, spared: readonly InvocationId[]) =>
-      searchInSteps((await readers()).expire(store, beforeMs, spared)),
+    expire: async (
+      beforeMs: number,
+      spared: readonly InvocationId[],
+      outlined: readonly InvocationId[] = [],
+    ) => searchInSteps((await readers()).expire(store, beforeMs, spared, outlined)),
     close: () => search(() => database.close()),
   };
 }

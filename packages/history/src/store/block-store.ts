@@ -200,18 +200,24 @@ export class BlockStore {
   /**
    * Call inside a transaction. Takes runs out of a block, and replaces its events. The terms of a block that
    * has something left stay, which costs a search one block too many.
+   * @param remainderOf the record that stays of a run, or `undefined` to take the run out
    * @param events the new lines; `undefined` to keep them
    */
-  rewrite(block: number, isErased: (run: RunRecord) => boolean, events: string | undefined): void {
+  rewrite(
+    block: number,
+    remainderOf: (run: RunRecord) => RunRecord | undefined,
+    events: string | undefined,
+  ): void {
     const { database } = this;
     const all = this.allRunsOf(block);
-    const kept = all.filter((run) => !isErased(run));
-    if (kept.length === all.length && events === undefined) return;
+    const kept = all.flatMap((run) => remainderOf(run) ?? []);
+    if (all.every((run, at) => kept[at] === run) && events === undefined) return;
+    const keptIds = new Set(kept.map(({ id }) => id));
     const count = database.statement(
       'UPDATE programs SET runs = runs + ? WHERE text = ? RETURNING id',
     );
     const counts = [...Map.groupBy(all, ({ program }) => program.text)].flatMap(([text, runs]) => {
-      const left = runs.filter((run) => !isErased(run)).length;
+      const left = runs.filter(({ id }) => keptIds.has(id)).length;
       const id = Number(count.get(left - runs.length, text)?.['id']);
       return left === 0 ? [] : [[id, left]];
     });

@@ -76,7 +76,13 @@ type MethodRequest = RequestsWith<{
   };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
   /** Answered as `values`: the JSON text of each key. */
-  list: { readonly prefix: string; readonly after?: Key | undefined; readonly limit: number };
+  list: {
+    readonly prefix: string;
+    readonly after?: Key | undefined;
+    readonly limit: number;
+    /** The function has stated no limit. */
+    readonly isDefaultLimit?: true;
+  };
   /** These two have the function's options as JSON, unchecked. Answered with one value, or as `misused`. */
   query: { readonly options: EncodedValue };
   count: { readonly options: EncodedValue };

@@ -1,7 +1,7 @@
 /**
  * Invocations with a draft, dry runs, kept results, and the preconditions of a bundle.
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { startTestMachines } from '../../testkit/test-machines.ts';
 
@@ -56,6 +56,23 @@ test('[SCHED41] concurrent invocations are real runs that overlap, so they can l
   const checked = { draft, count: 3, consistency: 'serializable' };
   await server.send('POST', '/api/v1/dags/new/concurrent-invocations', checked);
   expect(await get(server, '/keys/n')).toMatchObject({ value: 4 });
+});
+
+test('runs that start together do not wait for one that a limit has refused', async () => {
+  await using server = await makeTestApp();
+  const source = "export default (cloud) => cloud.update('n', (n = 0) => n + 1)";
+  await server.send('PUT', '/api/v1/functions/count', { source });
+  const dag = { nodes: [{ id: 'count', function: 'count' }], edges: [] };
+  await server.send('PUT', '/api/v1/dags/count', { ...dag, limits: [{ concurrent: 2 }] });
+  const onAbandon = vi.spyOn(server.cluster.gateway, 'abandon');
+  const answer = await server.send('POST', '/api/v1/dags/count/concurrent-invocations', {
+    count: 3,
+  });
+  const { invocations, refused } = answer.json();
+  expect([invocations.length, refused.type]).toEqual([2, 'too-many-runs']);
+  expect(onAbandon).toHaveBeenCalledOnce();
+  expect(invocations).not.toContain(onAbandon.mock.lastCall?.[0]);
+  expect(await get(server, '/keys/n')).toMatchObject({ value: 2 });
 });
 
 test('a machine other than the controller runs a draft that was read with its etag', async () => {

@@ -288,7 +288,12 @@ async function invokeTogether(
   const startedWith = Array.from({ length: count }, () => context.invocations.newId(isSynchronous));
   const request = succeed({ ...bound.value, sharesTurn: true, startedWith });
   const submitted = await Promise.all(
-    startedWith.map((id) => context.invocations.submit(request, undefined, false, { id })),
+    startedWith.map(async (id) => {
+      const submission = await context.invocations.submit(request, undefined, false, { id });
+      // The others would wait for a refused run, with their locks and within their timeout.
+      if (!submission.ok) context.cluster.gateway.abandon(id);
+      return submission;
+    }),
   );
   const invocations = submitted.flatMap((submission) =>
     submission.ok

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Forgotten } from '@stormglass/contract';
 import { StoreRefusal } from '@stormglass/runtime';
+import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 
@@ -321,7 +322,55 @@ test('an old succeeded run that needs a person stays only in the edition', async
   });
   const statusOf = async (id) => (await second.send('GET', `/api/v1/invocations/${id}`)).statusCode;
   await expect.poll(() => statusOf(plain)).toBe(404);
-  expect(await statusOf(newer)).toBe(200);
+  const kept = await second.send('GET', `/api/v1/invocations/${newer}`);
+  expect(kept.json()).toMatchObject({ arguments: { id: waiting } });
+});
+
+test('an old run that is in To do only for an unanswered request keeps its entry, and no data', async () => {
+  const history = await historyOf();
+  const first = await makeTestApp({ history });
+  const { json, run } = await shopOf(first);
+  const service = await startMockService((_request, response) => response.writeHead(502).end(ANN));
+  await json('PUT', 'outbound-hosts', { hosts: [service.host] });
+  const source = `export default async (to, cloud) => {
+    await fetch('${service.url}', { method: 'POST', headers: { 'idempotency-key': cloud.invocation.key }, body: to });
+    throw new Error('No text for ' + to) }`;
+  await json('PUT', 'functions/text', { source, edition: 2027 });
+  await json('PUT', 'functions/undo', { source: 'export default () => 1' });
+  const text = { id: 'text', function: 'text' };
+  await json('PUT', 'dags/recovers', {
+    nodes: [text, { id: 'mail', function: 'mail' }],
+    edges: [{ from: 'text', to: 'mail', when: 'error' }],
+    edition: 2027,
+  });
+  const onFailure = { function: 'undo' };
+  await json('PUT', 'dags/undoes', { nodes: [text], edges: [], onFailure, edition: 2027 });
+  const ids = [
+    await run('dags/recovers', { text: { to: ANN }, mail: { to: ANN } }),
+    await run('dags/undoes', { text: { to: ANN } }),
+  ];
+  const shownBy = async ({ send }: TestApp): Promise<string> => {
+    const paths = ids.flatMap((id) => ['', '/trace', '/effects'].map((end) => id + end));
+    const answers = await Promise.all(
+      paths.map((path) => send('GET', `/api/v1/invocations/${path}`)),
+    );
+    expect(answers.map(({ statusCode }) => statusCode)).toEqual(paths.map(() => 200));
+    return answers.map(({ body }) => body).join('\n');
+  };
+  expect(await shownBy(first)).toContain(ANN);
+  await first.app.close();
+  await using second = await makeTestApp({
+    history: { ...history, ageMsMax: 1 },
+    cluster: first.cluster,
+  });
+  await expect.poll(() => shownBy(second)).not.toContain(ANN);
+  const get = async (path: string) => (await second.send('GET', `/api/v1/${path}`)).json();
+  expect(await get('invocations/groups?with=concerns')).toMatchObject({ concerns: 2 });
+  expect(await get(`invocations/${ids[0]}`)).toMatchObject({
+    status: 'succeeded',
+    arguments: { text: { to: '[not kept]' } },
+    needsPerson: [{ type: 'repeated-request', host: service.host }],
+  });
 });
 
 test('usage sums the keys below a prefix, up to the next separator', async () => {

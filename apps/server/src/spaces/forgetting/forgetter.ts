@@ -111,21 +111,26 @@ export class Forgetter {
   /**
    * Forgets the runs that have ended before this time, but for pinned ones and the failed ones in *To do*.
    * Any other run in *To do* stays only in the edition: without it, nobody may be told that the run is
-   * there.
+   * there. One that is there only for a request without a committed answer stays without its data.
    */
   expire(beforeMs: number): Promise<void> {
-    const { catalog, runs, history } = this.#deps;
+    const { catalog, cluster, runs, history } = this.#deps;
     return this.#inTurn(async () => {
-      const spared = [
-        ...(await runs.unrecorded()).map(({ id }) => id),
-        ...(await runs.groups.ids(
-          ({ status, target }) =>
-            status === 'failed' ||
-            status === 'suspended' ||
-            catalog.of(target.kind).newest(target)?.edition !== undefined,
-        )),
-      ];
-      await runs.groups.remove((await history.eraser()?.expire(beforeMs, spared)) ?? []);
+      const unrecorded = await runs.unrecorded();
+      const toDo = await runs.groups.members(
+        ({ status, target }) =>
+          status === 'failed' ||
+          status === 'suspended' ||
+          catalog.of(target.kind).newest(target)?.edition !== undefined,
+      );
+      const whole = toDo.filter(({ keepsWholeRun }) => keepsWholeRun !== false);
+      const spared = [...unrecorded, ...whole].map(({ id }) => id);
+      const outlined = new Set(toDo.map(({ id }) => id));
+      const changed = (await history.eraser()?.expire(beforeMs, spared, [...outlined])) ?? [];
+      await runs.groups.remove(changed);
+      // A run without events in the history shows those of the log, which a quiet server keeps for long.
+      if (changed.some((id) => outlined.has(id) && cluster.log.trace(id).length > 0))
+        cluster.log.clear();
     });
   }
 
@@ -266,7 +271,7 @@ export class Forgetter {
       named,
       links: byId,
       resumes,
-      toDo: new Set(await runs.groups.ids()),
+      toDo: new Set((await runs.groups.members()).map(({ id }) => id)),
       isOwnOnly,
     };
     const first = closureOf(facts);

@@ -159,7 +159,7 @@ export interface Call extends CallId {
   stream?: Streaming;
   /** It has made an unsafe request. */
   hasSent?: true;
-  /** The gateway's receipts. They join its session when it returns, or commits. */
+  /** The receipts of its requests and pages. They join its session when it returns, or commits. */
   receipts?: string[];
   /** Made once a lock or a commit may hold the call's later requests back. */
   inTurn?: StepQueue;

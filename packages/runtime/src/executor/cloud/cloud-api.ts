@@ -60,7 +60,7 @@ import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from '../attempt/put-pipeline.ts';
 import { qualifyRequest } from '../attempt/space-requests.ts';
-import { CallQueries, type QueryRequest } from './call-queries.ts';
+import { CallQueries, notePage, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
 
@@ -583,7 +583,8 @@ export class CloudApi {
     step();
   }
 
-  #list(call: Call, { prefix, after, limit }: List, reply: Reply, line: Line): void {
+  #list(call: Call, request: List, reply: Reply, line: Line): void {
+    const { prefix, after, limit } = request;
     const { ports, lister } = this.#options;
     const listing = { prefix, after, limit, space: call.local.space, writes: call.session.writes };
     (call.lists ??= new StepQueue(this.#pieces)).add((next) => {
@@ -593,6 +594,7 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
+          notePage(call, request, keys.length);
           call.traceBudget?.listed({
             prefix,
             after,

@@ -122,6 +122,9 @@ const requestFinding = z.object({
 });
 export type RequestFinding = z.infer<typeof requestFinding>;
 
+/** Each kind puts a run into *To do*, so a released edition can get no further one. */
+export const findingKinds = requestFinding.shape.kind.options;
+
 /** The judge's account of a segment's end. */
 export const findings = z.object({
   /** Nothing that follows can clear these. */

@@ -14,6 +14,21 @@ const KEYLESS = ' keyless';
 export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
+const OF_EARLIER_ATTEMPT = 'An earlier attempt, try or run has sent';
+const ABANDONED_OPENINGS = [OF_EARLIER_ATTEMPT, 'An abandoned attempt', 'A fault has interrupted'];
+const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
+
+/**
+ * Whether a run has this mark because it has repeated or abandoned a request, and not only because no committed
+ * call has an answer. A stored mark tells the kind `open` from those by nothing but its message.
+ */
+export const isMarkOfRepeat = ({
+  message,
+  cases,
+}: Pick<RequestMark, 'message' | 'cases'>): boolean =>
+  cases.some((id) => isKeylessCase(id) || MISMATCH_CASE.test(id)) ||
+  (cases.length > 0 && ABANDONED_OPENINGS.some((opening) => message.startsWith(opening)));
+
 const CHECK = "Check the service's records.";
 const SAME_CONTENT = 'Keep the time and random values out of the key, the URL and the body.';
 
@@ -44,7 +59,7 @@ const TEXTS: Readonly<
     `request with the key ${JSON.stringify(finding.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
     'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
   open: (request, finding) =>
-    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
+    `${OF_EARLIER_ATTEMPT} ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
     `The service may have acted on something that the run has not committed. ${CHECK}`,
   uncommitted: (request, finding) =>
     `The service has taken ${request} ${withKey(finding)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,

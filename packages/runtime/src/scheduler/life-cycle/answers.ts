@@ -33,6 +33,7 @@ import {
 import { dropsWrites } from './error-responses.ts';
 import { keptFamily } from '../../protocol/values/family-keys.ts';
 import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
+import { isPageReceipt } from '../../protocol/values/page-receipts.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 
@@ -72,15 +73,16 @@ export class Answers {
   /**
    * The session stays as it came, or as `cloud.commit()` left it: reads would wait for ever for the dropped
    * writes that a token named.
+   * @param standing a session that has lost nothing, so its receipts count as committed
    */
-  ofUncommitted(invocation: Invocation): InvocationAnswer {
+  ofUncommitted(invocation: Invocation, standing?: Session): InvocationAnswer {
     const { id, attempt, level, request } = invocation;
     const { committedSession } = attempt.commits;
     const session = committedSession ?? emptySession(id, attempt.number, level);
     const token =
       (committedSession === undefined ? request.sessionToken : undefined) ??
       encodeSessionToken(session, this.#options.clusterStart());
-    return this.#answerOf(invocation, token, undefined);
+    return this.#answerOf(invocation, token, undefined, standing);
   }
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
@@ -182,7 +184,7 @@ export class Answers {
 
   #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
     if (judgeTermsOf(invocation) === undefined) return undefined;
-    return [...(committed?.receipts?.keys() ?? [])];
+    return [...(committed?.receipts?.keys() ?? [])].filter((receipt) => !isPageReceipt(receipt));
   }
 
   #answerOf(

@@ -98,6 +98,7 @@ import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
 import { warnOfCommit, warnOfDrop } from './error-responses.ts';
+import { unreadPageWarnings } from './run-warnings.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeOut, type Occasion } from './judge-time-out.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
@@ -623,6 +624,7 @@ export class Invocations {
 
   #endBy(way: CommitWay, invocation: Invocation, session: Session): void {
     const { commits, rendezvous } = this.#parts;
+    for (const warning of unreadPageWarnings(invocation, session)) this.#ports.events.emit(warning);
     if (way.type === 'commit') commits.take(invocation, session);
     else if (way.type === 'lock')
       this.gate.lockForCommit(invocation, session, () => commits.take(invocation, session));
@@ -980,14 +982,15 @@ export class Invocations {
     this.#parts.commits.whenCommitted(invocation, session, () =>
       this.#parts.commits.whenValid(invocation, seen, () => {
         warnOfDrop(this.#ports.events, invocation);
-        this.#endUncommitted(invocation, session);
+        // A rollback that drops no write loses no record of a request, so its answers are accounted for.
+        this.#endUncommitted(invocation, session, hasChanges(session) ? undefined : session);
       }),
     );
   }
 
   /** The run succeeds, but the caches drop its writes, as those of a failed attempt. */
-  #endUncommitted(invocation: Invocation, { participants }: Session): void {
-    const answer = this.#parts.answers.ofUncommitted(invocation);
+  #endUncommitted(invocation: Invocation, { participants }: Session, standing?: Session): void {
+    const answer = this.#parts.answers.ofUncommitted(invocation, standing);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#stop(invocation, participants);
     this.#answerUncommitted(invocation, answer);
@@ -1038,9 +1041,13 @@ export class Invocations {
     if (invocation !== undefined && !isDecided(invocation.attempt)) this.#fail(invocation, failure);
   }
 
-  /** Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. */
+  /**
+   * Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. If it
+   * has not arrived, it never will, so the runs that were started with it stop waiting for it.
+   */
   abandon(id: InvocationId): void {
     const invocation = this.#inFlight.get(id);
+    if (invocation === undefined) this.#parts.rendezvous.onAbsent(id);
     if (invocation === undefined || hasBegun(invocation) || isDecided(invocation.attempt)) return;
     const cause = 'Its caller hung up while it waited for a worker.';
     this.#fail(invocation, overloaded(invocation.request, cause));

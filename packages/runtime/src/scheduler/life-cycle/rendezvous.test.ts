@@ -36,3 +36,11 @@ test('but only briefly, since that one may have been refused', () => {
   vi.advanceTimersByTime(500);
   expect([commit.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
 });
+
+test('a run does not wait for one that is known to be refused', () => {
+  const { rendezvous, commit } = afterFirst();
+  rendezvous.onAbsent('b');
+  expect([commit.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
+  rendezvous.arrive(['a', 'b'], commit);
+  expect(commit).toHaveBeenCalledTimes(2);
+});

@@ -3,12 +3,14 @@
  * Without it, a run on a warm worker ends before the other has loaded its code.
  */
 import type { InvocationId } from '@stormglass/core';
+import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
 
 /** The others may wait for something that only this commit brings. */
 const WAIT_MS_MAX = 5_000;
 /** A run that the scheduler has not heard of may be on its way, or else was refused or replayed. */
 const ARRIVAL_MS_MAX = 500;
+const ABSENT_MAX = 1_000;
 
 interface Waiting {
   readonly others: readonly InvocationId[];
@@ -22,6 +24,7 @@ export class Rendezvous {
   readonly #isWorking: (id: InvocationId) => boolean;
   readonly #isKnown: (id: InvocationId) => boolean;
   readonly #waiting = new Set<Waiting>();
+  readonly #absent = new RecentSet(ABSENT_MAX);
 
   /**
    * @param isWorking whether the run is here, and has neither ended nor come to its commit
@@ -53,12 +56,19 @@ export class Rendezvous {
     this.check();
   }
 
+  /** Call for a run that was refused before it could arrive. Nobody waits for it from now on. */
+  onAbsent(id: InvocationId): void {
+    this.#absent.add(id);
+    this.check();
+  }
+
   /** Call when a run has ended. */
   check(): void {
     if (this.#waiting.size === 0) return;
     for (const waiter of this.#waiting) {
       const isAwaited = (id: InvocationId): boolean =>
-        this.#isWorking(id) || (waiter.awaitsUnknown && !this.#isKnown(id));
+        this.#isWorking(id) ||
+        (waiter.awaitsUnknown && !this.#isKnown(id) && !this.#absent.has(id));
       if (!waiter.others.some(isAwaited)) this.#release(waiter);
     }
   }

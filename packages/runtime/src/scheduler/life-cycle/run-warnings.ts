@@ -1,9 +1,16 @@
 /**
  * The scheduler's lines in a run's log: for calls that ran again one after another, for a
- * stream that holds others up, and for a cancellation that waits.
+ * stream that holds others up, for a cancellation that waits, and for a list that was not read to its end.
  */
 import type { EmittedEvent } from '@stormglass/contract';
-import { type Key, localName, topNodeOf } from '@stormglass/core';
+import {
+  type Key,
+  KEY_PAGE_SIZE_DEFAULT,
+  localName,
+  type Session,
+  topNodeOf,
+} from '@stormglass/core';
+import { unfinishedPrefixesOf } from '../../protocol/values/page-receipts.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { cancelsAtFailure } from './pending-cancellation.ts';
 
@@ -33,6 +40,23 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
     `Calls of this run wrote ${quoted(key)} side by side, so all its calls ran again, one after another. ` +
     'Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.';
   return logLineOf(invocation, node?.id ?? '', text);
+}
+
+const PAGE_WARNINGS_MAX = 3;
+
+/** For the session with which an attempt ends. After a checkpoint, the next segment may read the next page. */
+export function unreadPageWarnings(invocation: Invocation, session: Session): readonly Warning[] {
+  if (session.receipts === undefined || invocation.attempt.results.checkpoint !== undefined)
+    return [];
+  return unfinishedPrefixesOf(session)
+    .slice(0, PAGE_WARNINGS_MAX)
+    .map((prefix) => {
+      const text =
+        `cloud.list(${JSON.stringify(prefix)}) returned a full page of ${KEY_PAGE_SIZE_DEFAULT} names, and the run did not read ` +
+        'the next page, so it may have missed keys. Pass the last name as "after" until a page is shorter, ' +
+        'or state a "limit" if one page is enough.';
+      return { ...logLineOf(invocation, '', text), node: undefined };
+    });
 }
 
 export const heldLockWarning = (invocation: Invocation, node: string, key: Key): Warning =>
