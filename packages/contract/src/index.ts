@@ -151,6 +151,8 @@ export {
   type TimedEvent,
 } from './events/runtime-event.ts';
 export {
+  counterShare,
+  sharesOf,
   siblingCountOf,
   type SiblingPreview,
   siblingPreviewsOf,
@@ -385,6 +387,7 @@ export {
   draftIdOf,
   TRAFFIC_SECONDS_DEFAULT,
   TRAFFIC_SECONDS_MAX,
+  type TrafficJoin,
   type TrafficKey,
   type TrafficNode,
   trafficSelection,

@@ -93,3 +93,12 @@ export function siblingPreviewsOf(
 export function siblingCountOf(capsule: Capsule): number {
   return capsule.kind === 'register' ? siblingsOf(capsule).length : Number(!isDeleted(capsule));
 }
+
+/** One writer's part of a counter: its increments less its decrements. */
+export const counterShare = z.object({ writer: z.string(), amount: z.number() });
+
+/** `undefined` unless the capsule is a counter. */
+export function sharesOf(capsule: Capsule): z.infer<typeof counterShare>[] | undefined {
+  if (capsule.kind !== 'counter') return undefined;
+  return [...capsule.shares].map(([writer, { up, down }]) => ({ writer, amount: up - down }));
+}

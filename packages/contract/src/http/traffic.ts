@@ -5,6 +5,7 @@
  */
 import * as z from 'zod';
 import { allLevels, tagOfText } from '@stormglass/core';
+import { counterShare, siblingPreview } from '../events/value-preview.ts';
 import { versionVector } from '../values/version-vector.ts';
 
 export const TRAFFIC_SECONDS_DEFAULT = 60;
@@ -91,7 +92,28 @@ const heldVersion = z.object({
   version: versionVector,
   /** The value's JSON text, cut at 200 characters. Absent if it is not known. */
   preview: z.string().optional(),
+  /** The number of concurrent values, of whose versions `version` is the join. */
+  siblings: z.number().optional(),
+  /** For a counter, as in `GET /keys/{key}`. */
+  shares: z.array(counterShare).optional(),
 });
+
+/** A committed put whose run had read several siblings. */
+const trafficJoin = z.object({
+  put: z.object({
+    version: versionVector,
+    preview: z.string().optional(),
+    invocation: z.string().optional(),
+    worker: z.string().optional(),
+  }),
+  /** The version that the run read, which is the join of `values`. */
+  version: versionVector,
+  /** All siblings of the read, as in its event, each with its run if the history still has that write. */
+  values: z.array(
+    siblingPreview.extend({ invocation: z.string().optional(), lost: z.boolean().optional() }),
+  ),
+});
+export type TrafficJoin = z.infer<typeof trafficJoin>;
 
 /** One write of a key. If the history has no such write: a state that the store or a cache holds. */
 const trafficVersion = z.object({
@@ -139,6 +161,8 @@ const trafficKey = z.object({
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
   /** A race that lost an update, all versions that are held, and the newest writes. Oldest first. */
   versions: z.array(trafficVersion).optional(),
+  /** The newest such put. One of the key's last five seconds that read exactly two siblings is preferred. */
+  join: trafficJoin.optional(),
 });
 export type TrafficKey = z.infer<typeof trafficKey>;
 

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HYBRID_TICKS_PER_MS } from '../clock/hybrid-clock.ts';
-import { versionText, writeName, writerAfter } from './version-text.ts';
+import { compareClocks } from '../clock/vector-clock.ts';
+import { ownEntryOf, versionText, writerAfter } from './version-text.ts';
 
 const NOON = Date.UTC(2026, 10, 23, 12) * HYBRID_TICKS_PER_MS;
 const seeded = { seed: 1, numRuns: 300 };
@@ -10,27 +11,27 @@ test.each([
   [{}, 'absent'],
   [{ 'w1.1': 0 }, 'absent'],
   [{ 'w10.1': 1_000_001, 'w2.1': 1_000_004 }, '{w2: 4, w10: 1}'],
-  [{ 'w1.1': 1_000_004, 'w1.1-2': 1_000_005, 'w1.1-28': 1_000_006 }, '{w1: 4, w1′: 5, w1⁽²⁷⁾: 6}'],
-  [
-    { 'w1.1': 2_000_004, 'w2.1': 3_000_001, 'w3.1': 13_000_002 },
-    '{w1: 1000004, w2: 2000001, w3: 12000002}',
-  ],
-  [{ 'w1.1': 1_000_004, 'w1.2': 2_000_001 }, '{w1: 4, w1#2: 1000001}'],
-  [{ 'w1.1~k3f9xa': 2_000_004, 'w1.1~k3f9xa-2': 2_000_005 }, '{w1: 1000004, w1′: 1000005}'],
-  [{ 'w1.1~zzzzzz': 2_000_009, 'w1.1~a00000': 3_000_001, 'w1.1': 1_000_004 }, '{w1: 2000001}'],
-  [{ 'w1.1-3': 1_000_001, 'w1.1-4': 1_000_002 }, '{w1″: 1, w1‴: 2}'],
-  [{ former: 2, 'A.1': 1_000_001 }, '{A: 1, merges before start: 2}'],
-  [{ 'api.1': 3, 'api16.1': 1_000_002 }, '{HTTP: 3, HTTP on m2: 2}'],
+  [{ 'w1.1': 1_000_004, 'w1.1-2': 1_000_005, 'w1.1-28': 1_000_006 }, '{w1: 4, w1-2: 5, w1-28: 6}'],
+  [{ 'w1.1': 2_000_004, 'w2.1': 3_000_001, 'w3.1': 13_000_002 }, '{w1: 2M+4, w2: 3M+1, w3: 13M+2}'],
+  [{ 'w1.1': 1_000_004, 'w1.2': 2_000_001 }, '{w1: 4, w1#2: 2M+1}'],
+  [{ 'w1.1~k3f9xa': 2_000_004, 'w1.1~k3f9xa-2': 2_000_005 }, '{w1: 2M+4, w1-2: 2M+5}'],
+  [{ 'w1.1~zzzzzz': 2_000_009, 'w1.1~a00000': 3_000_001, 'w1.1': 1_000_004 }, '{w1: 3M+1}'],
+  [{ 'w1.1-3': 1_000_001, 'w1.1-4': 1_000_002 }, '{w1-3: 1, w1-4: 2}'],
+  [{ former: 2, 'A.1': 1_000_001 }, '{A: 1, earlier: 2}'],
+  [{ 'api.1': 3, 'api16.1': 1_000_002 }, '{API: 3, API/m2: 2}'],
   [JSON.parse('{"__proto__": 2}'), '{__proto__: 2}'],
 ])('%j reads %s', (version, text) => {
   expect(versionText(version)).toBe(text);
 });
 
-test('a timestamp is a tag, also as an entry of a vector', () => {
-  const tag = versionText({ lww: NOON });
-  expect(tag).toMatch(/^@\w{5}$/u);
-  expect(versionText({ lww: NOON, 'w1.1': 1_000_002 })).toBe(`{w1: 2, lww: ${tag}}`);
-  expect(versionText({ 'former-puts': NOON })).toBe(`{puts before the restart: ${tag}}`);
+test('a timestamp is a time in UTC, with its date unless it is of today', () => {
+  const lww = 7_368_999_482_841_601;
+  const todayMs = Date.UTC(2027, 0, 4, 23, 59);
+  expect(versionText({ lww }, [], todayMs)).toBe('{time: 14:15:39.3656252}');
+  expect(versionText({ lww }, [], todayMs + 60_000)).toBe('{time: 2027-01-04 14:15:39.3656252}');
+  expect(versionText({ lww: NOON, 'w1.1': 1_000_002 })).toBe(
+    '{w1: 2, time: 2026-11-23 12:00:00.0000000}',
+  );
 });
 
 const compared = (...versions: Record<string, number>[]) =>
@@ -47,21 +48,21 @@ const many = (count: number, writerOf: (number: number) => string) =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [writerOf(at + 1), 1_000_001]));
 
 test('too many entries are summed up without braces, with the writes that another version lacks', () => {
-  const slots = many(12, (number) => `w${1 + 16 * (number % 3)}.1-${number + 1}`);
-  expect(versionText(slots)).toBe('12 entries of w1, w17, w33');
+  const slots = many(13, (number) => `w${1 + 16 * (number % 3)}.1-${number + 1}`);
+  expect(versionText(slots)).toBe('13 entries of w1, w17, w33');
   expect(versionText(many(1_000, (number) => `w${number}.1`))).toBe('1000 entries of 1000 workers');
-  expect(versionText({ ...slots, 'w2.1': 1_000_007 }, [slots])).toBe('13 entries with @w2·7');
+  expect(versionText({ ...slots, 'w2.1': 1_000_007 }, [slots])).toBe('14 entries with w2: 7');
 });
 
-test('a write is named by its own entry, and a version that may join several has no name', () => {
+test('a write has its own entry, and a version that may join several has none', () => {
   const version = { 'w1.1': 1_000_071, 'w1.1~k3f9xa-2': 1_000_073, 'w2.1': 1_000_099, lww: NOON };
-  expect(writeName({ version, writer: 'w1.1' })).toBe('@w1·71');
-  expect(writeName({ version, writer: 'w1.1~k3f9xa-2' })).toBe('@w1′·73');
-  expect(writeName({ version, writer: 'w1' })).toBe('@w1′·73');
-  expect(writeName({ version })).toBeUndefined();
-  expect(writeName({ version: { former: 2 } })).toBeUndefined();
-  expect(writeName({ version: { 'w2.1': 1_000_003 } })).toBe('@w2·3');
-  expect(writeName({ version: { lww: NOON }, writer: 'w1.1' })).toBe(versionText({ lww: NOON }));
+  const ownName = (writer?: string) => ownEntryOf({ version, writer })?.name;
+  expect(['w1.1', 'w1.1~k3f9xa-2', 'w1', undefined].map(ownName)).toEqual([
+    'w1',
+    'w1-2',
+    'w1-2',
+    undefined,
+  ]);
 });
 
 test('earlier versions tell the writer only if they explain all other entries', () => {
@@ -108,12 +109,46 @@ test('the order in which a version lists its writers does not show', () => {
   );
 });
 
-test('timestamps within eight seconds never share a tag', () => {
-  const gap = fc.integer({ min: 1, max: 8_000 * HYBRID_TICKS_PER_MS });
+/** Reads the notation as a person does: names, and numbers that can be compared. */
+function parsed(text: string): Map<string, number> {
+  const entries = text === 'absent' ? [] : text.slice(1, -1).split(', ');
+  return new Map(
+    entries.map((written) => {
+      const [name = '', count = ''] = written.split(': ');
+      const [millions, rest] = count.includes('M+') ? count.split('M+') : ['1', count];
+      if (name !== 'time') return [name, Number(millions) * 1_000_000 + Number(rest)];
+      const ms = Date.parse(`${count.slice(0, -4).replace(' ', 'T')}Z`) - NOON / 4_096;
+      return [name, 1 + ms * 10_000 + Number(count.slice(-4))];
+    }),
+  );
+}
+
+test('versions that are written and parsed again compare as the raw ones do', () => {
+  // A slot's writes form a chain across eras: whoever has a later one has all earlier ones.
+  const chainOf = (slot: string) =>
+    counts.map((count) => {
+      const era = count > 4_000_000 ? '~t0clof' : count > 3_000_000 ? '~zzzzzz' : '';
+      return [slot.replace(/(?=-|$)/u, era), count] as const;
+    });
+  const chains = [
+    ...['w1.1', 'w1.1-2', 'w1.2', 'w11.1-2', 'api16.1'].map(chainOf),
+    timestamps.map((timestamp) => ['lww', timestamp] as const),
+  ];
+  const lengths = fc.tuple(...chains.map(({ length }) => fc.nat(length)));
+  const shifts = fc.tuple(...chains.map(() => fc.constantFrom(0, 0, 0, 0, 1, -1, 7)));
+  const clockOf = (some: readonly number[]) =>
+    new Map<string, number>(
+      chains.flatMap((chain, at) => chain.slice(0, Math.max(0, some[at] ?? 0))),
+    );
+  const orders = new Set<string>();
   fc.assert(
-    fc.property(fc.integer({ min: NOON, max: NOON + 1e14 }), gap, (at, ticks) => {
-      expect(versionText({ lww: at + ticks })).not.toBe(versionText({ lww: at }));
+    fc.property(lengths, shifts, (own, shift) => {
+      const [a, b] = [clockOf(own), clockOf(own.map((length, at) => length + shift[at]!))];
+      const [readA, readB] = [a, b].map((clock) => parsed(versionText(Object.fromEntries(clock))));
+      orders.add(compareClocks(a, b));
+      expect(compareClocks(readA!, readB!)).toBe(compareClocks(a, b));
     }),
     seeded,
   );
+  expect(orders.size).toBe(4);
 });

@@ -1,13 +1,13 @@
 /**
  * The one notation in which people read a version (docs/reference/events.md#how-a-version-is-written):
- * `{w1: 4, w2: 1}` for a vector, and `@w1·4` or `@k3f9x` for the name of one write.
+ * `{API: 2, w1: 2M+8, w1-2: 358}`.
  *
- * Braces hold the whole vector, and an entry reads the same wherever it stands. So any two vectors can be
- * compared entry by entry, even if they come from different screens.
+ * The text depends on the version alone. So any two vectors can be compared entry by entry, even if they
+ * come from different screens.
  */
 import { withoutEra, type WriterId } from '../base/ids.ts';
 import { machineOfWorker } from '../base/machine.ts';
-import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
+import { HYBRID_TICKS_PER_MS, type HybridTimestamp, wallMsOf } from '../clock/hybrid-clock.ts';
 import { COUNTS_PER_INCARNATION } from '../clock/vector-clock.ts';
 import { FORMER, FORMER_PUTS } from './after-restart.ts';
 import { LWW_WRITER } from './capsule.ts';
@@ -41,29 +41,24 @@ export function writerPartsOf(writer: WriterId): WriterParts | undefined {
   return worker === undefined ? undefined : { worker, family: Number(family), slot: Number(slot) };
 }
 
-/** The process behind a writer id: `w1`, or `HTTP` and `HTTP on m2` for a server that takes writes of keys. */
+const SPECIAL_NAMES: ReadonlyMap<WriterId, string> = new Map([
+  [LWW_WRITER, 'time'],
+  [FORMER, 'earlier'],
+  [FORMER_PUTS, 'earlier-puts'],
+]);
+
+/** The process behind a writer id: `w1`, or `API` and `API/m2` for a server that takes writes of keys. */
 export function processName(writer: WriterId): string {
-  if (writer === FORMER) return 'before the restart';
   const worker = writerPartsOf(writer)?.worker ?? writer;
   const number = /^api(?<number>\d*)$/u.exec(worker)?.groups?.['number'];
-  if (number === undefined) return worker;
-  return number === '' ? 'HTTP' : `HTTP on ${machineOfWorker(`w${number}`)}`;
+  if (number === undefined) return SPECIAL_NAMES.get(writer) ?? worker;
+  return number === '' ? 'API' : `API/${machineOfWorker(`w${number}`)}`;
 }
 
-const PRIMES = ['', '′', '″', '‴'];
-const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
-
-/** Marks the writer slots as mathematics marks derivatives: `′`, `″`, `‴`, then `⁽⁴⁾`. */
-const slotMarkOf = (slot: number): string =>
-  PRIMES[slot - 1] ??
-  `⁽${String(slot - 1).replaceAll(/\d/gu, (digit) => SUPERSCRIPTS.charAt(Number(digit)))}⁾`;
-
-/** `w1`; `w1′` for its second writer slot; `w1#2` for a process that could not reuse the name. */
+/** `w1`; `w1-2` for its second writer slot; `w1#2` for a process that could not reuse the name. */
 export function writerName(writer: WriterId): string {
-  if (writer === FORMER) return 'merges before start';
-  if (writer === FORMER_PUTS) return 'puts before the restart';
   const { family = 1, slot = 1 } = writerPartsOf(writer) ?? {};
-  return `${processName(writer)}${family > 1 ? `#${family}` : ''}${slotMarkOf(slot)}`;
+  return `${processName(writer)}${family > 1 ? `#${family}` : ''}${slot > 1 ? `-${slot}` : ''}`;
 }
 
 /** No writer makes this many writes, and every clock has passed it. */
@@ -86,41 +81,37 @@ export function countPartsOf(
   };
 }
 
-/** `4`, and `1000004` after a restart of the worker: the larger number is always the later write. */
-export function writeCountText(writer: WriterId, count: number): string {
-  if (count === 0) return '0';
-  if (isTimestamp(writer, count)) return timestampTag(count);
-  const { incarnation = 0 } = countPartsOf(writer, count) ?? {};
-  return String(incarnation > 0 ? count - COUNTS_PER_INCARNATION : count);
-}
+const DAY_MS = 86_400_000;
+/** Four decimal places keep the 4,096 logical ticks of a millisecond apart. */
+const TICK_DIGITS = 4;
 
-/** Without i, l, o and u, which are easily misread. */
-const TAG_DIGITS = '0123456789abcdefghjkmnpqrstvwxyz';
-const TAG_LENGTH = 5;
-/** The largest prime that five such digits hold. */
-const TAG_MODULUS = 33_554_393;
-/** Makes the tags of neighbouring numbers differ in every digit. */
-const TAG_FACTOR = 20_737_779;
-
-function tagOf(number: number): string {
-  const mixed = ((number % TAG_MODULUS) * TAG_FACTOR) % TAG_MODULUS;
-  return Array.from({ length: TAG_LENGTH }, (_, at) =>
-    TAG_DIGITS.charAt((mixed >> (5 * at)) & 31),
-  ).join('');
+/** `14:15:39.3656252` in UTC, after its date unless that is the day of `nowMs`. */
+function timestampText(timestamp: HybridTimestamp, nowMs: number | undefined): string {
+  const wallMs = wallMsOf(timestamp);
+  const [date, time] = new Date(wallMs).toISOString().slice(0, -1).split('T');
+  const fraction = (timestamp % HYBRID_TICKS_PER_MS) / HYBRID_TICKS_PER_MS;
+  const ticks = String(Math.floor(fraction * 10 ** TICK_DIGITS)).padStart(TICK_DIGITS, '0');
+  const isToday = nowMs !== undefined && Math.floor(nowMs / DAY_MS) === Math.floor(wallMs / DAY_MS);
+  return `${isToday ? '' : `${date} `}${time}${ticks}`;
 }
 
 /**
- * A timestamp has 16 digits, and a time of day would hide the part that separates close writes. So it is
- * named by a tag. Timestamps within eight seconds never share one; others do once in 33 million pairs.
+ * `359` in a worker's first million, `2M+8` in a later one, or a time.
+ * @param nowMs without it, a time always has its date, so that a text which is kept stays true
  */
-const timestampTag = (timestamp: HybridTimestamp): string => `@${tagOf(timestamp)}`;
+export function writeCountText(writer: WriterId, count: number, nowMs?: number): string {
+  if (count === 0) return '0';
+  if (isTimestamp(writer, count)) return timestampText(count, nowMs);
+  const { incarnation = 0, write = count } = countPartsOf(writer, count) ?? {};
+  return incarnation > 1 ? `${incarnation}M+${write}` : String(write);
+}
 
 /** Pads numbers, so that comparing texts counts. A collator would depend on the machine. */
 const sortKeyOf = (writer: WriterId): string =>
   `${withoutEra(writer).replaceAll(/\d+/gu, (digits) => digits.padStart(20, '0'))} ${writer}`;
 
 /** The writers in the order that a person counts (`w2` before `w10`), `lww` last. Zeros are left out. */
-export function versionEntriesOf(version: Counts): readonly VersionEntry[] {
+export function versionEntriesOf(version: Counts, nowMs?: number): readonly VersionEntry[] {
   return Object.entries(version)
     .filter(([, count]) => count > 0)
     .map(([writer, count]) => [writer, count, sortKeyOf(writer)] as const)
@@ -132,7 +123,7 @@ export function versionEntriesOf(version: Counts): readonly VersionEntry[] {
       writer,
       count,
       name: writerName(writer),
-      countText: writeCountText(writer, count),
+      countText: writeCountText(writer, count, nowMs),
     }));
 }
 
@@ -159,26 +150,17 @@ export function ownEntryOf({ version, writer }: ShownVersion): VersionEntry | un
   );
 }
 
-const nameOf = ({ writer, count, name, countText }: VersionEntry): string =>
-  isTimestamp(writer, count) ? countText : `@${name}·${countText}`;
-
-/** `@w1·4` or `@k3f9x`; `undefined` if the version is not known to be one write. */
-export function writeName(shown: ShownVersion): string | undefined {
-  const own = ownEntryOf(shown);
-  return own && nameOf(own);
-}
-
-/** The most entries that braces hold. A hot key can have thousands. */
-const BRACED_MAX = 8;
-/** The most writes that the summary of a larger vector names. */
+/** The most entries that a sentence spells out. A hot key can have thousands. */
+const BRACED_MAX = 12;
+/** The most entries or workers that the summary of a larger vector names. */
 const NAMED_MAX = 3;
 
-export interface VersionParts {
-  /** All entries of the vector, or none if `words` stand in its place. */
-  readonly entries: readonly (VersionEntry & { readonly isOwn: boolean })[];
-  /** `absent`, the name of a write, or `12 entries of w1, w17, w33`. */
-  readonly words: string | undefined;
-}
+const entryText = ({ name, countText }: Pick<VersionEntry, 'name' | 'countText'>): string =>
+  `${name}: ${countText}`;
+
+/** `{w1: 4, w2: 1}`, with all of these entries. */
+export const entriesText = (entries: readonly Pick<VersionEntry, 'name' | 'countText'>[]): string =>
+  `{${entries.map(entryText).join(', ')}}`;
 
 function summaryOf(entries: readonly VersionEntry[], among: readonly Counts[]): string {
   const others = among.map(withoutEras);
@@ -186,30 +168,24 @@ function summaryOf(entries: readonly VersionEntry[], among: readonly Counts[]): 
     others.some((other) => (other[writer] ?? 0) < count),
   );
   if (ahead.length > 0)
-    return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX).map(nameOf).join(', ')}`;
+    return `${entries.length} entries with ${ahead.slice(0, NAMED_MAX).map(entryText).join(', ')}`;
   const names = [...new Set(entries.map(({ writer }) => processName(writer)))];
-  const whose = names.length > BRACED_MAX ? `${names.length} workers` : names.join(', ');
+  const whose = names.length > NAMED_MAX ? `${names.length} workers` : names.join(', ');
   return `${entries.length} entries of ${whose}`;
 }
 
-/** The pieces of {@link versionText}, for a screen that styles them or breaks the line. */
-export function versionPartsOf(shown: ShownVersion, among: readonly Counts[] = []): VersionParts {
-  const all = versionEntriesOf(withoutEras(shown.version));
-  if (all.length === 0) return { entries: [], words: 'absent' };
-  const own = shown.writer === undefined && all.length > 1 ? undefined : ownEntryOf(shown);
-  if (all.length > BRACED_MAX || (all.length === 1 && own?.writer === LWW_WRITER))
-    return { entries: [], words: own === undefined ? summaryOf(all, among) : nameOf(own) };
-  const entries = all.map((entry) => ({ ...entry, isOwn: entry.writer === own?.writer }));
-  return { entries, words: undefined };
-}
-
 /**
- * `{w1: 4, w2: 1}`, `@k3f9x` or `absent`.
- * @param among the other versions of the sentence. A vector too large for braces names writes that they lack.
+ * A version in a sentence: `{w1: 4, w2: 1}`, `absent`, or `30 entries of 8 workers`.
+ * @param among the other versions of the sentence. A vector too large for braces names entries that they lack.
  */
-export function versionText(version: Counts, among?: readonly Counts[]): string {
-  const { entries, words } = versionPartsOf({ version }, among);
-  return words ?? `{${entries.map(({ name, countText }) => `${name}: ${countText}`).join(', ')}}`;
+export function versionText(
+  version: Counts,
+  among: readonly Counts[] = [],
+  nowMs?: number,
+): string {
+  const entries = versionEntriesOf(withoutEras(version), nowMs);
+  if (entries.length === 0) return 'absent';
+  return entries.length > BRACED_MAX ? summaryOf(entries, among) : entriesText(entries);
 }
 
 /** The writer of `version`, if that is ahead of all `earlier` versions in just one entry. */
@@ -218,15 +194,6 @@ export function writerAfter(version: Counts, earlier: readonly Counts[]): Writer
     .filter(([id, count]) => count > 0 && earlier.every((other) => (other[id] ?? 0) < count))
     .map(([id]) => id);
   return more.length === 0 ? writer : undefined;
-}
-
-/** The writers whose counts are not the same in all of these versions, in the order of their entries. */
-export function differingWriters(versions: readonly Counts[]): readonly WriterId[] {
-  const maps = versions.map((version) => new Map(Object.entries(withoutEras(version))));
-  const any = Object.fromEntries(maps.flatMap((map) => [...map].filter(([, count]) => count > 0)));
-  return versionEntriesOf(any)
-    .map(({ writer }) => writer)
-    .filter((writer) => maps.some((map) => map.get(writer) !== maps[0]?.get(writer)));
 }
 
 /**

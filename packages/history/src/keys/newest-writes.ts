@@ -1,12 +1,18 @@
 /**
  * The newest writes of a key, up to the states that the store and the caches hold, and who holds each.
  */
-import { coversVersion, type TrafficVersion, type VersionVector } from '@stormglass/contract';
+import {
+  coversVersion,
+  type TrafficJoin,
+  type TrafficVersion,
+  type VersionVector,
+} from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { keyTerm } from '../store/block.ts';
 import { type Commit, CommitReader } from '../marks/key-commits.ts';
 import { commitsOfBlocks, verdictsOn } from '../marks/key-updates.ts';
+import { newestJoinOf } from './newest-join.ts';
 
 /** The newest writes that are listed although nobody holds them any more. */
 const NEWEST_MAX = 4;
@@ -124,8 +130,12 @@ function writeOf({ version, etag, preview, invocation, event, read }: Commit, is
   return { version, preview, write };
 }
 
-function versionsOf(reader: CommitReader, places: KeyPlaces): readonly TrafficVersion[] {
-  const chain = chainTo(places, recentCommits(reader, JSON.stringify(places.key)));
+function versionsOf(
+  reader: CommitReader,
+  places: KeyPlaces,
+  commits: readonly Commit[],
+): TrafficVersion[] {
+  const chain = chainTo(places, commits);
   const { lost } = verdictsOn(chain);
   const newest = chain.at(-1)?.merge;
   const store =
@@ -175,7 +185,14 @@ function versionsOf(reader: CommitReader, places: KeyPlaces): readonly TrafficVe
 export function newestWritesOf(
   store: BlockStore,
   keys: readonly KeyPlaces[],
-): readonly (readonly TrafficVersion[])[] {
+): readonly { readonly versions: TrafficVersion[]; readonly join: TrafficJoin | undefined }[] {
   const reader = new CommitReader(store);
-  return keys.map((places) => versionsOf(reader, places));
+  return keys.map((places) => {
+    const keyText = JSON.stringify(places.key);
+    const commits = recentCommits(reader, keyText);
+    return {
+      versions: versionsOf(reader, places, commits),
+      join: newestJoinOf(reader, keyText, commits),
+    };
+  });
 }

@@ -4,6 +4,8 @@
  */
 import {
   coversVersion,
+  sharesOf,
+  siblingCountOf,
   toVersionVector,
   type TrafficKey,
   valuePreviewOf,
@@ -14,7 +16,7 @@ import type { RunHistory } from '../service/history.ts';
 import type { TrafficSources } from './traffic-sources.ts';
 import { unlessSlow } from './unless-slow.ts';
 
-type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches' | 'versions'>;
+type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches' | 'versions' | 'join'>;
 
 async function storedVersion(
   { gateway }: TrafficSources,
@@ -26,7 +28,15 @@ async function storedVersion(
   const { capsule } = answer;
   if (capsule === undefined || isDeleted(capsule)) return {};
   const version = toVersionVector(versionOf(capsule));
-  return { store: { etag: etagOf(capsule), version, preview: valuePreviewOf(capsule) } };
+  return {
+    store: {
+      etag: etagOf(capsule),
+      version,
+      preview: valuePreviewOf(capsule),
+      siblings: siblingCountOf(capsule),
+      shares: sharesOf(capsule),
+    },
+  };
 }
 
 /** Asks the store first, so that a cache which lacks that version has really been behind. */
@@ -68,7 +78,7 @@ export async function placesOfKeys(
     };
   });
   const places = await Promise.all(compared);
-  const versions = await history.reader()?.newestWrites(
+  const writes = await history.reader()?.newestWrites(
     places.map((place, at) => ({
       ...place,
       key: keys[at]?.key ?? '',
@@ -76,7 +86,7 @@ export async function placesOfKeys(
     })),
   );
   return {
-    places: places.map((place, at) => ({ ...place, versions: versions?.[at]?.slice() })),
+    places: places.map((place, at) => ({ ...place, ...writes?.[at] })),
     silent: [...new Set(asked.flatMap(({ silent }) => silent))],
   };
 }

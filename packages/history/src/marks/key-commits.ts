@@ -113,6 +113,16 @@ export class CommitReader {
     return found;
   }
 
+  /** The siblings that the commit's run had read. Commits are remembered without them, to stay small. */
+  siblingsReadBy({ invocation, block, read }: Commit, keyText: string) {
+    if (invocation === undefined) return undefined;
+    const record = this.#eventsOfRuns([invocation], block, keyText)
+      .get(invocation)
+      ?.find(({ kind, seq }) => kind === 'cache.read' && seq === read?.seq)
+      ?.record();
+    return record?.kind === 'cache.read' ? record.values : undefined;
+  }
+
   #indexOf(block: number): BlockIndex {
     const { store } = this;
     const index = this.#indexes.get(block) ?? {

@@ -13,6 +13,7 @@ import { plainText } from '../format/prose.ts';
 import { copyAt, isCounter, STORE, type StoryWrite, writesOf } from '../story/key-states.ts';
 import type { PlayedStory } from '../story/played-story.ts';
 import type { Findings } from './findings.ts';
+import { releasedProcessName, releasedVersionText } from './released-notation.ts';
 
 interface ShownVersions extends VersionsBlock {
   /** The number of the story's lines up to the end of the step. */
@@ -32,15 +33,22 @@ export function checkVersions(block: ShownVersions, played: PlayedStory, finding
   } else {
     for (const line of lines) {
       const write = writeOf(line.line, line.lineNumber, writes, findings);
-      if (write !== undefined) checkText(line, versionText(write.vector), findings);
+      if (write !== undefined)
+        checkText(line, [versionText(write.vector), releasedVersionText(write.vector)], findings);
     }
     checkOrder(block, writes, findings);
   }
 }
 
-function checkText({ line, gives, lineNumber }: StoryLine, text: string, findings: Findings): void {
-  if (gives !== undefined && gives.replaceAll(' ', '') !== text.replaceAll(' ', ''))
-    findings.add(lineNumber, `This is not what "${line}" has. Write "→ ${text}".`);
+/** @param texts the right text, and then its form in earlier releases */
+function checkText(
+  { line, gives, lineNumber }: StoryLine,
+  texts: readonly string[],
+  findings: Findings,
+): void {
+  const stated = gives?.replaceAll(' ', '');
+  if (stated !== undefined && texts.every((text) => text.replaceAll(' ', '') !== stated))
+    findings.add(lineNumber, `This is not what "${line}" has. Write "→ ${texts[0]}".`);
 }
 
 function checkShares(
@@ -56,11 +64,9 @@ function checkShares(
     findings.add(stated.lineNumber, `"${stated.line}" does not hold ${key}. ${remedy}`);
     return;
   }
-  checkText(
-    stated,
-    shares.map(({ writer, amount }) => `${writer}: ${amount}`).join(', '),
-    findings,
-  );
+  const terms = shares.map(({ writer, amount }) => `${writer}: ${amount}`);
+  const released = shares.map(({ writer, amount }) => `${releasedProcessName(writer)}: ${amount}`);
+  checkText(stated, [terms.join(', '), released.toSorted().join(', ')], findings);
 }
 
 function writeOf(

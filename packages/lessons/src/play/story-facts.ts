@@ -8,6 +8,7 @@ import {
   processName,
   siblingsOf,
   valueOf,
+  versionOf,
 } from '@stormglass/core';
 import {
   keysOf,
@@ -40,7 +41,11 @@ function valuesOf(copy: CapsuleOrAbsent = 'absent'): readonly unknown[] {
 export const formatCopy = (copy?: CapsuleOrAbsent): string => formatValue(valuesOf(copy));
 
 export function contentOf(copy: CapsuleOrAbsent = 'absent'): Omit<StoryCopy, 'machine' | 'key'> {
-  const content = { value: formatCopy(copy), siblings: formatSiblings(valuesOf(copy)) };
+  const content = {
+    value: formatCopy(copy),
+    siblings: formatSiblings(valuesOf(copy)),
+    version: copy === 'absent' ? {} : Object.fromEntries(versionOf(copy)),
+  };
   if (copy === 'absent' || copy.kind !== 'counter') return content;
   const shares = [...Map.groupBy(copy.shares, ([writer]) => processName(writer))]
     .toSorted(([a], [b]) => compareTexts(a, b))

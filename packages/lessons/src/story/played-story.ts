@@ -77,6 +77,8 @@ export interface StoryCopy {
   readonly key: string;
   readonly value: string;
   readonly siblings: readonly string[];
+  /** The join of its siblings' versions, as in events. Empty for an absent key. */
+  readonly version: Readonly<Record<string, number>>;
   /** For a counter: what each worker has added, in the order of their names. */
   readonly shares?: readonly { readonly writer: string; readonly amount: number }[] | undefined;
 }

@@ -2,7 +2,7 @@
  * Replies to the gateway from the scheduler and from caches.
  */
 import * as z from 'zod';
-import { cachedKey, versionVector } from '@stormglass/contract';
+import { cachedKey, counterShare, versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
 import { outboundAsk } from './values/outbound.ts';
 import { nodeTimes } from './values/node-times.ts';
@@ -90,7 +90,14 @@ const invoked = z.object({
 const peeked = z.object({
   type: z.literal('peeked'),
   request: z.number(),
-  held: z.object({ etag: z.string(), version: versionVector }).optional(),
+  held: z
+    .object({
+      etag: z.string(),
+      version: versionVector,
+      siblings: z.number(),
+      shares: z.array(counterShare).optional(),
+    })
+    .optional(),
 });
 
 /** Answers `cache.list`. */

@@ -64,7 +64,9 @@ async function locateKey(cluster: Cluster, key: Key) {
   return {
     owner: gateway.ownerOf(key),
     caches: answers.flatMap(({ id, answer }) =>
-      answer?.held === undefined ? [] : [{ place: id, ...answer.held }],
+      answer?.held === undefined
+        ? []
+        : [{ place: id, etag: answer.held.etag, version: answer.held.version }],
     ),
     silent: answers.filter(({ answer }) => answer === undefined).map(({ id }) => id),
   };

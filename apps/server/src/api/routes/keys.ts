@@ -10,6 +10,7 @@ import {
   keyWritten,
   toVersionVector,
   toVersionVectors,
+  sharesOf,
 } from '@stormglass/contract';
 import {
   type Capsule,
@@ -96,12 +97,8 @@ const expiryField = (dueMs: number | undefined): string =>
   dueMs === undefined ? '' : `,"expiresAt":"${new Date(dueMs).toISOString()}"`;
 
 function sharesField(capsule: Capsule): string {
-  if (capsule.kind !== 'counter') return '';
-  const shares = [...capsule.shares].map(([writer, { up, down }]) => ({
-    writer,
-    amount: up - down,
-  }));
-  return `,"shares":${JSON.stringify(shares)}`;
+  const shares = sharesOf(capsule);
+  return shares === undefined ? '' : `,"shares":${JSON.stringify(shares)}`;
 }
 
 /** Values are spliced in as the text they are stored as. */

@@ -6,11 +6,9 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { useRunConflicts } from '../../base/backend/run-conflicts.ts';
 import { isOpen, runStoreOf, useRun } from '../../base/backend/run-store.ts';
-import { VectorChips } from '../../base/clock-glyph/VectorChips.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { vectorsInRun } from '../../base/run/marks/access-versions.ts';
+import { InlineVector } from '../../base/run/marks/AccessVersions.tsx';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelledNote } from '../../base/run/result/CancelledNote.tsx';
@@ -92,13 +90,6 @@ function Unknown({ why }: { readonly why: string | undefined }) {
 const valueText = (preview: string | null | undefined): string =>
   preview === null ? 'none' : preview === undefined ? '?' : shortValue(preview);
 
-/** A write's version, in the numbers that the picture beside it has. */
-function WriteVersion({ write: { key, version } }: { readonly write: WriteEffect }) {
-  const timeline = useRunConflicts((state) => state.timeline);
-  const vectors = vectorsInRun(timeline, key, [{ version }]);
-  return <VectorChips version={version} vectors={vectors} size="small" />;
-}
-
 function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
   const { before, after, added, isSuperseded = false } = write;
   const next = added === undefined ? valueText(after) : `${added < 0 ? '' : '+'}${added}`;
@@ -115,7 +106,7 @@ function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
       </span>
       {!isDropped && (
         <small>
-          <WriteVersion write={write} />
+          <InlineVector version={write.version} />
         </small>
       )}
     </li>

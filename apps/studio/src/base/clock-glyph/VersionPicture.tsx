@@ -3,8 +3,8 @@ import { useMemo, useState } from 'react';
 import { useBox } from '../ui/use-box.ts';
 import { cellName, cellsFrom, columnsOf, shownCardsOf } from './picture-layout.ts';
 import { PictureLines } from './PictureLines.tsx';
-import { type GraphWrite, placeWrites, writerOfCard } from './version-graph.ts';
-import { Version } from './Version.tsx';
+import { type GraphWrite, isTagged, placeWrites, writerOfCard } from './version-graph.ts';
+import { Vector } from './Vector.tsx';
 import styles from './VersionPicture.module.css';
 
 export interface PictureWrite extends GraphWrite {
@@ -15,8 +15,6 @@ export interface PictureWrite extends GraphWrite {
 const VERTICAL_BELOW_PX = 560;
 const COLUMN_PX = 250;
 const COLUMNS_MIN = 3;
-/** The characters of two lines. */
-const NARROW_CARD_ROOM = 24;
 
 /** @param writes oldest first */
 export function VersionPicture({ writes }: { readonly writes: readonly PictureWrite[] }) {
@@ -80,10 +78,10 @@ export function VersionPicture({ writes }: { readonly writes: readonly PictureWr
                         <span>{card.write.by}</span>
                       </div>
                       <div className={styles['vector']}>
-                        <Version
+                        <Vector
                           version={card.write.version}
                           writer={writerOfCard(card)}
-                          room={isVertical ? NARROW_CARD_ROOM : Infinity}
+                          isInline={isTagged(card.write.version)}
                         />
                       </div>
                     </div>

@@ -1,4 +1,4 @@
-/** The words around the notation of versions: short forms, titles and legends. Pure. */
+/** The words around the notation of versions: titles and legends. Pure. */
 import type { VersionVector } from '@stormglass/contract';
 import {
   countPartsOf,
@@ -10,20 +10,13 @@ import {
   isTimestamp,
   LWW_WRITER,
   processName,
-  type ShownVersion,
   type VersionEntry,
   versionEntriesOf,
-  versionPartsOf,
-  versionText,
   wallMsOf,
   withoutEras,
-  writeCountText,
-  writeName,
-  type WriterId,
-  writerName,
   writerPartsOf,
 } from '@stormglass/core';
-import { isTagged } from './version-graph.ts';
+import { namesText } from '../text/phrases.ts';
 
 const twoDigits = (value: number) => String(value).padStart(2, '0');
 
@@ -51,37 +44,30 @@ function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): 
   return `write ${parts.write} of ${worker}${restarts > 0 ? after : ''}`;
 }
 
-/** One entry as events name it, with its meaning. */
-export function rawEntryText(version: VersionVector, writer: WriterId): string {
-  const count = countIn(withoutEras(version), writer);
-  const entry = `${writerName(writer)}: ${writeCountText(writer, count)}`;
-  return count === 0 ? entry : `${entry} is ${entryWords({ writer, count })}`;
-}
-
 /** Sentences on what these versions show beyond workers and their counts. */
 export function legendOf(versions: readonly VersionVector[]): string {
-  const tags = new Set(versions.filter(isTagged).map((version) => countIn(version, LWW_WRITER)));
-  const entries = versions.flatMap((version) =>
-    isTagged(version) ? [] : versionEntriesOf(version),
-  );
-  const primed =
-    entries.find(({ name }) => name.endsWith('′')) ??
-    entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const all = Object.fromEntries(versions.flatMap((version) => Object.entries(version)));
+  const entries = versionEntriesOf(withoutEras(all));
+  const slots = entries.filter(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const worker = slots[0] && processName(slots[0].writer);
+  const names = slots.flatMap(({ writer, name }) => (processName(writer) === worker ? name : []));
+  const named = names.length > 3 ? `${names[0]} to ${names.at(-1)}` : namesText(names);
   const later = entries.find(({ writer }) => (writerPartsOf(writer)?.family ?? 1) > 1);
-  const hasMillions = entries.some(
-    ({ writer, count }) => countPartsOf(writer, count) && count > 2 * COUNTS_PER_INCARNATION,
+  const hasMillions = versions.some((version) =>
+    Object.entries(version).some(
+      ([writer, count]) => countPartsOf(writer, count) && count > 2 * COUNTS_PER_INCARNATION,
+    ),
   );
   return [
-    ...[...tags].map(
-      (at) =>
-        `${writeCountText(LWW_WRITER, at)} is a short name for the write made at ${wallTimeText(at)}.`,
-    ),
-    primed &&
-      `${primed.name} is ${processName(primed.writer)} too. It counts there when two of its own writes are concurrent.`,
+    worker &&
+      (names.length > 1
+        ? `${named} are ${worker} too: it uses them for writes that overlap.`
+        : `${named} is ${worker} too: it uses that for writes that overlap.`),
     later && `${later.name} is ${processName(later.writer)} after a restart.`,
-    hasMillions && 'A count jumps to the next million when its worker restarts.',
-    entries.some(({ writer }) => writer === LWW_WRITER) &&
-      'The entry lww is the newest last-writer-wins write that a version includes.',
+    hasMillions && 'A count jumps to the next million at a restart.',
+    entries.some(({ writer }) => writer === LWW_WRITER) && 'Times are in UTC.',
+    entries.some(({ writer }) => writer === FORMER || writer === FORMER_PUTS) &&
+      'The column earlier stands for the writes before a restart or a compaction.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -90,8 +76,8 @@ export function legendOf(versions: readonly VersionVector[]): string {
 const WRITERS_NAMED_MAX = 3;
 
 /**
- * `at 10:42:07`, `on Mar 3 at 10:42:07` or `by w1 and w2`, for a version that stands alone. Small numbers
- * only rank the versions of one key, so a lone one would always be 1.
+ * `at 10:42:07`, `on Mar 3 at 10:42:07` or `by w1 and w2`, for a list of keys, whose versions are
+ * not compared with each other.
  */
 export function originText(version: VersionVector, now = new Date()): string {
   const writers = Object.keys(withoutEras(version));
@@ -111,28 +97,13 @@ const WRITERS_SAID_MAX = 24;
 
 /** A line for each entry of the version. */
 export function clockWords(version: VersionVector): string {
-  const entries = versionEntriesOf(withoutEras(version));
+  const entries = versionEntriesOf(withoutEras(version), Date.now());
   if (entries.length === 0) return 'absent, no version';
   const rest = entries.length - WRITERS_SAID_MAX;
   return [
     ...entries
       .slice(0, WRITERS_SAID_MAX)
-      .map(
-        (entry) =>
-          `${isTagged(version) ? '' : `${entry.name}: `}${entry.countText} is ${entryWords(entry)}`,
-      ),
+      .map((entry) => `${entry.name}: ${entry.countText} is ${entryWords(entry)}`),
     ...(rest > 0 ? [`and ${rest} more writers`] : []),
   ].join('\n');
-}
-
-const countIn = (version: VersionVector, writer: WriterId): number =>
-  Object.hasOwn(version, writer) ? (version[writer] ?? 0) : 0;
-
-/** The version within `room` characters: its whole vector, or else its name or the number of its entries. */
-export function fittedText(shown: ShownVersion, room: number): string {
-  const { entries, words } = versionPartsOf(shown);
-  const text = words ?? versionText(shown.version);
-  if (text.length <= room) return text;
-  const size = entries.length || Object.keys(withoutEras(shown.version)).length;
-  return size === 0 ? text : (writeName(shown) ?? `${size} ${size === 1 ? 'entry' : 'entries'}`);
 }

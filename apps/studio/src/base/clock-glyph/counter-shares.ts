@@ -1,5 +1,6 @@
 /** A counter's shares as people read them. Pure. */
-import { processName } from '@stormglass/core';
+import { withoutEra } from '@stormglass/core';
+import { cellWidthOf, type Column, columnsOf } from './vector-columns.ts';
 
 export interface Share {
   readonly writer: string;
@@ -7,24 +8,26 @@ export interface Share {
   readonly amount: number;
 }
 
-/** One share for each worker, over its writer slots and restarts, in the order that a person counts. */
-export function sharesByWorker(shares: readonly Share[]): readonly (readonly [string, number])[] {
-  const sums = new Map<string, number>();
-  for (const { writer, amount } of shares) {
-    const name = processName(writer);
-    sums.set(name, (sums.get(name) ?? 0) + amount);
-  }
-  return [...sums].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
-}
-
 /** Hides the error of adding binary fractions. */
 export const amountText = (amount: number): string =>
-  String(Number.isInteger(amount) ? amount : Number(amount.toPrecision(12))).replace('-', '−');
+  String(Number.isInteger(amount) ? amount : Number(amount.toPrecision(12)));
 
-/** `120 + 110 − 30 = 200` */
-export function sumText(amounts: readonly number[]): string {
-  const terms = amounts.map((amount, at) =>
-    at === 0 ? amountText(amount) : `${amount < 0 ? '−' : '+'} ${amountText(Math.abs(amount))}`,
-  );
-  return `${terms.join(' ')} = ${amountText(amounts.reduce((sum, amount) => sum + amount, 0))}`;
+export const totalOf = (shares: readonly Share[]): number =>
+  shares.reduce((sum, { amount }) => sum + amount, 0);
+
+/** Leaves room for the plus sign between two amounts. */
+const PLUS_EM = 0.4;
+
+/** A column for each writer slot, with the sum of its shares over all eras. */
+export function shareColumnsOf(shares: readonly Share[]) {
+  const amounts = new Map<string, number>();
+  for (const { writer, amount } of shares)
+    amounts.set(withoutEra(writer), (amounts.get(withoutEra(writer)) ?? 0) + amount);
+  const amountIn = ({ writer }: Column) => amounts.get(writer) ?? 0;
+  const slots = Object.fromEntries([...amounts.keys()].map((writer) => [writer, 1]));
+  const columns = columnsOf([slots], 0).map((column) => {
+    const text = amountText(amountIn(column));
+    return { ...column, widthEm: cellWidthOf(column.name, [text]) + PLUS_EM };
+  });
+  return { columns, amountIn };
 }

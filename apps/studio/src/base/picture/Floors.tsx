@@ -1,6 +1,9 @@
 /** The cards of the caches, and the tiles of the store. */
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { Copy, Siblings } from '../clock-glyph/Copy.tsx';
+import { FittedVector } from '../clock-glyph/FittedVector.tsx';
+import { VectorDialog } from '../clock-glyph/VectorDialog.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
 import { type CacheCard, cardTitleOf, type HeldKey, type StoreTile } from './floors.ts';
 import styles from './Picture.module.css';
@@ -24,20 +27,68 @@ function KeyName({ of: { key, label, mark } }: { readonly of: HeldKey }) {
   );
 }
 
-const Value = ({ value, vector }: Pick<HeldKey, 'value' | 'vector'>) => (
+/** The entries for which a row of a card, or a tile of a strip, has room. */
+const ROW_ENTRIES_MAX = 2;
+
+/** A key's value and version in one line. */
+const Value = ({
+  value,
+  version,
+  entriesMax = ROW_ENTRIES_MAX,
+}: HeldKey & { entriesMax?: number }) => (
   <span className={styles['version']}>
-    <span className={styles['value']}>{value}</span>
-    {vector}
+    {version?.shares === undefined && <span className={styles['value']}>{value}</span>}
+    <Siblings count={version?.siblings} isShort />
+    {version && <FittedVector {...version} entriesMax={entriesMax} isInline />}
   </span>
 );
+
+const KeyCopy = ({ of, href }: { readonly of: HeldKey; readonly href?: string | undefined }) => (
+  <Copy
+    label={
+      <span className={styles['label']}>
+        <Named href={href}>
+          <KeyName of={of} />
+        </Named>
+      </span>
+    }
+    value={<span className={styles['value']}>{of.value}</span>}
+    version={of.version}
+    note={of.note}
+  />
+);
+
+/** Counts the keys for which a card or the store's floor has no room, and opens them. */
+export function MoreKeys({
+  keys,
+  title,
+}: {
+  readonly keys: readonly StoreTile[];
+  readonly title: string;
+}) {
+  return (
+    keys.length > 0 && (
+      <VectorDialog text={`${keys.length.toLocaleString('en')} more`} title={title}>
+        <ul className={styles['listed']}>
+          {keys.map((held) => (
+            <li key={held.key} className={styles['held']} data-lead>
+              <KeyCopy of={held} href={held.href} />
+            </li>
+          ))}
+        </ul>
+      </VectorDialog>
+    )
+  );
+}
 
 interface CacheProps {
   readonly caches: readonly CacheCard[];
   readonly rows: number;
   readonly noKeys: string | undefined;
+  readonly countsKeys: boolean;
 }
 
-export function Cache({ caches, rows, noKeys }: CacheProps) {
+export function Cache({ caches, rows, noKeys, countsKeys }: CacheProps) {
   const [only, ...others] = caches;
   const isShared = others.length > 0;
   // A value needs the name of its key: once in the heading if all have the same, else in each row.
@@ -70,6 +121,12 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
             <code>{common.name ?? common.key}</code>
           </small>
         )}
+        {!isShared && rows > 0 && countsKeys && (
+          <MoreKeys
+            keys={only?.held?.slice(rows) ?? []}
+            title={`More keys in the cache of ${only?.worker}`}
+          />
+        )}
       </div>
       {isShared && rows > 0 && (
         <ul className={styles['workers']} tabIndex={0} aria-label={cardTitleOf(caches)}>
@@ -86,7 +143,14 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
                   {lead?.mark !== undefined && <Mark kind={lead.mark} size={13} isSpoken />}
                 </>
               )}
-              {lead && <Value value={lead.value} />}
+              {lead && (
+                <Value
+                  {...lead}
+                  key={lead.key}
+                  version={lead.version && { ...lead.version, siblings: undefined }}
+                  entriesMax={0}
+                />
+              )}
             </li>
           ))}
         </ul>
@@ -102,8 +166,14 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
             data-key={held.key}
             data-lead={at === 0 || undefined}
           >
-            <KeyName of={held} />
-            <Value value={held.value} vector={held.vector} />
+            {at === 0 ? (
+              <KeyCopy of={held} />
+            ) : (
+              <>
+                <KeyName of={held} />
+                <Value {...held} key={held.key} />
+              </>
+            )}
           </div>
         ))}
     </li>
@@ -111,26 +181,27 @@ export function Cache({ caches, rows, noKeys }: CacheProps) {
 }
 
 export function Tile({ tile, isStrip }: { readonly tile: StoreTile; readonly isStrip: boolean }) {
-  const { key, href, note, isBad, values } = tile;
+  const { key, href, isBad, version } = tile;
   return (
     <li
       className={styles['tile']}
       data-key={key}
       data-bad={isBad === true || undefined}
-      data-vectors={values.filter(({ vector }) => Boolean(vector)).length || undefined}
+      data-versioned={version !== undefined || undefined}
       data-testid={`stored-${key}`}
     >
-      <div className={styles['heading']}>
-        <Named href={href}>
-          <KeyName of={tile} />
-        </Named>
-        {!isStrip && Boolean(note) && <b className={styles['summary']}>{note}</b>}
-      </div>
-      <div className={styles['values']}>
-        {values.map(({ value, vector }, at) => (
-          <Value key={at} value={value} vector={!isStrip && vector} />
-        ))}
-      </div>
+      {isStrip ? (
+        <>
+          <div className={styles['heading']}>
+            <Named href={href}>
+              <KeyName of={tile} />
+            </Named>
+          </div>
+          <Value {...tile} key={key} />
+        </>
+      ) : (
+        <KeyCopy of={tile} href={href} />
+      )}
     </li>
   );
 }

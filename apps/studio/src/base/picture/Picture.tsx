@@ -7,7 +7,7 @@ import { createContext, type ReactNode, useMemo, useState } from 'react';
 import { IconButton } from '../ui/Button.tsx';
 import { useBox } from '../ui/use-box.ts';
 import { type CacheCard, sharedCardsOf, type StoreTile } from './floors.ts';
-import { Cache, Tile } from './Floors.tsx';
+import { Cache, MoreKeys, Tile } from './Floors.tsx';
 import styles from './Picture.module.css';
 
 interface TopFloorRoom {
@@ -38,6 +38,8 @@ interface PictureProps {
   readonly storeTitle?: ReactNode;
   /** One line on the caches' floor, below the cards. */
   readonly cachesNote?: string | undefined;
+  /** The floors list all keys of one run, so those without room are counted. */
+  readonly countsKeys?: boolean | undefined;
   /** Stand where no key is shown. */
   readonly noCaches?: string | undefined;
   readonly noKeys?: string | undefined;
@@ -47,11 +49,13 @@ interface PictureProps {
 
 /** The forms of the lower floors, with their height together and the keys in a cache's card. */
 const FORMS = {
-  tall: { height: 332, rows: 3 },
-  short: { height: 220, rows: 1 },
+  tall: { height: 356, rows: 3 },
+  short: { height: 256, rows: 1 },
   strips: { height: 98, rows: 0 },
 };
 const NARROW = 640;
+/** A higher picture opens its foldable floors by itself. */
+const HIGH = 664;
 /** The width that a card or a tile needs. */
 const CARD_WIDTH = 168;
 const TITLE_WIDTH = 160;
@@ -59,7 +63,9 @@ const TITLE_WIDTH = 160;
 /** At least one, and as many as have room for their whole key and a short value. */
 function tilesInStrip(store: readonly StoreTile[], room: number): number {
   let used = 64;
-  const first = store.findIndex(({ key }) => (used += 7.8 * key.length + 104) > room);
+  const first = store.findIndex(
+    ({ key, version }) => (used += 7.8 * key.length + (version ? 300 : 104)) > room,
+  );
   return first === -1 ? store.length : Math.max(1, first);
 }
 
@@ -74,7 +80,7 @@ export function Picture(props: PictureProps) {
   const fits = (form: keyof typeof FORMS) => height - FORMS[form].height >= wanted;
   const fitting = fits('tall') && !isNarrow ? 'tall' : fits('short') ? 'short' : 'strips';
   const isFolded = floors !== undefined || fitting === 'strips';
-  const isHigh = height > 2 * FORMS.tall.height && !isNarrow;
+  const isHigh = height > HIGH && !isNarrow;
   const isOpened = isChosen ?? (floors === 'foldable' && isHigh);
   const opened = isHigh && isChosen === true ? 'tall' : 'short';
   const form = isFolded ? (isOpened ? opened : 'strips') : fitting;
@@ -123,6 +129,7 @@ export function Picture(props: PictureProps) {
                 caches={card}
                 rows={FORMS[form].rows}
                 noKeys={props.noCaches}
+                countsKeys={props.countsKeys === true}
               />
             ))}
           </ul>
@@ -164,9 +171,9 @@ export function Picture(props: PictureProps) {
             {tiles.map((tile) => (
               <Tile key={tile.key} tile={tile} isStrip={form === 'strips'} />
             ))}
-            {form === 'strips' && store.length > tiles.length && (
+            {(form === 'strips' || props.countsKeys) && store.length > tiles.length && (
               <li className={styles['more']}>
-                {(store.length - tiles.length).toLocaleString('en')} more
+                <MoreKeys keys={store.slice(tiles.length)} title="More keys in the store" />
               </li>
             )}
           </ul>

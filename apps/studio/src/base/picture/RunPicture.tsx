@@ -34,6 +34,7 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
       floors={inEdit === undefined ? 'strips' : hasKeys ? inEdit : 'none'}
       grows={grows}
       {...floors}
+      countsKeys
       noCaches={
         isTraced
           ? 'No key was read or written.'

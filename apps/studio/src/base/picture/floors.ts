@@ -1,6 +1,7 @@
 /** The contents of the two lower floors of the picture. */
 import type { Key, MachineId, WorkerId } from '@stormglass/core';
 import type { ReactNode } from 'react';
+import type { CopyVersion } from '../clock-glyph/Copy.tsx';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 
 /** One key in a cache. */
@@ -12,7 +13,9 @@ export interface HeldKey {
   readonly label?: ReactNode;
   readonly mark?: MarkKind | undefined;
   readonly value?: ReactNode;
-  readonly vector?: ReactNode;
+  readonly version?: CopyVersion | undefined;
+  /** Stands below the version. */
+  readonly note?: ReactNode;
 }
 
 export interface CacheCard {
@@ -26,16 +29,9 @@ export interface CacheCard {
   readonly held?: readonly HeldKey[] | undefined;
 }
 
-export interface StoreTile {
-  readonly key: Key;
-  /** Replaces the key's name. */
-  readonly label?: ReactNode;
-  readonly mark?: MarkKind | undefined;
-  readonly note?: ReactNode;
+export interface StoreTile extends HeldKey {
   readonly isBad?: boolean | undefined;
   readonly href?: string | undefined;
-  /** Several are siblings. */
-  readonly values: readonly { readonly value: ReactNode; readonly vector?: ReactNode }[];
 }
 
 const CARDS_MAX = 4;

@@ -12,9 +12,9 @@ import { Mark } from '../run/marks/Mark.tsx';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 import { countText } from '../text/format-amount.ts';
 import { shortValue } from '../text/short-value.ts';
-import type { CacheCard, StoreTile } from './floors.ts';
-import { versionsOfAccess } from '../run/marks/access-versions.ts';
-import { RunChips } from '../run/marks/AccessVersions.tsx';
+import type { CacheCard, HeldKey, StoreTile } from './floors.ts';
+import { writerOfWrite } from '../run/marks/access-versions.ts';
+import { copyOf, versionAt } from '../run/marks/held-copies.ts';
 
 type Access = ReadRecord | WriteRecord;
 
@@ -42,6 +42,19 @@ export function ShortValue({ preview }: { readonly preview: string }) {
   );
 }
 
+/** With more siblings than this, a card shows only the value that a get returns. */
+const VALUES_MAX = 3;
+
+const valuesOf = (previews: string | readonly string[]) =>
+  [previews].flat().map((preview, at) => (
+    <Fragment key={at}>
+      {at > 0 && ' | '}
+      <ShortValue preview={preview} />
+    </Fragment>
+  ));
+
+const isEmpty = (version: object): boolean => Object.keys(version).length === 0;
+
 const WORDS = [
   ['hit', 'hit'],
   ['miss', 'miss', 'misses'],
@@ -68,7 +81,7 @@ const lastOfKeys = (accesses: readonly Access[]): Access[] =>
 
 /**
  * @param isCommitted whether the writes of a node are in the store, unless it has dropped them
- * @param timeline with it, each value has its version
+ * @param timeline with it, each place has its own copy, and not only what the run got or put
  */
 export function floorsOfRun(
   nodes: readonly NodeRun[],
@@ -88,32 +101,51 @@ export function floorsOfRun(
     if (open.has(access)) return 'uncommitted';
     return access.operation === 'merge' ? 'merge' : 'write';
   };
-  const rowOf = (access: Access) => ({
-    key: access.key,
-    mark: markOf(access),
+  const lastStep = timeline?.moments.findLast(({ isOwn }) => isOwn)?.step ?? 0;
+  /** @param place a worker, or `store` */
+  const rowOf = (access: Access, place: string): HeldKey => {
+    const { key } = access;
+    const mark = markOf(access);
+    const isWrite = access.kind === 'cache.write';
     // The preview of a merge is only its writer's share.
-    value: !('operation' in access && access.operation === 'merge') &&
-      access.preview !== undefined && <ShortValue preview={access.preview} />,
-    vector:
-      timeline &&
-      versionsOfAccess(access, timeline)
-        .slice(-1)
-        .map((shown) => (
-          <RunChips key={access.key} timeline={timeline} name={access.key} shown={shown} />
-        )),
-  });
+    const own = isWrite && access.operation === 'merge' ? undefined : access.preview;
+    const held =
+      timeline && mark !== 'uncommitted' ? versionAt(timeline, key, place, lastStep) : undefined;
+    if (timeline === undefined || held === undefined) {
+      const version = {
+        version: access.version,
+        writer: isWrite ? writerOfWrite(access) : undefined,
+      };
+      return {
+        key,
+        mark,
+        value: valuesOf(own ?? []),
+        version: isEmpty(access.version) ? undefined : version,
+      };
+    }
+    const { preview, previews, siblings } = copyOf([timeline], key, held);
+    const stored = place === 'store' ? undefined : versionAt(timeline, key, 'store', lastStep);
+    return {
+      key,
+      mark,
+      value: valuesOf(
+        previews.length > 1 && previews.length <= VALUES_MAX ? previews : (preview ?? []),
+      ),
+      version: isEmpty(held) ? undefined : { version: held, holder: place, siblings, stored },
+    };
+  };
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
     ([worker, own]): CacheCard => ({
       worker,
       href: workerAddress(worker),
       summary: summaryOf(own),
-      held: lastOfKeys(own).slice(0, 3).map(rowOf),
+      held: lastOfKeys(own).map((access) => rowOf(access, worker)),
     }),
   );
   const reached = accesses.filter((access) => ['write', 'merge', 'miss'].includes(markOf(access)));
-  const store = lastOfKeys(reached).map((access): StoreTile => {
-    const { value, vector, ...row } = rowOf(access);
-    return { ...row, href: keyAddress(row.key), values: [{ value, vector }] };
-  });
+  const store = lastOfKeys(reached).map((access): StoreTile => ({
+    ...rowOf(access, 'store'),
+    href: keyAddress(access.key),
+  }));
   return { caches, store };
 }

@@ -1,9 +1,13 @@
-/** The cards of the lower floors: a cache, the verdict between two of them, and a tile of the store. */
-import { Fragment, type ReactNode } from 'react';
-import { withPrimes } from '../clock-glyph/Version.tsx';
+/** The cards of the lower floors: a cache, a comparison of versions, and a tile of the store. */
+import type { ReactNode } from 'react';
+import { legendOf } from '../clock-glyph/clock-entries.ts';
+import { Copy, type CopyVersion } from '../clock-glyph/Copy.tsx';
+import { type Comparison, joinGroupsOf } from '../clock-glyph/join-groups.tsx';
+import { columnsOf, widthOf } from '../clock-glyph/vector-columns.ts';
+import type { Caption } from '../clock-glyph/vector-order.ts';
+import { versionsIn, VersionTable } from '../clock-glyph/VersionTable.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
-import type { VerdictWords } from './verdict.ts';
 import styles from './Cards.module.css';
 
 /** A longer value is no figure, and gets smaller type. */
@@ -13,18 +17,16 @@ export interface ShownValue {
   readonly value: string;
   /** The whole value, if `value` is a part of it. */
   readonly whole?: string | undefined;
-  readonly vector?: ReactNode;
+  readonly version?: CopyVersion | undefined;
 }
 
-const Value = ({ value, whole, vector }: ShownValue) => (
-  <span className={styles['version']}>
-    <b
-      title={whole === undefined || whole === value ? value : `${value}\n${whole}`}
-      data-long={value.length > FIGURE_LENGTH_MAX || undefined}
-    >
-      {value}
-    </b>
-    {vector}
+export const Figure = ({ value, whole }: ShownValue) => (
+  <span
+    className={styles['figure']}
+    title={whole === undefined || whole === value ? value : `${value}\n${whole}`}
+    data-long={value.length > FIGURE_LENGTH_MAX || undefined}
+  >
+    {value}
   </span>
 );
 
@@ -67,72 +69,85 @@ export function CacheCard({
       <div className={styles['title']}>
         <b>Cache of {worker}</b> {children}
       </div>
-      {rows.length === 0 && <p data-empty>{empty}</p>}
-      {rows.map(({ label, isKey, mark, isLead, ...shown }, at) => (
-        <p key={at} data-lead={(isLead ?? at === 0) || undefined}>
-          <span className={styles['label']}>
-            {mark !== undefined && <Mark kind={mark} size={13} />}
-            <span className="ellipsis" title={label}>
-              {isKey ? <code>{label}</code> : label}
-            </span>
-          </span>{' '}
-          <Value {...shown} />
+      {rows.length === 0 && (
+        <p className={styles['held']} data-empty>
+          {empty}
         </p>
+      )}
+      {rows.map(({ label, isKey, mark, isLead, ...shown }, at) => (
+        <div key={at} className={styles['held']} data-lead={(isLead ?? at === 0) || undefined}>
+          <Copy
+            label={
+              <span className={styles['label']}>
+                {mark !== undefined && <Mark kind={mark} size={13} />}
+                <span className="ellipsis" title={label}>
+                  {isKey ? <code>{label}</code> : label}
+                </span>
+              </span>
+            }
+            value={<Figure {...shown} />}
+            version={shown.version}
+          />
+        </div>
       ))}
     </div>
   );
 }
 
-interface VerdictProps {
-  readonly words: VerdictWords;
-  /** The two versions, where no card on either side has them. */
-  readonly versions?: readonly (ShownValue & { readonly name: string })[] | undefined;
+/** For a story that shows no versions: what has happened, in words alone. */
+export function Outcome({ caption: { tone, title, text } }: { readonly caption: Caption }) {
+  return (
+    <p className={styles['outcome']} data-tone={tone} data-testid="step-verdict">
+      <b>{title}</b> {text}
+    </p>
+  );
 }
 
-export function Verdict({ words: { tone, title, sentences }, versions }: VerdictProps) {
+interface ComparisonCardProps {
+  readonly comparison: Comparison;
+  /** The rows are shown without arrows and words, which would answer a question. */
+  readonly isUndecided?: boolean | undefined;
+  /** With a heading, the card also explains its columns. */
+  readonly heading?: ReactNode;
+  readonly anchor?: string | undefined;
+}
+
+export function ComparisonCard({ comparison, isUndecided, heading, anchor }: ComparisonCardProps) {
+  const groups = isUndecided ? [{ rows: comparison.rows }] : joinGroupsOf(comparison);
+  const versions = groups.flatMap(versionsIn);
+  const cellsEm = widthOf(columnsOf(versions, Date.now()));
   return (
     <div
-      className={styles['verdict']}
-      data-tone={tone}
-      data-flanked={versions === undefined || undefined}
-      data-testid="step-verdict"
+      className={styles['comparison']}
+      style={{
+        flexBasis: `calc(${cellsEm} * var(--large-vector-text, 24px) + var(--comparison-text, ${isUndecided ? 14 : 34}em))`,
+      }}
+      data-anchor={anchor}
+      data-current={anchor !== undefined || undefined}
+      data-testid={isUndecided ? undefined : 'step-verdict'}
     >
-      {versions !== undefined && (
-        <dl>
-          {versions.map(({ name, ...shown }, at) => (
-            <Fragment key={at}>
-              <dt className="ellipsis" title={name}>
-                {name}
-              </dt>
-              <dd>
-                <Value {...shown} />
-              </dd>
-            </Fragment>
-          ))}
-        </dl>
+      {heading !== undefined && (
+        <header>
+          <span>{heading}</span> <small>{legendOf(versions)}</small>
+        </header>
       )}
-      <p>
-        <b>{title}</b>{' '}
-        {sentences.map((sentence) => (
-          <span key={sentence}>{withPrimes(sentence)} </span>
-        ))}
-      </p>
+      <div role="group" aria-label="Comparison" tabIndex={0}>
+        <VersionTable title="The compared versions" groups={groups} isLarge />
+      </div>
     </div>
   );
 }
 
-interface StoreTileProps {
+interface StoreTileProps extends ShownValue {
   /** The key, or the replica. */
   readonly name: string;
   /** Replaces the name. */
   readonly title?: ReactNode;
   readonly note?: ReactNode;
   readonly tone?: 'bad' | 'now' | undefined;
-  /** Several are siblings. */
-  readonly values: readonly ShownValue[];
 }
 
-export function StoreTile({ name, title, note, tone, values }: StoreTileProps) {
+export function StoreTile({ name, title, note, tone, ...shown }: StoreTileProps) {
   return (
     <div
       className={styles['tile']}
@@ -140,17 +155,18 @@ export function StoreTile({ name, title, note, tone, values }: StoreTileProps) {
       data-tone={tone}
       data-testid={`stored-${name}`}
     >
-      <p>
-        <span className="ellipsis" title={name}>
-          {title ?? <code>{name}</code>}
-        </span>{' '}
-        {Boolean(note) && <span>{note}</span>}
-      </p>{' '}
-      <div>
-        {values.map((shown, at) => (
-          <Value key={at} {...shown} />
-        ))}
-      </div>
+      <Copy
+        label={
+          <p>
+            <span className="ellipsis" title={name}>
+              {title ?? <code>{name}</code>}
+            </span>{' '}
+            {Boolean(note) && <span>{note}</span>}
+          </p>
+        }
+        value={<Figure {...shown} />}
+        version={shown.version}
+      />
     </div>
   );
 }

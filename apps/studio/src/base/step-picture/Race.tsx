@@ -2,12 +2,11 @@
 import type { VersionVector } from '@stormglass/contract';
 import { compareClocks, writerAfter } from '@stormglass/core';
 import { Fragment } from 'react';
-import { smallVectorsOf } from '../clock-glyph/small-vectors.ts';
-import { VectorChips } from '../clock-glyph/VectorChips.tsx';
-import { isTagged } from '../clock-glyph/version-graph.ts';
+import type { Caption } from '../clock-glyph/vector-order.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import { CacheCard, Verdict } from './Cards.tsx';
-import { staleVerdict, verdictOf, type VerdictWords } from './verdict.ts';
+import { capital } from '../text/phrases.ts';
+import { CacheCard, ComparisonCard, Figure } from './Cards.tsx';
+import { raceCaption } from './verdict.ts';
 import { RunBadge } from './Tags.tsx';
 import styles from './Race.module.css';
 
@@ -22,40 +21,20 @@ export interface Update {
 }
 
 const clockOf = (version: VersionVector) => new Map(Object.entries(version));
-const writeOf = ({ version, readVersion }: Update) => ({
+export const writeOf = ({ version, readVersion }: Update) => ({
   version,
   writer: writerAfter(version, [readVersion]),
 });
 
-/** The numbers of these updates' versions, and their chips. */
-export function chipsOf(updates: readonly Update[]) {
-  const vectors = smallVectorsOf(
-    updates.flatMap((update) => [{ version: update.readVersion }, writeOf(update)]),
-  );
-  return {
-    vectors,
-    ofRead: ({ readVersion }: Update) => <VectorChips version={readVersion} vectors={vectors} />,
-    ofWrite: (one: Update) => <VectorChips {...writeOf(one)} vectors={vectors} />,
-  };
-}
-
-function verdictOn(a: Update, b: Update, vectors: ReturnType<typeof smallVectorsOf>): VerdictWords {
+function captionOn(a: Update, b: Update): Caption | undefined {
   const hasSeen = (reader: Update, writer: Update) =>
     ['before', 'same'].includes(
       compareClocks(clockOf(writer.version), clockOf(reader.readVersion)),
     );
   const [first, second] = hasSeen(a, b) ? [b, a] : [a, b];
-  if (hasSeen(second, first))
-    return {
-      kind: 'in-order',
-      tone: 'good',
-      title: 'In order',
-      sentences: [`${second.name} saw the put of ${first.name}.`],
-    };
-  if (isTagged(a.version)) return verdictOf({ kind: 'timestamps', pair: [a, b] }, vectors);
-  const order = compareClocks(clockOf(a.version), clockOf(b.version));
-  if (order === 'concurrent') return verdictOf({ kind: order, pair: [a, b] }, vectors);
-  return order === 'before' ? staleVerdict(b.name, a.name) : staleVerdict(a.name, b.name);
+  return hasSeen(second, first)
+    ? { tone: 'good', title: 'In order', text: `${second.name} saw the put of ${first.name}.` }
+    : raceCaption(a, b);
 }
 
 interface UpdateCardsProps {
@@ -67,16 +46,27 @@ interface UpdateCardsProps {
 
 /** For the caches' floor. The cards' anchors are `cache-0` and `cache-1`. */
 export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps) {
-  const { vectors, ofRead, ofWrite } = chipsOf(updates);
+  const [first, second] = updates;
+  const rows = updates.map((update, at) => ({
+    ...writeOf(update),
+    name: update.name,
+    ...(hasBadges
+      ? { badge: <RunBadge index={at} name={update.name} /> }
+      : { label: capital(update.name) }),
+    value: <Figure value={update.wrote} />,
+  }));
+  // The table has the vectors of two puts. A lone one keeps its vector in its card.
   return updates.map((update, at) => (
     <Fragment key={at}>
-      {at === 1 && <Verdict words={verdictOn(updates[0] ?? update, update, vectors)} />}
+      {at === 1 && first && (
+        <ComparisonCard comparison={{ rows, caption: captionOn(first, update) }} />
+      )}
       <CacheCard
         worker={update.worker ?? 'a worker'}
         anchor={`${at}`}
         rows={[
-          { label: 'put', value: update.wrote, vector: ofWrite(update) },
-          ...(hidesReads ? [] : [{ label: 'got', value: update.read, vector: ofRead(update) }]),
+          { label: 'put', value: update.wrote, version: second ? undefined : writeOf(update) },
+          ...(hidesReads ? [] : [{ label: 'got', value: update.read }]),
         ]}
       >
         {hasBadges && <RunBadge index={at} name={update.name} />}

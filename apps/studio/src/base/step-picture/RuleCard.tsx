@@ -1,13 +1,20 @@
 /** The cache that reads, unfolded: the rule of its level, with its copies, and the deciding line lit. */
 import type { VersionVector } from '@stormglass/contract';
-import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits, writeCountText } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { SmallVectors } from '../clock-glyph/small-vectors.ts';
-import { VectorChips } from '../clock-glyph/VectorChips.tsx';
+import { FittedVector } from '../clock-glyph/FittedVector.tsx';
+import { countIn } from '../clock-glyph/vector-columns.ts';
+import {
+  type Caption,
+  entriesAhead,
+  isSameVector,
+  verdictOf,
+} from '../clock-glyph/vector-order.ts';
+import { VersionTable } from '../clock-glyph/VersionTable.tsx';
 import { isTagged } from '../clock-glyph/version-graph.ts';
 import { levelWords } from '../text/levels.ts';
-import { namesText } from '../text/phrases.ts';
+import { capital, namesText } from '../text/phrases.ts';
 import {
   asksForSame,
   COMMIT_LINE,
@@ -18,15 +25,17 @@ import {
   type RuledRead,
   type RuleLine,
   ruleLinesOf,
+  servesOtherBranch,
 } from './read-rule.ts';
 import type { SessionEntry } from './session-entries.ts';
 import styles from './Session.module.css';
 
 const VALUE_LENGTH_MAX = 12;
+/** The entries for which a line of the rule, or a row of the session, has room. */
+const ENTRIES_MAX = 3;
 
 /** The versions of one key on the screen. */
 export interface KeyVersions {
-  readonly vectors: SmallVectors;
   /** `undefined` if no read or write shows the value of exactly this version. */
   readonly valueOf: (version: VersionVector) => string | undefined;
 }
@@ -35,17 +44,20 @@ export interface KeyVersions {
 export function ValuedVersion({
   version,
   of,
-  marked,
+  isInTable = false,
 }: {
   readonly version: VersionVector;
   readonly of: KeyVersions;
-  readonly marked?: number | undefined;
+  /** The table beside the lines has its vector. */
+  readonly isInTable?: boolean;
 }) {
   const value = Object.keys(version).length === 0 ? 'nothing' : of.valueOf(version);
   return (
     <>
       {value !== undefined && value.length <= VALUE_LENGTH_MAX && <b>{value}</b>}{' '}
-      <VectorChips version={version} vectors={of.vectors} showsZeros marked={marked} />
+      {!isInTable && Object.keys(version).length > 0 && (
+        <FittedVector version={version} entriesMax={ENTRIES_MAX} isInline />
+      )}
     </>
   );
 }
@@ -76,8 +88,6 @@ function placeOf({ source, from }: RuleCopy): string {
 interface Judgement {
   readonly words: string;
   readonly tone?: 'good' | 'bad';
-  /** The first column in which the copy is behind the need. */
-  readonly column?: number;
 }
 
 const plainWords = {
@@ -90,43 +100,88 @@ const plainWords = {
 
 function judge(
   { verdict, version = {}, dependsOn = {}, source }: RuleCopy,
-  { level, read, versions }: RuleCardProps,
+  { level, read }: RuleCardProps,
 ): Judgement {
-  const { columns, countsOf } = versions.vectors;
   const need = read?.required;
-  const [own = [], needed = []] = [countsOf(version), need && countsOf(need)];
   if (verdict === 'different') return { words: 'different', tone: 'bad' };
   if (verdict === 'too-new')
     return { words: `depends on a newer ${namesText(Object.keys(dependsOn))}`, tone: 'bad' };
   if (verdict === 'too-old') {
-    const column = needed.findIndex((count, at) => (own[at] ?? count) < count);
-    if (column === -1) return { words: 'too old', tone: 'bad' };
-    if (need !== undefined && isTagged(need)) return { words: 'different', tone: 'bad', column };
-    const name = columns.length > 1 ? `${columns[column]?.name}: ` : '';
-    return { words: `${name}${own[column]} < ${needed[column]}`, tone: 'bad', column };
+    const [ahead] = entriesAhead(need ?? {}, version);
+    if (ahead === undefined || isTagged(need ?? {})) return { words: 'too old', tone: 'bad' };
+    const own = writeCountText(ahead.writer, countIn(version, ahead), Date.now());
+    return { words: `${ahead.name}: ${own} < ${ahead.countText}`, tone: 'bad' };
   }
+  if (verdict === 'unused' && read && servesOtherBranch(read)) return { words: 'passed over' };
   if (verdict !== 'served') return { words: plainWords[verdict] };
   if (source === 'own-write') return { words: 'it did', tone: 'good' };
   if (need === undefined)
     return { words: read?.rule === 'causal-cut/same' ? 'same' : 'will do', tone: 'good' };
-  if (asksForSame(level) || (isTagged(need) && own.join() === needed.join()))
+  if (asksForSame(level) || (isTagged(need) && isSameVector(version, need)))
     return { words: 'same', tone: 'good' };
   if (levelTraits[level].readsFormCut) return { words: 'fits', tone: 'good' };
-  return {
-    words: own.length === 1 && !isTagged(need) ? `${own[0]} ≥ ${needed[0]}` : 'covers',
-    tone: 'good',
-  };
+  return { words: 'covers', tone: 'good' };
+}
+
+/** The copy that the table compares with the need: the first that was refused, or else the one that was served. */
+function comparedCopyOf({ level, read, followsRefusal }: RuleCardProps): RuleCopy | undefined {
+  if (read?.required === undefined) return undefined;
+  const copies = ruleLinesOf(level, read, followsRefusal)
+    .flatMap((line) => line.copies)
+    .filter(({ version, source }) => version !== undefined && source !== 'own-write');
+  return (
+    copies.find(({ verdict }) => verdict === 'too-old' || verdict === 'different') ??
+    copies.find(({ verdict }) => verdict === 'served')
+  );
+}
+
+function needCaption(copy: VersionVector, need: VersionVector, isServed: boolean): Caption {
+  const tone = isServed ? 'good' : 'warn';
+  if (verdictOf([copy, need]) === 'same')
+    return { tone, title: 'The same', text: 'No column differs.' };
+  const behind = entriesAhead(need, copy).map(({ name }) => name);
+  if (behind.length > 0)
+    return {
+      tone,
+      title: 'The copy does not cover the need',
+      text: `It is behind in ${namesText(behind)}.`,
+    };
+  const text = isServed
+    ? 'No arrow points at the need, so it is served.'
+    : 'But the run must get that very version.';
+  return { tone, title: 'The copy covers the need', text };
+}
+
+function NeedTable({ card }: { readonly card: RuleCardProps }) {
+  const copy = comparedCopyOf(card);
+  const { required, worker } = card.read ?? {};
+  if (copy?.version === undefined || required === undefined) return null;
+  const label = copy.source === 'local' ? `The copy in ${worker}` : capital(placeOf(copy));
+  const rows = [
+    { label, version: copy.version },
+    { label: 'The session’s need', version: required },
+  ];
+  const caption = needCaption(copy.version, required, copy.verdict === 'served');
+  return (
+    <div className={styles['need']}>
+      <VersionTable title="The copy and the need" groups={[{ kind: 'compared', rows, caption }]} />
+    </div>
+  );
 }
 
 function Copy({ copy, card }: { readonly copy: RuleCopy; readonly card: RuleCardProps }) {
-  const { words, tone, column } = judge(copy, card);
+  const { words, tone } = judge(copy, card);
+  const compared = comparedCopyOf(card);
+  const isInTable = compared?.source === copy.source && compared.from === copy.from;
   const Icon = tone === 'good' ? Check : X;
   return (
-    <p data-copy={copy.source} data-verdict={copy.verdict}>
+    <p data-copy={copy.source} data-judged={copy.verdict}>
       <small data-plain={['local', 'store', 'own-write'].includes(copy.source) || undefined}>
         {placeOf(copy)}
       </small>{' '}
-      {copy.version && <ValuedVersion version={copy.version} of={card.versions} marked={column} />}{' '}
+      {copy.version && (
+        <ValuedVersion version={copy.version} of={card.versions} isInTable={isInTable} />
+      )}{' '}
       <em data-tone={tone}>
         {tone && (
           <Icon
@@ -168,7 +223,11 @@ function Remark({
     ) : (
       <p data-need>
         <small data-plain>from the session</small>{' '}
-        <ValuedVersion version={read.required} of={versions} />{' '}
+        <ValuedVersion
+          version={read.required}
+          of={versions}
+          isInTable={comparedCopyOf(card) !== undefined}
+        />{' '}
         <em>
           <mark>need</mark>
         </em>
@@ -248,27 +307,30 @@ export function RuleCard(props: RuleCardProps) {
           </button>
         )}
       </header>
-      <ol>
-        {ruleLinesOf(level, read, props.followsRefusal).map((line) => (
-          <li
-            key={line.number}
-            value={line.number}
-            data-rule-line={line.number}
-            data-ahead={!isPassed(line.number) || undefined}
-            aria-current={line.number === lit || undefined}
-          >
-            {line.number === lit && (
-              <svg viewBox="0 0 22 18" role="img" aria-label="This line decided">
-                <path d="M1 6h10V1l10 8-10 8v-5H1z" />
-              </svg>
-            )}
-            <i>{line.number}</i> <Code text={line.text} binding={binding} />{' '}
-            <div>
-              <Remark line={line} lit={lit} card={props} />
-            </div>
-          </li>
-        ))}
-      </ol>
+      <div>
+        <ol>
+          {ruleLinesOf(level, read, props.followsRefusal).map((line) => (
+            <li
+              key={line.number}
+              value={line.number}
+              data-rule-line={line.number}
+              data-ahead={!isPassed(line.number) || undefined}
+              aria-current={line.number === lit || undefined}
+            >
+              {line.number === lit && (
+                <svg viewBox="0 0 22 18" role="img" aria-label="This line decided">
+                  <path d="M1 6h10V1l10 8-10 8v-5H1z" />
+                </svg>
+              )}
+              <i>{line.number}</i> <Code text={line.text} binding={binding} />{' '}
+              <div>
+                <Remark line={line} lit={lit} card={props} />
+              </div>
+            </li>
+          ))}
+        </ol>
+        <NeedTable card={props} />
+      </div>
       {levelTraits[level].readsFormCut && <footer>{FITS_MEANING}</footer>}
       {Boolean(children) && <footer>{children}</footer>}
     </section>
@@ -291,10 +353,16 @@ export function RuleFloor({
   );
 }
 
-export function NeedOrigin({ children }: { readonly children: ReactNode }) {
+export function NeedOrigin({
+  subject = 'need',
+  children,
+}: {
+  readonly subject?: string;
+  readonly children: ReactNode;
+}) {
   return (
     <div className={styles['origin']} data-testid="need-origin">
-      <b>Where the need comes from</b> <p>{children}</p>
+      <b>Where the {subject} comes from</b> <p>{children}</p>
     </div>
   );
 }

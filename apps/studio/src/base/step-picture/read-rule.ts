@@ -41,6 +41,8 @@ const PASSED_ON = 'need = what an earlier run passed on';
 const AFTER_REFUSAL = 'need = what refused the last attempt';
 const FITS = 'if this cache fits need: take its copy';
 
+const KEPT = 'if this cache kept a copy for this run: take that';
+
 export const FITS_MEANING =
   'Fits: covers it, equals any earlier read of the key, and depends on nothing newer than the read set.';
 
@@ -116,6 +118,14 @@ export function decidingLineOf({ rule, held }: RuledRead): number {
   return lineOfSource[taken?.source ?? 'local'];
 }
 
+/**
+ * Whether the cache served the copy that it keeps for the run, although the session asked for none. That
+ * happens when a parallel branch on the same worker has read the key first.
+ */
+export const servesOtherBranch = ({ required, held }: RuledRead): boolean =>
+  required === undefined &&
+  held.some(({ source, verdict }) => source === 'pin' && verdict === 'served');
+
 function needText(level: ConsistencyLevel, read: RuledRead | undefined, followsRefusal: boolean) {
   if (followsRefusal) return AFTER_REFUSAL;
   // A run that goes on after a checkpoint reads its own earlier writes at every level.
@@ -147,6 +157,7 @@ export function ruleLinesOf(
   const texts: Readonly<Record<number, string | undefined>> = {
     ...Object.fromEntries(CAUSAL.map((text, at) => [at + 1, text])),
     ...changes[level],
+    ...(read && servesOtherBranch(read) && { 3: KEPT }),
   };
   return Object.entries(texts).flatMap(([digit, text = '']) => {
     const number = Number(digit);

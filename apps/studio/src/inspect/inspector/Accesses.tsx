@@ -9,7 +9,7 @@ import { conflictKindOf, useRunConflicts } from '../../base/backend/run-conflict
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';
 import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
-import { RunChips } from '../../base/run/marks/AccessVersions.tsx';
+import { InlineVector } from '../../base/run/marks/AccessVersions.tsx';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { Mark } from '../../base/run/marks/Mark.tsx';
 import type { Access } from '../../base/run/marks/node-accesses.ts';
@@ -100,7 +100,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
         <span className={styles['held']}>
           <b title={accessPreview(access)}>{accessValueText(access)}</b>
           {versionsOfAccess(access, timeline).map((shown, at) => (
-            <RunChips key={at} timeline={timeline} name={access.key} shown={shown} />
+            <InlineVector key={at} {...shown} />
           ))}
           <button
             ref={why}

@@ -7,7 +7,7 @@ import { compareVersions, type KeyDetail, type VersionVector } from '@stormglass
 import type { Key } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
+import { VersionTable } from '../../base/clock-glyph/VersionTable.tsx';
 import { writtenText } from '../../base/run/marks/written-text.ts';
 import { ValueText } from '../../base/ui/ValueText.tsx';
 import styles from './Inspector.module.css';
@@ -53,15 +53,18 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
         ) : (
           <>
             <span className={styles['quiet']}>the store now, {ORDER_WORDS[ordering]}:</span>
-            {response.value.kind !== 'counter' && (
-              <VersionColumns
-                title={`Versions of ${keyName}`}
-                groups={[
-                  { label: 'This run', rows: [{ version }] },
-                  { label: 'Store', rows: [{ version: response.value.version }] },
-                ]}
-              />
-            )}
+            <VersionTable
+              title={`Versions of ${keyName}`}
+              groups={[
+                {
+                  kind: 'compared',
+                  rows: [
+                    { label: 'This run', version },
+                    { label: 'Store', version: response.value.version, holder: 'store' },
+                  ],
+                },
+              ]}
+            />
           </>
         )}
       </figcaption>

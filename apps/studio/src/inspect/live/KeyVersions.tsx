@@ -1,52 +1,46 @@
-/**
- * The newest versions of the followed key, with their vectors and their order. Any hot key can be followed.
- */
-import type { TrafficKey, TrafficVersion } from '@stormglass/contract';
+/** The panel that compares and joins versions of the followed key. Any hot key can be followed. */
+import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import { useState } from 'react';
 import { Link } from 'wouter';
-import { keyAddress, lessonAddress } from '../../base/address/addresses.ts';
-import { VersionColumns, type VersionRow } from '../../base/clock-glyph/VersionColumns.tsx';
+import { keyAddress, lessonAddress, listedRunAddress } from '../../base/address/addresses.ts';
+import { legendOf } from '../../base/clock-glyph/clock-entries.ts';
+import { CounterTable } from '../../base/clock-glyph/CounterTable.tsx';
+import { isTagged } from '../../base/clock-glyph/version-graph.ts';
+import { versionsIn, VersionTable } from '../../base/clock-glyph/VersionTable.tsx';
 import { StudioLink } from '../../base/page/TopBar.tsx';
-import { ShortValue } from '../../base/picture/run-floors.tsx';
 import { Select } from '../../base/ui/Select.tsx';
-import { FigureLink } from './FigureLink.tsx';
 import { type Counted, runsOf, tracedRateText } from './figures.ts';
-import { groupsOf, type OrderedGroup, prefixOf, vectorsOf } from './key-versions.ts';
+import { prefixOf } from './key-versions.ts';
+import { useCalm } from './use-calm.ts';
+import { siblingsOf, versionGroupsOf } from './version-groups.tsx';
 import styles from './Live.module.css';
 
-function rowOf(key: string, { version, preview, write }: TrafficVersion): VersionRow {
-  const read = write?.read?.preview;
-  return {
-    version,
-    writer: write?.worker,
-    value: preview !== undefined && (
-      <FigureLink figure={{ text: preview, href: write && keyAddress(key, write.etag) }}>
-        <ShortValue preview={preview} />
-      </FigureLink>
-    ),
-    note: write && (
-      <>
-        {read !== undefined && read.length <= READ_LENGTH_MAX && `read ${read}`}{' '}
-        {write.lost === true && <b className={styles['lost']}>lost</b>}
-      </>
-    ),
-  };
+const CHANGE_INTERVAL_MS = 4_000;
+
+/** Step with the runs of the two siblings, and the run that read both. */
+function stepAddressOf({ dag }: DagTraffic, { key, join }: TrafficKey): string | undefined {
+  const [first, second, ...more] = join ? siblingsOf(join) : [];
+  if (first?.invocation === undefined || second?.invocation === undefined || more.length > 0)
+    return undefined;
+  const query = { t: 'live', key, with: first.invocation, reader: join?.put.invocation };
+  return listedRunAddress({ dag, invocation: second.invocation }, query);
 }
 
-/** A longer value has no room beside the vector. The write's page has it. */
-const READ_LENGTH_MAX = 8;
-
-function captionOf({ order, versions: { length } }: OrderedGroup) {
-  const [title, text] = {
-    concurrent: [
-      'Concurrent.',
-      `Each is ahead in some column, so ${length === 2 ? 'neither saw the other' : 'none saw the others'}.`,
-    ],
-    ordered: ['In order.', 'No row is behind the one above in any column.'],
-    timed: ['By timestamp.', 'The latest wins, whatever it saw. The causal levels have vectors.'],
-  }[order];
-  return length < 2 ? undefined : (
+function Versions({ shown }: { readonly shown: TrafficKey }) {
+  const { key, store } = shown;
+  if (store?.shares !== undefined)
+    return <CounterTable name={key} version={store.version} shares={store.shares} />;
+  const groups = versionGroupsOf(shown);
+  const versions = groups.flatMap(versionsIn);
+  if (versions.length === 0) return <p>No write of this key is known.</p>;
+  return (
     <>
-      <b>{title}</b> {text}
+      <VersionTable title={`The newest versions of ${key}`} groups={groups} />
+      <p data-legend>
+        {versions.every(isTagged)
+          ? 'These writes have a time (UTC), and no vector. The causal levels have vectors.'
+          : `A worker numbers its writes of all keys, so counts have gaps. ${legendOf(versions)} A filled cell is the write’s own entry.`}
+      </p>
     </>
   );
 }
@@ -58,15 +52,20 @@ interface KeyVersionsProps {
 }
 
 export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
-  const { key, versions = [] } = followed;
-  const groups = groupsOf(versions);
-  const captioned = groups.findLast(({ order }) => order === 'concurrent') ?? groups.at(-1);
+  const { key } = followed;
+  const [isPointedAt, setPointedAt] = useState(false);
+  const [hasFocus, setFocus] = useState(false);
+  const isEmpty = (followed.versions ?? []).length === 0;
+  const shown = useCalm(followed, `${key} ${isEmpty}`, CHANGE_INTERVAL_MS, isPointedAt || hasFocus);
+  const stepAddress = stepAddressOf(traffic, shown);
   return (
     <section
       className={`${styles['panel']} ${styles['versions']}`}
       aria-label="Hottest keys"
       data-testid={`live-key-${key}`}
       data-region
+      onPointerEnter={({ pointerType }) => setPointedAt(pointerType !== 'touch')}
+      onPointerLeave={() => setPointedAt(false)}
     >
       <header>
         <h2>Versions of</h2>
@@ -88,22 +87,20 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
           All
         </Link>
       </header>
-      <div className={styles['scrolled']}>
-        {versions.length === 0 ? (
-          <p>No write of this key is known.</p>
-        ) : (
-          <VersionColumns
-            title={`The newest versions of ${key}`}
-            isWide
-            vectors={vectorsOf(followed)}
-            groups={groups.map((group) => ({
-              order: group.order === 'timed' ? undefined : group.order,
-              caption: group === captioned ? captionOf(group) : undefined,
-              rows: group.versions.map((version) => rowOf(key, version)),
-            }))}
-          />
-        )}
+      <div
+        className={styles['scrolled']}
+        tabIndex={0}
+        onFocus={() => setFocus(true)}
+        onBlur={() => setFocus(false)}
+      >
+        <Versions shown={shown} />
         <p>
+          {stepAddress !== undefined && (
+            <>
+              <Link href={stepAddress}>Step through these runs</Link>
+              {' · '}
+            </>
+          )}
           <Link href={runsOf(traffic, { read: key })}>Its readers</Link>
           {' · '}
           <StudioLink href={lessonAddress('before-after-or-concurrent')}>

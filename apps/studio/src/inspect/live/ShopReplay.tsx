@@ -14,9 +14,7 @@ const SHOP = dagDetail.pick({ nodes: true, edges: true, layout: true }).parse(fi
 const SECONDS = rest.map((second) => dagTraffic.parse(second));
 
 /** The picture that stays under reduced motion shows concurrent values. */
-const START = SECONDS.findIndex(({ keys }) =>
-  keys.some(({ versions = [] }) => versions.filter(({ stored }) => stored).length === 2),
-);
+const START = SECONDS.findIndex(({ keys }) => keys.some(({ store }) => (store?.siblings ?? 0) > 1));
 
 export function ShopReplay({ className }: { readonly className: string | undefined }) {
   const [at, setAt] = useState(Math.max(0, START));

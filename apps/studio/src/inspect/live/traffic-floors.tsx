@@ -1,25 +1,28 @@
 /** The lower floors in Live: the followed key and two more, in each cache and in the store. */
-import type { DagTraffic, TrafficKey, TrafficVersion } from '@stormglass/contract';
+import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import { keyAddress, workerAddress } from '../../base/address/addresses.ts';
-import { VectorChips } from '../../base/clock-glyph/VectorChips.tsx';
+import { coversVector, isSameVector } from '../../base/clock-glyph/vector-order.ts';
 import type { CacheCard, HeldKey, StoreTile } from '../../base/picture/floors.ts';
 import { ShortValue } from '../../base/picture/run-floors.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { isSampled, readsOf, shareText } from './figures.ts';
-import {
-  leadingSiblingsOf,
-  prefixOf,
-  siblingsText,
-  storedOf,
-  storeText,
-  vectorsOf,
-} from './key-versions.ts';
+import { prefixOf, storeText } from './key-versions.ts';
 
 const OTHER_KEYS = 2;
 
 const valueOf = (preview: string | undefined) =>
   preview !== undefined && <ShortValue preview={preview} />;
 const words = (text: string) => <span data-long>{text}</span>;
+
+type Held = TrafficKey['caches'][number];
+
+/** The store is asked before the caches, so a cache may also be ahead of it. */
+function standingOf({ version, behind = 0 }: Held, store: TrafficKey['store']) {
+  if (store === undefined) return undefined;
+  if (isSameVector(version, store.version)) return 'same as the store';
+  if (coversVector(version, store.version)) return undefined;
+  return <b data-note="behind">{behind > 0 && countText(behind, 'write')} behind the store</b>;
+}
 
 export function floorsOfTraffic(
   traffic: DagTraffic,
@@ -29,11 +32,7 @@ export function floorsOfTraffic(
   const others = traffic.keys.filter((key) => key !== followed).slice(0, OTHER_KEYS);
   const keys = followed === undefined ? [] : [followed, ...others];
   const prefix = prefixOf(traffic.keys);
-  const vectors = followed && vectorsOf(followed);
   const nameOf = ({ key }: TrafficKey) => <code>{key.slice(prefix.length)}</code>;
-  const vectorOf = (of: TrafficKey, held: TrafficVersion | undefined) =>
-    of === followed &&
-    held && <VectorChips version={held.version} writer={held.write?.worker} vectors={vectors} />;
 
   const heldOf = (of: TrafficKey, worker: string): HeldKey => {
     const row = { key: of.key, name: of.key.slice(prefix.length), label: nameOf(of) };
@@ -43,11 +42,19 @@ export function floorsOfTraffic(
         ...row,
         value: words(traffic.silentWorkers?.includes(worker) ? 'no answer' : 'not here'),
       };
-    const { preview, behind = 0 } = cached;
-    const held = of.versions?.filter(({ caches }) => caches.includes(worker)) ?? [];
+    const { preview, version, siblings = 1, shares, behind = 0 } = cached;
+    const value = valueOf(preview);
+    if (of === followed)
+      return {
+        ...row,
+        value,
+        version: { version, siblings, shares, holder: worker, stored: of.store?.version },
+        note: standingOf(cached, of.store),
+      };
     return {
       ...row,
-      ...(held.length > 1 && { mark: 'siblings' }),
+      value,
+      ...(siblings > 1 && { mark: 'siblings' }),
       ...(behind > 0 && {
         mark: 'stale',
         label: (
@@ -56,9 +63,6 @@ export function floorsOfTraffic(
           </>
         ),
       }),
-      value: valueOf(preview),
-      // Of several siblings, the one that a get returns.
-      vector: vectorOf(of, held.findLast((one) => one.preview === preview) ?? held.at(-1)),
     };
   };
   const caches = (traffic.caches ?? []).map(({ worker, machine, ...counts }): CacheCard => {
@@ -74,8 +78,7 @@ export function floorsOfTraffic(
   });
   const store = keys.map((of): StoreTile => {
     const { key, lostUpdates } = of;
-    const stored = storedOf(of);
-    const shown = of === followed ? leadingSiblingsOf(stored, of.store?.preview) : [];
+    const { version, siblings = 1, shares, preview } = of.store ?? {};
     const absence = storeText(of);
     const lost =
       lostUpdates > 0 && `${isSampled(traffic) ? '≈' : ''}${countText(lostUpdates, 'update')} lost`;
@@ -84,11 +87,14 @@ export function floorsOfTraffic(
       label: nameOf(of),
       href: hasLinks ? keyAddress(key) : undefined,
       isBad: lostUpdates > 0,
-      note: siblingsText(stored) ?? lost,
-      values:
-        shown.length > 0
-          ? shown.map((one) => ({ value: valueOf(one.preview), vector: vectorOf(of, one) }))
-          : [{ value: absence === undefined ? valueOf(of.store?.preview) : words(absence) }],
+      note: lost ? (
+        <b data-note>{lost}</b>
+      ) : (
+        of !== followed && siblings > 1 && `${siblings} siblings`
+      ),
+      value: absence === undefined ? valueOf(preview) : words(absence),
+      version:
+        of === followed ? version && { version, siblings, shares, holder: 'store' } : undefined,
     };
   });
   return { caches, store, prefix };

@@ -40,7 +40,7 @@ const RESULT_ROOM = 18;
 const nodeOf = ({ isOwn, record }: Moment) =>
   isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
 
-function Access({ access, scene }: { readonly access: Moment; readonly scene: Scene }) {
+function Access({ access }: { readonly access: Moment }) {
   const { record } = access;
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write') return null;
   const text = `${operationText(access, true)} ${remarkOn(access)}`.trim();
@@ -49,7 +49,7 @@ function Access({ access, scene }: { readonly access: Moment; readonly scene: Sc
       <Mark kind={markOf(access) ?? 'hit'} size={12} />
       <span title={text}>{text}</span>
       <b>
-        <AccessVersions access={record} timeline={scene.timeline} />
+        <AccessVersions access={record} />
       </b>
     </>
   );
@@ -122,13 +122,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
               {attempt > 1 && `, attempt ${attempt}`}
             </span>
           </p>
-          <p>
-            {access ? (
-              <Access access={access} scene={scene} />
-            ) : (
-              <span title={run?.result}>{result}</span>
-            )}
-          </p>
+          <p>{access ? <Access access={access} /> : <span title={run?.result}>{result}</span>}</p>
         </div>
       ),
     };

@@ -1,129 +1,182 @@
 /** A recorded step in the shared picture: its panes, over the caches and the store with the followed key. */
-import { compareVersions, type Moment, type Timeline } from '@stormglass/contract';
-import { Fragment, type ReactNode } from 'react';
+import type { Moment } from '@stormglass/contract';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { keyAddress } from '../../base/address/addresses.ts';
-import { VectorChips } from '../../base/clock-glyph/VectorChips.tsx';
-import { vectorsInRun, versionInRun } from '../../base/run/marks/access-versions.ts';
-import { CacheCard, StoreTile, Verdict } from '../../base/step-picture/Cards.tsx';
+import { type Comparison, Lost, type NamedRow } from '../../base/clock-glyph/join-groups.tsx';
+import { isSameVector, joinOf } from '../../base/clock-glyph/vector-order.ts';
+import { CacheCard, ComparisonCard, Figure, StoreTile } from '../../base/step-picture/Cards.tsx';
 import { excerptOf } from '../../base/step-picture/excerpt.ts';
 import { Floors, Nothing } from '../../base/step-picture/Floors.tsx';
 import type { Pipe } from '../../base/step-picture/Pipes.tsx';
-import { verdictOf } from '../../base/step-picture/verdict.ts';
-import { namesText } from '../../base/text/phrases.ts';
-import type { Floors as KeyFloors, Held } from './floors.ts';
+import { RunBadge } from '../../base/step-picture/Tags.tsx';
+import { raceCaption, staleCaption } from '../../base/step-picture/verdict.ts';
+import type { Contrast, Floors as KeyFloors, Held } from './floors.ts';
 import { markOnTrack } from './views.tsx';
 import { isRuled } from './session/session-at.ts';
+import styles from './Step.module.css';
 
 const CARDS_MAX = 4;
+/** Beside a comparison. */
+const ASIDE_CARDS_MAX = 2;
+/** The entries for which a strip has room. */
+const STRIP_ENTRIES_MAX = 2;
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 interface StepPictureProps {
-  readonly timeline: Timeline;
   /** Absent if the run touched no key. */
   readonly floors: KeyFloors | undefined;
   /** The event of the current step. */
   readonly head: Moment;
   readonly isLow: boolean;
+  /** The name of the run whose update is lost, from the commit that loses it. */
+  readonly lost: string | undefined;
   /** Makes the open rule, from the cards that stand beside it. */
   readonly rule: ((caches: ReactNode) => ReactNode) | undefined;
   readonly children: ReactNode;
 }
 
-export function StepPicture({ timeline, floors, head, isLow, rule, children }: StepPictureProps) {
-  const {
-    key = '',
-    caches = new Map<string, readonly Held[]>(),
-    stored = [],
-    siblings = 0,
-    contrast,
-  } = floors ?? {};
-  const worker = 'worker' in head.record ? head.record.worker : undefined;
-  const pair = contrast?.pair ?? [];
-  const vectors = vectorsInRun(timeline, key, [...pair, ...[...caches.values()].flat(), ...stored]);
-  const shownOf = ({ preview = '', version }: Held) => {
-    const shown = Object.keys(version).length > 0 && versionInRun(timeline, key, version);
-    const at = pair.findIndex((one) => compareVersions(one.version, version) === 'same');
+function comparisonOf({ kind, rows, join, put }: Contrast, lost: string | undefined): Comparison {
+  const rowOf = (held: Held): NamedRow => {
+    const { name, badge, label, preview = '', version, writer } = held;
+    const other = rows.find((row) => row !== held)?.preview;
     return {
-      value: excerptOf(preview, at < 0 ? undefined : pair[1 - at]?.preview),
-      whole: preview,
-      vector: shown && <VectorChips {...shown} vectors={vectors} />,
+      name,
+      version,
+      writer,
+      ...(badge === undefined
+        ? { label: name }
+        : { badge: <RunBadge index={badge} name={name} /> }),
+      value: <Figure value={excerptOf(preview, other)} whole={preview} />,
+      note: (
+        <>
+          {label} {name === lost && <Lost />}
+        </>
+      ),
     };
   };
-  const holders = pair.map(({ version }) =>
-    caches
-      .keys()
-      .find((name) => compareVersions(caches.get(name)?.[0]?.version ?? {}, version) === 'same'),
-  );
-  // Two cards that lead with the two versions stand on both sides of the verdict. Else the verdict has them.
-  const isFlanked = new Set(holders.filter(Boolean)).size === 2;
-  const only = caches.has(worker ?? '') ? worker : caches.keys().next().value;
-  const all = [...caches.keys()].filter(
-    (name) => !contrast || (isFlanked ? holders.includes(name) : name === only),
-  );
+  const [first, second, ...more] = rows;
+  const captionOf = kind === 'stale' ? staleCaption : raceCaption;
+  return {
+    rows: rows.map(rowOf),
+    caption: first && second && more.length === 0 ? captionOf(first, second) : undefined,
+    reader: join?.reader,
+    put: put && rowOf(put),
+  };
+}
+
+export function StepPicture({ floors, head, isLow, lost, rule, children }: StepPictureProps) {
+  const { key = '', caches = new Map<string, readonly Held[]>(), stored } = floors ?? {};
+  const isStrips = !rule && (isLow || floors === undefined);
+  const contrast = rule || isStrips ? undefined : floors?.contrast;
+  const worker = 'worker' in head.record ? head.record.worker : undefined;
+  const shownOf = ({ preview = '', version, writer, holder, siblings }: Held) => ({
+    value: excerptOf(preview, undefined),
+    whole: preview,
+    version:
+      Object.keys(version).length === 0
+        ? undefined
+        : {
+            ...{ version, writer, holder, siblings },
+            stored: holder === undefined || holder === 'store' ? undefined : stored?.version,
+            ...(isStrips && { isInline: true, entriesMax: STRIP_ENTRIES_MAX }),
+          },
+  });
+  // While the reader's cache holds just these siblings, the table is that cache's card.
+  const joinedIn = caches
+    .get(contrast?.join?.worker ?? '')
+    ?.find(
+      ({ holder, version }) =>
+        holder && isSameVector(version, joinOf(contrast?.rows.map((row) => row.version) ?? [])),
+    )?.holder;
+  // The cache that reads is the rule's card, and one other has room beside it.
+  const unfolded = rule && isRuled(head.record) ? worker : joinedIn;
+  const all = [...caches.keys()].filter((name) => name !== unfolded);
   // The current worker has a card, and then those that hold the key.
   const rankOf = (name: string) => (name === worker ? 0 : caches.get(name)?.length ? 1 : 2);
-  const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, CARDS_MAX);
-  const sorted = all.length > 2 ? kept.toSorted(byName) : all;
-  // The cache that reads is the rule's card, and one other has room beside it.
-  const reader = isRuled(head.record) ? worker : undefined;
-  const workers = rule ? kept.filter((name) => name !== reader).slice(0, 1) : sorted;
-  const writers = namesText([...new Set(stored.map(({ name }) => name).filter(Boolean))]);
+  const workers = all
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, rule ? 1 : contrast ? ASIDE_CARDS_MAX : CARDS_MAX)
+    .toSorted(byName);
   const mark = head.key === key && worker !== undefined ? markOnTrack(head) : undefined;
   const pipes: Pipe[] = [
-    ...workers.map((name) => ({ from: `cache-${name}`, to: rule ? 'floor' : 'store' })),
+    ...(contrast ? workers.slice(-1) : workers).map((name) => ({
+      from: `cache-${name}`,
+      to: rule || contrast ? 'floor' : 'store',
+    })),
     ...(rule ? [{ from: 'rule', to: 'floor' }] : []),
+    ...(joinedIn === undefined ? [] : [{ from: 'comparison', to: 'store' }]),
     ...(mark
       ? [
           {
             from: 'current',
-            to: `cache-${worker}`,
+            to: contrast ? 'comparison' : `cache-${worker}`,
             kind: 'now',
-            mark: rule ? undefined : mark,
+            mark: rule || contrast ? undefined : mark,
           } as const,
         ]
       : []),
   ];
-  const cards = workers.map((name, at) => (
-    <Fragment key={name}>
+  const cards = workers.map((name) => {
+    const held = caches.get(name) ?? [];
+    // The table has the writes, so the cards beside it keep their copies.
+    const rows = contrast
+      ? held.slice(-1)
+      : held.length > 2
+        ? held.toSpliced(1, held.length - 2)
+        : held;
+    return (
       <CacheCard
+        key={name}
         worker={name}
-        isCurrent={name === worker}
+        isCurrent={name === worker && !contrast}
         empty="no copy seen"
-        rows={(caches.get(name) ?? [])
-          .slice(0, 2)
-          .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
+        rows={rows.map((row) => ({ label: row.label, mark: row.mark, ...shownOf(row) }))}
       />
-      {at === 0 && contrast && !rule && (
-        <Verdict
-          words={verdictOf(contrast, vectors)}
-          versions={
-            isFlanked ? undefined : pair.map((held) => ({ name: held.name, ...shownOf(held) }))
-          }
-        />
-      )}
-    </Fragment>
-  ));
+    );
+  });
+  const more = all.length > workers.length && (
+    <Nothing>{all.length - workers.length} more in the lanes</Nothing>
+  );
   return (
     <Floors
-      form={!rule && (isLow || floors === undefined) ? 'strips' : 'wide'}
+      className={contrast && styles['compared']}
+      form={isStrips ? 'strips' : 'wide'}
       pipes={pipes}
       caches={
         rule ? (
           rule(cards)
+        ) : contrast ? (
+          <>
+            {workers.length > 0 && (
+              <div className={styles['aside']}>
+                {workers.length === 1 && <b>Caches</b>}
+                {cards}
+                {more}
+              </div>
+            )}
+            <ComparisonCard
+              anchor="comparison"
+              comparison={{ ...comparisonOf(contrast, lost), holder: joinedIn }}
+              heading={
+                <>
+                  <b>{joinedIn === undefined ? 'Versions of' : `Cache of ${joinedIn}`}</b>{' '}
+                  <code>{key}</code>
+                </>
+              }
+            />
+          </>
         ) : workers.length === 0 ? (
           <Nothing>{floors ? 'No cache has it yet.' : 'This run touched no key.'}</Nothing>
         ) : (
           <>
             {cards}
-            {all.length > workers.length && (
-              <Nothing>{all.length - workers.length} more in the lanes</Nothing>
-            )}
+            {more}
           </>
         )
       }
       store={
-        stored.length === 0 ? (
+        stored === undefined ? (
           <Nothing>
             {floors ? 'The trace does not show what it holds.' : 'Nothing went to the store.'}
           </Nothing>
@@ -135,9 +188,9 @@ export function StepPicture({ timeline, floors, head, isLow, rule, children }: S
                 <code>{key}</code>
               </Link>
             }
-            tone={siblings > 1 ? 'bad' : undefined}
-            note={siblings > 1 ? `${siblings} concurrent values` : writers && `from ${writers}`}
-            values={stored.slice(0, 2).map(shownOf)}
+            tone={(stored.siblings ?? 0) > 1 ? 'bad' : undefined}
+            note={stored.name && `from ${stored.name}`}
+            {...shownOf(stored)}
           />
         )
       }

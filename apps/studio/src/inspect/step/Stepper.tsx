@@ -33,13 +33,13 @@ import { StepEvents } from './StepEvents.tsx';
 import { StepPicture } from './StepPicture.tsx';
 import { TraceNotices } from './TraceNotices.tsx';
 import { Transport } from './Transport.tsx';
-import { stopSentence } from './two-runs.ts';
+import { loserOf, readerSentence, stopSentence } from './two-runs.ts';
 import { timesOf, usePlayer } from './use-player.ts';
 import type { Position } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import { useTwoRuns } from './use-two-runs.ts';
-import { PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
+import { FoldedPair, PaneOfSide, PanesOfOne, TracksOfOne, TracksOfTwo } from './views.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { NeedJumps, RuleButton } from './RuleControls.tsx';
 import {
@@ -190,7 +190,9 @@ export function Stepper(props: StepperProps) {
   const sentence = pair
     ? pairSentence(pair)
     : isAtStop && opposite
-      ? stopSentence(past, opposite, walked.now === walked.lost)
+      ? walked.now.side.letter === 'C'
+        ? readerSentence(walked.sides, past)
+        : stopSentence(past, opposite, walked.now === walked.lost)
       : stepSentence(timeline, head, followed, run.graph.edges);
   const key = (isAtStop ? head.key : undefined) ?? followed;
   const floors =
@@ -199,6 +201,8 @@ export function Stepper(props: StepperProps) {
       : two
         ? floorsOfTwo(two.sides, past, two.now, key)
         : floorsOfRun(timeline, head, key);
+  const isAtReader = two?.now.side.letter === 'C';
+  const walkedRun = walked?.runs[walked.now.side.letter] ?? run;
   const hasReason = hasPanel || anchor !== undefined;
   const session = isRuleOpen && (
     <SessionAtStep
@@ -280,8 +284,8 @@ export function Stepper(props: StepperProps) {
       {ledPlace?.caption && <p className={styles['caption']}>{ledPlace.caption}</p>}
       <div className={styles['middle']} data-low={below !== 'tracks' || undefined} data-region>
         <StepPicture
-          timeline={timeline}
           floors={floors}
+          lost={two?.lost && past.includes(two.lost) ? loserOf(two.lost, two.sides) : undefined}
           head={isRuleOpen ? explained : head}
           isLow={below !== 'tracks'}
           rule={isRuleOpen ? rule : undefined}
@@ -289,11 +293,12 @@ export function Stepper(props: StepperProps) {
           {' '}
           {two && hasCode ? (
             <>
-              {two.sides.map((side) => (
+              {isAtReader && !session && <FoldedPair sides={two.sides} past={past} />}
+              {(isAtReader ? two.sides.slice(2) : two.sides.slice(0, 2)).map((side) => (
                 <PaneOfSide
                   key={side.letter}
                   side={side}
-                  run={side.letter === 'A' ? two.other : run}
+                  run={two.runs[side.letter]}
                   stops={two.stops}
                   now={two.now}
                   onClose={() => onChange({ with: undefined })}
@@ -303,7 +308,7 @@ export function Stepper(props: StepperProps) {
             </>
           ) : (
             <PanesOfOne
-              graph={(walked?.now.side.letter === 'A' ? walked.other : run).graph}
+              graph={walkedRun.graph}
               {...{ scene, moves, hasCode, earlier, session }}
               onSession={openSession}
             />
@@ -311,7 +316,7 @@ export function Stepper(props: StepperProps) {
         </StepPicture>
         {hasReason && (
           <Reason
-            run={walked?.now.side.letter === 'A' ? walked.other : run}
+            run={walkedRun}
             scene={anchor ? scene : { ...scene, head: explained }}
             moves={moves}
             keys={keys}

@@ -10,7 +10,8 @@ import {
 import { whereText } from '@stormglass/contract/text/query-text';
 import { operationText } from './code/operations.ts';
 
-type Letter = 'A' | 'B';
+/** C is a run that read the siblings which A and B wrote. */
+type Letter = 'A' | 'B' | 'C';
 
 export interface Side {
   readonly letter: Letter;
@@ -36,8 +37,10 @@ const isOf = (kind: Moment['record']['kind']) => (moment: Moment) =>
 const scansFor = ({ isOwn, record }: Moment, key: string | undefined): boolean =>
   isOwn && isScan(record) && key?.startsWith(prefixOfScan(record)) === true;
 
+export type Sides = readonly [Side, Side, ...Side[]];
+
 /** The followed key. Unless both runs write it, also those that one reads or scans and the other writes. */
-function keysOf([a, b]: readonly [Side, Side], followed: string): ReadonlySet<string | undefined> {
+function keysOf([a, b]: Sides, followed: string): ReadonlySet<string | undefined> {
   const keysIn = ({ timeline }: Side, kind: Moment['record']['kind']) =>
     new Set(timeline.moments.filter(isOf(kind)).map(({ key }) => key));
   const [ofA, ofB] = [keysIn(a, 'cache.write'), keysIn(b, 'cache.write')];
@@ -50,7 +53,7 @@ function keysOf([a, b]: readonly [Side, Side], followed: string): ReadonlySet<st
   return new Set([followed, ...crossed(a, ofB), ...crossed(b, ofA)]);
 }
 
-export function stopsOf(sides: readonly [Side, Side], followed: string): readonly Stop[] {
+export function stopsOf(sides: Sides, followed: string): readonly Stop[] {
   const keys = keysOf(sides, followed);
   return sides
     .flatMap((side) =>
@@ -107,7 +110,7 @@ export type LetterSentence = readonly (
 
 export const badgeOf = ({ letter, name }: Side) => ({
   letter: name,
-  index: Number(letter === 'B'),
+  index: 'ABC'.indexOf(letter),
 });
 
 /** @param past the stops up to the one that the sentence is about */
@@ -150,4 +153,40 @@ export function stopSentence(past: readonly Stop[], other: Side, isLost: boolean
   const read = lastOf(past, side, 'cache.read', key);
   if (hasMissed(read, write)) return [...said, ` It has not seen the ${operation} of `, whom, '.'];
   return read === moment ? [...said, ` It has seen the ${operation} of `, whom, '.'] : said;
+}
+
+/** For a stop of C, which has read the siblings of the other two runs. */
+export function readerSentence([a, b]: Sides, past: readonly Stop[]): LetterSentence {
+  const stop = past.at(-1);
+  if (stop === undefined) return [];
+  const { side, moment } = stop;
+  const { record } = moment;
+  const read = lastOf(past, side, 'cache.read', moment.key);
+  const writes = [a, b].map((writer) => lastOf(past, writer, 'cache.write', moment.key));
+  if (
+    read?.record.kind !== 'cache.read' ||
+    writes.some((write) => !write || hasMissed(read, write))
+  )
+    return stopSentence(past, b, false);
+  const [who, both] = [badgeOf(side), [badgeOf(a), ' and ', badgeOf(b)]];
+  const siblings =
+    read.record.siblings === 2 ? 'both siblings' : `${read.record.siblings} siblings`;
+  if (read === moment) return [who, ` reads ${siblings}, with the puts of `, ...both, '.'];
+  if (record.kind === 'cache.write' && record.operation === 'put')
+    return [who, ` has read ${siblings}, so its put covers `, ...both, '.'];
+  return record.kind === 'storage.merged'
+    ? [who, ' commits, and replaces the puts of ', ...both, '.']
+    : stopSentence(past, b, false);
+}
+
+/** The name of the run whose put a get does not return, although both are committed by this stop. */
+export function loserOf({ moment }: Stop, sides: Sides): string | undefined {
+  const { record } = moment;
+  if (record.kind !== 'storage.merged') return undefined;
+  const returned = record.values?.[0]?.version ?? record.after;
+  const losers = sides.slice(0, 2).filter(({ timeline }) => {
+    const put = timeline.byKey.get(record.key)?.findLast(isOf('cache.write'))?.version ?? {};
+    return !coversVersion(put, returned);
+  });
+  return losers.length === 1 ? losers[0]?.name : undefined;
 }

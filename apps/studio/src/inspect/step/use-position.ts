@@ -1,5 +1,5 @@
 /**
- * Step's position, stored in the query of the address: `t`, `key`, `a`, `b`, `with`, `why` and `present`.
+ * Step's position, stored in the query of the address: `t`, `key`, `a`, `b`, `with`, `reader`, `why` and `present`.
  */
 import { queryText } from '@stormglass/client';
 import { useEffect, useRef, useState } from 'react';
@@ -12,6 +12,8 @@ export interface Position {
   readonly b: number | undefined;
   /** The run that stands beside the opened one. */
   readonly with: string | undefined;
+  /** A run that read the siblings of those two. Without it, Step looks for one. */
+  readonly reader?: string | undefined;
   /** The session and the read rule are open. */
   readonly isExplained: boolean;
   readonly isPresenting: boolean;
@@ -27,6 +29,7 @@ function positionOf(search: string): Position {
     a: seq('a'),
     b: seq('b'),
     with: query.get('with') ?? undefined,
+    reader: query.get('reader') ?? undefined,
     isExplained: query.get('why') === '1',
     isPresenting: query.get('present') === '1',
   };
@@ -39,6 +42,7 @@ export const searchOf = ({ t, key, a, b, isPresenting, isExplained, ...rest }: P
     a,
     b,
     with: rest.with,
+    reader: rest.with && rest.reader,
     why: isExplained ? '1' : undefined,
     present: isPresenting ? '1' : undefined,
   });

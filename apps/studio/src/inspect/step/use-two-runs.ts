@@ -5,14 +5,15 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { findMarkedRun } from '../../base/backend/search-runs.ts';
 import { headAt } from './scene.ts';
-import { type Side, type Stop, stopsOf, timeOf } from './two-runs.ts';
+import { concurrentPutsOf, findSiblingReader, readsAll } from './sibling-reader.ts';
+import { type Side, type Sides, type Stop, stopsOf, timeOf } from './two-runs.ts';
 import type { Position } from './use-position.ts';
 import { type SteppedRun, useSteppedRun } from './use-stepped-run.ts';
 
 export interface TwoRuns {
-  /** The other run is A, and the opened one B. */
-  readonly sides: readonly [Side, Side];
-  readonly other: SteppedRun;
+  /** The other run is A, and the opened one B. C follows if a run has read the siblings of both. */
+  readonly sides: Sides;
+  readonly runs: Readonly<Record<Side['letter'], SteppedRun>>;
   readonly stops: readonly Stop[];
   /** The current event, which need not be a stop, and the index of the last stop up to it. */
   readonly now: Stop;
@@ -38,44 +39,91 @@ function climaxOf(stops: readonly Stop[]): Stop | undefined {
   return (new Set(writes.map(({ side }) => side)).size > 1 ? writes : ofKind('cache.read')).at(-1);
 }
 
+/** The run that read the puts of the pair as siblings. */
+function useReader(pair: readonly Side[] | undefined, { key = '', reader: named }: Position) {
+  const backend = useBackend();
+  // Runs that a class's wall has opened are those of two people, and a third would have no name.
+  const isNamed = pair?.some(({ letter, name }) => name !== letter);
+  const timelines = pair?.map(({ timeline }) => timeline) ?? [];
+  const puts = isNamed ? undefined : concurrentPutsOf(timelines, key);
+  const isSearching = puts !== undefined && named === undefined;
+  const found = useRequest(
+    ['reader of siblings', key, isSearching, ...(pair?.map(({ trace }) => trace.invocation) ?? [])],
+    async () =>
+      isSearching
+        ? findSiblingReader(backend, timelines, key, puts)
+        : ({ ok: true, value: null } as const),
+  );
+  const wanted = puts && (named ?? found.value ?? undefined);
+  const loaded = useSteppedRun(wanted);
+  const run = loaded.run?.trace.invocation === wanted ? loaded.run : undefined;
+  const side = useMemo(
+    (): Side | undefined =>
+      run && { letter: 'C', name: 'C', trace: run.trace, timeline: timelineOf(run.trace) },
+    [run],
+  );
+  const isLoading =
+    (isSearching && found.value === undefined && found.problem === undefined) ||
+    (wanted !== undefined && run === undefined && loaded.problem === undefined);
+  return {
+    run,
+    side: side && puts && readsAll(side.timeline, key, puts) ? side : undefined,
+    isLoading,
+  };
+}
+
 /** `two` is absent while the other run loads, and if neither run used the key. */
 export function useTwoRuns(run: SteppedRun, own: Timeline, position: Position) {
   const { t, key = '' } = position;
   const wanted = position.with === run.trace.invocation ? undefined : position.with;
   const loaded = useSteppedRun(wanted);
   const other = loaded.run?.trace.invocation === wanted ? loaded.run : undefined;
-  const sides = useMemo((): TwoRuns['sides'] | undefined => {
+  const pair = useMemo((): readonly [Side, Side] | undefined => {
     if (other === undefined) return undefined;
-    const beside = timelineOf(other.trace);
-    const [a, b] = [
-      { ...beside, beside: own },
-      { ...own, beside },
-    ];
     const names = new URLSearchParams(location.hash.slice(1));
     return [
-      { letter: 'A', name: names.get('a') ?? 'A', trace: other.trace, timeline: a },
-      { letter: 'B', name: names.get('b') ?? 'B', trace: run.trace, timeline: b },
+      {
+        letter: 'A',
+        name: names.get('a') ?? 'A',
+        trace: other.trace,
+        timeline: timelineOf(other.trace),
+      },
+      { letter: 'B', name: names.get('b') ?? 'B', trace: run.trace, timeline: own },
     ];
   }, [run, own, other]);
+  const reader = useReader(pair, position);
+  const sides = useMemo(
+    (): Sides | undefined => pair && (reader.side ? [...pair, reader.side] : pair),
+    [pair, reader.side],
+  );
   const stops = useMemo(() => sides && stopsOf(sides, key), [sides, key]);
   const lostKeys = { A: useLostKeys(other, run), B: useLostKeys(run, other) };
   const last = stops?.at(-1);
+  if (reader.isLoading) return { two: undefined, isLoading: true, isMissing: false };
   if (!sides || !other || !stops || !last) {
     const isLoading = wanted !== undefined && other === undefined && loaded.problem === undefined;
     return { two: undefined, isLoading, isMissing: wanted !== undefined && !isLoading };
   }
-  const [a, b] = sides;
-  const side = t !== 'live' && a.timeline.bySeq.get(t)?.isOwn === true ? a : b;
+  const ofPair = stops.filter((stop) => stop.side.letter !== 'C');
+  const side =
+    sides.find(({ timeline }) => t !== 'live' && timeline.bySeq.get(t)?.isOwn) ?? sides[1];
   const moment = t === 'live' || t === 0 ? undefined : headAt(side.timeline, t);
-  const now = moment ? { side, moment } : t === 0 ? (stops[0] ?? last) : (climaxOf(stops) ?? last);
+  const now = moment ? { side, moment } : t === 0 ? (stops[0] ?? last) : (climaxOf(ofPair) ?? last);
   const exact = stops.findIndex((stop) => stop.moment === now.moment);
   const nowUs = timeOf(now.side, now.moment);
   const at =
     exact >= 0 ? exact : stops.findLastIndex((stop) => timeOf(stop.side, stop.moment) <= nowUs);
   const isLost = [...lostKeys.A, ...lostKeys.B].includes(key);
   const lost = isLost
-    ? stops.findLast((stop) => stop.moment.record.kind === 'storage.merged')
+    ? ofPair.findLast((stop) => stop.moment.record.kind === 'storage.merged')
     : undefined;
-  const two: TwoRuns = { sides, other, stops, now: stops[exact] ?? now, at, lost };
+  const two: TwoRuns = {
+    sides,
+    runs: { A: other, B: run, C: reader.run ?? run },
+    stops,
+    now: stops[exact] ?? now,
+    at,
+    lost,
+  };
   return { two, isLoading: false, isMissing: false };
 }

@@ -5,7 +5,8 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
-import { RunBadge } from '../../base/step-picture/Tags.tsx';
+import { FoldedRun } from '../../base/step-picture/CodePane.tsx';
+import { AnnotationTag, RunBadge } from '../../base/step-picture/Tags.tsx';
 import { Tracks } from '../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../base/text/event-sentence.ts';
 import { runLabelOf } from '../../base/text/run-label.ts';
@@ -186,6 +187,42 @@ export function PaneOfSide({ side, run: { graph, status }, stops, now, onClose }
   );
 }
 
+/** A and B as one line each, while C has the room for its code. */
+export function FoldedPair({
+  sides,
+  past,
+}: {
+  readonly sides: readonly Side[];
+  readonly past: readonly Stop[];
+}) {
+  return (
+    <div className={styles['foldedPair']}>
+      {sides.slice(0, 2).map((side) => {
+        const own = past.filter((stop) => stop.side === side);
+        const [call] = own.flatMap(({ moment: { record } }) =>
+          record.kind === 'cache.write' ? record : [],
+        );
+        return (
+          <FoldedRun
+            key={side.letter}
+            badge={<RunLetter side={side} />}
+            name={call?.node}
+            detail={call && `on ${call.worker}`}
+          >
+            {own.slice(-3).map((stop, at) => (
+              <AnnotationTag
+                key={at}
+                text={stopText(stop, false)}
+                mark={markOnTrack(stop.moment)}
+              />
+            ))}
+          </FoldedRun>
+        );
+      })}
+    </div>
+  );
+}
+
 interface TracksOfTwoProps {
   readonly sides: readonly Side[];
   readonly stops: readonly Stop[];
@@ -199,7 +236,7 @@ export function TracksOfTwo({ sides, stops, current, lost, onSelect }: TracksOfT
   const drawn = stops.map((stop) => {
     const text = stopText(stop, stop === lost);
     return {
-      track: Number(stop.side.letter === 'B'),
+      track: badgeOf(stop.side).index,
       text,
       title: `${stop.side.name} ${text} ${stop.moment.key ?? ''}`,
       mark: stop === lost ? ('lost' as const) : markOnTrack(stop.moment),

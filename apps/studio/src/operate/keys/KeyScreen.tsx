@@ -7,7 +7,7 @@ import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS } from '../../base/backend/queries.ts';
-import { CounterShares } from '../../base/clock-glyph/CounterShares.tsx';
+import { CounterTable } from '../../base/clock-glyph/CounterTable.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -55,7 +55,6 @@ function KeyPage({ name }: { readonly name: Key }) {
   const deletedAt = rows.findIndex(({ siblings }) => siblings === 0);
   const ofThisKind = rows.slice(0, deletedAt === -1 ? undefined : deletedAt);
   const isMerged = (now?.detail?.kind ?? 'register') !== 'register';
-  const isCounter = now?.detail?.kind === 'counter';
   const mergedTags = new Set(isMerged ? ofThisKind.map(({ etag }) => etag) : []);
   const isStaleOnly = stale === '1';
   const shown = isStaleOnly ? rows.filter((entry) => staleReadsOf(entry).length > 0) : rows;
@@ -71,11 +70,7 @@ function KeyPage({ name }: { readonly name: Key }) {
     rows.flatMap(({ replaces, at }) => replaces.map((etag) => [etag, at])),
   );
   const opened = shown.find(({ etag }) => etag === chosen) ?? shown[0];
-  const groups = groupsOf(
-    rows,
-    newest?.writes ?? [],
-    ({ etag }) => !isCounter || !mergedTags.has(etag),
-  )
+  const groups = groupsOf(rows, newest?.writes ?? [])
     .map((group) => group.filter(({ entry }) => !isStaleOnly || (entry && shown.includes(entry))))
     .filter((group) => group.length > 0);
   const openedAt = groups.findLastIndex((group) => group.some(({ entry }) => entry === opened));
@@ -155,14 +150,11 @@ function KeyPage({ name }: { readonly name: Key }) {
           {now?.detail?.shares !== undefined && (
             <section className={styles['box']} aria-label="Its shares">
               <h3 className={page['heading']}>Its shares</h3>
-              <CounterShares shares={now.detail.shares} />
-              <p className={page['quiet']}>
-                Each worker adds only to its own share, so no update is lost.
-              </p>
+              <CounterTable name={name} version={now.detail.version} shares={now.detail.shares} />
             </section>
           )}
           {newest !== undefined && <KeyHolders history={newest} />}
-          {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
+          {now?.detail !== undefined && <Replicas name={name} />}
         </div>
       </div>
     </Page>

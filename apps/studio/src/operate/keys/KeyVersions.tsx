@@ -4,7 +4,8 @@ import { Link } from 'wouter';
 import { keyAddress, whyAddress } from '../../base/address/addresses.ts';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { VersionColumns, type VersionRow } from '../../base/clock-glyph/VersionColumns.tsx';
+import { captionOf } from '../../base/clock-glyph/vector-order.ts';
+import { type VersionRow, VersionTable } from '../../base/clock-glyph/VersionTable.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -53,15 +54,16 @@ export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
             {text}
           </button>
         ),
-      name:
-        write?.read &&
-        `read ${write.read.etag === undefined ? 'none' : shortValue(write.read.preview ?? 'it')}`,
-      note: write?.lostUpdate && write.invocation && (
-        <Link href={whyAddress(write.invocation, name)} className={styles['missed'] ?? ''}>
-          Lost update
-        </Link>
-      ),
-      cells: [
+      details: [
+        <>
+          {write?.read &&
+            `read ${write.read.etag === undefined ? 'none' : shortValue(write.read.preview ?? 'it')}`}{' '}
+          {write?.lostUpdate && write.invocation && (
+            <Link href={whyAddress(write.invocation, name)} className={styles['missed'] ?? ''}>
+              Lost update
+            </Link>
+          )}
+        </>,
         by?.invocation !== undefined && (
           <MomentLink key="by" name={name} moment={{ ...by, invocation: by.invocation }} isShort />
         ),
@@ -71,21 +73,16 @@ export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
     };
   };
   return (
-    <VersionColumns
+    <VersionTable
       title={`Versions of ${name}`}
-      isWide
-      isNewestFirst
-      extra={{ title: '', columns: ['By', 'Got by', 'At'] }}
+      isList
+      hasLegend
+      headings={['', 'By', 'Got by', 'At']}
       groups={groups.map((rows) => ({
         rows: rows.map(rowOf),
         ...(rows.length > 1 && {
-          order: 'concurrent',
-          caption: (
-            <>
-              <b>Concurrent.</b> Each is ahead in one column, so{' '}
-              {rows.length > 2 ? 'none saw the others' : 'neither saw the other'}.
-            </>
-          ),
+          kind: 'compared',
+          caption: captionOf(rows.flatMap(({ version }) => (version ? { name: '', version } : []))),
         }),
       }))}
     />

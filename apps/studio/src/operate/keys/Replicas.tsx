@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { useAuth, useMayChange } from '../../base/backend/use-rights.ts';
-import { VersionColumns } from '../../base/clock-glyph/VersionColumns.tsx';
+import { VersionTable } from '../../base/clock-glyph/VersionTable.tsx';
 import { useCluster, watchCluster } from '../cluster/cluster-store.ts';
 import { engineText } from '../cluster/machine-rows.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -19,7 +19,7 @@ import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../../base/page/Page.module.css';
 import styles from './Replicas.module.css';
 
-export function Replicas({ name, isCounter }: { readonly name: Key; readonly isCounter: boolean }) {
+export function Replicas({ name }: { readonly name: Key }) {
   const backend = useBackend();
   useEffect(() => watchCluster(backend), [backend]);
   const status = useCluster((state) => state.status);
@@ -39,10 +39,10 @@ export function Replicas({ name, isCounter }: { readonly name: Key; readonly isC
             ))}
           </ul>
           <Engine engine={status.engine} />
-          {!isCounter && rows.length > 1 && (
-            <VersionColumns
+          {rows.length > 1 && (
+            <VersionTable
               title="The versions of the replicas"
-              groups={rows.map(({ storage, version }) => ({ label: storage, rows: [{ version }] }))}
+              groups={rows.map(({ storage, version }) => ({ rows: [{ label: storage, version }] }))}
             />
           )}
         </div>

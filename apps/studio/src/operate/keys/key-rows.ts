@@ -8,13 +8,13 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { writerAfter } from '@stormglass/core';
-import { identityOf } from '../../base/clock-glyph/small-vectors.ts';
+import { identityOf } from '../../base/clock-glyph/vector-columns.ts';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import { countText } from '../../base/text/format-amount.ts';
 
 /** One value of the key. A sibling has one row, however many stored versions keep it. */
 export interface KeyRow {
-  /** Absent from before a compaction, and for a counter, whose vector would be taken for its shares. */
+  /** Absent from before a restart or a compaction, which rewrite versions. */
   readonly version: VersionVector | undefined;
   readonly writer: string | undefined;
   readonly preview: string | undefined;
@@ -43,7 +43,6 @@ function comparableIn(versions: readonly KeyVersion[]): (at: string) => boolean 
 export function groupsOf(
   versions: readonly KeyVersion[],
   writes: readonly KeyWrite[],
-  hasVector: (entry: KeyVersion) => boolean = () => true,
 ): readonly (readonly KeyRow[])[] {
   const isComparable = comparableIn(versions);
   const unstored = new Map(writes.map((write) => [identityOf(write.version), write]));
@@ -58,7 +57,7 @@ export function groupsOf(
       );
     const [had, has] = [identitiesIn(before), identitiesIn(entry)];
     const added = entry.values?.filter(({ version }) => !had.has(identityOf(version))) ?? [];
-    const isShown = isComparable(entry.at) && hasVector(entry);
+    const isShown = isComparable(entry.at);
     for (const value of added.length > 0 ? added : [entry]) {
       const write = unstored.get(identityOf(value.version));
       unstored.delete(identityOf(value.version));

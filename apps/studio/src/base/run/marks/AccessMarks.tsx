@@ -29,7 +29,7 @@ interface AccessMarksProps extends AccessTableProps {
 const WIDTH = { letter: 0.86, mark: 1.6, bar: 5.5, indent: 2 };
 
 export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: AccessMarksProps) {
-  const { run, conflictOf, timeline } = table;
+  const { run, conflictOf } = table;
   const [isOpen, setOpen] = useState(false);
   const hasBar = accessCountsOf(run).reads > MARKS_MAX;
   const marked = hasBar ? [] : firstAccessesOf(run, MARKS_MAX, conflictOf);
@@ -78,7 +78,7 @@ export function AccessMarks({ room, isInTabOrder = true, onPress, ...table }: Ac
           <>
             <span className="visually-hidden">{name}: </span>
             {lead.key.length + 8 <= left && <code>{lead.key}</code>}
-            {leadText ?? <AccessVersions access={lead} timeline={timeline} />}
+            {leadText ?? <AccessVersions access={lead} />}
           </>
         )}
       </Button>

@@ -3,7 +3,7 @@ import type { NodeRun, Timeline } from '@stormglass/contract';
 import { valueWithin } from '../../text/short-value.ts';
 import { withBreaks } from '../../ui/with-breaks.tsx';
 import { versionsOfAccess } from './access-versions.ts';
-import { RunChips } from './AccessVersions.tsx';
+import { Vector } from '../../clock-glyph/Vector.tsx';
 import { Mark } from './Mark.tsx';
 import { markShapes } from './mark-shapes.ts';
 import { type Access, accessCountsOf, type ConflictOf, firstAccessesOf } from './node-accesses.ts';
@@ -98,11 +98,7 @@ function Rows({
           {conflict !== undefined && <em>{markShapes[conflict].words}</em>}
         </td>
       )}
-      <td>
-        {versions[at] && (
-          <RunChips timeline={timeline} name={access.key} shown={versions[at]} isUntitled />
-        )}
-      </td>
+      <td>{versions[at] && <Vector {...versions[at]} />}</td>
     </tr>
   ));
 }

@@ -1,33 +1,21 @@
-/** The versions of a run's reads and writes: as chips, or as labels where a row has little room. */
-import type { Timeline } from '@stormglass/contract';
+/** The versions of a run's reads and writes: as vectors, or as labels where a node has little room. */
 import type { ShownVersion } from '@stormglass/core';
-import { VectorChips } from '../../clock-glyph/VectorChips.tsx';
-import { withPrimes } from '../../clock-glyph/Version.tsx';
+import { FittedVector } from '../../clock-glyph/FittedVector.tsx';
+import { labelOfVersion, versionsOfAccess } from './access-versions.ts';
 import type { Access } from './node-accesses.ts';
-import { labelOfVersion, vectorsInRun, versionsOfAccess } from './access-versions.ts';
-import styles from '../../clock-glyph/Version.module.css';
+import styles from './NodeParts.module.css';
 
-interface AccessVersionsProps {
-  readonly access: Access;
-  readonly timeline: Timeline | undefined;
-}
+/** The entries for which a row of a list has room. */
+const ENTRIES_MAX = 3;
 
-export const AccessVersions = ({ access, timeline }: AccessVersionsProps) =>
-  versionsOfAccess(access, timeline).map((shown, at) => (
-    <span key={at} className={styles['version']} data-testid="version">
-      {withPrimes(labelOfVersion(timeline, access.key, shown) ?? '')}
+export const AccessVersions = ({ access }: { readonly access: Access }) =>
+  versionsOfAccess(access).length > 0 && (
+    <span className={styles['version']} data-testid="version-label">
+      {labelOfVersion(access.version)}
     </span>
-  ));
+  );
 
-interface RunChipsProps {
-  readonly timeline: Timeline | undefined;
-  readonly name: string;
-  readonly shown: ShownVersion;
-  readonly isUntitled?: boolean;
-}
-
-export function RunChips({ timeline, name, shown, isUntitled = false }: RunChipsProps) {
-  // Before the trace is loaded, a version has nothing to be compared with.
-  const vectors = timeline && vectorsInRun(timeline, name);
-  return <VectorChips {...shown} vectors={vectors} size="small" isUntitled={isUntitled} />;
-}
+/** A vector in a sentence, or in a row of a list. */
+export const InlineVector = ({ version, writer }: ShownVersion) => (
+  <FittedVector version={version} writer={writer} entriesMax={ENTRIES_MAX} isInline />
+);

@@ -8,7 +8,7 @@ import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.
 import { explainAccess } from './explain-access.ts';
 import { namesText } from '../../text/phrases.ts';
 import { durationText } from '../../text/format-amount.ts';
-import { RunChips } from './AccessVersions.tsx';
+import { InlineVector } from './AccessVersions.tsx';
 import { Mark } from './Mark.tsx';
 import { keyParts } from './read-outcome.ts';
 import { useStepAddress } from './use-step-address.ts';
@@ -99,7 +99,7 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
       return (
         <Fragment key={writer}>
           <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}
-          <RunChips timeline={timeline} name={moment.key ?? ''} shown={{ version, writer }} />
+          <InlineVector version={version} writer={writer} />
         </Fragment>
       );
     });

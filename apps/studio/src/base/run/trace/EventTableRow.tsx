@@ -2,7 +2,7 @@
 import type { Conflict, EventRecord } from '@stormglass/contract';
 import { Maximize2 } from 'lucide-react';
 import { type KeyboardEvent, memo } from 'react';
-import { Version } from '../../clock-glyph/Version.tsx';
+import { FittedVector } from '../../clock-glyph/FittedVector.tsx';
 import { eventRowOf } from './event-row.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { LogMark } from '../marks/LogLevel.tsx';
@@ -10,8 +10,8 @@ import { Mark } from '../marks/Mark.tsx';
 import { StateMark } from '../marks/StateMark.tsx';
 import styles from './EventsPanel.module.css';
 
-/** The characters of the column of versions. */
-const VERSION_ROOM = 24;
+/** The entries for which the column of versions has room. */
+const ENTRIES_MAX = 2;
 
 interface EventTableRowProps {
   readonly record: EventRecord;
@@ -112,7 +112,12 @@ function EventTableRowView(props: EventTableRowProps) {
       </td>
       <td>
         {row.version !== undefined && (
-          <Version version={row.version} writer={row.writer} room={VERSION_ROOM} />
+          <FittedVector
+            version={row.version}
+            writer={row.writer}
+            entriesMax={ENTRIES_MAX}
+            isInline
+          />
         )}
       </td>
       {props.relation !== undefined && <td>{props.relation}</td>}

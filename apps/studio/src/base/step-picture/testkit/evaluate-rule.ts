@@ -1,6 +1,6 @@
 /** Reads the rule as a student does: line by line, with nothing but the words and vectors on the screen. */
 import type { VersionVector } from '@stormglass/contract';
-import type { SmallVectors } from '../../clock-glyph/small-vectors.ts';
+import { columnsOf, countIn } from '../../clock-glyph/vector-columns.ts';
 import type { RuleLine } from '../read-rule.ts';
 import type { SessionEntry } from '../session-entries.ts';
 
@@ -9,7 +9,6 @@ interface ShownRule {
   readonly key: string;
   readonly need: VersionVector | undefined;
   readonly entries: readonly SessionEntry[];
-  readonly vectors: SmallVectors;
 }
 
 type Counts = readonly number[];
@@ -19,18 +18,32 @@ const equals = (one: Counts, other: Counts) => covers(one, other) && covers(othe
 const join = (all: readonly Counts[]): Counts =>
   all[0]!.map((_, at) => Math.max(...all.map((one) => one[at]!)));
 
+/** A version's counts, in the columns of all versions on the screen. */
+export function countsOn({ lines, need, entries }: ShownRule, version: VersionVector): Counts {
+  const all = [
+    need,
+    ...[...entries, ...lines.flatMap(({ copies }) => copies)].map((shown) => shown.version),
+  ];
+  return columnsOf(
+    all.filter((shown) => shown !== undefined),
+    0,
+  ).map((column) => countIn(version, column));
+}
+
 /** The need as line 2 computes it from the session's card; `undefined` if the line names no part of it. */
-export function needOnCard({ lines, key, entries, vectors }: ShownRule): Counts | undefined {
+export function needOnCard(rule: ShownRule): Counts | undefined {
+  const { lines, key, entries } = rule;
   const { text } = lines.find(({ number }) => number === 2)!;
   if (!text.includes('readSet[key]')) return undefined;
   const parts = ['Read set', ...(text.includes('dependencies[key]') ? ['Dependencies'] : [])];
   const own = entries.filter((entry) => entry.key === key && parts.includes(entry.part));
-  return join([{}, ...own.map(({ version }) => version)].map((one) => vectors.countsOf(one)!));
+  return join([{}, ...own.map(({ version }) => version)].map((one) => countsOn(rule, one)));
 }
 
 /** The number of the first line whose condition holds. */
-export function evaluateRule({ lines, key, need, entries, vectors }: ShownRule): number {
-  const countsOf = (version: VersionVector) => vectors.countsOf(version)!;
+export function evaluateRule(rule: ShownRule): number {
+  const { lines, key, need, entries } = rule;
+  const countsOf = (version: VersionVector) => countsOn(rule, version);
   const test = lines.find(({ number }) => number === 3)!.text;
   const earlier = entries.find((entry) => entry.key === key && entry.part === 'Read set')?.version;
   const willDo = (copy: Counts): boolean => {

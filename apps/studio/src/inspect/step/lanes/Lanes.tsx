@@ -4,7 +4,7 @@
  */
 import { heldAt, type Moment } from '@stormglass/contract';
 import { type MouseEvent, type ReactNode, useMemo, useState, useSyncExternalStore } from 'react';
-import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { labelOfVersion } from '../../../base/run/marks/access-versions.ts';
 import { shortValue } from '../../../base/text/short-value.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
@@ -184,7 +184,7 @@ function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
     const fitting = (text: string | undefined, used = 0) =>
       text !== undefined && used + text.length <= room ? text : undefined;
     const value = fitting(holding?.preview && shortValue(holding.preview));
-    const version = fitting(versionTextInRun(timeline, followed, holding?.version), value?.length);
+    const version = fitting(holding && labelOfVersion(holding.version), value?.length);
     const standing = holding && (holding.standing === 'newest' ? 'newest' : 'behind');
     return (
       <g key={y} data-testid={rank < 0 ? undefined : 'replica-lane'}>

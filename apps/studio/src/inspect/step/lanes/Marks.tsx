@@ -1,9 +1,9 @@
 /** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
-import type { Moment, Timeline } from '@stormglass/contract';
+import type { Moment } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { eventSentence, sentenceText } from '../../../base/text/event-sentence.ts';
 import { accessValueText } from '../../../base/run/marks/read-outcome.ts';
-import { labelOfVersion, versionsOfAccess } from '../../../base/run/marks/access-versions.ts';
+import { labelOfVersion } from '../../../base/run/marks/access-versions.ts';
 import { MarkPath } from '../../../base/run/marks/Mark.tsx';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
 import { markOf, type Scene } from '../scene.ts';
@@ -38,13 +38,13 @@ const LABEL_GAP = 24;
 const VALUE_LENGTH_MAX = 8;
 
 /** A write's value if it is short, then its version. */
-function labelOf(timeline: Timeline, { record }: Moment): string {
+function labelOf({ record }: Moment): string {
   if (record.kind !== 'cache.write') return '';
   const value = accessValueText(record);
-  const versions = versionsOfAccess(record).flatMap(
-    (shown) => labelOfVersion(timeline, record.key, shown) ?? [],
-  );
-  return [value !== undefined && value.length <= VALUE_LENGTH_MAX ? value : [], versions]
+  return [
+    value !== undefined && value.length <= VALUE_LENGTH_MAX ? value : [],
+    labelOfVersion(record.version),
+  ]
     .flat()
     .join(' ');
 }
@@ -74,7 +74,7 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
   );
   // On the lane of other runs a label stands left of its mark, where any other mark is in its way.
   const labelled = writes.filter((write) => {
-    const width = labelOf(timeline, write.moment).length * CHARACTER_WIDTH + LABEL_GAP;
+    const width = labelOf(write.moment).length * CHARACTER_WIDTH + LABEL_GAP;
     const reach = write.lane.kind === 'outside' ? width - LABEL_GAP / 3 : (width - LABEL_GAP) / 2;
     const end = write.x + (write.lane.kind === 'outside' ? 0 : reach);
     if (write.x - reach < GUTTER || end > view.width) return false;
@@ -90,7 +90,7 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
         isFollowed={mark.moment.key === followed}
         label={
           labelled.includes(mark) && mark.moment.step !== head.step
-            ? labelOf(timeline, mark.moment)
+            ? labelOf(mark.moment)
             : undefined
         }
       />

@@ -3,12 +3,8 @@ import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contr
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
 import { type EventScene, type Scene, stepNumber } from '../scene.ts';
-import { VersionColumns, type VersionRow } from '../../../base/clock-glyph/VersionColumns.tsx';
-import {
-  vectorsInRun,
-  versionInRun,
-  versionTextInRun,
-} from '../../../base/run/marks/access-versions.ts';
+import { type VersionRow, VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
+import { labelOfVersion } from '../../../base/run/marks/access-versions.ts';
 import styles from './Panel.module.css';
 
 const KEYS_LISTED_MAX = 100;
@@ -44,11 +40,11 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
     ]),
   ];
   const rowOf = (holding: Holding | undefined): VersionRow => {
-    if (holding === undefined) return { cells: ['unknown'] };
+    if (holding === undefined) return { details: ['unknown'] };
     return {
-      ...versionInRun(timeline, name, holding.version),
+      version: holding.version,
       value: shortPreviewOf(holding),
-      cells: [
+      details: [
         <span key="standing" data-standing={holding.standing}>
           {standingText(holding, scene)}
         </span>,
@@ -57,11 +53,13 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
   };
   return (
     <div className={styles['holders']}>
-      <VersionColumns
+      <VersionTable
         title={`Who has ${name}`}
-        groups={places.map(([place = '', label]) => ({ label, rows: [rowOf(held.get(place))] }))}
-        vectors={vectorsInRun(timeline, name, [...held.values()])}
-        extra={{ title: '', columns: ['State'] }}
+        groups={places.map(([place = '', label]) => ({
+          rows: [{ label, ...rowOf(held.get(place)) }],
+        }))}
+        headings={['State']}
+        isList
       />
     </div>
   );
@@ -84,9 +82,7 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
           const held = heldAt(timeline, key, step);
           const owner = timeline.replicas.get(key)?.[0] ?? ownerIn(held);
           const holdings = [THIS_RUN, ...workers, owner].map((place) => held.get(place));
-          const cells = holdings.map((holding, at) => (
-            <HoldingCell key={at} name={key} {...{ timeline, holding }} />
-          ));
+          const cells = holdings.map((holding, at) => <HoldingCell key={at} holding={holding} />);
           return {
             key,
             cells,
@@ -140,19 +136,13 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
   );
 }
 
-interface HoldingCellProps {
-  readonly timeline: Timeline;
-  readonly name: string;
-  readonly holding: Holding | undefined;
-}
-
-function HoldingCell({ timeline, name, holding }: HoldingCellProps) {
+function HoldingCell({ holding }: { readonly holding: Holding | undefined }) {
   if (holding === undefined) return <td title="unknown">–</td>;
   const value = shortPreviewOf(holding);
   return (
     <td>
       {value !== undefined && <b>{value} </b>}
-      <code>{versionTextInRun(timeline, name, holding.version)}</code>
+      <code>{labelOfVersion(holding.version)}</code>
       {holding.standing !== 'newest' && <small>{standingText(holding)}</small>}
     </td>
   );

@@ -2,12 +2,9 @@
 import { coversVersion, explainRead, type Moment, type VersionVector } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
-import {
-  showVersionsOf,
-  vectorsInRun,
-  versionInRun,
-} from '../../../base/run/marks/access-versions.ts';
+import { joinGroupsOf } from '../../../base/clock-glyph/join-groups.tsx';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
+import { showVersionsOf, versionInRun } from '../../../base/run/marks/access-versions.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { eventSentence } from '../../../base/text/event-sentence.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -152,22 +149,17 @@ function Versions({ a, b, chain, timeline }: Pair & Pick<Scene, 'timeline'>) {
   const isCovered = coversVersion(b.version, a.version);
   if (chain === undefined ? isCovered || coversVersion(a.version, b.version) : !isCovered)
     return null;
-  const rowsOf = (version: VersionVector) => [
-    versionInRun(timeline, a.key ?? '', version) ?? { version },
-  ];
+  const rowOf = (name: string, version: VersionVector) => ({
+    name,
+    label: `${name} has`,
+    ...versionInRun(timeline, a.key ?? '', version),
+  });
   return (
     <Section title="The versions say the same">
-      <VersionColumns
+      <VersionTable
         title="The two versions"
-        vectors={vectorsInRun(timeline, a.key ?? '')}
-        groups={[
-          { label: 'A has', rows: rowsOf(a.version) },
-          { label: 'B has', rows: rowsOf(b.version) },
-        ]}
+        groups={joinGroupsOf({ rows: [rowOf('A', a.version), rowOf('B', b.version)] })}
       />
-      <p className={styles['legend']}>
-        {isCovered ? 'B has all that A has.' : 'Concurrent: each has a write that the other lacks.'}
-      </p>
     </Section>
   );
 }
@@ -193,7 +185,7 @@ function Missed({
         <Values timeline={timeline} name={read.key} values={values} />
       </Section>
       <Section title={`Why ${levelWords(level)} allows it`}>
-        <p className={styles['why']}>{explainRead(read, showVersionsOf(timeline, read))}</p>
+        <p className={styles['why']}>{explainRead(read, showVersionsOf(read))}</p>
         <p className={styles['rule']}>{read.rule}</p>
       </Section>
     </>

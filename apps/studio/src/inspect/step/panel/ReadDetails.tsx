@@ -2,7 +2,7 @@
 import type { ReadRecord } from '@stormglass/contract';
 import { useState } from 'react';
 import { clockWords } from '../../../base/clock-glyph/clock-entries.ts';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
 import { sourceWords } from '../../../base/run/marks/read-outcome.ts';
 import { outcomeWord } from '../../../base/text/event-words.ts';
 import { bytesText, durationText } from '../../../base/text/format-amount.ts';
@@ -37,12 +37,16 @@ export function ReadDetails({ read }: { readonly read: ReadRecord }) {
             ))}
           <p className={styles['rule']}>in the API: {rawText(read)}</p>
           {read.required !== undefined && (
-            <VersionColumns
-              title={`Raw entries of ${read.key}`}
-              isRaw
+            <VersionTable
+              title={`The need and the version of ${read.key}`}
               groups={[
-                { label: 'Required', rows: [{ version: read.required }] },
-                { label: 'Read', rows: [{ version: read.version }] },
+                {
+                  kind: 'compared',
+                  rows: [
+                    { label: 'Required', version: read.required },
+                    { label: 'Read', version: read.version },
+                  ],
+                },
               ]}
             />
           )}

@@ -3,9 +3,10 @@ import type { Timeline } from '@stormglass/contract';
 import { use } from 'react';
 import { Link } from 'wouter';
 import { BackendContext } from '../../../base/backend/backend.ts';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
-import { vectorsInRun, versionInRun } from '../../../base/run/marks/access-versions.ts';
-import { RunChips } from '../../../base/run/marks/AccessVersions.tsx';
+import { joinGroupsOf } from '../../../base/clock-glyph/join-groups.tsx';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
+import { versionInRun } from '../../../base/run/marks/access-versions.ts';
+import { InlineVector } from '../../../base/run/marks/AccessVersions.tsx';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
 import { commonReadOf, linesOf, type ShownValue } from './shown-values.ts';
 import { WriterLink } from './WriterLink.tsx';
@@ -59,23 +60,20 @@ function Lines({ value, values }: { readonly value: ShownValue } & Pick<ValuesPr
 /** Below the version that all of them had read, if there is one. */
 function Vectors({ timeline, name, values }: ValuesProps) {
   const read = commonReadOf(timeline, values);
-  const rows = [
-    ...(read
-      ? [{ writer: values.length > 2 ? 'all read' : 'both read', version: read.version }]
-      : []),
-    ...values,
-  ].flatMap(({ writer, version }) => {
-    const shown = versionInRun(timeline, name, version);
-    return shown ? { label: withBreaks(writer), rows: [shown] } : [];
+  const rowOf = (label: string, version: ShownValue['version']) => ({
+    name: label,
+    label: withBreaks(label),
+    ...versionInRun(timeline, name, version),
   });
+  const common = read && rowOf(values.length > 2 ? 'all read' : 'both read', read.version);
   return (
-    rows.length > 0 && (
-      <VersionColumns
-        title={`Versions of ${name}`}
-        groups={rows}
-        vectors={vectorsInRun(timeline, name)}
-      />
-    )
+    <VersionTable
+      title={`Versions of ${name}`}
+      groups={[
+        ...(common ? [{ rows: [common] }] : []),
+        ...joinGroupsOf({ rows: values.map(({ writer, version }) => rowOf(writer, version)) }),
+      ]}
+    />
   );
 }
 
@@ -96,7 +94,7 @@ export function Values({ timeline, name, values, lost = [] }: ValuesProps) {
             >
               <p>
                 <b>{withBreaks(value.writer)}</b> {isLost && <em>lost</em>}
-                {shown && <RunChips timeline={timeline} name={name} shown={shown} />}
+                {shown && <InlineVector {...shown} />}
               </p>
               <Lines value={value} values={values} />
             </div>

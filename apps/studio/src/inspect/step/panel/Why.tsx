@@ -17,11 +17,11 @@ import { Link } from 'wouter';
 import { BackendContext } from '../../../base/backend/backend.ts';
 import { keyAddress } from '../../../base/address/addresses.ts';
 import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
 import { wordsOf } from '../../../base/text/event-words.ts';
 import { latticeRules } from '../../../base/text/merge-text.ts';
 import { showVersionsOf } from '../../../base/run/marks/access-versions.ts';
-import { RunChips } from '../../../base/run/marks/AccessVersions.tsx';
+import { InlineVector } from '../../../base/run/marks/AccessVersions.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { type EventScene, markOf } from '../scene.ts';
@@ -196,9 +196,7 @@ function Reason({
   return (
     <Section title={['Why none', 'Why this one', 'Why both'][values.length] ?? 'Why all of them'}>
       <p className={styles['why']} tabIndex={-1} data-why>
-        {values.length > 1
-          ? explainSiblings(writers)
-          : explainRead(read, showVersionsOf(timeline, read))}
+        {values.length > 1 ? explainSiblings(writers) : explainRead(read, showVersionsOf(read))}
       </p>
       {stale !== undefined && (
         <>
@@ -217,8 +215,7 @@ function Reason({
       )}
       {refused.map(({ where, words, version = {} }) => (
         <p key={where} className={styles['refused']}>
-          <Mark kind="refused" /> {where},{' '}
-          <RunChips timeline={timeline} name={read.key} shown={{ version }} />: {words}
+          <Mark kind="refused" /> {where}, <InlineVector version={version} />: {words}
         </p>
       ))}
       <ReadDetails read={read} />
@@ -281,11 +278,16 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
           <p className={styles['why']}>
             Storage has another version of <code>{key}</code> than the run expects.
           </p>
-          <VersionColumns
+          <VersionTable
             title={`Versions of ${key}`}
             groups={[
-              ...(read === undefined ? [] : [{ label: 'The run read', rows: [{ version: read }] }]),
-              { label: 'Storage has', rows: [{ version: found }] },
+              {
+                kind: 'compared',
+                rows: [
+                  ...(read === undefined ? [] : [{ label: 'The run read', version: read }]),
+                  { label: 'Storage has', version: found },
+                ],
+              },
             ]}
           />
           <p className={styles['why']}>Nothing of this attempt is committed.</p>

@@ -2,6 +2,7 @@
 import type { Moment, Timeline } from '@stormglass/contract';
 import { levelTraits } from '@stormglass/core';
 import { type ReactNode, useMemo } from 'react';
+import { servesOtherBranch } from '../../../base/step-picture/read-rule.ts';
 import {
   NeedOrigin,
   RuleCard,
@@ -13,6 +14,7 @@ import { SessionCard } from '../../../base/step-picture/SessionCard.tsx';
 import {
   followsRefusal,
   isRuled,
+  keptReadOf,
   type RuledRecord,
   sessionAt,
   sessionBefore,
@@ -40,9 +42,7 @@ export function SessionAtStep({ timeline, head, followed, edge, onFollow }: Sess
   const key = isRuled(head.record) ? head.record.key : followed;
   const show = (entry: SessionEntry): ReactNode => {
     if (entry.key === key)
-      return (
-        <ValuedVersion version={entry.version} of={versionsAt(timeline, head, key, session)} />
-      );
+      return <ValuedVersion version={entry.version} of={versionsAt(timeline, key)} />;
     const source = sourceOf(session.past, entry);
     const verb = { 'Read set': 'read by', Dependencies: 'from a read of', Writes: 'written by' }[
       entry.part
@@ -104,12 +104,22 @@ export function RuleAtStep({ timeline, head, caches, onGo, onClose, children }: 
   const { record } = head;
   const read = head.isOwn && isRuled(record) ? record : undefined;
   const isRetry = read !== undefined && followsRefusal(timeline, read, session);
+  const kept = read && servesOtherBranch(read) ? keptReadOf(timeline, read) : undefined;
   const isCommit = record.kind === 'commit.refused' && levelTraits[session.level].validatesAll;
   return (
     <RuleFloor
       beside={
         <>
           {read?.required && <Origin {...{ read, session, isRetry, onGo }} />}
+          {kept && (
+            <NeedOrigin subject="kept copy">
+              <button type="button" onClick={() => onGo(kept)}>
+                {nodeOf(kept)} read this key
+              </button>{' '}
+              before, in another branch on {read?.worker}. The cache keeps that copy for the whole
+              run.
+            </NeedOrigin>
+          )}
           {caches}
         </>
       }
@@ -117,7 +127,7 @@ export function RuleAtStep({ timeline, head, caches, onGo, onClose, children }: 
       <RuleCard
         level={session.level}
         read={read}
-        versions={versionsAt(timeline, head, read?.key ?? '', session)}
+        versions={versionsAt(timeline, read?.key ?? '')}
         binding={session.binding}
         followsRefusal={isRetry}
         refusedKey={isCommit ? record.key : undefined}

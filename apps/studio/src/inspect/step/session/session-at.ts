@@ -9,7 +9,6 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { type ConsistencyLevel, levelTraits, topNodeOf } from '@stormglass/core';
-import { vectorsInRun } from '../../../base/run/marks/access-versions.ts';
 import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
 import { entriesCarried, type SessionEntry } from '../../../base/step-picture/session-entries.ts';
 import {
@@ -201,26 +200,19 @@ function valueIn({ byKey }: Timeline, key: string, version: VersionVector): stri
   return shown[0] && shortValue(shown[0]);
 }
 
-/** The card and the rule number the versions alike, so that a reader can compare them. */
-export function versionsAt(
-  timeline: Timeline,
-  { record }: Moment,
-  key: string,
-  { entries }: SessionView,
-): KeyVersions {
-  const read = isRuled(record) && record.key === key ? record : undefined;
-  const shown: readonly (VersionVector | undefined)[] = [
-    read?.required,
-    read?.kind === 'cache.read' ? read.version : undefined,
-    ...(read?.held ?? []).map(({ version }) => version),
-    ...entries.filter((entry) => entry.key === key).map(({ version }) => version),
-  ];
-  return {
-    vectors: vectorsInRun(
-      timeline,
-      key,
-      shown.flatMap((version) => (version ? { version } : [])),
-    ),
-    valueOf: (version) => valueIn(timeline, key, version),
-  };
-}
+export const versionsAt = (timeline: Timeline, key: string): KeyVersions => ({
+  valueOf: (version) => valueIn(timeline, key, version),
+});
+
+/** The read of a parallel branch whose copy the cache has kept, and serves to this read too. */
+export const keptReadOf = ({ byKey }: Timeline, read: RuledRecord): Moment | undefined =>
+  byKey
+    .get(read.key)
+    ?.find(
+      ({ isOwn, record }) =>
+        isOwn &&
+        record.kind === 'cache.read' &&
+        isOfAttempt(record, read) &&
+        record.worker === read.worker &&
+        record.seq < read.seq,
+    );

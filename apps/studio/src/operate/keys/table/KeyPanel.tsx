@@ -10,7 +10,8 @@ import { changeQuery } from '../../../base/address/use-address-query.ts';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import { useRequest } from '../../../base/backend/queries.ts';
 import { originText } from '../../../base/clock-glyph/clock-entries.ts';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { captionOf } from '../../../base/clock-glyph/vector-order.ts';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
 import { RetryNotice } from '../../../base/page/RetryNotice.tsx';
 import { bytesText, countText } from '../../../base/text/format-amount.ts';
 import { namesText } from '../../../base/text/phrases.ts';
@@ -54,16 +55,10 @@ function Value({ detail }: { readonly detail: KeyDetail }) {
   );
 }
 
-function PastVersions({
-  history,
-  isCounter,
-}: {
-  readonly history: KeyHistory;
-  readonly isCounter: boolean;
-}) {
+function PastVersions({ history }: { readonly history: KeyHistory }) {
   const backend = useBackend();
   const { key, versions, cursor } = history;
-  const groups = groupsOf(versions, [], () => !isCounter).toReversed();
+  const groups = groupsOf(versions, []).toReversed();
   const whatOf = ({ entry, preview }: KeyRow): string => {
     if (entry?.siblings === 0) return entry.expired === true ? 'expired' : 'deleted';
     const before = versions.find(({ etag }) => entry?.replaces.includes(etag));
@@ -80,15 +75,18 @@ function PastVersions({
         {cursor !== undefined && 'The newest '}
         {countText(versions.length, 'version')}
       </h3>
-      <VersionColumns
+      <VersionTable
+        isList
+        headings={['']}
         title={`Versions of ${key}`}
         groups={groups.map((rows) => ({
-          order: rows.length > 1 ? 'concurrent' : undefined,
+          kind: rows.length > 1 ? 'compared' : undefined,
+          caption: captionOf(rows.flatMap(({ version }) => (version ? { name: '', version } : []))),
           rows: rows.map((row) => ({
             version: row.version,
             writer: row.writer,
-            name: (
-              <span className={styles['version']}>
+            details: [
+              <span key="what" className={styles['version']}>
                 <code>{whatOf(row)}</code>{' '}
                 <small>
                   {timeText(row.at, nowOf(backend))}
@@ -103,8 +101,8 @@ function PastVersions({
                     </>
                   )}
                 </small>
-              </span>
-            ),
+              </span>,
+            ],
           })),
         }))}
       />
@@ -167,9 +165,7 @@ export function KeyPanel({
           </div>
         </>
       )}
-      {history !== undefined && (
-        <PastVersions history={history} isCounter={detail?.kind === 'counter'} />
-      )}
+      {history !== undefined && <PastVersions history={history} />}
       <Link href={keyAddress(name)} className={styles['toPage'] ?? ''}>
         Open the key’s page <ArrowRight size={15} aria-hidden />
       </Link>

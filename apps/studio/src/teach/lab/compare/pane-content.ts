@@ -2,7 +2,7 @@
 import { explainRead, isStaleRead } from '@stormglass/contract';
 import { type LabAccess, verbOf } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
-import { type SmallVectors, smallText } from '../../../base/clock-glyph/small-vectors.ts';
+import { showVersionsOf } from '../../../base/run/marks/access-versions.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
@@ -16,14 +16,7 @@ import {
   restartOf,
   type StepFacts,
 } from './differences.ts';
-import {
-  cardsOf,
-  replacedCards,
-  timestampOf,
-  type ValueCard,
-  vectorsOfPane,
-  writesOf,
-} from './value-cards.ts';
+import { cardsOf, replacedCards, timestampOf, type ValueCard, writesOf } from './value-cards.ts';
 import { differenceOf } from '../../../base/step-picture/excerpt.ts';
 
 export interface PaneContent {
@@ -32,9 +25,8 @@ export interface PaneContent {
   readonly cards: readonly ValueCard[];
   readonly areSiblings?: boolean;
   readonly sentence: string;
-  /** The key of the cards, and the numbers that they share with the sentence and with the graph's lines. */
+  /** The key of the cards. */
   readonly key?: string | undefined;
-  readonly vectors?: SmallVectors;
 }
 
 const runsText = (attempt: number): string =>
@@ -54,12 +46,7 @@ function conflictSentence([winner, ...others]: readonly ValueCard[]): string | u
   return `${winner.writer}’s clock was ${later}, so its value replaced ${losers}. Nobody was told.`;
 }
 
-function accessSentence(
-  { play }: Side,
-  facts: StepFacts,
-  access: LabAccess,
-  vectors: SmallVectors,
-): string {
+function accessSentence({ play }: Side, facts: StepFacts, access: LabAccess): string {
   const read = readRecordOf(facts, access);
   if (read === undefined) return `It ${verbOf(access.operation)} ${access.key}.`;
   const isStale = play.records
@@ -70,7 +57,7 @@ function accessSentence(
         record.key === read.key &&
         isStaleRead(read, { ...record, version: record.after }),
     );
-  const reason = explainRead(read, (version) => smallText(vectors, version) ?? 'another version');
+  const reason = explainRead(read, showVersionsOf(read));
   return isStale ? `${reason} It is stale: the store already has a newer version.` : reason;
 }
 
@@ -172,18 +159,6 @@ export function paneContents(
 ): Both<PaneContent> {
   const { sides } = comparison;
   const values = mapBoth(sides, (_side, at) => valuesAt(comparison, at, step, followed));
-  const required = sides.flatMap(({ steps }, at) => {
-    const [facts, access] = [steps[step - 1], values[at]?.access];
-    const version = facts && access && readRecordOf(facts, access)?.required;
-    return version ? [{ version }] : [];
-  });
-  const shown = [...required, ...values.flatMap((value) => value?.cards ?? [])];
-  const numbered = (cards: readonly ValueCard[], key: string | undefined) => {
-    const accesses = sides.flatMap(({ play }) =>
-      play.accesses.filter((access) => access.key === key && access.step <= step),
-    );
-    return { cards, key, vectors: vectorsOfPane(cards, [...accesses, ...shown]) };
-  };
   const [restart] = sides
     .flatMap(({ steps }) => steps.slice(step - 1, step))
     .flatMap((one) => restartOf(one) ?? []);
@@ -196,14 +171,16 @@ export function paneContents(
     if (failure !== undefined)
       return {
         figure: 'fails',
-        ...numbered(values[at]?.cards ?? [], values[at]?.key),
+        cards: values[at]?.cards ?? [],
+        key: values[at]?.key,
         sentence: failure.detail,
       };
     if (restart !== undefined) {
       const cards = versionsRead(side, step, restart.invocation, followed);
       return {
         ...(interruption ?? continuationOf(side, step, restart.invocation)),
-        ...numbered(cards, followed),
+        cards,
+        key: followed,
       };
     }
     const own = values[at];
@@ -212,10 +189,8 @@ export function paneContents(
       ...own.cards,
       ...replacedCards(own.cards, values[1 - at]?.cards ?? [], own.writes),
     ];
-    const { key, vectors } = numbered(cards, own.key);
     return {
-      key,
-      vectors,
+      key: own.key,
       figure: figureOf(own.cards, values[1 - at]?.cards ?? []),
       cards,
       areSiblings: own.cards.length > 1,
@@ -223,7 +198,7 @@ export function paneContents(
         conflictSentence(cards) ??
         (own.access === undefined
           ? `The store now has this value of ${followed}.`
-          : accessSentence(side, facts, own.access, vectors)),
+          : accessSentence(side, facts, own.access)),
     };
   });
 }

@@ -2,8 +2,6 @@
 import { coversVersion, type VersionVector } from '@stormglass/contract';
 import type { Experiment, LabKey } from '@stormglass/contract/lab';
 import { canonicalJson, LWW_WRITER } from '@stormglass/core';
-import { type SmallVectors, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
-import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { nameOfCall } from '../play/actors.ts';
 import { isRead } from '../play/cells.ts';
 import type { Side } from './comparison.ts';
@@ -82,19 +80,4 @@ export function replacedCards(
       ? { ...write, isReplaced: true }
       : [];
   });
-}
-
-type Versioned = Pick<ValueCard, 'version' | 'worker'>;
-
-/**
- * The numbers of a pane's versions. They are ranked among those of both panes, or an old and a new version
- * would both read 1. Timestamps and vectors stay apart.
- */
-export function vectorsOfPane(own: readonly Versioned[], all: readonly Versioned[]): SmallVectors {
-  const kinds = new Set(own.map(({ version }) => isTagged(version)));
-  return smallVectorsOf(
-    [...all.filter(({ version }) => kinds.has(isTagged(version))), ...own]
-      .filter(({ version }) => Object.keys(version).length > 0)
-      .map(({ version, worker }) => ({ version, writer: worker })),
-  );
 }

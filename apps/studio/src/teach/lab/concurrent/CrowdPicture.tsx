@@ -157,9 +157,9 @@ export function CrowdPicture({ experiment, level, outcome, title, isCompact }: C
               <StoreTile
                 key={key}
                 name={key}
-                note={siblings.length > 1 && `${siblings.length} concurrent values`}
+                note={siblings.length > 1 && `${siblings.length} siblings`}
                 tone={siblings.length > 1 ? 'bad' : undefined}
-                values={[{ value: valueText(value) }]}
+                value={valueText(value)}
               />
             ))}
             {summary && keys.length + stacks.length === 0 && (

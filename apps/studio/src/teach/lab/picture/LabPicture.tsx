@@ -1,19 +1,26 @@
 /** One play in the shared picture, with a button for everything that can come next. */
 import type { Moment } from '@stormglass/contract';
-import { formatMove, type PlayResult } from '@stormglass/contract/lab';
+import { formatMove } from '@stormglass/contract/lab';
 import { Ellipsis } from 'lucide-react';
 import { Fragment, type ReactNode, useMemo, useState } from 'react';
-import { VectorChips } from '../../../base/clock-glyph/VectorChips.tsx';
-import { CacheCard, StoreTile, Verdict } from '../../../base/step-picture/Cards.tsx';
+import type { Comparison } from '../../../base/clock-glyph/join-groups.tsx';
+import { CacheCard, ComparisonCard, Figure, StoreTile } from '../../../base/step-picture/Cards.tsx';
 import { excerptOf } from '../../../base/step-picture/excerpt.ts';
 import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
-import { StateTag } from '../../../base/step-picture/Tags.tsx';
+import { RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
+import { raceCaption, staleCaption } from '../../../base/step-picture/verdict.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { type Actor, actorsOf, isWaiting, unfoldedOf } from '../play/actors.ts';
 import type { Controls } from './Go.tsx';
-import { floorsOf, type Held, type KeyFloors } from './lab-floors.ts';
+import {
+  type ComparedRow,
+  floorsOf,
+  type Held,
+  type KeyFloors,
+  type LabComparison,
+} from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
 import { ActorPane, FoldedRuns } from './Runs.tsx';
 import { shownActorsOf } from './shown-actors.ts';
@@ -22,8 +29,6 @@ import styles from './Picture.module.css';
 
 interface LabPictureProps {
   readonly controls: Controls;
-  /** The whole order at this level. */
-  readonly wholePlay: PlayResult;
   readonly followed: string | undefined;
   readonly head: Moment | undefined;
   readonly form: 'wide' | 'compact' | 'strips';
@@ -70,23 +75,41 @@ function CacheMenu({
   );
 }
 
-/** Those of the verdict and of the unfolded calls come first. */
-function shownCaches({ caches, verdict }: KeyFloors, unfolded: readonly Actor[], count: number) {
+function tableOf({ kind, rows, reader, put }: LabComparison): Comparison {
+  const rowOf = ({ badge, preview, ...row }: ComparedRow) => ({
+    ...row,
+    ...(badge === undefined
+      ? { label: row.name }
+      : { badge: <RunBadge index={badge} name={row.name} /> }),
+    value: (
+      <Figure
+        value={excerptOf(preview, rows.find((other) => other.preview !== preview)?.preview)}
+        whole={preview}
+      />
+    ),
+  });
+  const [first, second, ...more] = rows;
+  const captionOf = kind === 'stale' ? staleCaption : raceCaption;
+  const caption = first && second && more.length === 0 ? captionOf(first, second) : undefined;
+  return { rows: rows.map(rowOf), caption, reader, put: put && rowOf(put) };
+}
+
+/** Those of the comparison and of the unfolded calls come first. */
+function shownCaches({ caches, comparison }: KeyFloors, unfolded: readonly Actor[], count: number) {
   const wanted = [
-    ...(verdict?.workers ?? []),
+    ...(comparison?.workers ?? []),
     ...unfolded.map(({ worker }) => worker),
     ...caches.map(({ worker }) => worker),
   ];
   const kept = [...new Set(wanted)]
     .filter((name) => caches.some(({ worker }) => worker === name))
-    .slice(0, verdict ? 2 : count);
+    .slice(0, comparison ? 2 : count);
   return caches.filter(({ worker }) => kept.includes(worker));
 }
 
 export function LabPicture(props: LabPictureProps) {
   const {
     controls,
-    wholePlay,
     followed,
     head,
     form,
@@ -104,8 +127,8 @@ export function LabPicture(props: LabPictureProps) {
     [experiment, play],
   );
   const floors = useMemo(
-    () => floorsOf(experiment, play, wholePlay, followed ?? ''),
-    [experiment, play, wholePlay, followed],
+    () => floorsOf(experiment, play, followed ?? ''),
+    [experiment, play, followed],
   );
   const hasGraph =
     !isSmall && !rule && graph !== undefined && (wantsGraph === true || actors.length === 1);
@@ -122,19 +145,18 @@ export function LabPicture(props: LabPictureProps) {
   const caches = rule
     ? floors.caches.filter(({ worker }) => worker !== reader).slice(0, 1)
     : shownCaches(floors, unfolded, isSmall ? 2 : 4);
-  const { tiles, verdict, vectors } = floors;
+  const { tiles, comparison } = floors;
   const messages = messagesOf(play, next, followed, isSmall ? 1 : 2);
-  const previews = [
-    ...caches.flatMap(({ rows }) => rows),
-    ...tiles.flatMap(({ values }) => values),
-  ].map(({ preview }) => preview);
+  const previews = [...caches.flatMap(({ rows }) => rows), ...tiles.map(({ held }) => held)].map(
+    ({ preview }) => preview,
+  );
   const shownOf = ({ preview, shown }: Held) => ({
     value: excerptOf(
       preview,
       previews.find((other) => other !== preview && other[0] === preview[0]),
     ),
     whole: preview,
-    vector: shown && <VectorChips {...shown} vectors={vectors} />,
+    version: shown && { ...shown, ...(form !== 'wide' && { isInline: true, entriesMax: 3 }) },
   });
   const last = play.accesses.findLast((access) => access.step === step && access.key === followed);
   const hasReplicas = tiles.length > 1;
@@ -182,7 +204,7 @@ export function LabPicture(props: LabPictureProps) {
           .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
       >
         <span className={styles['tools']}>
-          {isStale && (form === 'compact' || verdict?.kind !== 'stale') && (
+          {isStale && (form === 'compact' || comparison?.kind !== 'stale') && (
             <StateTag text="stale" tone="warn" />
           )}
           <CacheMenu
@@ -192,7 +214,9 @@ export function LabPicture(props: LabPictureProps) {
           />
         </span>
       </CacheCard>
-      {at === 0 && verdict && !rule && form !== 'compact' && <Verdict words={verdict} />}
+      {at === 0 && comparison && !rule && form === 'wide' && (
+        <ComparisonCard comparison={tableOf(comparison)} />
+      )}
     </Fragment>
   ));
   return (
@@ -214,14 +238,14 @@ export function LabPicture(props: LabPictureProps) {
             {followed === undefined ? (
               <Nothing>No run has touched a key yet.</Nothing>
             ) : (
-              tiles.map(({ replica, note, isSplit, values }) => (
+              tiles.map(({ replica, note, isSplit, held }) => (
                 <StoreTile
                   key={replica ?? ''}
                   name={replica ?? followed}
                   title={replica && `Replica ${replica}`}
                   note={note}
                   tone={isSplit ? 'bad' : undefined}
-                  values={values.map(shownOf)}
+                  {...shownOf(held)}
                 />
               ))
             )}

@@ -72,7 +72,6 @@ export function Pictures({
     return (
       <LabPicture
         controls={controlsOf(play)}
-        wholePlay={wholePlay}
         followed={followed}
         head={rule.isOpen ? head : leadScene?.head}
         form={isLow && !isNarrow ? 'strips' : 'wide'}
@@ -119,49 +118,45 @@ export function Pictures({
   const both = [other.level, experiment.level] as const;
   const contents = paneContents(comparison, step, followed);
   const isDifferent = comparison.differences.some((difference) => difference.step === step);
-  const pictures = mapBoth<Pick<Played, 'play' | 'wholePlay'>, ReactNode>(
-    [other, played],
-    (side, at) => {
-      const { messages, carriedBytes } = side.play.costs;
-      const actor = actingRun(side.play);
-      const result = sideResult(experiment, side.play, (at === 0 ? played : other).play);
-      const replay = replays[both[at]];
-      const status = side.play.isOver && replay?.ok ? replay.value.verdict.status : undefined;
-      const tone = status === 'broken' ? 'bad' : status === 'holds' ? 'good' : undefined;
-      return (
-        <LabPicture
-          key={at}
-          controls={controlsOf(side.play)}
-          wholePlay={side.wholePlay}
-          followed={followed}
-          head={
-            actor === undefined
-              ? undefined
-              : leadOfLastStep(side.play, timelineOfRun(side.play, actor), followed)
-          }
-          form="compact"
-          isSmall
-          label={`At ${levelWords(both[at])}`}
-          heading={
-            <>
-              <SideLevel both={both} side={at} />
-              {result !== undefined && (
-                <Ending tone={tone}>
-                  {tone && <OutcomeMark tone={tone} />} {result}
-                </Ending>
-              )}
-              <small className={styles['costs']}>
-                {countText(messages, 'message')} · {bytesText(carriedBytes)} of metadata
-              </small>
-              <div className={styles['why']}>
-                {isDifferent && <Ending>{contents[at].figure}</Ending>}
-                {isDifferent && <p>{contents[at].sentence}</p>}
-              </div>
-            </>
-          }
-        />
-      );
-    },
-  );
+  const pictures = mapBoth<Pick<Played, 'play'>, ReactNode>([other, played], (side, at) => {
+    const { messages, carriedBytes } = side.play.costs;
+    const actor = actingRun(side.play);
+    const result = sideResult(experiment, side.play, (at === 0 ? played : other).play);
+    const replay = replays[both[at]];
+    const status = side.play.isOver && replay?.ok ? replay.value.verdict.status : undefined;
+    const tone = status === 'broken' ? 'bad' : status === 'holds' ? 'good' : undefined;
+    return (
+      <LabPicture
+        key={at}
+        controls={controlsOf(side.play)}
+        followed={followed}
+        head={
+          actor === undefined
+            ? undefined
+            : leadOfLastStep(side.play, timelineOfRun(side.play, actor), followed)
+        }
+        form="compact"
+        isSmall
+        label={`At ${levelWords(both[at])}`}
+        heading={
+          <>
+            <SideLevel both={both} side={at} />
+            {result !== undefined && (
+              <Ending tone={tone}>
+                {tone && <OutcomeMark tone={tone} />} {result}
+              </Ending>
+            )}
+            <small className={styles['costs']}>
+              {countText(messages, 'message')} · {bytesText(carriedBytes)} of metadata
+            </small>
+            <div className={styles['why']}>
+              {isDifferent && <Ending>{contents[at].figure}</Ending>}
+              {isDifferent && <p>{contents[at].sentence}</p>}
+            </div>
+          </>
+        }
+      />
+    );
+  });
   return <TwoLevels both={both} isNarrow={isNarrow} pictures={pictures} />;
 }

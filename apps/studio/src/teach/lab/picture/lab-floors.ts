@@ -7,13 +7,12 @@ import {
   type LabCopy,
   type PlayResult,
 } from '@stormglass/contract/lab';
-import { levelTraits, type ShownVersion } from '@stormglass/core';
-import { type SmallVectors, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
+import type { ShownVersion } from '@stormglass/core';
+import type { CopyVersion } from '../../../base/clock-glyph/Copy.tsx';
+import { isSameVector, joinOf } from '../../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { writerOfWrite } from '../../../base/run/marks/access-versions.ts';
 import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
-import { staleVerdict, verdictOf, type VerdictWords } from '../../../base/step-picture/verdict.ts';
-import { namesText } from '../../../base/text/phrases.ts';
 import { isRead } from '../play/cells.ts';
 import { letterOf } from '../play/actors.ts';
 
@@ -21,8 +20,26 @@ export interface Held {
   readonly label: string;
   readonly mark?: MarkKind | undefined;
   readonly preview: string;
-  /** Absent where a vector would mislead: for a lattice, or a key that never had a value. */
-  readonly shown: ShownVersion | undefined;
+  /** Absent for a key that never had a value. */
+  readonly shown: CopyVersion | undefined;
+}
+
+export interface ComparedRow extends ShownVersion {
+  readonly name: string;
+  /** For a run that has a letter: the index of its badge. */
+  readonly badge?: number | undefined;
+  readonly preview: string;
+}
+
+/** The versions that the step compares. */
+export interface LabComparison {
+  readonly kind: 'race' | 'stale';
+  readonly rows: readonly ComparedRow[];
+  /** The run or node that has read the rows as siblings, and its put after that. */
+  readonly reader?: string | undefined;
+  readonly put?: ComparedRow | undefined;
+  /** The workers whose caches stand beside it. */
+  readonly workers: readonly string[];
 }
 
 export interface KeyFloors {
@@ -36,10 +53,9 @@ export interface KeyFloors {
     readonly replica?: string;
     readonly note: string;
     readonly isSplit: boolean;
-    readonly values: readonly Held[];
+    readonly held: Held;
   }[];
-  readonly verdict: (VerdictWords & { readonly workers: readonly string[] }) | undefined;
-  readonly vectors: SmallVectors;
+  readonly comparison: LabComparison | undefined;
 }
 
 export const previewOfCopy = ({ preview = 'none', siblings }: LabCopy): string =>
@@ -96,11 +112,29 @@ function raceOf(
   return rival && [rival, last];
 }
 
-/** @param wholePlay its versions share the numbers, so that those stay from step to step */
+/** The last read of the key, if it got siblings and nobody but its own run has written the key since. */
+function siblingReadOf(
+  { accesses, records }: PlayResult,
+  key: string,
+  writes: readonly LabAccess[],
+) {
+  const read = accesses.findLast((access) => access.key === key && isRead(access));
+  const record = records[(read?.seq ?? 0) - 1];
+  const values = (record?.kind === 'cache.read' && record.values) || [];
+  if (
+    read === undefined ||
+    !isSameVector(joinOf(values.map(({ version }) => version)), read.version) ||
+    values.length < 2
+  )
+    return undefined;
+  const later = writes.filter((write) => accesses.indexOf(write) > accesses.indexOf(read));
+  const isOwn = ({ run, operation }: LabAccess) => run === read.run && operation === 'put';
+  return later.every(isOwn) ? { read, values, put: later.at(-1) } : undefined;
+}
+
 export function floorsOf(
-  { workers, storages, level }: Experiment,
+  { workers, storages }: Experiment,
   play: PlayResult,
-  wholePlay: PlayResult,
   key: string,
 ): KeyFloors {
   const writes = writesOf(play, key);
@@ -112,11 +146,10 @@ export function floorsOf(
   const nameOf = ({ run, node }: LabAccess) => (play.runs.length > 1 ? letterOf(play, run) : node);
   const writerOf = (version: VersionVector) =>
     isLattice ? undefined : writes.findLast((write) => isSame(write.version, version));
-  const shownOf = (version: VersionVector): ShownVersion | undefined => {
-    const write = writerOf(version);
-    if (isLattice || Object.keys(version).length === 0) return undefined;
-    return write ? writeOf(play, write) : { version };
-  };
+  const copyOf = (version: VersionVector, holder: string, siblings: number) =>
+    Object.keys(version).length === 0
+      ? undefined
+      : { version, holder, siblings, stored: holder === 'store' ? undefined : stored?.version };
   const isOpen = (write: LabAccess) =>
     write.flushedStep === undefined &&
     play.runs.some(({ name, status }) => name === write.run && status === 'running');
@@ -133,9 +166,9 @@ export function floorsOf(
         : 'its copy';
     return {
       label,
-      mark: copy.siblings > 1 ? 'siblings' : write && 'write',
+      mark: write && 'write',
       preview: previewOfCopy(copy),
-      shown: shownOf(copy.version),
+      shown: copyOf(copy.version, copy.place, copy.siblings),
     };
   };
 
@@ -150,7 +183,7 @@ export function floorsOf(
       label: `${nameOf(write)}’s, not committed`,
       mark: 'uncommitted',
       preview: previewOfWrite(write),
-      shown: shownOf(write.version),
+      shown: writeOf(play, write),
     }));
     return {
       worker,
@@ -159,17 +192,8 @@ export function floorsOf(
     };
   });
 
-  const unclaimed = writes.filter(
-    (write) => !isOpen(write) && !isLattice && coversVersion(stored?.version ?? {}, write.version),
-  );
-  const siblings = (stored?.siblings ?? []).map((value) => {
-    const preview = JSON.stringify(value);
-    const at = unclaimed.findLastIndex((one) => previewOfWrite(one) === preview);
-    const [write] = at === -1 ? [] : unclaimed.splice(at, 1);
-    const version = stored?.siblings.length === 1 ? stored.version : write?.version;
-    return { label: write ? nameOf(write) : '', preview, shown: version && shownOf(version) };
-  });
-  const writers = namesText([...new Set(siblings.map(({ label }) => label).filter(Boolean))]);
+  const siblings = (stored?.siblings ?? []).map((value) => JSON.stringify(value));
+  const storedWrite = stored && writerOf(stored.version);
   const replicas = storages.flatMap((node) => copies.find(({ place }) => place === node) ?? []);
   const tiles =
     replicas.length > 1
@@ -177,56 +201,58 @@ export function floorsOf(
           replica: copy.place,
           note: isBehind(copy) ? 'behind' : at === 0 ? 'owner' : 'up to date',
           isSplit: false,
-          values: [heldOf(copy)],
+          held: heldOf(copy),
         }))
       : [
           {
-            note:
-              siblings.length > 1
-                ? `${siblings.length} concurrent values`
-                : writers && `from ${writers}`,
+            note: storedWrite ? `from ${nameOf(storedWrite)}` : '',
             isSplit: siblings.length > 1,
-            values:
-              siblings.length > 0
-                ? siblings.slice(0, 2)
-                : [{ label: '', preview: 'none', shown: undefined }],
+            held: {
+              label: '',
+              preview:
+                siblings.length > 2 ? `${siblings.length} values` : siblings.join(' | ') || 'none',
+              shown: stored && copyOf(stored.version, 'store', siblings.length),
+            },
           },
         ];
 
-  const onScreen = [
-    ...caches.flatMap(({ rows }) => rows),
-    ...tiles.flatMap(({ values }) => values),
-  ].flatMap(({ shown }) => shown ?? []);
-  const ofWholePlay = wholePlay.accesses
-    .filter((access) => access.key === key)
-    .map((access) => (isRead(access) ? { version: access.version } : writeOf(wholePlay, access)));
-  const race = raceOf(play, writes);
-  const vectors = smallVectorsOf(
-    [...ofWholePlay, ...(race ?? []).map((one) => writeOf(play, one)), ...onScreen].filter(
-      ({ version }) => Object.keys(version).length > 0,
-    ),
-    (race ?? onScreen).map(({ version }) => version),
-    levelTraits[level].isCausal ? workers : [],
-  );
-
-  const stale = caches.find(({ isStale }) => isStale)?.worker;
-  const fresh = workers.find((worker) =>
-    copies.some((copy) => copy.place === worker && !isBehind(copy)),
-  );
-  const named = (write: LabAccess) => ({ name: nameOf(write), version: write.version });
-  const ofRace = race && {
-    ...verdictOf(
-      {
-        kind: isTagged(race[1].version) ? 'timestamps' : 'concurrent',
-        pair: [named(race[0]), named(race[1])],
-      },
-      vectors,
-    ),
-    workers: race.map(({ worker }) => worker),
+  const rowOf = (write: LabAccess): ComparedRow => ({
+    ...writeOf(play, write),
+    name: nameOf(write),
+    badge: play.runs.length > 1 ? play.runs.findIndex(({ name }) => name === write.run) : undefined,
+    preview: previewOfWrite(write),
+  });
+  const comparisonOf = (): LabComparison | undefined => {
+    const joined = siblingReadOf(play, key, writes);
+    if (joined !== undefined) {
+      const rows = joined.values
+        .toSorted((a, b) => a.timestamp - b.timestamp)
+        .map(({ version, writer, preview = '' }) => {
+          const write = writerOf(version);
+          return write ? rowOf(write) : { version, writer, preview, name: 'another write' };
+        });
+      const { read, put } = joined;
+      return {
+        kind: 'race',
+        rows,
+        reader: nameOf(read),
+        put: put && rowOf(put),
+        workers: [read.worker],
+      };
+    }
+    const race = raceOf(play, writes);
+    if (race)
+      return { kind: 'race', rows: race.map(rowOf), workers: race.map(({ worker }) => worker) };
+    const stale = copies.find((copy) =>
+      caches.some(({ worker, isStale }) => isStale && worker === copy.place),
+    );
+    if (stale === undefined || stored === undefined || workers.length > 2) return undefined;
+    const newest = siblings.length > 1 ? `${siblings.length} values` : (siblings[0] ?? 'none');
+    const rows = [
+      { name: stale.place, version: stale.version, preview: previewOfCopy(stale) },
+      { name: 'the store', version: stored.version, preview: newest },
+    ];
+    return { kind: 'stale', rows, workers: [stale.place] };
   };
-  const ofStale =
-    stale === undefined
-      ? undefined
-      : { ...staleVerdict(stale, fresh ?? 'the store'), workers: [stale, fresh ?? stale] };
-  return { caches, tiles, vectors, verdict: ofRace ?? (workers.length > 2 ? undefined : ofStale) };
+  return { caches, tiles, comparison: comparisonOf() };
 }

@@ -10,14 +10,17 @@ import { playExperiment } from '@stormglass/lab';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decidingLineOf, ruleLinesOf } from '../../../base/step-picture/read-rule.ts';
-import { evaluateRule, needOnCard } from '../../../base/step-picture/testkit/evaluate-rule.ts';
+import {
+  countsOn,
+  evaluateRule,
+  needOnCard,
+} from '../../../base/step-picture/testkit/evaluate-rule.ts';
 import {
   followsRefusal,
   isRuled,
   type RuledRecord,
   sessionAt,
   sessionBefore,
-  versionsAt,
 } from '../../../inspect/step/session/session-at.ts';
 import { timelineOfRun } from './play-timeline.ts';
 
@@ -84,7 +87,6 @@ function shownAt(timeline: Timeline, head: Moment, read: RuledRecord) {
     key: read.key,
     need: read.required,
     entries: sessionAt(timeline, head).entries,
-    vectors: versionsAt(timeline, head, read.key, session).vectors,
   };
 }
 
@@ -121,7 +123,7 @@ test.each(allLevels)('at %s', async (level) => {
         const line = decidingLineOf(read);
         expect(evaluateRule(shown), place).toBe(line);
         const need = line === 1 ? undefined : needOnCard(shown);
-        if (need) expect(need, place).toEqual(shown.vectors.countsOf(read.required ?? {}));
+        if (need) expect(need, place).toEqual(countsOn(shown, read.required ?? {}));
         // The card takes a missing need from the read itself, so the need alone would not show a lost entry.
         const readSet = shown.entries.flatMap((entry) =>
           entry.part === 'Read set' ? entry.key : [],

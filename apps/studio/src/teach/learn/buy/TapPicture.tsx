@@ -1,10 +1,11 @@
 /** On a phone: the own write beside the one that it raced with. Nothing moves, and no classmate is named. */
 import type { RoundState, Tap } from '@stormglass/contract';
+import { FittedVector } from '../../../base/clock-glyph/FittedVector.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { StoreTile } from '../../../base/step-picture/Cards.tsx';
 import { Floors } from '../../../base/step-picture/Floors.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
-import { chipsOf, UpdateCards } from '../../../base/step-picture/Race.tsx';
+import { UpdateCards, writeOf } from '../../../base/step-picture/Race.tsx';
 import { AnnotationTag, RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { updateOf } from './updates.ts';
 import styles from './Buy.module.css';
@@ -18,7 +19,6 @@ export function TapPicture({
 }) {
   const taps = [mine, ...others.slice(0, 1)];
   const updates = taps.map((tap, at) => updateOf(tap, at === 0 ? 'You' : 'your classmate'));
-  const { ofRead, ofWrite } = chipsOf(updates);
   const [own] = updates;
   const counted = updates[taps.findIndex(({ status }) => status === 'counted')];
   if (own === undefined || mine.version === undefined) return null;
@@ -40,13 +40,15 @@ export function TapPicture({
             counted === undefined ? 'A later write' : counted === own ? 'Yours' : 'Your classmate’s'
           }
           note="counted"
-          values={counted ? [{ value: counted.wrote, vector: ofWrite(counted) }] : []}
+          value={counted?.wrote ?? ''}
+          version={counted && writeOf(counted)}
         />
       }
     >
       <p data-anchor="read">
         <Mark kind={mine.isHit === false ? 'miss' : 'hit'} size={14} />{' '}
-        {taps.length > 1 ? 'Both got' : 'You got'} <b>{own.read}</b> {ofRead(own)}
+        {taps.length > 1 ? 'Both got' : 'You got'} <b>{own.read}</b>{' '}
+        <FittedVector version={own.readVersion} entriesMax={2} isInline />
       </p>
       <ul>
         {taps.map(({ status, wrote }, at) => (

@@ -2,7 +2,7 @@
 import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../../base/class/invite/QrCode.tsx';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
 import { Mark } from '../../../base/run/marks/Mark.tsx';
 import { levels, levelWords } from '../../../base/text/levels.ts';
 import { StormGlass } from '../../../base/ui/StormGlass.tsx';
@@ -135,7 +135,7 @@ function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: Pla
     const groups = versions.comparison.values.map((value) => {
       const { vector = {}, event } = writes.find((write) => write.value === value) ?? {};
       const writer = event?.kind === 'stage' ? undefined : event?.machine;
-      return { label: value, rows: [{ version: vector, writer }] };
+      return { rows: [{ label: value, version: vector, writer }] };
     });
     return [groups];
   });
@@ -146,7 +146,7 @@ function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: Pla
       <ol className={styles['pairs']} aria-label="Pairs of vectors">
         {pairs.map((groups, at) => (
           <li key={at}>
-            <VersionColumns title={`Pair ${at + 1}`} groups={groups} isRaw />
+            <VersionTable title={`Pair ${at + 1}`} groups={groups} />
             <i role="img" aria-label="to fill in" />
           </li>
         ))}

@@ -97,7 +97,7 @@ export function Words({
           {head.text}
           {head.value && `: ${head.value}`}.{verdict && ` ${verdict.title}.`}
         </b>{' '}
-        {head.event?.caption ?? verdict?.sentences.join(' ') ?? reasonOf(head)}{' '}
+        {head.event?.caption ?? verdict?.text ?? reasonOf(head)}{' '}
       </>
     );
   }

@@ -1,13 +1,21 @@
 /** A story at one level and one event, in the shared picture. */
+import { levelTraits } from '@stormglass/core';
 import type { Claim, PlayedStory, StoryCopy } from '@stormglass/lessons';
 import { Fragment, useState } from 'react';
-import { CacheCard, StoreTile, Verdict } from '../../../base/step-picture/Cards.tsx';
+import type { Comparison } from '../../../base/clock-glyph/join-groups.tsx';
+import {
+  CacheCard,
+  ComparisonCard,
+  Figure,
+  Outcome as OutcomeCard,
+  StoreTile,
+} from '../../../base/step-picture/Cards.tsx';
 import { CodePane, FoldedRun } from '../../../base/step-picture/CodePane.tsx';
 import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import { OutcomeMark } from '../../../base/step-picture/LevelStrip.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
 import { AnnotationTag, RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
-import { staleVerdict } from '../../../base/step-picture/verdict.ts';
+import { staleCaption, staleWords } from '../../../base/step-picture/verdict.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
@@ -17,7 +25,7 @@ import { eventsOf, MASKED_VALUE, valueText } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 import { versionsViewOf } from './versions-view.ts';
 import { Versions } from './Versions.tsx';
-import { raceIn } from './race.ts';
+import { joinIn, raceIn, type StoryWriteRow } from './race.ts';
 import { factsOf } from './story-events.ts';
 import { StoryRule, StorySession } from './late-parts.tsx';
 import styles from './Stage.module.css';
@@ -92,8 +100,11 @@ export function StoryPicture(props: StoryPictureProps) {
 
   const people = peopleOf(scene, story, side, isCompared);
   const picked = people.find(({ name }) => pick?.event === scene.event && name === pick.name);
-  const race = rule || room.panes < 2 ? undefined : raceIn(story, events);
-  const racers = people.filter(({ name }) => race?.names.includes(name));
+  const hasVectors = levelTraits[story.level].isCausal;
+  const isTold = !isCompared && !rule;
+  const join = hasVectors && isTold && !isMasked ? joinIn(story, events) : undefined;
+  const race = rule || (room.panes < 2 && !hasVectors) ? undefined : raceIn(story, events);
+  const racers = people.filter(({ name }) => !join && room.panes > 1 && race?.names.includes(name));
   const unfolded = firstOf(
     people,
     [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
@@ -125,8 +136,17 @@ export function StoryPicture(props: StoryPictureProps) {
       )
     : firstOf(
         story.machines.toSorted(),
-        [...(race?.machines ?? []), now?.machine, ...used, ...(isMasked ? [] : holding)],
-        room.caches,
+        [
+          ...(join ? [join.machine, now?.machine] : (race?.machines ?? [])),
+          now?.machine,
+          ...used,
+          ...(isMasked ? [] : holding),
+        ],
+        join
+          ? 1
+          : hasVectors && race?.verdict && !isCompared
+            ? Math.min(2, room.caches)
+            : room.caches,
       );
   const keys = firstOf(
     story.facts.keys.map(({ key }) => key),
@@ -136,9 +156,26 @@ export function StoryPicture(props: StoryPictureProps) {
   // Siblings would answer a question about which write wins.
   const isHidden = ({ siblings }: StoryCopy) =>
     isMasked || (script.isBeforeQuestion === true && siblings.length > 1);
-  const shownOf = (copy: StoryCopy) => ({
-    value: isHidden(copy) ? MASKED_VALUE : valueText(copy.value),
-  });
+  const shownOf = (copy: StoryCopy) => {
+    const { version, machine, key, shares } = copy;
+    if (isHidden(copy)) return { value: MASKED_VALUE };
+    const isShown = (hasVectors || shares !== undefined) && Object.keys(version).length > 0;
+    const newest = machine && stored.find((candidate) => candidate.key === key);
+    return {
+      value: valueText(copy.value),
+      version: isShown
+        ? {
+            version,
+            shares,
+            holder: machine ?? 'store',
+            siblings: copy.siblings.length,
+            stored: newest && !isHidden(newest) ? newest.version : undefined,
+            // Several keys, or two levels, leave each copy one line.
+            ...((isCompared || keys.length > 1 || rule) && { isInline: true }),
+          }
+        : undefined,
+    };
+  };
   const isStale = (copy: StoryCopy) => {
     const newest = stored.find(({ key }) => key === copy.key) ?? copy;
     return !isHidden(copy) && copy.value !== newest.value && !newest.siblings.includes(copy.value);
@@ -154,26 +191,47 @@ export function StoryPicture(props: StoryPictureProps) {
   const maskedKeys = room.isSlide ? firstOf(keys, [now?.key], 1) : keys;
   const heldAt = (machine: string) =>
     isMasked
-      ? maskedKeys.map((key) => ({ machine, key, value: '', siblings: [] }))
+      ? maskedKeys.map((key) => ({ machine, key, value: '', siblings: [], version: {} }))
       : keysAt(machine).flatMap(
           (key) => copies.find((copy) => copy.machine === machine && copy.key === key) ?? [],
         );
   const stale = machines.flatMap(heldAt).find((copy) => copy.key === now?.key && isStale(copy));
-  const isTold = !isCompared && !rule;
   // The verdict on two writes would answer a question about them.
-  const ofRace =
-    isTold && !isMasked && script.isBeforeQuestion !== true ? race?.verdict : undefined;
-  const verdict =
-    ofRace ??
-    (isTold && stale && machines.length <= 2
-      ? staleVerdict(stale.machine ?? '', 'the store')
-      : undefined);
-  const verdictAt = ofRace
-    ? Math.max(
-        0,
-        machines.findIndex((machine) => race?.machines.includes(machine)),
-      )
-    : 0;
+  const isUndecided = isMasked || script.isBeforeQuestion === true;
+  const rowOf = ({ value, ...row }: StoryWriteRow) => {
+    const index = people.find(({ name }) => name === row.name)?.index;
+    const lead =
+      index === undefined
+        ? { label: row.name }
+        : { badge: <RunBadge index={index} name={row.name} /> };
+    return { ...row, ...lead, value: <Figure value={value} /> };
+  };
+  const comparisonCard = (comparison: Comparison, isHeldBack = false) => (
+    <ComparisonCard comparison={comparison} isUndecided={isHeldBack} />
+  );
+  const verdictCard = () => {
+    if (!isTold) return undefined;
+    if (join)
+      return comparisonCard({
+        ...join,
+        rows: join.rows.map(rowOf),
+        put: join.put && rowOf(join.put),
+      });
+    if (race?.verdict && hasVectors)
+      return comparisonCard({ rows: race.rows.map(rowOf) }, isUndecided);
+    if (race?.verdict && !isUndecided) return <OutcomeCard caption={race.verdict} />;
+    const newest = stored.find(({ key }) => key === stale?.key);
+    if (stale === undefined || newest === undefined || machines.length > 2) return undefined;
+    if (!hasVectors) return <OutcomeCard caption={staleWords(stale.machine ?? '', 'the store')} />;
+    const copyRow = ({ machine: name = 'the store', version, value }: StoryCopy) =>
+      rowOf({ name, version, writer: undefined, value: valueText(value) });
+    const [behind, ahead] = [copyRow(stale), copyRow(newest)];
+    return comparisonCard({ rows: [behind, ahead], caption: staleCaption(behind, ahead) });
+  };
+  const verdictAt = Math.max(
+    0,
+    machines.findIndex((machine) => race?.verdict && race.machines.includes(machine)),
+  );
   const hasDied = (machine: string) =>
     events.some(
       (candidate) =>
@@ -234,7 +292,7 @@ export function StoryPicture(props: StoryPictureProps) {
       >
         {heldAt(machine).some(isStale) && <StateTag text="stale" tone="warn" />}
       </CacheCard>
-      {at === verdictAt && verdict && <Verdict words={verdict} />}
+      {at === verdictAt && verdictCard()}
     </Fragment>
   ));
   // Two levels leave a slide no height for more cards, so its folded runs stand in the heading.
@@ -335,7 +393,7 @@ export function StoryPicture(props: StoryPictureProps) {
               title={copy.machine && `Replica ${copy.machine}`}
               note={copy.machine && copy.key}
               tone={copy.machine !== undefined && copy.machine === now?.replica ? 'now' : undefined}
-              values={[shownOf(copy)]}
+              {...shownOf(copy)}
             />
           ))
         )

@@ -19,18 +19,11 @@ export interface AtEvent {
   readonly event: StoryEvent | undefined;
 }
 
-/** The card and the rule number the versions alike, so that a reader can compare them. */
 function viewOf({ story, event }: AtEvent) {
   const session =
     event === undefined || event.kind === 'stage' ? undefined : sessionAt(story, event);
   const facts = factsOf(event);
-  const of = (key: string) =>
-    versionsOf(story, key, [
-      ...(key === event?.key && facts
-        ? [facts.required, facts.version, ...facts.held.map(({ version }) => version)]
-        : []),
-      ...(session?.entries ?? []).map((entry) => (entry.key === key ? entry.version : undefined)),
-    ]);
+  const of = (key: string) => versionsOf(story, key);
   return { session, facts, of };
 }
 

@@ -1,23 +1,30 @@
 /** The versions of a key in a story, or the shares of a counter at each place, in the studio's pictures. */
-import { CounterShares } from '../../../base/clock-glyph/CounterShares.tsx';
-import { VersionColumns } from '../../../base/clock-glyph/VersionColumns.tsx';
+import { Shares } from '../../../base/clock-glyph/Shares.tsx';
+import { captionOf } from '../../../base/clock-glyph/vector-order.ts';
+import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
 import { VersionPicture } from '../../../base/clock-glyph/VersionPicture.tsx';
 import { orderOfPair, type VersionsView, type WritesView } from './versions-view.ts';
 import styles from './Versions.module.css';
 
 function Pair({ view: { key, writes, hidesOrder } }: { readonly view: WritesView }) {
-  const groups = writes.map(({ version, writer, value, by }) => ({
-    label: (
-      <>
-        <b>{value}</b> <small>{by}</small>
-      </>
-    ),
-    rows: [{ version, writer }],
+  const rows = writes.map(({ version, writer, value = '', by }) => ({
+    version,
+    writer,
+    name: value,
+    label: value,
+    note: <small>{by}</small>,
   }));
+  const group = hidesOrder
+    ? { rows }
+    : { rows, kind: 'compared' as const, caption: captionOf(rows) };
   return (
     <div className={styles['pair']}>
-      <VersionColumns title={`Two versions of ${key}`} groups={groups} isRaw />
-      {!hidesOrder && <p data-testid="pair-order">{orderOfPair(writes)}</p>}
+      <VersionTable title={`Two versions of ${key}`} groups={[group]} isLarge />
+      {!hidesOrder && (
+        <p className="visually-hidden" data-testid="pair-order">
+          {orderOfPair(writes)}
+        </p>
+      )}
     </div>
   );
 }
@@ -37,7 +44,7 @@ export function Versions({ view }: { readonly view: VersionsView }) {
             {view.places.map(({ title, shares }) => (
               <div key={title} role="group" aria-label={title}>
                 <b>{title}</b>
-                <CounterShares shares={shares} />
+                <Shares shares={shares} />
               </div>
             ))}
           </div>

@@ -1,24 +1,34 @@
 /** The two people of a story who write one key side by side, and the verdict on their writes. Pure. */
 import { compareClocks, LWW_WRITER } from '@stormglass/core';
-import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
-import { smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
+import { isCounter, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
+import type { Caption, NamedVersion } from '../../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { verdictOf, type VerdictWords } from '../../../base/step-picture/verdict.ts';
+import { raceCaption } from '../../../base/step-picture/verdict.ts';
 import { personOf, valueText } from './rows.ts';
 
 type RunEvent = Exclude<StoryEvent, { kind: 'stage' }>;
 
+export interface StoryWriteRow extends NamedVersion {
+  readonly writer: string | undefined;
+  readonly value: string;
+}
+
 export interface Race {
+  readonly rows: readonly StoryWriteRow[];
   readonly names: readonly string[];
   readonly machines: readonly (string | undefined)[];
   /** The later of the two writes. */
   readonly write: StoryEvent;
   /** Absent if one write has seen the other, or if they merge. */
-  readonly verdict: VerdictWords | undefined;
+  readonly verdict: Caption | undefined;
 }
 
-const vectorOf = ({ versions }: PlayedStory, write: RunEvent) =>
-  versions[write.versions[0] ?? -1]?.vector ?? {};
+const writeOf = (story: PlayedStory, write: StoryEvent, id = write.versions[0]): StoryWriteRow => ({
+  name: write.kind === 'stage' ? 'a client' : personOf(story, write.run),
+  version: story.versions[id ?? -1]?.vector ?? {},
+  writer: write.machine,
+  value: valueText(story.versions[id ?? -1]?.value ?? write.value),
+});
 
 const readBefore = (events: readonly RunEvent[], write: RunEvent): RunEvent | undefined =>
   events
@@ -33,38 +43,27 @@ function verdictOn(
   events: readonly RunEvent[],
   first: RunEvent,
   second: RunEvent,
-): VerdictWords | undefined {
+): Caption | undefined {
   if ([first, second].some(({ value }) => value?.startsWith('+') || value?.startsWith('-')))
     return undefined;
-  const named = (write: RunEvent) => ({
-    name: personOf(story, write.run),
-    version: vectorOf(story, write),
-    writer: write.machine,
-    write,
-  });
-  const [a, b] = [named(first), named(second)];
-  const vectors = smallVectorsOf([a, b]);
+  const [a, b] = [writeOf(story, first), writeOf(story, second)];
   if (!isTagged(b.version)) {
     const order = compareClocks(
       new Map(Object.entries(a.version)),
       new Map(Object.entries(b.version)),
     );
-    return order === 'concurrent' ? verdictOf({ kind: order, pair: [a, b] }, vectors) : undefined;
+    return order === 'concurrent' ? raceCaption(a, b) : undefined;
   }
   const [earlier, later] = [readBefore(events, first), readBefore(events, second)];
   if (later?.versions.includes(first.versions[0] ?? -1)) return undefined;
   if (earlier === undefined || later === undefined || earlier.value !== later.value)
-    return verdictOf({ kind: 'timestamps', pair: [a, b] }, vectors);
+    return raceCaption(a, b);
   const [loser, winner] =
     (a.version[LWW_WRITER] ?? 0) > (b.version[LWW_WRITER] ?? 0) ? [b, a] : [a, b];
   return {
-    kind: 'lost-update',
     tone: 'bad',
     title: 'Lost update',
-    sentences: [
-      `Both read ${valueText(later.value)}.`,
-      `${winner.name}’s ${valueText(winner.write.value)} replaced ${loser.name}’s.`,
-    ],
+    text: `Both read ${valueText(later.value)}. ${winner.name}’s ${winner.value} replaced ${loser.name}’s.`,
   };
 }
 
@@ -85,9 +84,33 @@ export function raceIn(story: PlayedStory, past: readonly StoryEvent[]): Race | 
   const first = second && rivalOf(second);
   if (first === undefined || second === undefined) return undefined;
   return {
+    rows: [writeOf(story, first), writeOf(story, second)],
     names: [first, second].map(({ run }) => personOf(story, run)),
     machines: [first.machine, second.machine],
     write: second,
     verdict: verdictOn(story, events, first, second),
+  };
+}
+
+/** The last read that got siblings, and its run's put after it, until somebody else writes that key. */
+export function joinIn(story: PlayedStory, past: readonly StoryEvent[]) {
+  const read = past.findLast((event) => event.kind === 'read' && event.versions.length > 1);
+  if (read?.kind !== 'read' || isCounter(story, read.key ?? '')) return undefined;
+  const later = past
+    .slice(past.indexOf(read))
+    .filter(({ kind, key }) => kind === 'write' && key === read.key);
+  if (later.some((write) => write.kind === 'stage' || write.run !== read.run)) return undefined;
+  const rows = read.versions
+    .toSorted((a, b) => a - b)
+    .flatMap((id) => {
+      const write = story.events[story.versions[id]?.eventIndex ?? -1];
+      return write ? writeOf(story, write, id) : [];
+    });
+  const put = later.at(-1);
+  return {
+    rows,
+    reader: personOf(story, read.run),
+    machine: read.machine,
+    put: put && writeOf(story, put),
   };
 }

@@ -1,7 +1,7 @@
 /** The session and the read of a story's event. Pure. */
 import type { VersionVector } from '@stormglass/contract';
 import type { PlayedStory } from '@stormglass/lessons';
-import { identityOf, smallVectorsOf } from '../../../base/clock-glyph/small-vectors.ts';
+import { identityOf } from '../../../base/clock-glyph/vector-columns.ts';
 import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
 import {
   bindingEntries,
@@ -57,30 +57,13 @@ export function sessionAt(story: PlayedStory, event: RunEvent) {
   };
 }
 
-export function versionsOf(
-  story: PlayedStory,
-  key: string,
-  shown: readonly (VersionVector | undefined)[],
-): KeyVersions {
+export function versionsOf(story: PlayedStory, key: string): KeyVersions {
   const written = story.versions.filter(
     (version) => version.key === key && version.eventIndex !== undefined,
   );
-  const present = shown
-    .filter((one) => one !== undefined)
-    .filter((one) => Object.keys(one).length > 0);
   const reads = story.events
     .filter((event) => event.kind === 'read')
     .filter((event) => event.key === key);
-  const vectors = smallVectorsOf(
-    [
-      ...written.map(({ vector, eventIndex = -1 }) => ({
-        version: vector,
-        writer: story.events[eventIndex]?.machine,
-      })),
-      ...present.map((version) => ({ version })),
-    ],
-    present,
-  );
   const valueOf = (version: VersionVector) => {
     const isSame = (other: VersionVector = {}) => identityOf(other) === identityOf(version);
     const value =
@@ -89,5 +72,5 @@ export function versionsOf(
     // The write of a counter has its amount, and not the total.
     return value === undefined || value.startsWith('+') ? undefined : valueText(value);
   };
-  return { vectors, valueOf };
+  return { valueOf };
 }
