@@ -93,6 +93,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 24: the release 1.4.0.
  *     An endpoint may say `stableKeys`, a failed run `supersededBy` and `mayBeSuperseded`, and a retry
  *     `unlessSuperseded`.
+ *     A key of `traffic` has a `join`, and its copies have `siblings` and `shares`.
  */
 export const CONTRACT_VERSION = 24;
 

@@ -24,8 +24,6 @@ export interface FittedVectorProps extends Omit<VectorProps, 'table' | 'lookOf'>
   readonly entriesMax?: number | undefined;
 }
 
-const cardOf = (element: HTMLElement) => element.closest('[data-vector-room]');
-
 function WholeVersion({ version, writer, holder, stored, shares }: FittedVectorProps) {
   const own = { name: holder ?? 'the write', version, writer, label: holder };
   const rows = stored ? [own, { name: 'the store', version: stored, label: 'Store' }] : [own];
@@ -44,8 +42,8 @@ function WholeVersion({ version, writer, holder, stored, shares }: FittedVectorP
 export function FittedVector(props: FittedVectorProps) {
   const { stored, shares, entriesMax, ...vector } = props;
   const { version, holder } = vector;
-  const [room, ref] = useRoom(cardOf);
-  const columns = shares ? shareColumnsOf(shares).columns : columnsOf([version], Date.now());
+  const [room, ref] = useRoom();
+  const columns = shares ? shareColumnsOf(shares).columns : columnsOf([version], vector.stacksTime);
   const fits =
     entriesMax === undefined
       ? room === undefined || linesOf(columns, room.widthPx / room.emPx).length <= LINES_MAX

@@ -9,10 +9,16 @@ import {
   ownEntryOf,
   type ShownVersion,
   withoutEra,
-  writeCountText,
 } from '@stormglass/core';
 import { Fragment, type CSSProperties, type ReactNode } from 'react';
-import { cellPartsOf, type Column, columnsOf, countIn, workersOf } from './vector-columns.ts';
+import {
+  cellPartsOf,
+  type Column,
+  columnsOf,
+  countIn,
+  countTextOf,
+  workersOf,
+} from './vector-columns.ts';
 import styles from './Vector.module.css';
 
 /** How a cell stands to the same column of the vectors that it is compared with. */
@@ -62,6 +68,8 @@ export interface VectorProps extends ShownVersion {
   readonly lookOf?: ((column: Column) => CellLook | undefined) | undefined;
   /** In a line of text or a low row, each name stands before its count. */
   readonly isInline?: boolean | undefined;
+  /** A time takes two small lines, even if it is the only entry. */
+  readonly stacksTime?: boolean | undefined;
   /** In a table: all of its columns, those of this line, and those in which its compared rows differ. */
   readonly table?:
     | {
@@ -72,13 +80,20 @@ export interface VectorProps extends ShownVersion {
     | undefined;
 }
 
-export function Vector({ version, writer, holder, lookOf, isInline, table }: VectorProps) {
-  const nowMs = Date.now();
-  const columns = table?.columns ?? columnsOf([version], nowMs);
+export function Vector({
+  version,
+  writer,
+  holder,
+  lookOf,
+  isInline,
+  stacksTime,
+  table,
+}: VectorProps) {
+  const columns = table?.columns ?? columnsOf([version], stacksTime ?? isInline);
   if (columns.length === 0) return <small className={styles['absent']}>absent</small>;
   const line = table?.line ?? columns;
   const own = writer === undefined ? undefined : ownEntryOf({ version, writer });
-  const textOf = (column: Column) => writeCountText(column.writer, countIn(version, column), nowMs);
+  const textOf = (column: Column) => countTextOf(column.writer, countIn(version, column));
   const label = entriesText(columns.map((column) => ({ ...column, countText: textOf(column) })));
   const cellOf = (column: Column): CellProps => {
     const { above, main, after } = cellPartsOf(textOf(column), column.isStacked);
@@ -87,6 +102,7 @@ export function Vector({ version, writer, holder, lookOf, isInline, table }: Vec
       title: rawText(version, column),
       'data-name': table ? undefined : column.name,
       'data-look': lookOf?.(column),
+      'data-stacked': column.isStacked || undefined,
       'data-own': isOwn || undefined,
       'data-differs': table?.differs(column) || undefined,
       children: (

@@ -2,11 +2,10 @@
 import type { VersionVector } from '@stormglass/contract';
 import type { ShownVersion } from '@stormglass/core';
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { Fragment, type CSSProperties, type ReactNode, useState } from 'react';
-import { useBox } from '../ui/use-box.ts';
+import { Fragment, type CSSProperties, type ReactNode } from 'react';
 import { legendOf } from './clock-entries.ts';
-import { useRoom } from './use-room.ts';
-import { type Column, columnsOf, countIn, linesOf, widthOf } from './vector-columns.ts';
+import { useTableFit } from './use-table-fit.ts';
+import { type Column, columnsOf, countIn } from './vector-columns.ts';
 import { type Caption, verdictOf } from './vector-order.ts';
 import { type CellLook, Cells, Vector } from './Vector.tsx';
 import { VectorDialog } from './VectorDialog.tsx';
@@ -52,27 +51,10 @@ export interface VersionTableProps {
   readonly isList?: boolean | undefined;
 }
 
-const SMALL_TEXT_PX = 15;
 const LIST_LINES_MAX = 2;
 
-const itself = (element: HTMLElement) => element;
 export const versionsIn = (group: VersionGroup | undefined): VersionVector[] =>
   group?.rows.map(({ version }) => version).filter((version) => version !== undefined) ?? [];
-
-/** Gives up room in steps: first the rows' text, then the large type, and then the single line. */
-function useFit(columns: readonly Column[]) {
-  const [{ width }, tableRef] = useBox();
-  const [room, roomRef] = useRoom(itself);
-  /** The pixels that the rows' text takes beside the cells, as measured before it gave way. */
-  const [textPx, setTextPx] = useState<number>();
-  const { widthPx = Infinity, emPx = SMALL_TEXT_PX } = room ?? {};
-  const neededPx = widthOf(columns) * emPx;
-  const isCompact = textPx !== undefined && width - textPx < neededPx;
-  if (textPx === undefined && width > 0 && widthPx < neededPx) setTextPx(width - widthPx);
-  const isSmall = isCompact && widthPx < neededPx;
-  const lines = linesOf(columns, widthPx / (isSmall ? Math.min(emPx, SMALL_TEXT_PX) : emPx));
-  return { tableRef, roomRef, isCompact, isSmall, lines: lines.length > 0 ? lines : [[]] };
-}
 
 interface Layout {
   readonly columns: readonly Column[];
@@ -176,10 +158,7 @@ function Group({ group, before, layout }: GroupProps) {
           <div className={styles['cells']}>
             {version &&
               (isButton ? (
-                <VectorDialog
-                  text={`${columnsOf([version], 0).length} entries`}
-                  title="All entries"
-                >
+                <VectorDialog text={`${columnsOf([version]).length} entries`} title="All entries">
                   <VersionTable
                     title="All entries"
                     hasLegend
@@ -217,18 +196,16 @@ function Group({ group, before, layout }: GroupProps) {
       <div className={styles['rows']}>
         {lines.map((line, index) => (
           <Fragment key={index}>
-            {lines.length > 1 && <Names line={line} differs={differs} />}
+            {(lines.length > 1 || (isCompact && kind === 'compared' && before === undefined)) && (
+              <Names line={line} differs={differs} />
+            )}
             {rows.map((row, at) => rowOf(row, line, at))}
           </Fragment>
         ))}
       </div>
       {caption && (
         <p className={styles['caption']} data-testid="version-caption">
-          <b>
-            {caption.title}
-            <i>.</i>
-          </b>{' '}
-          {caption.text}
+          <b>{caption.title}</b> {caption.text}
         </p>
       )}
     </div>
@@ -238,11 +215,18 @@ function Group({ group, before, layout }: GroupProps) {
 export function VersionTable(props: VersionTableProps) {
   const { title, groups, headings = [], isLarge = false } = props;
   const versions = groups.flatMap(versionsIn);
-  const columns = columnsOf(versions, Date.now());
-  const { tableRef, roomRef, isCompact, isSmall, lines } = useFit(columns);
+  const columns = columnsOf(versions);
+  const { tableRef, roomRef, form, lines } = useTableFit(
+    columns,
+    isLarge,
+    JSON.stringify(versions),
+  );
+  const isCompact = form.startsWith('compact');
+  // The text that a comparison moves above its rows would part them from names in the head.
+  const hasNamesInGroups = lines.length > 1 || (isCompact && groups[0]?.kind === 'compared');
   const isButton = props.isList === true && lines.length > LIST_LINES_MAX;
   const compared = versionsIn(groups.find(({ kind }) => kind === 'compared'));
-  const differs = (column: Column) => isLarge && differsIn(compared, column);
+  const differs = (column: Column) => form.startsWith('beside') && differsIn(compared, column);
   const layout = { columns, lines: isButton ? [columns] : lines, isCompact, isButton, differs };
   const legend = props.hasLegend ? legendOf(versions) : '';
   const groupAt = (at: number) =>
@@ -257,8 +241,7 @@ export function VersionTable(props: VersionTableProps) {
       role="group"
       aria-label={title}
       data-large={isLarge || undefined}
-      data-compact={isCompact || undefined}
-      data-small={isSmall || undefined}
+      data-fit={form}
       data-wrapped={layout.lines.length > 1 || undefined}
       data-details={headings.length > 0 || undefined}
       data-captions={groups.some(({ caption }) => caption !== undefined) || undefined}
@@ -267,7 +250,7 @@ export function VersionTable(props: VersionTableProps) {
       <div className={styles['head']}>
         <span ref={roomRef} className={styles['room']} />
         {hasValues && !isLarge && !isCompact && <div className={styles['lead']}>Value</div>}
-        {lines.length === 1 && <Names line={columns} differs={differs} />}
+        {!hasNamesInGroups && <Names line={columns} differs={differs} />}
         {!isCompact && headings.length > 0 && (
           <div className={styles['details']}>
             {headings.map((heading, at) => (

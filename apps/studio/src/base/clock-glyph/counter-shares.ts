@@ -25,7 +25,7 @@ export function shareColumnsOf(shares: readonly Share[]) {
     amounts.set(withoutEra(writer), (amounts.get(withoutEra(writer)) ?? 0) + amount);
   const amountIn = ({ writer }: Column) => amounts.get(writer) ?? 0;
   const slots = Object.fromEntries([...amounts.keys()].map((writer) => [writer, 1]));
-  const columns = columnsOf([slots], 0).map((column) => {
+  const columns = columnsOf([slots]).map((column) => {
     const text = amountText(amountIn(column));
     return { ...column, widthEm: cellWidthOf(column.name, [text]) + PLUS_EM };
   });

@@ -1,7 +1,6 @@
 /** The rows of a comparison and a join: siblings, their join, and the put that read them. */
-import { writeCountText } from '@stormglass/core';
 import { namesText } from '../text/phrases.ts';
-import { countIn } from './vector-columns.ts';
+import { countIn, countTextOf } from './vector-columns.ts';
 import {
   type Caption,
   captionOf,
@@ -40,12 +39,12 @@ function putCaption({ name, version }: NamedRow, join: NamedVersion['version'], 
     ]);
   const raised = entriesAhead(version, join);
   const [only] = raised;
-  const before = only && writeCountText(only.writer, countIn(join, only), Date.now());
+  const before = only && countTextOf(only.writer, countIn(join, only));
   return {
     title: `${subjectOf(name)} covers ${all}`,
     text:
       only && raised.length === 1
-        ? `It keeps the join, and raises ${only.name} from ${before} to ${only.countText}.`
+        ? `It raises ${only.name} from ${before} to ${only.countText}.`
         : 'It is behind in no column.',
     tone: 'good' as const,
   };

@@ -8,15 +8,15 @@ interface Room {
 }
 
 /**
- * The room is `undefined` until it is measured, and while the element is hidden.
- * @param frameOf finds the element whose width counts, from the one that has the counts' font size
+ * The width of the nearest element with `data-vector-room`; `undefined` until it is measured. The ref is for
+ * an element inside it that has the counts' font size.
  */
-export function useRoom(frameOf: (element: HTMLElement) => Element | null) {
+export function useRoom() {
   const ref = useRef<HTMLSpanElement>(null);
   const [room, setRoom] = useState<Room>();
   useLayoutEffect(() => {
     const element = ref.current;
-    const frame = element && frameOf(element);
+    const frame = element?.closest('[data-vector-room]');
     if (!element || !frame) return undefined;
     const measure = () => {
       const { paddingLeft, paddingRight } = getComputedStyle(frame);
@@ -32,6 +32,6 @@ export function useRoom(frameOf: (element: HTMLElement) => Element | null) {
     const observer = new ResizeObserver(measure);
     observer.observe(frame);
     return () => observer.disconnect();
-  }, [frameOf]);
+  }, []);
   return [room, ref] as const;
 }

@@ -4,6 +4,7 @@ import {
   isTimestamp,
   processName,
   versionEntriesOf,
+  wallMsOf,
   withoutEras,
   writeCountText,
   type WriterId,
@@ -48,6 +49,22 @@ export const countIn = (version: VersionVector, { writer }: Pick<Column, 'writer
 export const identityOf = (version: VersionVector): string =>
   JSON.stringify([...countsOf(version)].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
+/** The clocks of the Lab and of lessons start at this time, so its day is their today. */
+const SIMULATION_START_MS = Date.UTC(2026, 0, 1);
+const DAY_MS = 86_400_000;
+
+/** The time whose date the notation leaves out, for a text with these counts. */
+export function nowFor(counts: readonly number[]): number {
+  const isSimulated = counts.some((count) => {
+    const sinceMs = wallMsOf(count) - SIMULATION_START_MS;
+    return sinceMs >= 0 && sinceMs < DAY_MS;
+  });
+  return isSimulated ? SIMULATION_START_MS : Date.now();
+}
+
+export const countTextOf = (writer: WriterId, count: number): string =>
+  writeCountText(writer, count, nowFor([count]));
+
 export function cellPartsOf(countText: string, isStacked = false): CellParts {
   const [, millions, rest = ''] = /^(\d+M\+)(\d+)$/u.exec(countText) ?? [];
   if (millions !== undefined) return { above: millions, main: rest, after: '' };
@@ -68,18 +85,24 @@ export function cellWidthOf(name: string, texts: readonly string[], isStacked = 
     const line = (digits + main.length) * (WIDTH_EM.digit / 2) + after.length * small;
     return Math.max(line, above.length * small) + WIDTH_EM.padding;
   });
-  return Math.max(WIDTH_EM.least, name.length * WIDTH_EM.smallCharacter + 0.2, ...widths);
+  return Math.max(WIDTH_EM.least, name.length * WIDTH_EM.smallCharacter + 0.25, ...widths);
 }
 
-/** A column for each entry that any of the versions has. */
-export function columnsOf(versions: readonly VersionVector[], nowMs: number): readonly Column[] {
+/**
+ * A column for each entry that any of the versions has.
+ * @param stacksTime a time takes two small lines even if it stands alone
+ */
+export function columnsOf(
+  versions: readonly VersionVector[],
+  stacksTime = false,
+): readonly Column[] {
   const writers = new Set(versions.flatMap((version) => [...countsOf(version).keys()]));
   const columns = versionEntriesOf(Object.fromEntries([...writers].map((id) => [id, 1]))).map(
     ({ writer, name }) => {
       const counts = versions.map((version) => countIn(version, { writer }));
       const hasTimes = counts.some((count) => isTimestamp(writer, count));
-      const isStacked = hasTimes && writers.size > 1;
-      const texts = counts.map((count) => writeCountText(writer, count, nowMs));
+      const isStacked = hasTimes && (stacksTime || writers.size > 1);
+      const texts = counts.map((count) => countTextOf(writer, count));
       const worker = processName(writer);
       const widthEm = cellWidthOf(name, texts, isStacked);
       return {

@@ -2,7 +2,7 @@
 import type { VersionVector } from '@stormglass/contract';
 import { versionEntriesOf } from '@stormglass/core';
 import { capital, namesText } from '../text/phrases.ts';
-import { countsOf } from './vector-columns.ts';
+import { countsOf, nowFor } from './vector-columns.ts';
 import { isTagged } from './version-graph.ts';
 
 export type Verdict = 'concurrent' | 'covers' | 'same';
@@ -23,7 +23,7 @@ const COLUMNS_NAMED_MAX = 4;
 
 /** The entries in which `version` has the larger count. */
 export const entriesAhead = (version: VersionVector, other: VersionVector) =>
-  versionEntriesOf(Object.fromEntries(countsOf(version)), Date.now()).filter(
+  versionEntriesOf(Object.fromEntries(countsOf(version)), nowFor(Object.values(version))).filter(
     ({ writer, count }) => count > (countsOf(other).get(writer) ?? 0),
   );
 

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sharesByWorker, sumText } from './counter-shares.ts';
 import { columnsOf, shownCardsOf } from './picture-layout.ts';
 import { type GraphWrite, newestIn, placeWrites, writerOfCard } from './version-graph.ts';
 
@@ -54,15 +53,4 @@ test('a full column keeps the writes that were read', () => {
     ['r2,r3,r6', 2],
     ['z', 0],
   ]);
-});
-
-test('the shares of a counter are summed by worker, and add up', () => {
-  const amounts = { 'w17.1': 70, 'w2.1': 120, 'w2.1-2': 110, 'api16.1': -5 };
-  const shares = Object.entries(amounts).map(([writer, amount]) => ({ writer, amount }));
-  expect(sharesByWorker(shares)).toEqual([
-    ['HTTP on m2', -5],
-    ['w2', 230],
-    ['w17', 70],
-  ]);
-  expect(sumText([230, -5, 0.1, 0.2])).toBe('230 − 5 + 0.1 + 0.2 = 225.3');
 });

@@ -50,10 +50,12 @@ interface PictureProps {
 /** The forms of the lower floors, with their height together and the keys in a cache's card. */
 const FORMS = {
   tall: { height: 356, rows: 3 },
-  short: { height: 256, rows: 1 },
+  short: { height: 236, rows: 1 },
   strips: { height: 98, rows: 0 },
 };
 const NARROW = 640;
+/** The pixels that the top floor gives up, so that the lower floors can show vectors. */
+const VECTORS_BONUS = 60;
 /** A higher picture opens its foldable floors by itself. */
 const HIGH = 664;
 /** The width that a card or a tile needs. */
@@ -77,8 +79,11 @@ export function Picture(props: PictureProps) {
   const inset = (title ?? corner) === undefined ? 20 : 60;
   const room = useMemo(() => ({ inset, askFor }), [inset]);
   const isNarrow = width < NARROW;
-  const fits = (form: keyof typeof FORMS) => height - FORMS[form].height >= wanted;
-  const fitting = fits('tall') && !isNarrow ? 'tall' : fits('short') ? 'short' : 'strips';
+  const fits = (form: keyof typeof FORMS, bonus = 0) =>
+    height - FORMS[form].height + bonus >= wanted;
+  // Vectors are worth a tighter top floor.
+  const isShort = fits('short', store[0]?.version === undefined ? 0 : VECTORS_BONUS);
+  const fitting = fits('tall') && !isNarrow ? 'tall' : isShort ? 'short' : 'strips';
   const isFolded = floors !== undefined || fitting === 'strips';
   const isHigh = height > HIGH && !isNarrow;
   const isOpened = isChosen ?? (floors === 'foldable' && isHigh);

@@ -1,7 +1,7 @@
 /** The cards of the lower floors: a cache, a comparison of versions, and a tile of the store. */
 import type { ReactNode } from 'react';
 import { legendOf } from '../clock-glyph/clock-entries.ts';
-import { Copy, type CopyVersion } from '../clock-glyph/Copy.tsx';
+import { Copy, type CopyVersion, Siblings } from '../clock-glyph/Copy.tsx';
 import { type Comparison, joinGroupsOf } from '../clock-glyph/join-groups.tsx';
 import { columnsOf, widthOf } from '../clock-glyph/vector-columns.ts';
 import type { Caption } from '../clock-glyph/vector-order.ts';
@@ -115,13 +115,14 @@ interface ComparisonCardProps {
 export function ComparisonCard({ comparison, isUndecided, heading, anchor }: ComparisonCardProps) {
   const groups = isUndecided ? [{ rows: comparison.rows }] : joinGroupsOf(comparison);
   const versions = groups.flatMap(versionsIn);
-  const cellsEm = widthOf(columnsOf(versions, Date.now()));
+  const cellsEm = widthOf(columnsOf(versions));
   return (
     <div
       className={styles['comparison']}
       style={{
         flexBasis: `calc(${cellsEm} * var(--large-vector-text, 24px) + var(--comparison-text, ${isUndecided ? 14 : 34}em))`,
       }}
+      data-comparison
       data-anchor={anchor}
       data-current={anchor !== undefined || undefined}
       data-testid={isUndecided ? undefined : 'step-verdict'}
@@ -162,10 +163,11 @@ export function StoreTile({ name, title, note, tone, ...shown }: StoreTileProps)
               {title ?? <code>{name}</code>}
             </span>{' '}
             {Boolean(note) && <span>{note}</span>}
+            <Siblings count={shown.version?.siblings} />
           </p>
         }
         value={<Figure {...shown} />}
-        version={shown.version}
+        version={shown.version && { ...shown.version, siblings: undefined }}
       />
     </div>
   );

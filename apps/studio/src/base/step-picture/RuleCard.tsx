@@ -1,10 +1,10 @@
 /** The cache that reads, unfolded: the rule of its level, with its copies, and the deciding line lit. */
 import type { VersionVector } from '@stormglass/contract';
-import { type ConsistencyLevel, levelTraits, writeCountText } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { FittedVector } from '../clock-glyph/FittedVector.tsx';
-import { countIn } from '../clock-glyph/vector-columns.ts';
+import { countIn, countTextOf } from '../clock-glyph/vector-columns.ts';
 import {
   type Caption,
   entriesAhead,
@@ -109,7 +109,7 @@ function judge(
   if (verdict === 'too-old') {
     const [ahead] = entriesAhead(need ?? {}, version);
     if (ahead === undefined || isTagged(need ?? {})) return { words: 'too old', tone: 'bad' };
-    const own = writeCountText(ahead.writer, countIn(version, ahead), Date.now());
+    const own = countTextOf(ahead.writer, countIn(version, ahead));
     return { words: `${ahead.name}: ${own} < ${ahead.countText}`, tone: 'bad' };
   }
   if (verdict === 'unused' && read && servesOtherBranch(read)) return { words: 'passed over' };
@@ -143,7 +143,7 @@ function needCaption(copy: VersionVector, need: VersionVector, isServed: boolean
   if (behind.length > 0)
     return {
       tone,
-      title: 'The copy does not cover the need',
+      title: 'It does not cover the need',
       text: `It is behind in ${namesText(behind)}.`,
     };
   const text = isServed
@@ -164,7 +164,11 @@ function NeedTable({ card }: { readonly card: RuleCardProps }) {
   const caption = needCaption(copy.version, required, copy.verdict === 'served');
   return (
     <div className={styles['need']}>
-      <VersionTable title="The copy and the need" groups={[{ kind: 'compared', rows, caption }]} />
+      <VersionTable
+        title="The copy and the need"
+        groups={[{ kind: 'compared', rows, caption }]}
+        isLarge
+      />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** The panel that compares and joins versions of the followed key. Any hot key can be followed. */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { keyAddress, lessonAddress, listedRunAddress } from '../../base/address/addresses.ts';
 import { legendOf } from '../../base/clock-glyph/clock-entries.ts';
@@ -26,16 +26,35 @@ function stepAddressOf({ dag }: DagTraffic, { key, join }: TrafficKey): string |
   return listedRunAddress({ dag, invocation: second.invocation }, query);
 }
 
-function Versions({ shown }: { readonly shown: TrafficKey }) {
+/** @param children the links, which stay in view if the panel has no room for its legend */
+function Versions({
+  shown,
+  children,
+}: {
+  readonly shown: TrafficKey;
+  readonly children: ReactNode;
+}) {
   const { key, store } = shown;
   if (store?.shares !== undefined)
-    return <CounterTable name={key} version={store.version} shares={store.shares} />;
+    return (
+      <>
+        <CounterTable name={key} version={store.version} shares={store.shares} />
+        {children}
+      </>
+    );
   const groups = versionGroupsOf(shown);
   const versions = groups.flatMap(versionsIn);
-  if (versions.length === 0) return <p>No write of this key is known.</p>;
+  if (versions.length === 0)
+    return (
+      <>
+        <p>No write of this key is known.</p>
+        {children}
+      </>
+    );
   return (
     <>
       <VersionTable title={`The newest versions of ${key}`} groups={groups} />
+      {children}
       <p data-legend>
         {versions.every(isTagged)
           ? 'These writes have a time (UTC), and no vector. The causal levels have vectors.'
@@ -93,20 +112,21 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
         onFocus={() => setFocus(true)}
         onBlur={() => setFocus(false)}
       >
-        <Versions shown={shown} />
-        <p>
-          {stepAddress !== undefined && (
-            <>
-              <Link href={stepAddress}>Step through these runs</Link>
-              {' · '}
-            </>
-          )}
-          <Link href={runsOf(traffic, { read: key })}>Its readers</Link>
-          {' · '}
-          <StudioLink href={lessonAddress('before-after-or-concurrent')}>
-            Lesson on vectors
-          </StudioLink>
-        </p>
+        <Versions shown={shown}>
+          <p>
+            {stepAddress !== undefined && (
+              <>
+                <Link href={stepAddress}>Step through these runs</Link>
+                {' · '}
+              </>
+            )}
+            <Link href={runsOf(traffic, { read: key })}>Its readers</Link>
+            {' · '}
+            <StudioLink href={lessonAddress('before-after-or-concurrent')}>
+              Lesson on vectors
+            </StudioLink>
+          </p>
+        </Versions>
       </div>
     </section>
   );

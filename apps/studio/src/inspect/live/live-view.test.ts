@@ -2,7 +2,7 @@ import type { DagTraffic, TrafficKey, TrafficVersion } from '@stormglass/contrac
 import { expect, test } from 'vitest';
 import { type Counted, rateText, shareText } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
-import { groupsOf, leadingSiblingsOf, prefixOf, siblingsText, storeText } from './key-versions.ts';
+import { groupsOf, prefixOf, storeText } from './key-versions.ts';
 import { callsAlong, nodeFiguresOf } from './node-figures.ts';
 import { newestLossOf, noneLostText } from './none-lost.ts';
 import { columnOf, costText } from './repair/repair-texts.ts';
@@ -330,21 +330,6 @@ test('refused calls are in the headline and the totals, also without any run', (
   expect(runsScaleOf([second(3, { refused: 41 })])).toBe(50);
 });
 
-const put = (preview: string, read: string): TrafficVersion => ({
-  ...{ version: {}, preview, write: { read: { preview: read } }, stored: true, caches: [] },
-});
-
-test("the store's card leads with the sibling that a get returns, and then the newest", () => {
-  const siblings = ['1', '2', '3'].map((value) => put(value, '0'));
-  const shown = (returned?: string) =>
-    leadingSiblingsOf(siblings, returned).map(({ preview }) => preview);
-  expect([shown('1'), shown('3'), shown()]).toEqual([
-    ['1', '3'],
-    ['3', '2'],
-    ['3', '2'],
-  ]);
-});
-
 test('the headline counts the other keys that lost updates, and p95 links to the time of work', () => {
   const keys = [key('a', { lostUpdates: 9 }), key('b', { lostUpdates: 1 })];
   expect(sentenceOf({ keys })).toBe(
@@ -352,12 +337,6 @@ test('the headline counts the other keys that lost updates, and p95 links to the
   );
   const p95 = totalsOf(trafficWith({ p95Ms: 100 })).at(-1);
   expect(filtersOf(p95?.href)).toMatchObject({ minWorkMs: '90' });
-});
-
-test('siblings are said to have read and put the same only if they did', () => {
-  expect(siblingsText([put('4', '5')])).toBeUndefined();
-  expect(siblingsText([put('4', '5'), put('4', '5')])).toBe('Both read 5, and both put 4.');
-  expect(siblingsText([put('4', '5'), put('4', '6')])).toBe('2 concurrent values');
 });
 
 test('a prefix is left out only if all keys have it, and none becomes empty', () => {

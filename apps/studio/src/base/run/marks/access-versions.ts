@@ -7,7 +7,7 @@ import type {
   WriteRecord,
 } from '@stormglass/contract';
 import { type ShownVersion, versionText, writerAfter } from '@stormglass/core';
-import { countsOf, identityOf } from '../../clock-glyph/vector-columns.ts';
+import { countsOf, identityOf, nowFor } from '../../clock-glyph/vector-columns.ts';
 import { countText } from '../../text/format-amount.ts';
 
 const SIBLINGS_NAMED_MAX = 3;
@@ -52,7 +52,7 @@ export function versionInRun(
 
 /** A version as the label of a node or a lane: its whole vector, or else the number of its entries. */
 export function labelOfVersion(version: VersionVector): string {
-  const text = versionText(version, [], Date.now());
+  const text = versionText(version, [], nowFor(Object.values(version)));
   const { size } = countsOf(version);
   if (text.length <= LABEL_LENGTH_MAX) return text;
   return size > 1 ? countText(size, 'entry', 'entries') : '';
@@ -62,7 +62,11 @@ export function labelOfVersion(version: VersionVector): string {
 export const showVersionsOf =
   ({ version, required = {}, held }: ReadRecord) =>
   (shown: VersionVector): string =>
-    versionText(shown, [version, required, ...held.map((copy) => copy.version ?? {})], Date.now());
+    versionText(
+      shown,
+      [version, required, ...held.map((copy) => copy.version ?? {})],
+      nowFor(Object.values(version)),
+    );
 
 /** The version of a write or a read; for a read of a few siblings, that of each. */
 export function versionsOfAccess(

@@ -24,10 +24,9 @@ export function countsOn({ lines, need, entries }: ShownRule, version: VersionVe
     need,
     ...[...entries, ...lines.flatMap(({ copies }) => copies)].map((shown) => shown.version),
   ];
-  return columnsOf(
-    all.filter((shown) => shown !== undefined),
-    0,
-  ).map((column) => countIn(version, column));
+  return columnsOf(all.filter((shown) => shown !== undefined)).map((column) =>
+    countIn(version, column),
+  );
 }
 
 /** The need as line 2 computes it from the session's card; `undefined` if the line names no part of it. */

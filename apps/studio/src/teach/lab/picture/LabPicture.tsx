@@ -193,6 +193,8 @@ export function LabPicture(props: LabPictureProps) {
   const isSpare = (actor: Actor) =>
     isSmall && !isWaiting(actor) && unfolded.some(({ run }) => run === actor.run);
   const folded = actors.filter((actor) => !unfolded.includes(actor) && !isSpare(actor));
+  // The table has the writes, so the cards beside it keep their copies.
+  const isCompared = comparison !== undefined && !rule && form === 'wide';
   const cards = caches.map(({ worker, rows, isStale }, at) => (
     <Fragment key={worker}>
       <CacheCard
@@ -200,7 +202,7 @@ export function LabPicture(props: LabPictureProps) {
         isCurrent={last?.worker === worker}
         empty={followed === undefined ? 'no key yet' : 'no copy'}
         rows={rows
-          .slice(0, form === 'compact' ? 1 : 2)
+          .slice(...(isCompared ? [-1] : [0, form === 'compact' ? 1 : 2]))
           .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
       >
         <span className={styles['tools']}>
@@ -214,9 +216,7 @@ export function LabPicture(props: LabPictureProps) {
           />
         </span>
       </CacheCard>
-      {at === 0 && comparison && !rule && form === 'wide' && (
-        <ComparisonCard comparison={tableOf(comparison)} />
-      )}
+      {at === 0 && isCompared && <ComparisonCard comparison={tableOf(comparison)} />}
     </Fragment>
   ));
   return (

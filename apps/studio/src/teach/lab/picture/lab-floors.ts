@@ -7,7 +7,7 @@ import {
   type LabCopy,
   type PlayResult,
 } from '@stormglass/contract/lab';
-import type { ShownVersion } from '@stormglass/core';
+import { levelTraits, type ShownVersion } from '@stormglass/core';
 import type { CopyVersion } from '../../../base/clock-glyph/Copy.tsx';
 import { isSameVector, joinOf } from '../../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
@@ -133,7 +133,7 @@ function siblingReadOf(
 }
 
 export function floorsOf(
-  { workers, storages }: Experiment,
+  { workers, storages, level }: Experiment,
   play: PlayResult,
   key: string,
 ): KeyFloors {
@@ -149,7 +149,13 @@ export function floorsOf(
   const copyOf = (version: VersionVector, holder: string, siblings: number) =>
     Object.keys(version).length === 0
       ? undefined
-      : { version, holder, siblings, stored: holder === 'store' ? undefined : stored?.version };
+      : {
+          version,
+          holder,
+          siblings,
+          stacksTime: levelTraits[level].isCausal,
+          stored: holder === 'store' ? undefined : stored?.version,
+        };
   const isOpen = (write: LabAccess) =>
     write.flushedStep === undefined &&
     play.runs.some(({ name, status }) => name === write.run && status === 'running');
@@ -162,7 +168,7 @@ export function floorsOf(
     const label = write
       ? `${nameOf(write)}’s, committed`
       : isFirst(copy.version)
-        ? 'its copy from the start'
+        ? 'from the start'
         : 'its copy';
     return {
       label,

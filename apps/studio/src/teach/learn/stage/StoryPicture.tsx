@@ -167,6 +167,7 @@ export function StoryPicture(props: StoryPictureProps) {
         ? {
             version,
             shares,
+            stacksTime: true,
             holder: machine ?? 'store',
             siblings: copy.siblings.length,
             stored: newest && !isHidden(newest) ? newest.version : undefined,

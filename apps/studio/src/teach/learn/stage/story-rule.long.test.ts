@@ -4,9 +4,13 @@ import { playStory } from '@stormglass/lessons/engine';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decidingLineOf, ruleLinesOf } from '../../../base/step-picture/read-rule.ts';
-import { evaluateRule, needOnCard } from '../../../base/step-picture/testkit/evaluate-rule.ts';
+import {
+  countsOn,
+  evaluateRule,
+  needOnCard,
+} from '../../../base/step-picture/testkit/evaluate-rule.ts';
 import { factsOf } from './story-events.ts';
-import { sessionAt, versionsOf } from './story-session.ts';
+import { sessionAt } from './story-session.ts';
 
 const key = fc.constantFrom('x', 'y');
 const worker = fc.constantFrom('A', 'B', 'C');
@@ -70,24 +74,17 @@ test.each(allLevels)('at %s', async (level) => {
       const facts = factsOf(event);
       if (facts === undefined || event.kind === 'stage') continue;
       const { entries } = sessionAt(story, event);
-      const own = entries.filter((entry) => entry.key === event.key);
-      const { vectors } = versionsOf(story, event.key!, [
-        facts.required,
-        facts.version,
-        ...[...facts.held, ...own].map(({ version }) => version),
-      ]);
       const shown = {
         lines: ruleLinesOf(level, facts),
         key: event.key!,
         need: facts.required,
         entries,
-        vectors,
       };
       const place = `${event.id} of\n${lines.join('\n')}\n${JSON.stringify(facts)}`;
       const line = decidingLineOf(facts);
       expect(evaluateRule(shown), place).toBe(line);
       const need = line === 1 ? undefined : needOnCard(shown);
-      if (need) expect(need, place).toEqual(vectors.countsOf(facts.required ?? {}));
+      if (need) expect(need, place).toEqual(countsOn(shown, facts.required ?? {}));
       lit.add(line);
     }
   }
