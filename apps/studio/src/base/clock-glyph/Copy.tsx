@@ -30,14 +30,17 @@ export function Siblings({ count = 0, isShort = false }) {
 export function Copy({ label, value, version, note }: CopyProps) {
   const { siblings = 0, shares, isInline = false } = version ?? {};
   return (
-    <div className={styles['copy']} data-vector-room>
+    <div className={styles['copy']} data-inline={isInline || undefined} data-vector-room>
       <div className={styles['lead']}>
         {label} {shares === undefined && value}
       </div>{' '}
       {version && <FittedVector {...version} />} {isInline && <Siblings count={siblings} isShort />}
       {!isInline && (siblings > 1 || Boolean(note)) && (
         <div className={styles['foot']}>
-          <Siblings count={siblings} /> <span>{note}</span>
+          <span>
+            <Siblings count={siblings} />
+          </span>{' '}
+          <span>{note}</span>
         </div>
       )}
     </div>

@@ -2,8 +2,9 @@
 import type { VersionVector } from '@stormglass/contract';
 import { type Share, shareColumnsOf } from './counter-shares.ts';
 import { Shares, Total } from './Shares.tsx';
+import { useColumns } from './use-columns.ts';
 import { useRoom } from './use-room.ts';
-import { type Column, columnsOf, countIn, linesOf } from './vector-columns.ts';
+import { type Column, countIn, linesOf } from './vector-columns.ts';
 import { captionOf } from './vector-order.ts';
 import { Vector, type VectorProps } from './Vector.tsx';
 import { VectorDialog } from './VectorDialog.tsx';
@@ -43,7 +44,8 @@ export function FittedVector(props: FittedVectorProps) {
   const { stored, shares, entriesMax, ...vector } = props;
   const { version, holder } = vector;
   const [room, ref] = useRoom();
-  const columns = shares ? shareColumnsOf(shares).columns : columnsOf([version], vector.stacksTime);
+  const entries = useColumns([version], vector.stacksTime);
+  const columns = shares ? shareColumnsOf(shares).columns : entries;
   const fits =
     entriesMax === undefined
       ? room === undefined || linesOf(columns, room.widthPx / room.emPx).length <= LINES_MAX

@@ -11,14 +11,8 @@ import {
   withoutEra,
 } from '@stormglass/core';
 import { Fragment, type CSSProperties, type ReactNode } from 'react';
-import {
-  cellPartsOf,
-  type Column,
-  columnsOf,
-  countIn,
-  countTextOf,
-  workersOf,
-} from './vector-columns.ts';
+import { cellPartsOf, type Column, countIn, countTextOf, workersOf } from './vector-columns.ts';
+import { useColumns } from './use-columns.ts';
 import styles from './Vector.module.css';
 
 /** How a cell stands to the same column of the vectors that it is compared with. */
@@ -89,8 +83,10 @@ export function Vector({
   stacksTime,
   table,
 }: VectorProps) {
-  const columns = table?.columns ?? columnsOf([version], stacksTime ?? isInline);
-  if (columns.length === 0) return <small className={styles['absent']}>absent</small>;
+  const ownColumns = useColumns(table ? [] : [version], stacksTime ?? isInline);
+  const columns = table?.columns ?? ownColumns;
+  if (columns.length === 0)
+    return Object.keys(version).length === 0 && <small className={styles['absent']}>absent</small>;
   const line = table?.line ?? columns;
   const own = writer === undefined ? undefined : ownEntryOf({ version, writer });
   const textOf = (column: Column) => countTextOf(column.writer, countIn(version, column));

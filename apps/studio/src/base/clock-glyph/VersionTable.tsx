@@ -4,6 +4,7 @@ import type { ShownVersion } from '@stormglass/core';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { Fragment, type CSSProperties, type ReactNode } from 'react';
 import { legendOf } from './clock-entries.ts';
+import { useColumns } from './use-columns.ts';
 import { useTableFit } from './use-table-fit.ts';
 import { type Column, columnsOf, countIn } from './vector-columns.ts';
 import { type Caption, verdictOf } from './vector-order.ts';
@@ -215,7 +216,7 @@ function Group({ group, before, layout }: GroupProps) {
 export function VersionTable(props: VersionTableProps) {
   const { title, groups, headings = [], isLarge = false } = props;
   const versions = groups.flatMap(versionsIn);
-  const columns = columnsOf(versions);
+  const columns = useColumns(versions);
   const { tableRef, roomRef, form, lines } = useTableFit(
     columns,
     isLarge,

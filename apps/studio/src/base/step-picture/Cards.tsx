@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { legendOf } from '../clock-glyph/clock-entries.ts';
 import { Copy, type CopyVersion, Siblings } from '../clock-glyph/Copy.tsx';
 import { type Comparison, joinGroupsOf } from '../clock-glyph/join-groups.tsx';
-import { columnsOf, widthOf } from '../clock-glyph/vector-columns.ts';
+import { useColumns } from '../clock-glyph/use-columns.ts';
+import { widthOf } from '../clock-glyph/vector-columns.ts';
 import type { Caption } from '../clock-glyph/vector-order.ts';
 import { versionsIn, VersionTable } from '../clock-glyph/VersionTable.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
@@ -115,7 +116,7 @@ interface ComparisonCardProps {
 export function ComparisonCard({ comparison, isUndecided, heading, anchor }: ComparisonCardProps) {
   const groups = isUndecided ? [{ rows: comparison.rows }] : joinGroupsOf(comparison);
   const versions = groups.flatMap(versionsIn);
-  const cellsEm = widthOf(columnsOf(versions));
+  const cellsEm = widthOf(useColumns(versions));
   return (
     <div
       className={styles['comparison']}

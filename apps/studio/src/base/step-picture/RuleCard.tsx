@@ -73,6 +73,8 @@ interface RuleCardProps {
   /** The store has refused the commit, because of this key. */
   readonly refusedKey?: string | undefined;
   readonly onClose?: (() => void) | undefined;
+  /** A slide has no height for the table, so the vectors stay in their lines. */
+  readonly isLow?: boolean | undefined;
   /** Stand below the lines. */
   readonly children?: ReactNode;
 }
@@ -124,8 +126,13 @@ function judge(
 }
 
 /** The copy that the table compares with the need: the first that was refused, or else the one that was served. */
-function comparedCopyOf({ level, read, followsRefusal }: RuleCardProps): RuleCopy | undefined {
-  if (read?.required === undefined) return undefined;
+function comparedCopyOf({
+  level,
+  read,
+  followsRefusal,
+  isLow,
+}: RuleCardProps): RuleCopy | undefined {
+  if (read?.required === undefined || isLow) return undefined;
   const copies = ruleLinesOf(level, read, followsRefusal)
     .flatMap((line) => line.copies)
     .filter(({ version, source }) => version !== undefined && source !== 'own-write');

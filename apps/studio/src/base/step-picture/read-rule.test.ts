@@ -66,3 +66,16 @@ test('a copy that would do is shown as skipped if the read had to ask the store'
     [5, 'served', { w1: 2 }],
   ]);
 });
+
+test('the line that serves the copy of a parallel branch says so', () => {
+  const [kept, newer] = [{ lww: 1 }, { lww: 2 }];
+  const lines = ruleLinesOf('repeatable-read', {
+    rule: 'repeatable-read/pinned',
+    version: kept,
+    held: [
+      { source: 'pin', verdict: 'served' },
+      { source: 'local', verdict: 'unused', version: newer },
+    ],
+  });
+  expect(lines[2]?.text).toBe('if this cache kept a copy for this run: take that');
+});

@@ -1,5 +1,5 @@
 /** A story at one level and one event, in the shared picture. */
-import { levelTraits } from '@stormglass/core';
+import { levelTraits, LWW_WRITER } from '@stormglass/core';
 import type { Claim, PlayedStory, StoryCopy } from '@stormglass/lessons';
 import { Fragment, useState } from 'react';
 import type { Comparison } from '../../../base/clock-glyph/join-groups.tsx';
@@ -10,6 +10,7 @@ import {
   Outcome as OutcomeCard,
   StoreTile,
 } from '../../../base/step-picture/Cards.tsx';
+import { InitialTimes } from '../../../base/clock-glyph/use-columns.ts';
 import { CodePane, FoldedRun } from '../../../base/step-picture/CodePane.tsx';
 import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
 import { OutcomeMark } from '../../../base/step-picture/LevelStrip.tsx';
@@ -85,6 +86,19 @@ const firstOf = <Item,>(
 };
 
 export function StoryPicture(props: StoryPictureProps) {
+  const { level, events, versions } = props.story;
+  const initialTimes = versions.flatMap(({ vector, eventIndex = -1 }) => {
+    const event = events[eventIndex];
+    return event?.kind === 'stage' && event.verb === 'init' ? [vector[LWW_WRITER]] : [];
+  });
+  return (
+    <InitialTimes.Provider value={levelTraits[level].isCausal ? initialTimes : []}>
+      <StoryFloors {...props} />
+    </InitialTimes.Provider>
+  );
+}
+
+function StoryFloors(props: StoryPictureProps) {
   const { scene, story, side, rule, room } = props;
   const showsCut = props.showsCut && !rule;
   const { script } = scene;
@@ -117,7 +131,7 @@ export function StoryPicture(props: StoryPictureProps) {
   const linesOf = (person: (typeof people)[number]) =>
     linesAround(
       person,
-      room.isSlide && hasHistory ? Math.min(room.lines, cut ? 2 : 1) : room.lines,
+      room.isSlide && (hasHistory || join) ? Math.min(room.lines, cut ? 2 : 1) : room.lines,
     );
 
   const { copies = [], replicas = [] } = events.at(-1) ?? {};
@@ -365,7 +379,13 @@ export function StoryPicture(props: StoryPictureProps) {
       }
       caches={
         rule ? (
-          <StoryRule story={story} event={event} caches={cards} onClose={rule.onClose} />
+          <StoryRule
+            story={story}
+            event={event}
+            caches={cards}
+            onClose={rule.onClose}
+            isLow={room.isSlide}
+          />
         ) : !hasCaches ? undefined : machines.length === 0 ? (
           <Nothing>All caches are empty.</Nothing>
         ) : (

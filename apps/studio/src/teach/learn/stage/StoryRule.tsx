@@ -46,9 +46,10 @@ export interface StoryRuleProps extends AtEvent {
   /** The card of another cache. */
   readonly caches: ReactNode;
   readonly onClose: (() => void) | undefined;
+  readonly isLow: boolean | undefined;
 }
 
-export function StoryRule({ story, event, caches, onClose }: StoryRuleProps) {
+export function StoryRule({ story, event, caches, onClose, isLow }: StoryRuleProps) {
   const { session, facts, of } = viewOf({ story, event });
   const { key = '', machine: worker = '', copies = [] } = event ?? {};
   const { source, binding = [] } = session ?? {};
@@ -95,6 +96,7 @@ export function StoryRule({ story, event, caches, onClose }: StoryRuleProps) {
         binding={binding}
         followsRefusal={isRetry}
         onClose={onClose}
+        isLow={isLow}
       >
         {isBehind && (
           <>
