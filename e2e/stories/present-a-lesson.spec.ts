@@ -125,11 +125,11 @@ inRoom(
       await expect(footer(eva)).toContainText('the class votes');
       await press(eva, 'q');
       for (const page of [eva, gull]) {
-        await expect(page.locator('[data-writer]')).toHaveText(['A', 'B', 'C']);
-        await expect(page.getByTestId('version-columns').locator('tbody')).toHaveText([
-          /^island.*120$/u,
-          /^harbour.*311$/u,
+        await expect(page.getByTestId('version-row')).toHaveText([
+          /^\s*island.*1 2 0/u,
+          /^\s*harbour.*3 1 1/u,
         ]);
+        await expect(page.locator('[data-verdict]')).toHaveCount(0);
         await expect(page.getByTestId('pair-order')).toBeHidden();
       }
       await gull.getByRole('radio', { name: 'Before' }).click();

@@ -89,7 +89,6 @@ coldTest(
     });
 
     await test.step('after a worker is killed, two browsers agree with the API', async () => {
-      await page.goto('/cluster');
       await studio.killWorker('w1');
       await sell(api, 4);
       for (const browser of [page, await context.newPage()]) {
@@ -136,11 +135,11 @@ coldTest(
 );
 
 coldTest('a counter shows shares that add up to its value', async ({ page, api }) => {
-  await api.saveFunction(
+  await api.putFunction(
     'like',
     "export default async (cloud) => { await cloud.merge('likes', { add: 3 }); return cloud.get('likes'); }",
   );
-  await api.saveDag('liking', { nodes: [{ id: 'like', function: 'like' }], edges: [] });
+  await api.putDag('liking', { nodes: [{ id: 'like', function: 'like' }], edges: [] });
   await Promise.all(Array.from({ length: 8 }, () => api.invokeDag('liking')));
   await page.goto('/d/liking/live');
   const shares = page.getByTestId('stored-likes').locator('[data-shares]');

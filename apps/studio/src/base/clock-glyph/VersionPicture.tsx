@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { useBox } from '../ui/use-box.ts';
 import { cellName, cellsFrom, columnsOf, shownCardsOf } from './picture-layout.ts';
 import { PictureLines } from './PictureLines.tsx';
-import { type GraphWrite, isTagged, placeWrites, writerOfCard } from './version-graph.ts';
+import { type GraphWrite, placeWrites, writerOfCard } from './version-graph.ts';
 import { Vector } from './Vector.tsx';
 import styles from './VersionPicture.module.css';
 
@@ -78,11 +78,7 @@ export function VersionPicture({ writes }: { readonly writes: readonly PictureWr
                         <span>{card.write.by}</span>
                       </div>
                       <div className={styles['vector']}>
-                        <Vector
-                          version={card.write.version}
-                          writer={writerOfCard(card)}
-                          isInline={isTagged(card.write.version)}
-                        />
+                        <Vector version={card.write.version} writer={writerOfCard(card)} isInline />
                       </div>
                     </div>
                   ),

@@ -206,7 +206,7 @@ function Group({ group, before, layout }: GroupProps) {
       </div>
       {caption && (
         <p className={styles['caption']} data-testid="version-caption">
-          <b>{caption.title}</b> {caption.text}
+          <b>{caption.title}</b> <span>{caption.text}</span>
         </p>
       )}
     </div>

@@ -122,10 +122,11 @@ function StoryFloors(props: StoryPictureProps) {
   const unfolded = firstOf(
     people,
     [rule ? undefined : picked, ...racers, ...people.toSorted((a, b) => b.lastAt - a.lastAt)],
-    rule ? 1 : room.panes,
+    rule || (room.isSlide && join) ? 1 : room.panes,
   );
-  // On a slide the open rule takes the room of the other runs.
-  const folded = room.isSlide && rule ? [] : people.filter((person) => !unfolded.includes(person));
+  // On a slide the open rule, or a join, takes the room of the other runs.
+  const folded =
+    room.isSlide && (rule ?? join) ? [] : people.filter((person) => !unfolded.includes(person));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
   const linesOf = (person: (typeof people)[number]) =>
@@ -415,6 +416,8 @@ function StoryFloors(props: StoryPictureProps) {
               note={copy.machine && copy.key}
               tone={copy.machine !== undefined && copy.machine === now?.replica ? 'now' : undefined}
               {...shownOf(copy)}
+              // Half a slide has one line for the store's keys, so their vectors are left to the caches.
+              {...(isInHeading && tiles.length > 1 && { version: undefined })}
             />
           ))
         )
