@@ -99,45 +99,42 @@ coldTest(
   },
 );
 
-coldTest(
-  'no cell is cut off with 2, 9 or 30 entries, and a counter’s shares add up',
-  async ({ page, api }) => {
-    await api.installExample('shop');
-    for (let round = 0; round < 3; round += 1) await sell(api, 2);
-    let entries = 2;
-    // Thirty real entries take eight workers, so the store's version is widened on its way to the page.
-    const widened = () =>
-      Object.fromEntries(
-        Array.from({ length: entries }, (_, at) => [
-          `w${1 + (at >> 2)}.1${at % 4 ? `-${1 + (at % 4)}` : ''}`,
-          2_000_100 + at,
-        ]),
-      );
-    await onTraffic(page, (traffic) => ({
-      ...traffic,
-      keys: traffic.keys.map((key) => ({
-        ...key,
-        store: key.store && { ...key.store, version: widened() },
-      })),
-    }));
-    for (const size of [{ width: 1280, height: 720 }, PHONE])
-      for (entries of [2, 9, 30]) {
-        await page.setViewportSize(size);
-        await page.goto('/d/shop/live');
-        const stored = page.getByTestId(`stored-${KEY}`);
-        await expect(stored.getByTestId('version').or(stored.getByRole('button'))).toBeVisible();
-        if (await stored.getByRole('button').isVisible())
-          await stored.getByRole('button', { name: `${entries} entries` }).click();
-        await expect(page.getByRole('img', { name: labelOf(widened()) })).toBeVisible();
-        await expectTrueVectors(page, `${entries} entries at ${size.width} px`);
-      }
-  },
-);
+coldTest('no cell is cut off with 2, 9 or 30 entries', async ({ page, api }) => {
+  await api.installExample('shop');
+  for (let round = 0; round < 3; round += 1) await sell(api, 2);
+  let entries = 2;
+  // Thirty real entries take eight workers, so the store's version is widened on its way to the page.
+  const widened = () =>
+    Object.fromEntries(
+      Array.from({ length: entries }, (_, at) => [
+        `w${1 + (at >> 2)}.1${at % 4 ? `-${1 + (at % 4)}` : ''}`,
+        2_000_100 + at,
+      ]),
+    );
+  await onTraffic(page, (traffic) => ({
+    ...traffic,
+    keys: traffic.keys.map((key) => ({
+      ...key,
+      store: key.store && { ...key.store, version: widened() },
+    })),
+  }));
+  for (const size of [{ width: 1280, height: 720 }, PHONE])
+    for (entries of [2, 9, 30]) {
+      await page.setViewportSize(size);
+      await page.goto('/d/shop/live');
+      const stored = page.getByTestId(`stored-${KEY}`);
+      await expect(stored.getByTestId('version').or(stored.getByRole('button'))).toBeVisible();
+      if (await stored.getByRole('button').isVisible())
+        await stored.getByRole('button', { name: `${entries} entries` }).click();
+      await expect(page.getByRole('img', { name: labelOf(widened()) })).toBeVisible();
+      await expectTrueVectors(page, `${entries} entries at ${size.width} px`);
+    }
+});
 
 coldTest('a counter shows shares that add up to its value', async ({ page, api }) => {
   await api.putFunction(
     'like',
-    "export default async (cloud) => { await cloud.merge('likes', { add: 3 }); return cloud.get('likes'); }",
+    "export default async (cloud) => { await cloud.merge('likes', cloud.lattice.counter(3)); return cloud.get('likes'); }",
   );
   await api.putDag('liking', { nodes: [{ id: 'like', function: 'like' }], edges: [] });
   await Promise.all(Array.from({ length: 8 }, () => api.invokeDag('liking')));

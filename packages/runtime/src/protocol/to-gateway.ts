@@ -94,7 +94,7 @@ const peeked = z.object({
     .object({
       etag: z.string(),
       version: versionVector,
-      siblings: z.number(),
+      siblings: z.number().optional(),
       shares: z.array(counterShare).optional(),
     })
     .optional(),
