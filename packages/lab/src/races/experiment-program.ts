@@ -3,7 +3,7 @@ import type { DagBody, FunctionArtifact, FunctionDetail } from '@stormglass/cont
 import type { ExperimentInput } from '@stormglass/contract/lab';
 
 type Field = 'name' | 'source' | 'language' | 'timeoutMs' | 'files' | 'env' | 'parameters';
-type Setting = 'onFailure' | 'edition' | 'export' | 'form' | 'runsAs';
+type Setting = 'onFailure' | 'edition' | 'export' | 'form' | 'runsAs' | 'project';
 
 /** A function as the Lab needs it. The Lab cannot build, so one that imports brings its artifact. */
 export type BuiltFunction = Pick<FunctionDetail, Field | Setting> & {
@@ -33,6 +33,34 @@ const labDagOf = (
   ...(consistency && { consistency }),
 });
 
+export const labFunctionOf = ({
+  name,
+  source,
+  language,
+  timeoutMs,
+  files,
+  env,
+  artifact,
+  ...how
+}: BuiltFunction) => ({
+  name,
+  source,
+  language,
+  timeoutMs,
+  ...(files && { files }),
+  ...(env && { env }),
+  ...(artifact && { artifact }),
+  ...(how.onFailure && { onFailure: how.onFailure }),
+  ...(how.edition && { edition: how.edition }),
+  ...(how.export && { export: how.export }),
+  ...(how.form && { form: how.form }),
+  ...(how.runsAs === 'ports' && { form: 'ports' as const }),
+  // The Lab reads the ports from the source, which may have JSX, enums and aliases in a project.
+  ...(artifact &&
+    how.project && { project: { aliases: how.project.aliases, jsx: how.project.jsx } }),
+  ...(artifact && how.runsAs && { runsAs: how.runsAs, parameters: how.parameters }),
+});
+
 export const programOf = (
   dagName: string,
   graph: DagBody,
@@ -43,21 +71,5 @@ export const programOf = (
   dags: Array.from(subDags, ([name, body]) => labDagOf(name, body)).filter(
     ({ name }) => name !== dagName,
   ),
-  functions: functions.map(
-    ({ name, source, language, timeoutMs, files, env, artifact, ...how }) => ({
-      name,
-      source,
-      language,
-      timeoutMs,
-      ...(files && { files }),
-      ...(env && { env }),
-      ...(artifact && { artifact }),
-      ...(how.onFailure && { onFailure: how.onFailure }),
-      ...(how.edition && { edition: how.edition }),
-      ...(how.export && { export: how.export }),
-      ...(how.form && { form: how.form }),
-      ...(how.runsAs === 'ports' && { form: 'ports' as const }),
-      ...(artifact && how.runsAs && { runsAs: how.runsAs, parameters: how.parameters }),
-    }),
-  ),
+  functions: functions.map((built) => labFunctionOf(built)),
 });

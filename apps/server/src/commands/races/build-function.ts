@@ -23,7 +23,7 @@ export function functionBuilderOf(settings: PackageSettings): BuildFunction {
     if (!planned.ok) return planned;
     const { definition, plan } = planned.value;
     const parameters = definition.parameters.map(({ name }) => name);
-    const built = { ...definition, parameters, onFailure, edition };
+    const built = { ...definition, parameters, onFailure, edition, project };
     if (plan === undefined) return succeed(built);
     const { wantedBy } = await import('@stormglass/functions/packages');
     const wanted = wantedBy(plan, { ranges, pins: undefined, project, isDeploy: true });

@@ -26,7 +26,7 @@ import {
 } from './build-plan.ts';
 import { NODE_EXPORTS } from './node-exports.ts';
 import { findWarnings, UNCHECKED } from '../warnings/find-warnings.ts';
-import { lowerText } from '../page/lower-text.ts';
+import { lowerFunction } from '../page/lower-text.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -100,20 +100,9 @@ export function analyzeFunction(input: FunctionSource): Result<FunctionDefinitio
   return analysis.ok ? succeed(analysis.value.definition) : analysis;
 }
 
-function loweredOf(input: FunctionSource): FunctionSource {
-  const { source, language, files = {}, project } = input;
-  if (project === undefined) return input;
-  const texts = Object.entries(files).map(([file, text]) => [
-    file,
-    lowerText(project, file, text, /\.(?:[cm]?ts|tsx)$/u.test(file)),
-  ]);
-  const own = lowerText(project, '', source, language === 'typescript');
-  return { ...input, source: own, files: Object.fromEntries(texts) };
-}
-
 /** As {@link analyzeFunction}, for a source that may import. */
 export function planFunction(input: FunctionSource, strip = stripTypes): Result<PlannedFunction> {
-  const lowered = loweredOf(input);
+  const lowered = lowerFunction(input);
   const isLowered = lowered.source !== input.source;
   const analysis = analyzeSource(lowered, strip, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;

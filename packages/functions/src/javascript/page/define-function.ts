@@ -6,6 +6,7 @@ import { analyzeSource, type FunctionSource } from '../source/analyze-source.ts'
 import { adaptedEntry } from '../source/found-entry.ts';
 import { refuseImports } from '../source/unbuilt-imports.ts';
 import { createMemo } from './create-memo.ts';
+import { lowerFunction } from './lower-text.ts';
 import { stripTypes } from './strip-types.ts';
 
 /** A function behind an adapter brings its form and its ports, as the server has found them. */
@@ -25,12 +26,12 @@ export function defineFunction({
   const defined = memo(JSON.stringify([input, isBuilt]), () => {
     const { runsAs: form, parameters: ports } = input;
     const analysis = analyzeSource(
-      input,
+      isBuilt ? lowerFunction(input) : input,
       stripTypes,
       isBuilt ? () => succeed(undefined) : refuseImports,
       isBuilt && isAdapted(form) ? () => succeed(adaptedEntry({ form, ports })) : undefined,
     );
-    return analysis.ok ? succeed(analysis.value.definition) : analysis;
+    return analysis.ok ? succeed({ ...analysis.value.definition, source: input.source }) : analysis;
   });
   return defined.ok && isBuilt ? succeed({ ...defined.value, artifact }) : defined;
 }

@@ -3,6 +3,7 @@
  */
 import type { Project } from '@stormglass/contract';
 import { transform } from 'sucrase/dist/index.js';
+import type { FunctionSource } from '../source/analyze-source.ts';
 import { lowerTypeScript } from './lower-typescript.ts';
 
 type JsxSettings = NonNullable<Project['jsx']>[string];
@@ -33,4 +34,16 @@ export function lowerText(project: Project, file: string, text: string, isTyped:
   const jsx = jsxOf(project, file);
   if (jsx !== undefined) return lowerJsx(text, isTyped, jsx);
   return isTyped && !file.endsWith('.tsx') ? lowerTypeScript(text) : text;
+}
+
+/** Lowers the source and all files of a function that belongs to a project. */
+export function lowerFunction(input: FunctionSource): FunctionSource {
+  const { source, language, files = {}, project } = input;
+  if (project === undefined) return input;
+  const texts = Object.entries(files).map(([file, text]) => [
+    file,
+    lowerText(project, file, text, /\.(?:[cm]?ts|tsx)$/u.test(file)),
+  ]);
+  const own = lowerText(project, '', source, language === 'typescript');
+  return { ...input, source: own, files: Object.fromEntries(texts) };
 }
