@@ -53,6 +53,8 @@ const OPTIONS = /** @type {const} */ ({
   responses: { type: 'string' },
   allow: { type: 'string', multiple: true },
   save: { type: 'string' },
+  strict: { type: 'boolean' },
+  budget: { type: 'string' },
 });
 
 /**
@@ -101,14 +103,16 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
 as for \`invoke\`. With FILE.json… in their place, it searches saved tests with today's code.
 
   stormglass races buy '{"item": "tea"}' --key 'stock:tea=1' --save test/buy.race.json
-  stormglass races test/*.race.json`,
+  stormglass races --strict test/*.race.json`,
     options: {
       '--key KEY=JSON': 'a value in the store at the start; may be repeated',
       '--with NAME=JSON': 'a rival in place of the second run; may be repeated',
-      '--level LEVEL': "such as lww; by default the DAG's own, or else causal",
+      '--level LEVEL': 'such as lww; by default that of the triggers, or the DAG, or causal',
       '--rule FILE': 'a rule of the Lab, in place of the search for anomalies',
       '--responses FILE': 'the responses to fetch, as a JSON list',
       '--allow NAMES': 'blind spots to accept, such as fetch,start',
+      '--strict': 'give no verdict after a warning, such as that no run writes',
+      '--budget FACTOR': 'try this many times as many orders before giving up',
       '--save FILE': 'write the find as a test, which the Lab opens',
       '--env NAME': 'take the variables of this environment in stormglass.json',
       '--json': 'print the verdict or problem as one line of JSON',

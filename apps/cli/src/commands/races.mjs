@@ -144,6 +144,8 @@ function requestOf({ options }, bundle, questions) {
     rule: options.rule && ruleOf(options.rule),
     responses: options.responses && responsesOf(options.responses),
     allow: listOf(options.allow) ?? [],
+    strict: options.strict,
+    budget: options.budget,
   });
 }
 

@@ -9,6 +9,7 @@ import { dagBody } from '../http/dags.ts';
 import { functionArtifact, functionBody } from '../http/functions.ts';
 import { mockResponse } from '../http/recorded-response.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
+import { fixedDraw } from './random-draw.ts';
 import { writeStamp } from './recording.ts';
 
 /** The name, and invocation id, of the run of the experiment's own DAG. It starts before the first step. */
@@ -151,6 +152,8 @@ export const experiment = z.object({
   setup: labSetup.optional(),
   /** Decides the order when the cluster goes on by itself. */
   seed: z.string().default('1'),
+  /** The calls of `Math.random()` whose values do not come from the seed. */
+  random: z.array(fixedDraw).optional(),
   /** The wall time at the start, in milliseconds since 1970. By default it is later than all of `data`. */
   startMs: z.number().min(0).optional(),
   /** Function → the result of a call that waits for something other than `cloud`. */

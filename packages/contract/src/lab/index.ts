@@ -79,3 +79,4 @@ export {
   targetTitle,
   unusedRunName,
 } from './run-dag.ts';
+export { CALL_DRAWS_MAX, type FixedDraw, isSameDraw, type RandomDraw } from './random-draw.ts';

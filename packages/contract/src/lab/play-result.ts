@@ -3,6 +3,7 @@
  * that runs users' code.
  */
 import * as z from 'zod';
+import { randomDraw } from './random-draw.ts';
 import { queryFacts } from '../events/query-facts.ts';
 import { capsuleKinds, allLevels } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
@@ -176,6 +177,10 @@ const observation = z.object({
   missingCallees: z.array(z.string()).optional(),
   /** The method and the URL of each request for which the experiment has no response. */
   missingResponses: z.array(z.string()).optional(),
+  /** Present once a function has read the date. */
+  readsDate: z.literal(true).optional(),
+  /** The calls of `Math.random()` so far, up to `CALL_DRAWS_MAX` for each call of a node. */
+  draws: z.array(randomDraw).optional(),
   /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
   /** Whether every run has ended, and no outside write or signal is left. Updates may still be under way. */

@@ -6,10 +6,13 @@ import { queryFacts } from '../events/query-facts.ts';
 import { allLevels } from '@stormglass/core';
 import { type Experiment, grain, labSetup } from './experiment.ts';
 import { blindSpot, labAccess, labStep } from './play-result.ts';
+import { randomDraw } from './random-draw.ts';
 
 export interface SearchOptions {
   /** Where there are too many interleavings to try all, draws fewer and does not refine the stair. */
   readonly isBrief?: boolean;
+  /** The factor by which the search may exceed its usual numbers of plays and steps. */
+  readonly budget?: number;
 }
 
 const count = z.number().int().min(0);
@@ -118,6 +121,10 @@ const coverage = z.object({
   runsWithoutData: z.array(z.object({ target: z.string(), keys: z.array(z.string()) })).optional(),
   /** The blind spots of all interleavings, whatever the rule has asked for. */
   blindSpots: z.array(blindSpot).optional(),
+  /** The simulated time at the start, in milliseconds since 1970. Present if a function has read the date. */
+  startMs: z.number().optional(),
+  /** The calls of `Math.random()` in any interleaving. Absent if there are none. */
+  draws: z.array(randomDraw).optional(),
 });
 export type Coverage = z.infer<typeof coverage>;
 

@@ -31,6 +31,8 @@ export interface SessionFunctions {
     readonly clock: Clock;
     readonly random: Random;
     readonly tellsLines: boolean;
+    readonly onDateRead: () => void;
+    readonly draw: (call: string, index: number, seeded: number) => number;
   }): FunctionHost;
   /** Runs user code until every call has finished or waits. */
   untilQuiet(): Promise<void>;

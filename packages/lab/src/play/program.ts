@@ -3,6 +3,7 @@
  */
 import {
   type Experiment,
+  type FixedDraw,
   handlerRunsOf,
   type LabDag,
   type LabFunction,
@@ -79,6 +80,7 @@ export interface Program extends Definitions {
   readonly hasLateNotices: boolean;
   readonly splitsUpdates: boolean;
   readonly seed: string;
+  readonly fixedDraws: readonly FixedDraw[];
   readonly answers: ReadonlyMap<string, unknown>;
   readonly resumes: ReadonlyMap<string, unknown>;
   readonly responses: NonNullable<Experiment['responses']>;
@@ -101,8 +103,11 @@ function definitionOf(source: LabFunction, code: LabCode): FunctionDefinition {
   const known = definedFunctions.get(source);
   if (known !== undefined) return known;
   const defined = code.defineFunction({ ...source, version: source.version ?? 1 });
-  if (!defined.ok)
-    throw new Error(`The function ${source.name} cannot run: ${defined.failure.detail}`);
+  if (!defined.ok) {
+    const { detail, file, line } = defined.failure;
+    const place = line === undefined ? '' : ` (line ${line} of ${file ?? 'its source'})`;
+    throw new Error(`The function ${source.name} cannot run${place}: ${detail}`);
+  }
   const definition = { ...defined.value, edition: source.edition };
   definedFunctions.set(source, definition);
   return definition;
@@ -150,6 +155,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     dags,
     workers,
     seed,
+    fixedDraws: experiment.random ?? [],
     answers: new Map(Object.entries(experiment.answers ?? {})),
     resumes: new Map(Object.entries(experiment.resumes ?? {})),
     responses: experiment.responses ?? [],

@@ -9,7 +9,16 @@ import {
   type RuntimeEvent,
   toVersionVector,
 } from '@stormglass/contract';
-import type { BlindSpot, LabAccess, LabKey, LabList, Observation } from '@stormglass/contract/lab';
+import {
+  type BlindSpot,
+  CALL_DRAWS_MAX,
+  isSameDraw,
+  type LabAccess,
+  type LabKey,
+  type LabList,
+  type Observation,
+  type RandomDraw,
+} from '@stormglass/contract/lab';
 import {
   type Capsule,
   type CapsuleOrAbsent,
@@ -90,7 +99,7 @@ export class Recorder {
   readonly records: EventRecord[] = [];
   readonly accesses: LabAccess[] = [];
   /** Replaced at each change, so that the observations of an interleaving can share it. */
-  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots' | Missing> = {};
+  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots' | Missing | 'readsDate' | 'draws'> = {};
   readonly costs = { messages: 0, carriedBytes: 0 };
   readonly sink: EventSink;
   isTraced = false;
@@ -147,6 +156,17 @@ export class Recorder {
     const { blindSpots = [] } = this.besidesAccesses;
     if (!blindSpots.includes(spot))
       this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+  }
+
+  noteDateRead(): void {
+    if (this.besidesAccesses.readsDate === undefined)
+      this.besidesAccesses = { ...this.besidesAccesses, readsDate: true };
+  }
+
+  noteDraw(draw: RandomDraw): void {
+    const { draws = [] } = this.besidesAccesses;
+    if (draw.index < CALL_DRAWS_MAX && !draws.some((known) => isSameDraw(known, draw)))
+      this.besidesAccesses = { ...this.besidesAccesses, draws: [...draws, draw] };
   }
 
   addMissing(list: Missing, name: string): void {

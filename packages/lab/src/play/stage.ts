@@ -1,7 +1,7 @@
 /**
  * A cluster with its runs, stopped at the gates. Between two steps nothing on it moves.
  */
-import { MAIN_RUN } from '@stormglass/contract/lab';
+import { isSameDraw, MAIN_RUN } from '@stormglass/contract/lab';
 import {
   type EncodedValue,
   must,
@@ -250,10 +250,25 @@ export class Stage {
     return call;
   }
 
+  /** Records a call of `Math.random()`, and returns the value that the experiment has fixed for it. */
+  #draw(call: string, index: number): number | undefined {
+    const { invocation, node } = must(parseCallAddress(call), call);
+    const { run } = segmentOfId(invocation);
+    const draw = { run, node, index };
+    this.recorder.noteDraw(draw);
+    return this.program.fixedDraws.find((fixed) => isSameDraw(fixed, draw))?.value;
+  }
+
   #gatedHost(lifetime: SimLifetime): FunctionHost {
     const { clock } = this.time;
     const random = seededRandom(`${this.program.seed}/${lifetime.machine} from ${clock.nowUs()}`);
-    const host = this.#functions.createHost({ clock, random, tellsLines: true });
+    const host = this.#functions.createHost({
+      clock,
+      random,
+      tellsLines: true,
+      onDateRead: () => this.recorder.noteDateRead(),
+      draw: (call, index, seeded) => this.#draw(call, index) ?? seeded,
+    });
     const timers = this.time.timersOf(lifetime);
     return {
       start: (call, listener) => {

@@ -19,7 +19,9 @@ export interface InconclusiveReason {
     | 'no-data'
     | 'unread-key'
     | 'missing-name'
-    | 'blind-spot';
+    | 'blind-spot'
+    | 'no-writes'
+    | 'random';
   /** A sentence. */
   readonly text: string;
 }

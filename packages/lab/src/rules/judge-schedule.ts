@@ -7,11 +7,11 @@ import { openDirector } from '../play/play-experiment.ts';
 import { judge, type RuleCode, ruleOf } from './judge.ts';
 import { PlayedInterleaving } from './played-interleaving.ts';
 
-export async function judgeSchedule(
+/** Plays the schedule, and lets the seed choose the remaining steps. */
+export async function playToEnd(
   experiment: Experiment,
   code: RuleCode,
-): Promise<JudgedSchedule> {
-  const rule = experiment.rule && ruleOf(experiment, code);
+): Promise<{ readonly interleaving: PlayedInterleaving; readonly steps: JudgedSchedule['steps'] }> {
   const lines = scheduleLines(experiment.schedule);
   const moves = lines.map(parseStep);
   const director = await openDirector(experiment, code, false);
@@ -22,12 +22,21 @@ export async function judgeSchedule(
       if (line === undefined) break;
       interleaving.add(await director.take(line, moves.slice(index + 1)), director.observe());
     }
-    return {
-      steps: director.result().steps,
-      unfinishedReason: interleaving.unfinishedReason,
-      verdict: rule && judge(rule, interleaving),
-    };
+    return { interleaving, steps: director.result().steps };
   } finally {
     director.close();
   }
+}
+
+export async function judgeSchedule(
+  experiment: Experiment,
+  code: RuleCode,
+): Promise<JudgedSchedule> {
+  const rule = experiment.rule && ruleOf(experiment, code);
+  const { interleaving, steps } = await playToEnd(experiment, code);
+  return {
+    steps,
+    unfinishedReason: interleaving.unfinishedReason,
+    verdict: rule && judge(rule, interleaving),
+  };
 }

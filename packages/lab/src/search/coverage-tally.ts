@@ -7,11 +7,13 @@ import {
   type Coverage,
   type Experiment,
   type LabRunState,
+  type RandomDraw,
   targetName,
 } from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
 import { isPause } from '../play/choices.ts';
 import { isRead } from '../play/gated-call.ts';
+import { initialDataOf } from '../play/initial-data.ts';
 import { EARLY_WAKES_MAX } from '../play/search-choices.ts';
 import type { PlayedInterleaving } from '../rules/played-interleaving.ts';
 
@@ -55,6 +57,8 @@ export class CoverageTally {
   /** Run → the keys and prefixes that it has looked for, spelt as in `absentKeys`. */
   readonly #lookedUp = new Map<string, Set<string>>();
   readonly #blindSpots = new Set<BlindSpot>();
+  readonly #draws = new Map<string, RandomDraw>();
+  #readsDate = false;
 
   add(interleaving: PlayedInterleaving): void {
     const { end } = interleaving;
@@ -84,6 +88,8 @@ export class CoverageTally {
     }
     for (const name of end.missingCallees ?? []) this.#missingCallees.add(name);
     for (const request of end.missingResponses ?? []) this.#missingResponses.add(request);
+    for (const draw of end.draws ?? []) this.#draws.set(JSON.stringify(draw), draw);
+    this.#readsDate ||= end.readsDate === true;
   }
 
   summaryOf(experiment: Experiment): Coverage {
@@ -115,6 +121,8 @@ export class CoverageTally {
           : { target: targetName(run), keys: some(keys, MISSING_LISTED_MAX) };
       }),
       blindSpots: [...this.#blindSpots],
+      ...(this.#readsDate && { startMs: initialDataOf(experiment).startMs }),
+      ...(this.#draws.size > 0 && { draws: [...this.#draws.values()] }),
     };
   }
 }

@@ -216,11 +216,13 @@ class Search {
 export async function searchExperiment(
   experiment: Experiment,
   code: RuleCode,
-  { isBrief = false }: SearchOptions = {},
+  { isBrief = false, budget = 1 }: SearchOptions = {},
   onInterleaving?: OnInterleaving,
 ): Promise<SearchResult> {
+  const usual = isBrief ? BRIEF_LIMITS : LIMITS;
+  const limits = { ...usual, plays: budget * usual.plays, steps: budget * usual.steps };
   const searchAt = (grain: Grain) =>
-    new Search({ ...experiment, grain }, code, isBrief ? BRIEF_LIMITS : LIMITS, onInterleaving);
+    new Search({ ...experiment, grain }, code, limits, onInterleaving);
   if (experiment.grain !== undefined) return searchAt(experiment.grain).run(false);
   const amongCalls = await searchAt('call').run(true);
   const isSettled = amongCalls.broken > 0 || amongCalls.status === 'failed';

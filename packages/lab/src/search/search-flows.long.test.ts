@@ -20,3 +20,14 @@ test.each([
   });
   expect(conclusionOf(await searchExperiment(experiment, code))).toBe(status);
 });
+
+test('the budget decides whether a search is cut off', async () => {
+  const experiment = experimentOf({ f: `(cloud) => cloud.update('n', (n = 0) => n + 1)` }, [], {
+    runs: [{ name: 'run2', dag: 'test' }],
+    grain: 'access',
+    rule: { title: '', source: 'export default ({ keys }) => keys.n === 2' },
+  });
+  const statusAt = async (budget: number) =>
+    (await searchExperiment(experiment, code, { budget })).status;
+  expect([await statusAt(0.001), await statusAt(1)]).toEqual(['sampled', 'complete']);
+});

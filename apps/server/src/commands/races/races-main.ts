@@ -31,7 +31,7 @@ async function answer(request: RaceRequest) {
     isJailRequired: process.env['JAIL'] === 'required',
   });
   const lab = readFileSync(labFile, 'utf8');
-  return answerRaces(request, bundle.data, { lab, build, onProgress });
+  return answerRaces(request, bundle.data, { lab, build, nowMs: Date.now(), onProgress });
 }
 
 const answered = await answer(JSON.parse(await text(process.stdin)));

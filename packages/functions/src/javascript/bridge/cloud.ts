@@ -18,6 +18,7 @@ import {
   sendRequest,
   writeLine,
   writeText,
+  startTime,
 } from './host.ts';
 import { lattice } from './lattice.ts';
 import { noteCloud, takeLine } from './lines.ts';
@@ -585,6 +586,7 @@ function invocationAt(slot: number, id: string, callOrigin: string | undefined) 
     retry,
     // Most calls never ask for these two.
     get startedAt() {
+      startTime.wasRead = true;
       return (startedAt ??= isoTextAt(toNumber(startFrom(callOrigin) || now())));
     },
     get key() {

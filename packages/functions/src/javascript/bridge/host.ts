@@ -67,6 +67,9 @@ let host: HostCalls | undefined;
 /** By slot, whether its call has read `cloud.invocation.key`. Its requests then count as sending that. */
 export const hasReadKey = { __proto__: null } as unknown as Record<number, true | undefined>;
 
+/** Set by `cloud.invocation.startedAt`. The Lab reports it, because its result then depends on the date. */
+export const startTime = { wasRead: false };
+
 export function connectHost(calls: HostCalls): void {
   host = calls;
 }

@@ -28,10 +28,12 @@ export function loadRule(source: string, globals: object = {}): Result<Rule> {
       return succeed(
         compiled.value(
           Object.assign(
-            simulatedGlobals(
-              () => 0,
-              () => 0.5,
-            ),
+            simulatedGlobals({
+              nowMs: () => 0,
+              dateMs: () => 0,
+              mathRandom: () => 0.5,
+              cryptoRandom: () => 0.5,
+            }),
             globals,
           ),
         )(...values),

@@ -12,6 +12,7 @@ import {
   enterSlot,
   type HostCalls,
   type Operation,
+  startTime,
 } from '../bridge/host.ts';
 import { noteCloud, notedCloud } from '../bridge/lines.ts';
 import { announceCall } from '../bridge/module-forms.ts';
@@ -53,6 +54,7 @@ export class PageCall {
   isInterrupted = false;
   readonly #listener: CallListener;
   readonly #enqueue: Enqueue;
+  readonly #onDateRead: (() => void) | undefined;
   readonly #slot: number;
   readonly #console: ConsoleState;
   readonly #timers: TimersState;
@@ -64,7 +66,14 @@ export class PageCall {
   /** An exception that a role threw while handling a request. User code must not catch it. */
   #bug: { readonly error: unknown } | undefined;
 
-  constructor(call: FunctionCall, listener: CallListener, nowMs: () => number, enqueue: Enqueue) {
+  constructor(
+    call: FunctionCall,
+    listener: CallListener,
+    nowMs: () => number,
+    enqueue: Enqueue,
+    onDateRead?: () => void,
+  ) {
+    this.#onDateRead = onDateRead;
     this.call = call;
     this.#listener = listener;
     this.#enqueue = enqueue;
@@ -104,6 +113,8 @@ export class PageCall {
   /** Ends an entry whose microtasks have all run. */
   leave(): void {
     if (this.#bug !== undefined) throw this.#bug.error;
+    if (startTime.wasRead) this.#onDateRead?.();
+    startTime.wasRead = false;
     if (this.outcome === undefined || this.isOver) return;
     this.end();
     this.#listener.finished(this.outcome);

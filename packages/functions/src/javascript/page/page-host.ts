@@ -21,6 +21,13 @@ export interface PageHostOptions {
   readonly random: Random;
   /** Whether each request names its line in the source. */
   readonly tellsLines?: boolean;
+  /** Called when a function reads the date, through `Date` or `cloud.invocation.startedAt`. */
+  readonly onDateRead?: () => void;
+  /**
+   * Decides what `Math.random()` returns. The top level of a module always gets the seeded value.
+   * @param index how many values this call has drawn before
+   */
+  readonly draw?: (call: string, index: number, seeded: number) => number;
 }
 
 interface Instances {
@@ -34,6 +41,8 @@ export class PageHost implements FunctionHost {
   readonly #enqueue: Enqueue;
   readonly #calls = new Map<string, PageCall>();
   readonly #instances = new Map<string, Instances>();
+  /** The call that each instance serves, with the number of values that it has drawn. */
+  readonly #serving = new WeakMap<LoadedFunction, { readonly id: string; draws: number }>();
   readonly #nowMs = (): number => Math.floor(this.#options.clock.wallMs());
 
   constructor(options: PageHostOptions, enqueue: Enqueue) {
@@ -59,10 +68,12 @@ export class PageHost implements FunctionHost {
       },
       this.#nowMs,
       this.#enqueue,
+      this.#options.onDateRead,
     );
     this.#calls.set(id, active);
     const load = (): LoadedFunction => {
       instance = instances.idle.pop() ?? this.#open(definition, instances);
+      this.#serving.set(instance, { id, draws: 0 });
       return instance;
     };
     this.#enqueue(active, () => active.begin(load));
@@ -91,6 +102,23 @@ export class PageHost implements FunctionHost {
     if (!compiled.ok) throw new SyntaxError(compiled.failure.detail);
     instances.opened += 1;
     const random = this.#options.random.fork(`${definition.name} ${instances.opened}`);
-    return compiled.value(simulatedGlobals(this.#nowMs, () => random.next()));
+    const { onDateRead, draw } = this.#options;
+    let instance: LoadedFunction | undefined;
+    const globals = simulatedGlobals({
+      nowMs: this.#nowMs,
+      dateMs: () => {
+        onDateRead?.();
+        return this.#nowMs();
+      },
+      mathRandom: () => {
+        const [seeded, call] = [random.next(), instance && this.#serving.get(instance)];
+        if (call === undefined || draw === undefined) return seeded;
+        call.draws += 1;
+        return draw(call.id, call.draws - 1, seeded);
+      },
+      cryptoRandom: () => random.next(),
+    });
+    instance = compiled.value(globals);
+    return instance;
   }
 }

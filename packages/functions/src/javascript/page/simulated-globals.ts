@@ -35,15 +35,23 @@ const sharedGlobals = {
   structuredClone: structuredClone.bind(globalThis),
 };
 
+interface Simulation {
+  readonly nowMs: () => number;
+  /** The same time, for `Date`. `performance` only measures durations, which do not depend on the date. */
+  readonly dateMs: () => number;
+  readonly mathRandom: () => number;
+  readonly cryptoRandom: () => number;
+}
+
 /** Properties that the module adds to `globalThis` stay in the returned object. */
-export function simulatedGlobals(nowMs: () => number, random: () => number): object {
+export function simulatedGlobals({ nowMs, dateMs, mathRandom, cryptoRandom }: Simulation): object {
   const timeOrigin = nowMs();
   const globals = {
     __proto__: sharedGlobals,
     console: { ...userConsole },
-    Date: simulatedDate(nowMs),
-    Math: { __proto__: Math, random },
-    crypto: seededCrypto(random),
+    Date: simulatedDate(dateMs),
+    Math: { __proto__: Math, random: mathRandom },
+    crypto: seededCrypto(cryptoRandom),
     performance: { timeOrigin, now: () => nowMs() - timeOrigin, toJSON: () => ({ timeOrigin }) },
     globalThis: {},
   };

@@ -4,6 +4,7 @@
  */
 import {
   type Experiment,
+  type FixedDraw,
   type FoundInterleaving,
   ruleAgainst,
   type SearchResult,
@@ -11,10 +12,11 @@ import {
   withInterleaving,
 } from '@stormglass/contract/lab';
 import { levelWords } from '@stormglass/contract/text/level-words';
-import { countText, sentenceText } from '@stormglass/contract/text/phrases';
+import { countText, listText, sentenceText } from '@stormglass/contract/text/phrases';
 import { valueText } from '@stormglass/contract/text/short-value';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { playExperiment } from '../../play/play-experiment.ts';
+import { chooseExtremeDraws } from '../../races/extreme-draws.ts';
 import { atLevel, type Pairing } from '../../races/pairings.ts';
 import {
   anomalyOf,
@@ -27,7 +29,7 @@ import {
 import { raceStory } from '../../races/race-story.ts';
 import { anomalyTitle, levelsThat, preventionText, remedyText } from '../../races/race-text.ts';
 import { inSingleAccesses, viewOfFind } from '../../races/single-accesses.ts';
-import { judgeSchedule } from '../../rules/judge-schedule.ts';
+import { judgeSchedule, playToEnd } from '../../rules/judge-schedule.ts';
 import type { RuleCode } from '../../rules/judge.ts';
 import { searchExperiment } from '../../search/search-experiment.ts';
 import { traceCallPlaces, type SourcePaths } from './call-places.ts';
@@ -45,6 +47,8 @@ export interface RaceSearch {
   readonly spareCallees: readonly string[];
   /** After this time each search is cut off. */
   readonly limitMs: number;
+  /** See `SearchOptions`. */
+  readonly budget: number;
 }
 
 export interface ReportedRace {
@@ -55,13 +59,22 @@ export interface ReportedRace {
   readonly keys: readonly string[];
   readonly sentences: readonly string[];
   readonly preventedBy: readonly ConsistencyLevel[];
+  /** See `startMs` of a search's coverage. */
+  readonly startMs: number | undefined;
   /** With these, the pairing's experiment opens at the find. */
-  readonly order: Pick<Experiment, 'schedule' | 'setup' | 'view'>;
+  readonly order: Pick<Experiment, 'schedule' | 'setup' | 'view' | 'random'>;
 }
 
 interface Trial {
   readonly result?: SearchResult | undefined;
   readonly problem?: string | undefined;
+}
+
+/** The further searches of one pairing whose code calls `Math.random()`. */
+export interface RandomTrials {
+  readonly pairing: number;
+  readonly trials: readonly Trial[];
+  readonly isCutOff: boolean;
 }
 
 export type RaceFindings =
@@ -70,6 +83,7 @@ export type RaceFindings =
   | {
       readonly kind: 'searched';
       readonly trials: readonly (Trial & { readonly pairing: number })[];
+      readonly randomTrials: readonly RandomTrials[];
       readonly races: readonly ReportedRace[];
     };
 
@@ -120,7 +134,12 @@ class Searcher {
     this.#checkCallees();
     try {
       return this.#noted(
-        await searchExperiment(experiment, this.#code, { isBrief }, onInterleaving),
+        await searchExperiment(
+          experiment,
+          this.#code,
+          { isBrief, budget: this.#search.budget },
+          onInterleaving,
+        ),
       );
     } catch (error) {
       if (error instanceof Enough) return error.result;
@@ -188,7 +207,18 @@ const seenTexts = ({ witnesses }: FoundInterleaving['verdict']): string[] =>
     ({ label, key, value }) => `${label}${key === undefined ? '' : ` ${key}`}: ${valueText(value)}`,
   );
 
-async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<ReportedRace> {
+function fixedDrawsText(draws: readonly FixedDraw[]): string {
+  const texts = draws.map(({ run, node, value }) => `${value} in ${run}.${node}`);
+  return `This needs Math.random() to return ${listText(texts)}.`;
+}
+
+/** @param index that of the find's pairing, before any of its draws were fixed */
+async function tell(
+  find: Find,
+  index: number,
+  search: RaceSearch,
+  code: RuleCode,
+): Promise<ReportedRace> {
   const { pairing, rule, levels } = find;
   const player = {
     play: (experiment: Experiment) => playExperiment(experiment, code),
@@ -219,19 +249,24 @@ async function tell(find: Find, search: RaceSearch, code: RuleCode): Promise<Rep
           remedyText({ anomaly, witnesses }),
         ];
   return {
-    pairing: search.pairings.indexOf(pairing),
+    pairing: index,
     title: anomaly ? anomalyTitle({ anomaly, witnesses }) : `The rule “${rule?.title}” breaks`,
     anomaly,
     keys: story.keys,
-    sentences,
+    sentences: [...sentences, ...(found.random ? [fixedDrawsText(found.random)] : [])],
     preventedBy: levelsThat('holds', levels),
+    startMs: Object.values(levels).find((result) => result?.coverage?.startMs !== undefined)
+      ?.coverage?.startMs,
     order: {
       schedule: found.schedule,
       setup: found.setup,
+      random: found.random,
       view: { mode: 'play', ...viewOfFind(interleaving.verdict) },
     },
   };
 }
+
+const withoutPairing = ({ result, problem }: Trial): Trial => ({ result, problem });
 
 export async function findRaces(
   search: RaceSearch,
@@ -240,23 +275,45 @@ export async function findRaces(
 ): Promise<RaceFindings> {
   const { pairings, rule } = search;
   const searcher = new Searcher(search, code, onProgress);
-  const { trials, finds } = await (rule === undefined
-    ? searchAnomalies(pairings, {
-        play: (experiment) => playExperiment(experiment, code),
-        search: (experiment, isEnough) => searcher.search(experiment, isEnough),
-      })
-    : searchRule(pairings, rule, searcher));
+  const searchAll = (some: readonly Pairing[]): Promise<Searched> =>
+    rule === undefined
+      ? searchAnomalies(some, {
+          play: (experiment) => playExperiment(experiment, code),
+          search: (experiment, isEnough) => searcher.search(experiment, isEnough),
+        })
+      : searchRule(some, rule, searcher);
+  const { trials, finds: seededFinds } = await searchAll(pairings);
+  const finds = seededFinds.map((find) => ({ find, index: pairings.indexOf(find.pairing) }));
+  const randomTrials: RandomTrials[] = [];
+  for (const { pairing, result } of trials) {
+    const draws = result?.coverage?.draws;
+    if (draws === undefined || finds.length > 0) continue;
+    const { variants, isCutOff } = await chooseExtremeDraws(
+      pairing.experiment,
+      draws,
+      async (experiment) => (await playToEnd(experiment, code)).interleaving.end,
+    );
+    const searched = await searchAll(
+      variants.map((random) => ({
+        ...pairing,
+        experiment: { ...pairing.experiment, random: [...random] },
+      })),
+    );
+    const index = pairings.indexOf(pairing);
+    finds.push(...searched.finds.map((find) => ({ find, index })));
+    randomTrials.push({ pairing: index, isCutOff, trials: searched.trials.map(withoutPairing) });
+  }
   if (searcher.neededCallees.size > 0)
     return { kind: 'needs', callees: [...searcher.neededCallees] };
   const races: ReportedRace[] = [];
-  for (const find of finds) races.push(await tell(find, search, code));
+  for (const { find, index } of finds) races.push(await tell(find, index, search, code));
   return {
     kind: 'searched',
-    trials: trials.map(({ pairing, result, problem }) => ({
-      pairing: pairings.indexOf(pairing),
-      result,
-      problem,
+    trials: trials.map((trial) => ({
+      ...withoutPairing(trial),
+      pairing: pairings.indexOf(trial.pairing),
     })),
+    randomTrials,
     races,
   };
 }

@@ -9,6 +9,7 @@ import type { RaceFindings } from '../isolated/find-races.ts';
 import { type BuildFunction, Folder, type FolderBundle } from './folder-program.ts';
 import { type Overrides, buildPairings, planOf } from './race-plan.ts';
 import {
+  BUDGET_MAX,
   type Question,
   type RaceOptions,
   type RaceProblem,
@@ -24,11 +25,14 @@ export type { BuildFunction, RaceRequest };
 
 /** For each rival. Most searches reach their limit of orders long before. */
 const RACE_SEARCH_MS_MAX = 300_000;
+/** Node's timers fire immediately if their delay is longer. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 
 interface RacePorts {
   /** The bundle of the Lab's engine. */
   readonly lab: string;
   readonly build: BuildFunction;
+  readonly nowMs: number;
   readonly onProgress: (text: string) => void;
 }
 
@@ -48,13 +52,21 @@ function responsesOf({ responses }: RaceOptions): Overrides['responses'] {
   );
 }
 
-function overridesOf(options: RaceOptions): Overrides {
+function overridesOf(options: RaceOptions, nowMs: number): Overrides {
   const { data, rule } = options;
   const level = allLevels.find((candidate) => candidate === options.level);
   if (level === undefined && options.level !== undefined)
     throw wrongUsage(`--level takes one of ${allLevels.join(', ')}, not '${options.level}'.`);
   if (data.some(({ key }) => !isKey(key))) throw wrongUsage('A key of --key is too long.');
-  return { data: [...data], level, rule, responses: responsesOf(options) };
+  return { data: [...data], level, rule, responses: responsesOf(options), nowMs };
+}
+
+function budgetOf({ budget = '1' }: RaceOptions): number {
+  const factor = Number(budget);
+  if (factor >= 1 && factor <= BUDGET_MAX) return factor;
+  throw wrongUsage(
+    `--budget takes the factor by which the search may grow, from 1 to ${BUDGET_MAX}, not '${budget}'.`,
+  );
 }
 
 const allowedOf = ({ allow }: RaceOptions): BlindSpot[] =>
@@ -68,28 +80,36 @@ async function answer(
   folder: Folder,
   question: Question,
   options: RaceOptions,
-  { lab, onProgress }: RacePorts,
+  { lab, nowMs, onProgress }: RacePorts,
 ): Promise<RaceVerdict> {
-  const plan = planOf(folder, question, overridesOf(options));
+  const plan = planOf(folder, question, overridesOf(options, nowMs));
+  const budget = budgetOf(options);
   const subject = question.kind === 'file' ? question.file : question.main.name;
   // Only a run shows which names the code calls. Each round adds some of the folder's, so the rounds end.
   for (;;) {
     onProgress(`${subject}: building`);
     const pairings = await buildPairings(folder, plan);
-    const limitMs = RACE_SEARCH_MS_MAX * pairings.length;
+    const limitMs = budget * RACE_SEARCH_MS_MAX * pairings.length;
     const { spareCallees, functions } = plan.program;
     const paths = folder.pathsOf([...functions.values()]);
     const called = await callInIsolate<RaceFindings>(
       lab,
-      { name: 'races', search: { pairings, rule: plan.rule, paths, spareCallees, limitMs } },
-      { timeoutMs: 2 * limitMs, onProgress: (text) => onProgress(`${subject}: ${text}`) },
+      {
+        name: 'races',
+        search: { pairings, rule: plan.rule, paths, spareCallees, limitMs, budget },
+      },
+      {
+        timeoutMs: Math.min(2 * limitMs, TIMER_MS_MAX),
+        onProgress: (text) => onProgress(`${subject}: ${text}`),
+      },
     );
     if (!called.ok) throw unplayable(called.failure.detail);
     const findings = called.value;
     if (findings.kind === 'searched') {
       const givenKeys = options.data.map(({ key }) => key);
       const allowed = allowedOf(options);
-      return verdictOf({ plan, pairings, findings, givenKeys, allowed, folder });
+      const isStrict = options.strict === true;
+      return verdictOf({ plan, pairings, findings, givenKeys, allowed, isStrict, budget, folder });
     }
     for (const name of findings.callees) plan.program.addCallee(name);
   }
@@ -107,7 +127,8 @@ export async function answerRaces(
 ): Promise<RaceAnswer> {
   try {
     // A wrong option is refused before any search.
-    overridesOf(request);
+    overridesOf(request, ports.nowMs);
+    budgetOf(request);
     allowedOf(request);
   } catch (error) {
     return refusedBy(error);

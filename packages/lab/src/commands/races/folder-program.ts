@@ -6,7 +6,8 @@ import { posix } from 'node:path';
 import type { bundleBody, DagBody } from '@stormglass/contract';
 import { type RunTarget, whyUnplayable } from '@stormglass/contract/lab';
 import { dagsCalledBy, functionsCalledBy, type Result } from '@stormglass/core';
-import type { BuiltFunction } from '../../races/experiment-program.ts';
+import { defineFunction } from '@stormglass/functions/page';
+import { type BuiltFunction, labFunctionOf } from '../../races/experiment-program.ts';
 import type { SourcePaths } from '../isolated/call-places.ts';
 import { Refusal, unplayable, unreadable } from './race-request.ts';
 
@@ -29,6 +30,8 @@ export class Folder {
   readonly functions: ReadonlyMap<string, BundledFunction>;
   readonly dags: ReadonlyMap<string, DagBody>;
   readonly indexes: NonNullable<FolderBundle['indexes']>;
+  /** Those that are enabled. */
+  readonly triggers: NonNullable<FolderBundle['triggers']>;
   readonly keyTriggers: readonly KeyTrigger[];
   readonly failureTriggers: readonly FailureTrigger[];
   readonly #entries: ReadonlyMap<string, string>;
@@ -39,11 +42,12 @@ export class Folder {
     this.functions = new Map(bundle.functions?.map((fn) => [fn.name, fn]));
     this.dags = new Map(bundle.dags?.map((dag) => [dag.name, dag]));
     this.indexes = bundle.indexes ?? [];
-    this.keyTriggers = (bundle.triggers ?? []).flatMap(({ name, key, enabled }) =>
-      key === undefined || enabled === false ? [] : { name, prefix: key.prefix },
+    this.triggers = (bundle.triggers ?? []).filter(({ enabled }) => enabled !== false);
+    this.keyTriggers = this.triggers.flatMap(({ name, key }) =>
+      key === undefined ? [] : { name, prefix: key.prefix },
     );
-    this.failureTriggers = (bundle.triggers ?? []).flatMap(({ name, failure, enabled }) =>
-      failure === undefined || enabled === false ? [] : { name, failure },
+    this.failureTriggers = this.triggers.flatMap(({ name, failure }) =>
+      failure === undefined ? [] : { name, failure },
     );
     this.#entries = new Map(Object.entries(entries));
     this.#build = build;
@@ -53,8 +57,11 @@ export class Folder {
     const building = this.#built.get(body.name) ?? this.#build(body);
     this.#built.set(body.name, building);
     const built = await building;
-    if (built.ok) return built.value;
-    throw new Refusal({ ...built.failure, function: body.name });
+    if (!built.ok) throw new Refusal({ ...built.failure, function: body.name });
+    // The Lab has a parser of its own. Inside the isolate, its error could not name the folder's file.
+    const defined = defineFunction({ ...labFunctionOf(built.value), version: 1 });
+    if (!defined.ok) throw new Refusal({ ...defined.failure, function: body.name });
+    return built.value;
   }
 
   pathsOf(functions: readonly Pick<BundledFunction, 'name' | 'files'>[]): SourcePaths {

@@ -18,19 +18,27 @@ import { NO_ANOMALY } from '../../races/race-finder.ts';
 import { inputsText } from '../../races/race-story.ts';
 import { type Folder, FolderProgram } from './folder-program.ts';
 import { type NamedCall, type Question, unreadable, wrongUsage } from './race-request.ts';
+import {
+  atEachLevel,
+  type LevelOrigin,
+  SERVER_LEVEL,
+  targetPath,
+  triggerLevels,
+} from './run-levels.ts';
 
 const DEFAULT_LEVEL: ConsistencyLevel = 'causal';
-/** The level at which a server runs a DAG that names none. */
-const SERVER_LEVEL: ConsistencyLevel = 'lww';
 
 /** The checked options of the command. */
 export type Overrides = Pick<Experiment, 'data' | 'rule' | 'responses'> & {
   readonly level: ConsistencyLevel | undefined;
+  /** The present time, at which a new search starts. A saved test keeps its own. */
+  readonly nowMs: number;
 };
 
 /** A run before it is known what its DAG is called in the experiment. */
 type PlannedRun = Omit<LabRun, 'dag' | 'function' | 'level'> & {
   readonly target: RunTarget;
+  /** Counts only if the target has no trigger, or if it is that of `--level`. */
   readonly level: ConsistencyLevel;
 };
 
@@ -43,10 +51,12 @@ export interface RacePlan {
   readonly pairingsOf: (experiment: Experiment) => Pairing[];
   /** Absent if every anomaly is a race. */
   readonly rule: Experiment['rule'];
-  /** Whether neither `--level` nor the DAG names the level, and a server would take another. */
-  readonly hasDefaultLevel: boolean;
+  /** Of each target, beginning with the main run's. */
+  readonly levels: readonly LevelOrigin[];
   readonly remarks: readonly string[];
 }
+
+type PlanWithoutLevels = Omit<RacePlan, 'levels'>;
 
 /** @param subject begins the message */
 function checkedExperiment(input: unknown, subject: string): Experiment {
@@ -98,8 +108,8 @@ function oneRivalEach(experiment: Experiment): Pairing[] {
 function planOfCalls(
   folder: Folder,
   calls: Extract<Question, { kind: 'call' }>,
-  { data, level, rule, responses }: Overrides,
-): RacePlan {
+  { data, level, rule, responses, nowMs }: Overrides,
+): PlanWithoutLevels {
   const runOf = (call: NamedCall): PlannedRun => {
     const target = targetOf(folder, call);
     return {
@@ -115,10 +125,9 @@ function planOfCalls(
     program: new FolderProgram(folder),
     main,
     others: calls.rivals.map(runOf),
-    rest: { data, responses },
+    rest: { data, responses, startMs: nowMs },
     pairingsOf: oneRivalEach,
     rule,
-    hasDefaultLevel: (level ?? ownLevelOf(folder, main.target)) === undefined,
     remarks: [],
   };
 }
@@ -136,7 +145,7 @@ function planOfFile(
   folder: Folder,
   { file, experiment: input }: Extract<Question, { kind: 'file' }>,
   overrides: Overrides,
-): RacePlan {
+): PlanWithoutLevels {
   const saved = checkedExperiment(input, file);
   const mainTarget = mainTargetOf(folder, saved);
   const savedDags = new Map(
@@ -170,13 +179,11 @@ function planOfFile(
       grain: saved.grain === 'call' ? undefined : saved.grain,
       schedule: '',
       setup: undefined,
+      random: undefined,
       view: {},
     },
     pairingsOf: (experiment) => (rule ? [pairingOf(experiment)] : ownPairings(experiment)),
     rule: rule?.source === NO_ANOMALY.source ? undefined : rule,
-    hasDefaultLevel:
-      (overrides.level ?? ownLevelOf(folder, mainTarget)) === undefined &&
-      levelOf(mainTarget) !== SERVER_LEVEL,
     remarks: drawn.map((name) => `The folder has no DAG ${name}, so that of the file is played.`),
   };
 }
@@ -186,8 +193,19 @@ export function planOf(folder: Folder, question: Question, overrides: Overrides)
     question.kind === 'call'
       ? planOfCalls(folder, question, overrides)
       : planOfFile(folder, question, overrides);
-  for (const { target } of [plan.main, ...plan.others]) plan.program.add(target);
-  return plan;
+  const runs = [plan.main, ...plan.others];
+  for (const { target } of runs) plan.program.add(target);
+  const origins = runs.flatMap(({ target, level }): LevelOrigin[] => {
+    const named = { target: targetPath(target), level };
+    if (overrides.level !== undefined) return [{ ...named, from: 'option' }];
+    const ofTriggers = triggerLevels(folder, target);
+    if (ofTriggers.length > 0) return ofTriggers;
+    if (ownLevelOf(folder, target) === level) return [{ ...named, from: 'dag' }];
+    const savedLevels = [plan.rest.level, ...(plan.rest.runs ?? []).map((run) => run.level)];
+    return [{ ...named, from: savedLevels.includes(level) ? 'file' : 'default' }];
+  });
+  const levels = new Map(origins.map((origin) => [JSON.stringify(origin), origin]));
+  return { ...plan, levels: [...levels.values()] };
 }
 
 /** The main run's DAG, with its name in the experiment. */
@@ -209,7 +227,7 @@ export async function buildPairings(folder: Folder, plan: RacePlan): Promise<Pai
   const input: ExperimentInput = {
     ...rest,
     ...programOf(name, graph, { functions, subDags: program.dags }),
-    title: `${main.target.dag === undefined ? 'functions' : 'dags'}/${targetName(main.target)}`,
+    title: targetPath(main.target),
     arguments: main.arguments,
     level: main.level,
     indexes: folder.indexes.length === 0 ? undefined : folder.indexes,
@@ -220,8 +238,17 @@ export async function buildPairings(folder: Folder, plan: RacePlan): Promise<Pai
     })),
     rule: undefined,
   };
-  return plan.pairingsOf(checkedExperiment(input, 'The experiment')).map((pairing) => ({
-    ...pairing,
-    changesAllLevels: pairing.experiment.runs.some(({ level }) => level !== undefined),
-  }));
+  const levelsOfTriggers = (run: RunTarget): ConsistencyLevel[] => {
+    const path = targetPath(run.dag === name ? main.target : run);
+    return plan.levels.flatMap(({ target, from, level }) =>
+      target === path && from === 'trigger' ? level : [],
+    );
+  };
+  return plan.pairingsOf(checkedExperiment(input, 'The experiment')).flatMap((pairing) =>
+    atEachLevel(pairing.experiment, levelsOfTriggers).map((experiment) => ({
+      ...pairing,
+      experiment,
+      changesAllLevels: experiment.runs.some(({ level }) => level !== undefined),
+    })),
+  );
 }

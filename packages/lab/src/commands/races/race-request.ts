@@ -3,6 +3,9 @@
  */
 import type { Failure } from '@stormglass/core';
 
+/** The largest factor of `--budget`. */
+export const BUDGET_MAX = 100;
+
 /** A function or a DAG, with its arguments as `stormglass invoke` takes them. */
 export interface NamedCall {
   /** The kinds that the name may mean; the first that the folder has counts. */
@@ -22,6 +25,9 @@ export interface RaceOptions {
   readonly rule?: { readonly title: string; readonly source: string } | undefined;
   readonly responses?: { readonly file: string; readonly list: unknown } | undefined;
   readonly allow: readonly string[];
+  readonly strict?: boolean | undefined;
+  /** As it was typed. */
+  readonly budget?: string | undefined;
 }
 
 export interface RaceRequest extends RaceOptions {

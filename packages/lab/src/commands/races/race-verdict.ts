@@ -20,12 +20,17 @@ import { NO_ANOMALY } from '../../races/race-finder.ts';
 import type { RaceFindings, ReportedRace } from '../isolated/find-races.ts';
 import type { Folder } from './folder-program.ts';
 import type { RacePlan } from './race-plan.ts';
-import { unplayable } from './race-request.ts';
+import { BUDGET_MAX, unplayable } from './race-request.ts';
+import { type LevelOrigin, levelOriginText, SERVER_LEVEL } from './run-levels.ts';
+import { dateRemarks, randomRemark, resultsOf, warningsOf } from './unseen.ts';
 
 export interface RaceVerdict {
   readonly verdict: 'holds' | 'race' | 'no-verdict';
   readonly level: ConsistencyLevel;
-  readonly races: readonly (Omit<ReportedRace, 'pairing' | 'order'> & { readonly rival: string })[];
+  readonly levels: readonly LevelOrigin[];
+  readonly races: readonly (Omit<ReportedRace, 'pairing' | 'order' | 'startMs'> & {
+    readonly rival: string;
+  })[];
   readonly causes: readonly (InconclusiveReason & { readonly rival: string })[];
   readonly remarks: readonly string[];
   /** All of it, for a person. */
@@ -41,11 +46,14 @@ interface Judged {
   /** The keys of `--key`. */
   readonly givenKeys: readonly string[];
   readonly allowed: readonly BlindSpot[];
+  readonly isStrict: boolean;
+  readonly budget: number;
   readonly folder: Folder;
 }
 
+type Judgement = Omit<RaceVerdict, 'level' | 'levels' | 'test'>;
+
 const advice: Readonly<Partial<Record<InconclusiveReason['cause'], string>>> = {
-  'cut-off': 'Search a part of it, or give it fewer items and keys.',
   'nothing-concurrent': 'A race needs two runs that use the store. --with names another rival.',
   'missing-response': '--responses FILE gives it one.',
   'no-data': '--key KEY=JSON gives the store a value.',
@@ -109,10 +117,9 @@ function withBlindSpots(result: SearchResult, judged: Judged) {
 /** The remarks on a search in which every order holds. */
 function remarksOn(result: SearchResult): string[] {
   const { tried, unfinished, unfinishedReason, blindSpots, coverage } = result;
-  const { absentKeys = [], writtenKeys = [] } = coverage ?? {};
+  const { absentKeys = [] } = coverage ?? {};
   return [
     unfinished > 0 && `A run fails in ${unfinished} of ${tried} orders: ${unfinishedReason}`,
-    writtenKeys.length === 0 && 'No run writes a key. With other data or another rival, one may.',
     absentKeys.length > 0 &&
       `No run finds ${namesText(absentKeys)}. If the code needs a value to go on, give one with --key.`,
     blindSpots !== undefined && blindSpotsText(blindSpots),
@@ -128,11 +135,28 @@ function limitRemarks({ plan: { program, main, others } }: Judged): string[] {
   });
 }
 
-function withRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
+/** Where the levels come from, and the date if it may matter. */
+function settingRemarks({ plan, findings: { trials, randomTrials, races } }: Judged): string[] {
+  const all = [...trials, ...randomTrials.flatMap((random) => random.trials)];
+  return [
+    ...plan.levels.map((origin) => levelOriginText(origin)),
+    ...dateRemarks([
+      ...all.map(({ result }) => result?.coverage?.startMs),
+      ...races.map(({ startMs }) => startMs),
+    ]),
+  ];
+}
+
+/** Whether the main run has a level that neither the user nor the folder names, and a server would take another. */
+const hasDefaultLevel = ({ levels: [main] }: RacePlan): boolean =>
+  (main?.from === 'default' || main?.from === 'file') && main.level !== SERVER_LEVEL;
+
+function withRaces(judged: Judged): Judgement {
   const { plan, pairings, findings } = judged;
   const pairingAt = (index: number) => must(pairings[index], 'the pairing of a find');
   const remarks = [
     ...new Set([
+      ...settingRemarks(judged),
       ...limitRemarks(judged),
       ...findings.trials.flatMap(({ problem }) => problem ?? []),
       ...plan.remarks,
@@ -140,7 +164,7 @@ function withRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
   ];
   return {
     verdict: 'race',
-    races: findings.races.map(({ pairing, order: _order, ...race }) => ({
+    races: findings.races.map(({ pairing, order: _order, startMs: _startMs, ...race }) => ({
       ...race,
       rival: pairingAt(pairing).rival,
     })),
@@ -157,18 +181,31 @@ function withRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
   };
 }
 
-function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
-  const { plan, pairings, findings, allowed } = judged;
+function withoutRaces(judged: Judged): Judgement {
+  const { plan, pairings, findings, allowed, isStrict, budget } = judged;
   const problem = findings.trials.find((trial) => trial.problem !== undefined)?.problem;
   if (problem !== undefined) throw unplayable(problem);
   const trials = pairings.map((pairing, index) => {
     const found = findings.trials.find((trial) => trial.pairing === index)?.result;
     const { result, remarks } = withBlindSpots(must(found, 'the result of each pairing'), judged);
-    return { pairing, result, remarks, reasons: inconclusiveReasonsOf(result, allowed) };
+    const random = findings.randomTrials.find((trial) => trial.pairing === index);
+    const reasons = inconclusiveReasonsOf(result, allowed);
+    const warnings = reasons.length === 0 ? warningsOf(result, random, allowed) : [];
+    return {
+      pairing,
+      result,
+      random,
+      reasons: isStrict ? [...reasons, ...warnings] : reasons,
+      remarks: [
+        ...remarks,
+        ...(random === undefined ? [] : [randomRemark(random)]),
+        ...(isStrict ? [] : warnings.map(({ text }) => `Warning: ${text}`)),
+      ],
+    };
   });
   const unread = unreadKeysOf(
     judged,
-    trials.map(({ result }) => result),
+    trials.flatMap(({ result, random }) => [result, ...resultsOf(random)]),
   );
   if (unread.length > 0)
     for (const { reasons } of trials)
@@ -178,9 +215,10 @@ function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
   );
   const holding = trials.filter(({ reasons }) => reasons.length === 0);
   const remarks = [
+    ...settingRemarks(judged),
     ...new Set(trials.flatMap((trial) => trial.remarks)),
     ...new Set(holding.flatMap(({ result }) => remarksOn(result))),
-    ...(plan.hasDefaultLevel && causes.length === 0
+    ...(hasDefaultLevel(plan) && causes.length === 0
       ? ['A call that names no level runs at Last writer wins. --level lww searches that.']
       : []),
     ...plan.remarks,
@@ -190,7 +228,11 @@ function withoutRaces(judged: Judged): Omit<RaceVerdict, 'level' | 'test'> {
     if (reasons.length === 0) return `${holds}${against(pairing)}. ${triedText(result)}.`;
     const spots = result.blindSpots?.filter((spot) => !allowed.includes(spot)).join(',');
     const adviceOn = ({ cause }: InconclusiveReason) =>
-      cause === 'blind-spot' ? `--allow ${spots} accepts that.` : advice[cause];
+      ({
+        ...advice,
+        'blind-spot': `--allow ${spots} accepts that.`,
+        'cut-off': `--budget ${Math.min(5 * budget, BUDGET_MAX)} tries more. Fewer items and keys need fewer orders.`,
+      })[cause];
     return [
       `No verdict${against(pairing)}:`,
       ...reasons.map((reason) => [reason.text, adviceOn(reason) ?? []].flat().join(' ')),
@@ -208,6 +250,7 @@ export function verdictOf(judged: Judged): RaceVerdict {
   return {
     ...(first === undefined ? withoutRaces(judged) : withRaces(judged)),
     level: experiment.level,
+    levels: plan.levels,
     // A repair that only turns the race into another anomaly must not pass.
     test: { ...experiment, ...first?.order, rule: plan.rule ?? NO_ANOMALY },
   };

@@ -211,6 +211,176 @@ await cloud.invoke(['in', 'ner'].join('')).catch(() => {});`),
   });
 });
 
+describe('the level of a search', () => {
+  const quiz = {
+    'functions/ask.js': fn(
+      `await cloud.put('question:2', 'final'); await cloud.put('current', 2);`,
+    ),
+    'functions/show.js': fn(
+      `return (await cloud.get('current')) === 2 ? cloud.get('question:2') : 'wait';`,
+    ),
+  };
+  const show = ['show', '--key', 'current=1', '--key', 'question:2="draft"', '--with', 'ask={}'];
+  const endpoint = (name: string, more = {}) => ({
+    function: name,
+    http: { method: 'POST', path: `/${name}` },
+    ...more,
+  });
+
+  test('is that of the triggers, unless --level names one or there are none', async () => {
+    const shop = folderOf(quiz);
+    expect(await shop.races(...show)).toEqual(
+      says(0, 'functions/show is played at Causal, by default'),
+    );
+    shop.write({ 'triggers/ask.json': endpoint('ask'), 'triggers/show.json': endpoint('show') });
+    expect(await shop.races(...show)).toEqual(
+      says(1, 'functions/show is played at Last writer wins, as triggers/show runs it.'),
+    );
+    expect(await shop.races(...show, '--level', 'causal')).toEqual(says(0, 'as --level says'));
+    shop.write({
+      'triggers/ask.json': endpoint('ask', { enabled: false }),
+      'triggers/show.json': endpoint('show', { enabled: false }),
+    });
+    expect((await shop.races(...show))[0]).toBe(0);
+  });
+
+  test('lets a saved test pass once every trigger of its function prevents the race', async () => {
+    const shop = folderOf({ 'functions/buy.js': BUY, 'triggers/buy.json': endpoint('buy') });
+    expect((await shop.races(...TEA, '--save', 'buy.json'))[0]).toBe(1);
+    shop.write({ 'triggers/buy.json': endpoint('buy', { consistency: 'serializable' }) });
+    const [status, output] = await shop.races('buy.json', '--json');
+    expect([status, JSON.parse(output).searches[0].levels]).toEqual([
+      0,
+      [{ target: 'functions/buy', level: 'serializable', from: 'trigger', trigger: 'buy' }],
+    ]);
+    const schedule = { everyMs: 60_000 };
+    shop.write({
+      'triggers/nightly.json': { function: 'buy', schedule, arguments: { item: 'tea' } },
+    });
+    expect(await shop.races('buy.json')).toEqual(says(1, 'as triggers/nightly runs it'));
+  });
+});
+
+describe('the time of a search', () => {
+  const opening = (now: string) =>
+    fn(`if (${now} < (await cloud.get('opensAt'))) return; ${LOSES}`);
+
+  test.for(['Date.now()', 'Date.parse(cloud.invocation.startedAt)'])(
+    'is the present for %s, and a saved test keeps it',
+    async (now) => {
+      const shop = folderOf({ 'functions/f.js': opening(now) });
+      const opensAt = Date.now() - 60_000;
+      expect(await shop.races('f', '--key', `opensAt=${opensAt}`, '--save', 'f.json')).toEqual(
+        says(1, 'The code reads the time'),
+      );
+      const saved = JSON.parse(shop.read('f.json'));
+      expect(saved.startMs).toBeGreaterThan(opensAt);
+      shop.write({ 'f.json': { ...saved, startMs: Date.parse('2026-02-03T04:05:06Z') } });
+      expect(await shop.races('f.json')).toEqual(
+        says(0, /at 2026-02-03T04:05:06Z[^]*Warning: No run writes a key/u),
+      );
+      expect(await shop.races('f.json', '--strict')).toEqual(says(4, 'No run writes a key'));
+    },
+  );
+
+  test('is not named for code that never reads it', async () => {
+    const [status, output] = await folderOf({ 'functions/f.js': fn(COUNTS) }).races(
+      'f',
+      '--strict',
+    );
+    expect([status, /time|random/u.test(output)]).toEqual([0, false]);
+  });
+});
+
+describe('Math.random()', () => {
+  test.for([
+    `if (Math.random() < 0.01) { ${LOSES} }`,
+    `if (Math.random() > 0.9999999) { ${LOSES} }`,
+    `if (Math.random() < 0.01 && Math.random() > 0.99) { ${LOSES} }`,
+    `const id = Array.from({ length: 21 }, () => Math.floor(Math.random() * 36).toString(36)).join('');
+await cloud.put('order:' + id, 1); if (Math.random() < 0.001) { ${LOSES} }`,
+    `const key = 'shard:' + Math.floor(Math.random() * 64); await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1);`,
+  ])('shows the race of `%s` near its lowest or highest value', async (body) => {
+    const shop = folderOf({ 'functions/f.js': fn(body) });
+    expect(await shop.races('f', '--save', 'f.json')).toEqual(
+      says(1, 'This needs Math.random() to return'),
+    );
+    const { verdict } = await judgeSchedule(
+      experiment.parse(JSON.parse(shop.read('f.json'))),
+      code,
+    );
+    expect(verdict?.status).toBe('broken');
+  });
+
+  test.for([
+    `await cloud.put('order:' + Math.random().toString(36).slice(2, 8), cloud.invocation.id);`,
+    `await cloud.put('order:' + Math.floor(Math.random() * 1e4), cloud.invocation.id);`,
+    `let id = ''; while (id.length < 6) id += 'abcdefghijklmnopqrstuvwxyz'[Math.floor(Math.random() * 26)];
+await cloud.put('link:' + id, cloud.invocation.id);`,
+    `const token = Math.random(); await cloud.putIfAbsent('lock', token);
+if ((await cloud.get('lock')) === token) await cloud.put('owner', cloud.invocation.id);`,
+  ])('makes no race of the generated values in `%s`', async (body) => {
+    expect(await folderOf({ 'functions/f.js': fn(body) }).races('f', '--strict')).toEqual(
+      says(0, 'The code calls Math.random()'),
+    );
+  });
+
+  test('does not keep a loop from ending that draws until it has distinct values', async () => {
+    const body = `const picks = new Set(); while (picks.size < 3) picks.add(Math.floor(Math.random() * 49));
+await cloud.put('ticket:' + crypto.randomUUID(), [...picks]);`;
+    expect((await folderOf({ 'functions/f.js': fn(body) }).races('f'))[0]).toBe(0);
+  });
+
+  test('gives a warning if a rare branch cannot be searched, and then no verdict with --strict', async () => {
+    const shop = folderOf({
+      'functions/f.js': fn(
+        `${COUNTS} if (Math.random() < 0.001) await fetch('https://log.example/');`,
+      ),
+    });
+    expect(await shop.races('f')).toEqual(says(0, 'Warning: The lowest and highest values'));
+    expect(await shop.races('f', '--strict')).toEqual(
+      says(4, 'no response for GET https://log.example/'),
+    );
+  });
+});
+
+test.for<readonly [string, Files]>([
+  [
+    'an inline type import',
+    {
+      'functions/f.ts': `import { type Room, key } from '../lib/quiz.ts';\n${fn(`const room: Room = key; ${LOSES}`)}`,
+      'lib/quiz.ts': `export type * from './room.ts'; export const key = 'n';`,
+      'lib/room.ts': 'export type Room = string;',
+    },
+  ],
+  [
+    'an enum, a parameter property and a top-level await',
+    {
+      'functions/f.ts': `enum Unit { One = 1 }\nclass Box { constructor(public size: Unit) {} }\nawait 0;\n${fn(LOSES)}`,
+      'tsconfig.json': {},
+    },
+  ],
+  [
+    'JSX',
+    {
+      'stormglass.json': { functions: { f: { main: 'src/f.tsx' } } },
+      'functions/other.js': fn(''),
+      'src/f.tsx': `const h = (tag: string) => tag;\n${fn(`${LOSES} return <p />;`)}`,
+      'tsconfig.json': { compilerOptions: { jsx: 'react', jsxFactory: 'h' } },
+    },
+  ],
+  [
+    'an export through an alias',
+    {
+      'functions/f.ts': `export { default } from '@/count.ts';`,
+      'lib/count.ts': `export enum Unit { One }\n${fn(LOSES)}`,
+      'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./lib/*'] } } },
+    },
+  ],
+])('a source with %s is played', async ([, files]) => {
+  expect(await folderOf(files).races('f')).toEqual(says(1, 'Lost update'));
+});
+
 /** The Lab's examples live in the studio and the server, which are no dependencies of this package. */
 async function labExamples() {
   const load = (path: string) =>
@@ -385,7 +555,9 @@ ${COUNTS} await cloud.start('g');`),
   await cloud.merge(key, cloud.lattice.counter(1));
   await cloud.flush();
 }`;
-    expect(await folderOf({ 'functions/f.js': fn(merges) }).races('f')).toEqual(says(4, 'cut off'));
+    expect(await folderOf({ 'functions/f.js': fn(merges) }).races('f')).toEqual(
+      says(4, /cut off.*--budget 5 tries more/u),
+    );
   });
 });
 
@@ -404,6 +576,7 @@ describe('a refusal', () => {
   const shop = folderOf({
     'functions/buy.js': BUY,
     'functions/broken.js': 'export default () => {\n  return (;\n}',
+    'functions/ambiguous.ts': 'export default (a = 1) =>\n  a ? (a) : b => b;',
     'functions/train.py': 'def main(): pass',
     'functions/spin.js': fn('for (;;);'),
     'dags/order.json': { nodes: [{ id: 'take', function: 'buy' }] },
@@ -418,6 +591,8 @@ describe('a refusal', () => {
     [['order', '{"item": "tea"}'], 'by node'],
     [['dags/order.json'], 'say dags/order'],
     [[...TEA, '--level', 'strict'], 'takes one of lww'],
+    [[...TEA, '--budget', 'more'], 'from 1 to 100'],
+    [['ambiguous'], 'functions/ambiguous.ts:2:'],
     [[...TEA, '--allow', 'all'], 'takes some of'],
     [[...TEA, '--key', 'name=Ada'], 'A text needs quotes'],
     [[...TEA, '--save', 'dags/order.json'], 'replaces only a saved test'],
