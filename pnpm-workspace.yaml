@@ -73,7 +73,7 @@ catalog:
   lmdb: 3.5.9
   lucide-react: 1.75.0
   memcache: 1.12.1
-  msgpackr: 2.1.4
+  msgpackr: 2.1.6
   murmurhash: 2.0.1
   oxc-parser: 0.159.0
   oxfmt: 0.79.0

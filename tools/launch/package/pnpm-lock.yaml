@@ -241,8 +241,8 @@ catalogs:
       specifier: 7.2.0
       version: 7.2.0
     msgpackr:
-      specifier: 2.1.4
-      version: 2.1.4
+      specifier: 2.1.6
+      version: 2.1.6
     murmurhash:
       specifier: 2.0.1
       version: 2.0.1
@@ -511,7 +511,7 @@ importers:
         version: 11.6.6
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.6
       pino:
         specifier: 'catalog:'
         version: 10.4.0
@@ -1036,7 +1036,7 @@ importers:
         version: 3.5.9
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.6
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -1114,7 +1114,7 @@ importers:
         version: 4.10.2
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.6
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
@@ -3741,6 +3741,9 @@ packages:
 
   msgpackr@2.1.4:
     resolution: {integrity: sha512-TvP18sX5U3MXoHHSUZen/FagaNTEJObyb8OlnJcNbqN6Ux/oCwYJrHhCOzi31bItyW/Efz1IDnRDKQ23j4ZuvA==}
+
+  msgpackr@2.1.6:
+    resolution: {integrity: sha512-2hvi26eiyGGxkn3vghdeGJ2q84YE3/8M7hBLh0ZTBDblR4Mls7FRRCNi+ywAy5IhaOL0rSZCulW7cokXu2YX0g==}
 
   murmurhash@2.0.1:
     resolution: {integrity: sha512-5vQEh3y+DG/lMPM0mCGPDnyV8chYg/g7rl6v3Gd8WMF9S429ox3Xk8qrk174kWhG767KQMqqxLD1WnGd77hiew==}
@@ -6968,6 +6971,10 @@ snapshots:
       msgpackr-extract: 3.0.7
 
   msgpackr@2.1.4:
+    optionalDependencies:
+      msgpackr-extract: 3.0.7
+
+  msgpackr@2.1.6:
     optionalDependencies:
       msgpackr-extract: 3.0.7
 
