@@ -127,6 +127,9 @@ export class BatchIntent {
   readonly #deps: BatchDependencies;
   readonly #codec: Codec<Intent>;
   #notUndone: Intent | undefined;
+  /** The store has refused to remove the list of a batch that is complete or undone. */
+  #isLeftOver = false;
+  #removing: Promise<void> | undefined;
 
   constructor(deps: BatchDependencies) {
     this.#deps = deps;
@@ -151,16 +154,42 @@ export class BatchIntent {
       : ownStore.save(history.saved, [...history.removed, INTENT_KEY]);
   }
 
+  /**
+   * Removes the list of a batch that is complete or undone. A refusal, as of a full disk, does not change the
+   * batch's outcome: {@link removeLeftOver} tries again.
+   */
+  async discard(): Promise<void> {
+    this.#isLeftOver = true;
+    await this.removeLeftOver()?.catch(ignoreRefusal);
+  }
+
+  /**
+   * Must succeed before any definition or trigger changes. After a restart, a change of the batch's last DAG
+   * or trigger would make the batch seem interrupted, and the rest of it would be undone.
+   */
+  removeLeftOver(): Promise<void> | undefined {
+    if (!this.#isLeftOver) return undefined;
+    this.#removing ??= this.remove()
+      .then(() => {
+        this.#isLeftOver = false;
+      })
+      .finally(() => {
+        this.#removing = undefined;
+      });
+    return this.#removing;
+  }
+
   /** Undoes a batch that a restart interrupted before its last step. */
   async recover(): Promise<void> {
     const bytes = await this.#deps.cluster.ownStore.load(INTENT_KEY).catch(ignoreRefusal);
     if (bytes === undefined) return;
     const intent = this.#codec.decode(bytes);
-    if (this.#isComplete(intent)) await this.remove().catch(ignoreRefusal);
+    if (this.isComplete(intent)) await this.discard();
     else await this.undo(intent);
   }
 
-  #isComplete({ dag, nonce, trigger }: Intent): boolean {
+  /** Whether a restart would keep the batch, because its last DAG or trigger is saved. */
+  isComplete({ dag, nonce, trigger }: Intent): boolean {
     const { catalog, triggers } = this.#deps;
     if (trigger !== undefined) {
       const saved = triggers.get(trigger.name);
@@ -170,14 +199,15 @@ export class BatchIntent {
     return last !== undefined && (nonce === undefined || last.nonce === nonce);
   }
 
-  /** Whether the last undoing has failed in a way that may pass. */
-  get isHalfUndone(): boolean {
-    return this.#notUndone !== undefined;
+  /** Whether the last undoing, or the removal of the list, has failed in a way that may pass. */
+  get isUnsettled(): boolean {
+    return this.#notUndone !== undefined || this.#isLeftOver;
   }
 
   /** Must succeed before the next {@link save}, which replaces the list. */
-  async retryUndo(): Promise<Failure | undefined> {
-    return this.#notUndone && (await this.undo(this.#notUndone));
+  async settle(): Promise<Failure | undefined> {
+    const failure = this.#notUndone && (await this.undo(this.#notUndone));
+    return failure ?? this.removeLeftOver()?.then(() => undefined, failureOfRefusal);
   }
 
   async undo(intent: Intent): Promise<Failure | undefined> {
@@ -190,7 +220,7 @@ export class BatchIntent {
     // Whatever is saved from now on, this batch has failed.
     const failed = { ...intent, dag: '', trigger: undefined };
     this.#notUndone = failure && failed;
-    await (failure === undefined ? this.remove() : this.save(failed)).catch(ignoreRefusal);
+    await (failure === undefined ? this.discard() : this.save(failed).catch(ignoreRefusal));
     return failure;
   }
 

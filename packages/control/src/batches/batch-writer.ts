@@ -116,6 +116,7 @@ export class BatchWriter {
   constructor(deps: BatchDependencies) {
     this.#deps = deps;
     this.#intent = new BatchIntent(deps);
+    deps.catalog.beforeEachChange(() => this.#intent.removeLeftOver());
   }
 
   /** Call before the space takes requests. An undoing that fails is tried again until `term` aborts. */
@@ -134,8 +135,8 @@ export class BatchWriter {
     { isDryRun = false, actor }: WriteOptions = {},
   ): Promise<Result<Answer>> {
     return this.#inTurn(async () => {
-      const notUndone = await this.#intent.retryUndo();
-      if (notUndone !== undefined) return fail(notUndone);
+      const unsettled = await this.#intent.settle();
+      if (unsettled !== undefined) return fail(unsettled);
       const planned = await plan();
       if (!planned.ok) return planned;
       const batch = planned.value;
@@ -159,11 +160,11 @@ export class BatchWriter {
 
   /** A full disk refuses the undoing too. Half of the batch must not stay once there is room again. */
   #keepUndoing(): void {
-    if (this.#isUndoing || this.#term === undefined || !this.#intent.isHalfUndone) return;
+    if (this.#isUndoing || this.#term === undefined || !this.#intent.isUnsettled) return;
     this.#isUndoing = true;
     const { timers, onBug } = this.#deps.cluster.ports;
     const undo = async (): Promise<true | undefined> => {
-      this.#isUndoing = (await this.#intent.retryUndo()) !== undefined;
+      this.#isUndoing = (await this.#intent.settle()) !== undefined;
       return this.#isUndoing ? undefined : true;
     };
     repeat({ timers, signal: this.#term }, () => this.#inTurn(undo), undoPauseMs).catch(onBug);
@@ -240,10 +241,20 @@ export class BatchWriter {
     } satisfies Intent;
     await this.#intent.save(intent);
     const tried: KeyChange[] = [];
-    const failure = await this.#steps(batch, { ...intent, actor }, tried).catch(failureOfRefusal);
+    const failure = await this.#steps(batch, { ...intent, actor }, tried)
+      .then((ofSteps) => ofSteps ?? this.#complete(batch, intent))
+      .catch(failureOfRefusal);
     if (failure !== undefined) await this.#intent.undo({ ...intent, keys: tried });
-    else if (batch.history === undefined) await this.#intent.remove();
     return failure;
+  }
+
+  /**
+   * The answer must say what a restart would find. If a restart would keep the batch, it has succeeded even
+   * if its list cannot be removed. Otherwise the removal completes it, and a refusal fails it.
+   */
+  async #complete({ history }: Batch, intent: Intent): Promise<undefined> {
+    const isKept = history === undefined && this.#intent.isComplete(intent);
+    await (isKept ? this.#intent.discard() : this.#intent.remove(history));
   }
 
   /** Notes each key in `tried` that it may have changed. */
@@ -289,7 +300,6 @@ export class BatchWriter {
       );
       if (!removed.ok) return removed.failure;
     }
-    if (batch.history !== undefined) await this.#intent.remove(batch.history);
     return undefined;
   }
 }

@@ -157,6 +157,7 @@ export class Catalog {
   #dagGuard: ((draft: DagDraft) => Failure | undefined) | undefined;
   #removalGuard: RemovalGuard | undefined;
   #onChanged: (() => void) | undefined;
+  #beforeChange: (() => Promise<void> | undefined) | undefined;
 
   constructor(cluster: ControlCluster) {
     this.#cluster = cluster;
@@ -528,6 +529,11 @@ export class Catalog {
     this.#dagGuard = guard;
   }
 
+  /** `prepare` runs before each change of a definition or a trigger. If it rejects, so does the change. */
+  beforeEachChange(prepare: () => Promise<void> | undefined): void {
+    this.#beforeChange = prepare;
+  }
+
   /** Runs `work` while no definition changes. It must not wait for a change of the catalog. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
     return this.#change(work);
@@ -728,6 +734,8 @@ export class Catalog {
     return this.#inTurn(async () => {
       // If the rename finished later, it would remove a definition saved under the old name meanwhile.
       if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
+      const preparing = this.#beforeChange?.();
+      if (preparing !== undefined) await preparing;
       return change().finally(this.#onChanged);
     });
   }

@@ -145,6 +145,16 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
         entriesOf(played, 'machine-end').some((end) => end.atUs > atUs) &&
         entriesOf(played, 'looked-up').every((entry) => entry.run !== run || entry.isLast),
     ),
+  // The engine becomes full while a batch is being saved, after its last DAG.
+  'cannot-remove-the-intent-of-a-complete-batch': (played) =>
+    entriesOf(played, 'requested').some(
+      ({ what, outcome, sinceUs, atUs }) =>
+        what === 'batch' &&
+        outcome === 'ok' &&
+        entriesOf(played, 'disturbance').some(
+          (fault) => fault.isFull === true && sinceUs < fault.atUs && fault.atUs < atUs,
+        ),
+    ),
   'clock-behind-what-was-written': (played) => {
     const [first] = entriesOf(played, 'sent');
     const aheadMs = wallMsOf(first ? newestTimestamp(first.capsule) : 0) + HALF_AN_HOUR_MS;
