@@ -105,8 +105,8 @@ function definitionOf(source: LabFunction, code: LabCode): FunctionDefinition {
   const defined = code.defineFunction({ ...source, version: source.version ?? 1 });
   if (!defined.ok) {
     const { detail, file, line } = defined.failure;
-    const place = line === undefined ? '' : ` (line ${line} of ${file ?? 'its source'})`;
-    throw new Error(`The function ${source.name} cannot run${place}: ${detail}`);
+    const position = line === undefined ? '' : ` (line ${line} of ${file ?? 'its source'})`;
+    throw new Error(`The function ${source.name} cannot run${position}: ${detail}`);
   }
   const definition = { ...defined.value, edition: source.edition };
   definedFunctions.set(source, definition);

@@ -103,7 +103,7 @@ export class PageHost implements FunctionHost {
     instances.opened += 1;
     const random = this.#options.random.fork(`${definition.name} ${instances.opened}`);
     const { onDateRead, draw } = this.#options;
-    let instance: LoadedFunction | undefined;
+    const loading: { instance?: LoadedFunction } = {};
     const globals = simulatedGlobals({
       nowMs: this.#nowMs,
       dateMs: () => {
@@ -111,14 +111,17 @@ export class PageHost implements FunctionHost {
         return this.#nowMs();
       },
       mathRandom: () => {
-        const [seeded, call] = [random.next(), instance && this.#serving.get(instance)];
+        const [seeded, call] = [
+          random.next(),
+          loading.instance && this.#serving.get(loading.instance),
+        ];
         if (call === undefined || draw === undefined) return seeded;
         call.draws += 1;
         return draw(call.id, call.draws - 1, seeded);
       },
       cryptoRandom: () => random.next(),
     });
-    instance = compiled.value(globals);
-    return instance;
+    loading.instance = compiled.value(globals);
+    return loading.instance;
   }
 }
