@@ -9,7 +9,7 @@
  * - Only one more draw of a call is fixed at a time, and only if that changes what the runs do. An id that is
  *   made of many draws therefore stays random, and a loop that draws until it has a new value still ends.
  * - The runs get different values near the extreme, as far apart as they can be while they still take the
- *   extreme's branch. An id that is made of one draw then differs, whereas a choice among a few shards does not.
+ *   extreme's branch. An id that is made of one draw then differs, but a choice among a few shards does not.
  */
 import {
   type Experiment,
@@ -36,7 +36,7 @@ export interface ExtremeDraws {
   readonly isCutOff: boolean;
 }
 
-/** What a run has done, without its keys and values, which may contain the drawn number. */
+/** The steps that a run has taken, without its keys and values, which may contain the drawn number. */
 function pathOf({ accesses, lists = [], runs, draws = [] }: Observation, name: string): string {
   const isOwn = ({ run }: { readonly run: string }): boolean => run === name;
   return JSON.stringify([

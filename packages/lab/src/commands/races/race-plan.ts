@@ -51,7 +51,7 @@ export interface RacePlan {
   readonly pairingsOf: (experiment: Experiment) => Pairing[];
   /** Absent if every anomaly is a race. */
   readonly rule: Experiment['rule'];
-  /** Of each target, beginning with the main run's. */
+  /** The levels of each target, beginning with the main run's. */
   readonly levels: readonly LevelOrigin[];
   readonly remarks: readonly string[];
 }

@@ -147,7 +147,7 @@ function settingRemarks({ plan, findings: { trials, randomTrials, races } }: Jud
   ];
 }
 
-/** Whether the main run has a level that neither the user nor the folder names, and a server would take another. */
+/** Whether neither the user nor the folder names the main run's level, and a server would take another. */
 const hasDefaultLevel = ({ levels: [main] }: RacePlan): boolean =>
   (main?.from === 'default' || main?.from === 'file') && main.level !== SERVER_LEVEL;
 

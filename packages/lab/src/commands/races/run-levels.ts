@@ -51,7 +51,8 @@ type Run = Pick<LabRun, 'dag' | 'function' | 'arguments' | 'level'>;
 
 /**
  * The experiment once for each combination of its runs' levels. Two runs of one target may come through
- * different triggers. Among more runs, those of one target share a level, or the combinations would be too many.
+ * different triggers. Among more runs, those of one target share a level, or the combinations would be too
+ * many.
  *
  * @param levelsOf is empty for a run that keeps the level that the experiment gives it
  */

@@ -1,6 +1,6 @@
 /**
- * What a search of `stormglass races` without a find could not see: the effects of other data, another date
- * and other random numbers. A warning leaves the exit code at 0, unless the command has `--strict`.
+ * The remarks on what a search of `stormglass races` could not see: the effects of other data, another
+ * date and other random numbers. A warning leaves the exit code at 0, unless the command has `--strict`.
  */
 import type { BlindSpot, SearchResult } from '@stormglass/contract/lab';
 import { countText } from '@stormglass/contract/text/phrases';
@@ -58,7 +58,7 @@ export function randomRemark({ trials }: RandomTrials): string {
   return `The code calls Math.random(). Besides seeded values, ${searches} tried its lowest and highest values, but none between them.`;
 }
 
-/** @param starts for each search, the time at which its runs began, if one of its functions has read the date */
+/** @param starts for each search, the time at which its runs began, if a function has read the date */
 export function dateRemarks(starts: readonly (number | undefined)[]): string[] {
   const startMs = starts.find((ms) => ms !== undefined);
   if (startMs === undefined) return [];
