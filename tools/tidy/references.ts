@@ -42,9 +42,10 @@ export function referenceProblems(
       (anchor === undefined || anchorsOf(pages.get(target) ?? '').includes(anchor))
     );
   };
-  // Every package may have a SPEC.md, so the bare name refers to no particular one.
+  // Every package may have a SPEC.md, and every user's project an AGENTS.md, so these name no one file.
   const isPage = (mention: string): boolean =>
-    mention === 'SPEC.md' || ['.', folder, packageFolder].some((base) => resolves(mention, base));
+    ['SPEC.md', 'AGENTS.md'].includes(mention) ||
+    ['.', folder, packageFolder].some((base) => resolves(mention, base));
   // A lecture links to screens of the studio, and its own parser checks those.
   const isPlayed = (target: string): boolean => path.includes('lectures') && target.startsWith('/');
   const isAdr = (number: string): boolean =>

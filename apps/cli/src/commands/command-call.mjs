@@ -86,14 +86,15 @@ const COMMANDS = {
   new: {
     operands: 'FOLDER',
     summary: 'start a project, with the safe defaults of the newest edition',
-    details: `Writes a function, a test for \`node --test\`, types and settings. It needs no server.`,
+    details: `Writes a function, a test for \`node --test\`, types, settings, and notes for coding
+assistants. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
   init: {
     operands: '[FOLDER]',
     summary: 'give a folder of functions its types and its test kit',
-    details: `Writes what \`new\` writes and the folder lacks, but no edition. It overwrites only
-stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
+    details: `Writes what \`new\` writes and the folder lacks, except the edition and the notes. It overwrites
+only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
   races: {

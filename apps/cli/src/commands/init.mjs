@@ -198,6 +198,28 @@ Without one, in the folder:
   ${python ? 'python3 -m unittest' : 'node --test'}`);
 }
 
+const RACES = `stormglass races NAME '{"id": 1}' --key 'KEY=1' --save test/NAME.race.json   # finds lost updates
+stormglass races --strict test/*.race.json                                   # repeats the saved searches`;
+
+/** @param {boolean} python `stormglass races` cannot play Python functions */
+function notesForAssistants(python) {
+  const parts = python
+    ? {
+        TYPES: `\`${PYTHON_KIT}/stormglass/cloud.pyi\` describes every method of \`cloud\`.`,
+        PUT_IF_ABSENT: 'put_if_absent',
+        COMMANDS: 'python3 -m unittest           # needs no server',
+      }
+    : {
+        TYPES: `\`${TYPES}\` describes every method of \`cloud\`.`,
+        PUT_IF_ABSENT: 'putIfAbsent',
+        COMMANDS: `node --test                   # needs no server\n${RACES}`,
+      };
+  return Object.entries(parts).reduce(
+    (text, [name, part]) => text.replace(`$${name}`, () => part),
+    String(template('agents.txt')),
+  );
+}
+
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function newProject({ operands: [folder = '.'], options: { python = false } }) {
   const edition = EDITIONS.at(-1);
@@ -208,6 +230,7 @@ export async function newProject({ operands: [folder = '.'], options: { python =
   // Two people's folders may have one name.
   const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
   await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, edition, exclusive: true }));
+  await writeIfMissing(folder, 'AGENTS.md', notesForAssistants(python));
   await fill(folder, python);
 }
 

@@ -35,6 +35,23 @@ test('the test that init writes passes with nothing installed, also after npm in
   expect(tests(process.env['npm_node_execpath'] ?? process.execPath)).toMatch(/^# pass [12]$/mu);
 });
 
+test.each([
+  [[], 'cloud.putIfAbsent', 'node --test'],
+  [['--python'], 'cloud.put_if_absent', 'python3 -m unittest'],
+])(
+  'new %j writes notes for coding assistants in the language of the project',
+  (flags, ...names) => {
+    const folder = mkdtempSync(join(tmpdir(), 'stormglass-kit-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    execFileSync(process.execPath, [COMMAND, 'new', folder, ...flags], { stdio: 'pipe' });
+    const notes = readFileSync(join(folder, 'AGENTS.md'), 'utf8');
+    expect([names.filter((name) => !notes.includes(name)), notes.includes('$')]).toEqual([
+      [],
+      false,
+    ]);
+  },
+);
+
 test.for([
   'apps/cli/kit-tests/folder.test.mjs',
   'apps/cli/kit-tests/requests.test.mjs',
