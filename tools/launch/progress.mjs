@@ -1,7 +1,10 @@
 // Progress output: a line when a step begins, one every ten seconds, and one when it ends.
 import { constants } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import { endingSignal, exitCode, startProcess } from './child-process.mjs';
 
+/** The command `stormglass` may be called from any folder, but its steps work on the project. */
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const progressIntervalMs = 10_000;
 /** The title of the step that has printed last. Beside another one, a step has to name itself. */
 let lastTitle = '';
@@ -32,7 +35,7 @@ async function run(title, command, args, env) {
   const startedMs = performance.now();
   console.log(`  ${title} …`);
   lastTitle = title;
-  const child = startProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = startProcess(command, args, { cwd: ROOT, env, stdio: ['ignore', 'pipe', 'pipe'] });
   /** @type {Buffer[]} */
   const output = [];
   child.stdout?.on('data', (chunk) => output.push(chunk));

@@ -181,10 +181,15 @@ export async function ensureKitBuilt() {
   });
 }
 
+/** Whether this is a checkout whose dependencies are installed, as after `npm start`. */
+export const isInstalledCheckout = () =>
+  [pnpmPath, join(projectRoot, 'apps/server/node_modules/@stormglass/lab')].every((path) =>
+    existsSync(path),
+  );
+
 /** Builds the bundle of the Lab in a checkout that is installed. Returns false anywhere else. */
 export async function ensureLabBuilt() {
-  const needed = [pnpmPath, join(projectRoot, 'apps/server/node_modules/@stormglass/lab')];
-  if (!needed.every((path) => existsSync(path))) return false;
+  if (!isInstalledCheckout()) return false;
   const buildStep = { ...builtApp('server', BUILT_LAB), stampFile: `${BUILT_LAB}.stamp` };
   return whenChanged(buildStep, async () => {
     const [command, args, env] = labBuildCommand();

@@ -1,7 +1,9 @@
-// The refusals of the launcher, as a process.
+// The launcher, as a process.
 import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 test.each([
   [['--prot', '5000'], {}, "Unknown option '--prot'"],
@@ -10,4 +12,17 @@ test.each([
   const start = join(import.meta.dirname, '../start.mjs');
   const { status, stderr } = spawnSync(process.execPath, [start, ...args], { env });
   expect([status, String(stderr)]).toEqual([2, expect.stringContaining(cause)]);
+});
+
+test.each([
+  [['backup', 'saved.backup', '--data-dir', 'missing'], 'missing'],
+  [['lesson', 'check', 'missing'], 'missing'],
+])('in an installed checkout, stormglass %j installs no copy', (args, cause) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'stormglass-command-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const command = join(import.meta.dirname, 'stormglass.mjs');
+  const env = { ...process.env, XDG_CACHE_HOME: join(cwd, 'cache') };
+  const { stdout, stderr } = spawnSync(process.execPath, [command, ...args], { cwd, env });
+  expect(`${String(stdout)}${String(stderr)}`).toContain(cause);
+  expect(existsSync(join(cwd, 'cache/stormglass'))).toBe(false);
 });

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
 // user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy,
-// except `races`.
+// except `races`. A checkout that is installed runs in place.
 import { join } from 'node:path';
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
@@ -10,8 +10,16 @@ import { launchServer } from '../launch-server.mjs';
 import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
 import { runRaceSearch } from '../races-command.mjs';
-import { projectRoot } from '../toolchain.mjs';
-import { BUILT_SERVER, ensureKitBuilt, ensureLabBuilt } from '../workspace.mjs';
+import { ensureToolchain, projectRoot } from '../toolchain.mjs';
+import {
+  BUILT_SERVER,
+  ensureBothBuilt,
+  ensureKitBuilt,
+  ensureLabBuilt,
+  ensureStartable,
+  ensureStudioBuilt,
+  isInstalledCheckout,
+} from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
 import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
 import {
@@ -23,12 +31,31 @@ import {
 } from './command-line.mjs';
 import { manifest } from './package-files.mjs';
 
+/**
+ * The folder from which a command runs. A checkout would need a new copy after each change.
+ *
+ * @param {NodeJS.WriteStream} progress takes the output of a first start
+ */
+async function runnableRoot(progress) {
+  if (!isInstalledCheckout()) return ensureCopy(progress).catch(endIfUnwritable);
+  await ensureToolchain();
+  await ensureStartable();
+  return projectRoot;
+}
+
+/** Resolves to the server's module. A copy was built when it was installed. */
+const builtServer = async () => (isInstalledCheckout() ? ensureBothBuilt() : BUILT_SERVER);
+
 /** @param {readonly string[]} args */
 async function lesson(args) {
   requirePlatform();
   endTogether({ withParent: false });
   const env = { ...process.env, INIT_CWD: process.cwd(), STORMGLASS_STARTED_BY: 'command' };
-  return runLessonCommand(await ensureCopy(process.stderr).catch(endIfUnwritable), args, env);
+  // Progress goes to stderr, because programs read what `grade` prints.
+  globalThis.console = new console.Console(process.stderr);
+  const root = await runnableRoot(process.stderr);
+  if (args.includes('pack') && isInstalledCheckout()) await ensureStudioBuilt();
+  return runLessonCommand(root, args, env);
 }
 
 /** @param {string} request */
@@ -38,7 +65,6 @@ async function searchRaces(request) {
   process.on('exit', endAsUnplayable);
   requirePlatform();
   endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
-  // A checkout would need a new copy after each change.
   const root = (await ensureLabBuilt())
     ? projectRoot
     : await ensureCopy(process.stderr).catch(endIfUnwritable);
@@ -79,12 +105,11 @@ async function main() {
   // `stormglass &` in a script the server must outlive the script.
   endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
   console.log(`Stormglass ${manifest.version}`);
-  const copy = await ensureCopy().catch(endIfUnwritable);
+  const root = await runnableRoot(process.stdout);
   const env = { ...command.env, STORMGLASS_STARTED_BY: 'command' };
-  if (command.kind === 'cluster')
-    return runClusterCommand(copy, { ...command, env }, () => Promise.resolve(BUILT_SERVER));
-  if (command.kind !== 'serve') return runBackupCommand(copy, command);
-  return launchServer(copy, [BUILT_SERVER], env);
+  if (command.kind === 'cluster') return runClusterCommand(root, { ...command, env }, builtServer);
+  if (command.kind !== 'serve') return runBackupCommand(root, command);
+  return launchServer(root, [await builtServer()], env);
 }
 
 /**
