@@ -70,10 +70,8 @@ async function startShop(
   const sendRetry = async (invocation: string, more = {}, headers = {}) => {
     const body = { rerun: { invocation, ...more } };
     const response = await server.send('POST', '/api/v1/dags/order/invocations', body, headers);
-    return { status: response.statusCode, ...(response.json() as object) } as Record<
-      string,
-      unknown
-    >;
+    const answer: Record<string, unknown> = { status: response.statusCode, ...response.json() };
+    return answer;
   };
   return {
     ...server,
