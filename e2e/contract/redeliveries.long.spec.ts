@@ -1,6 +1,6 @@
 /**
- * Retries and redeliveries of a webhook on real processes: across a kill, across the expiry of the idempotency
- * record, and in a cluster that still has a machine of the last release.
+ * Retries and redeliveries of a webhook on real processes: across a kill, across the expiry of the
+ * idempotency record, and in a cluster that still has a machine of the last release.
  */
 import { expect, test } from '@playwright/test';
 import { unpackLastRelease, withoutLastRelease } from '../cluster/last-release.ts';

@@ -1,6 +1,6 @@
 // Pins what edition 2027 means. It is released, so nothing here may change: a new default, a new reason for
-// To do and a new cause of a failure trigger each need a setting, or a new edition. The server's test of the same
-// name pins the programs that these reasons apply to.
+// To do and a new cause of a failure trigger each need a setting, or a new edition. The server's test of
+// the same name pins the programs that these reasons apply to.
 import { problemTypes } from '@stormglass/contract';
 import { editionChangesOf, isProblemType, settingOf } from '@stormglass/core';
 import { findingKinds } from '@stormglass/runtime';

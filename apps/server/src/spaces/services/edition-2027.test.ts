@@ -14,7 +14,7 @@ const REFUSE = 'return { statusCode: 409 }';
 interface Program {
   /** The body of the DAG's first node. `post(status)` sends a keyed request, and throws on a 5xx. */
   readonly code: string;
-  /** What follows that node. */
+  /** The nodes that follow that node. */
   readonly next?: 'error edge' | 'error edge and wait' | 'question' | 'throw';
   readonly onFailure?: 'undo' | 'undoRequests';
   /** The keys that exist below `item:`. */

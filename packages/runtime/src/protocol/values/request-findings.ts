@@ -19,8 +19,8 @@ const ABANDONED_OPENINGS = [OF_EARLIER_ATTEMPT, 'An abandoned attempt', 'A fault
 const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
 
 /**
- * Whether a run has this mark because it has repeated or abandoned a request, and not only because no committed
- * call has an answer. A stored mark tells the kind `open` from those by nothing but its message.
+ * Whether a run has this mark because it has repeated or abandoned a request, and not only because no
+ * committed call has an answer. In a stored mark, only the message tells the kind `open` from those.
  */
 export const isMarkOfRepeat = ({
   message,

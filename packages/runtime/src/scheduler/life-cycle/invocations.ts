@@ -1042,8 +1042,8 @@ export class Invocations {
   }
 
   /**
-   * Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. If it
-   * has not arrived, it never will, so the runs that were started with it stop waiting for it.
+   * Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. If
+   * it has not arrived, it never will, so the runs that were started with it stop waiting for it.
    */
   abandon(id: InvocationId): void {
     const invocation = this.#inFlight.get(id);

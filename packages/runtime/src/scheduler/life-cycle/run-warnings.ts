@@ -44,7 +44,7 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
 
 const PAGE_WARNINGS_MAX = 3;
 
-/** For the session with which an attempt ends. After a checkpoint, the next segment may read the next page. */
+/** The warnings for an attempt's last session. After a checkpoint, a later segment may read the next page. */
 export function unreadPageWarnings(invocation: Invocation, session: Session): readonly Warning[] {
   if (session.receipts === undefined || invocation.attempt.results.checkpoint !== undefined)
     return [];
