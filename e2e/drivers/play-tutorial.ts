@@ -52,10 +52,12 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await expect(page.getByTestId('step-code')).toHaveCount(2);
   await onPicture('why');
   await press('Repair it');
-  await page.getByRole('button', { name: label('Run at Serializable') }).click();
-  await studio.expectNote(/now Serializable/u);
+  await page.getByRole('button', { name: label('Count instead') }).click();
+  await studio.expectNote(/now counts/u);
   await studio.fromRunMenu(label('Run two at once'));
-  await studio.expectNote(new RegExp(nextBlock(), 'u'));
+  await expect(page.getByTestId('provenance')).toContainText(nextBlock());
+  const shares = page.getByTestId('stored-count:jar').getByTestId('counter-shares');
+  await expect(shares.last()).toHaveAccessibleName(/^1 from \S+ \+ 1 from \S+ = 2$/u);
 }
 
 async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {

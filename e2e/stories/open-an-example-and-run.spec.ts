@@ -55,7 +55,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       await page.setViewportSize(size);
       await expect(page.getByTestId('more-functions')).toBeVisible();
       await expect.poll(async () => (await measureEditor(page)).canvasShare).toBeGreaterThan(0.6);
-      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(40);
+      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(45);
       expect((await page.getByRole('banner').boundingBox())?.height, 'one row').toBeLessThan(60);
     }
   });

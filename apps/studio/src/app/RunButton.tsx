@@ -104,7 +104,7 @@ export function RunButton() {
         <MenuCommand
           Icon={Copy}
           title="Run two at once"
-          hint="Two real runs. Shows why, if an update is lost"
+          hint="Two real runs. Shows their join, or a lost update"
           keys={commands['run-two'].keys[0]}
           onChoose={state.runTwo}
         />

@@ -1,15 +1,25 @@
 /** Starts two real runs at the same moment, and finds out whether they have lost an update. */
-import { type ApiResult, getInvocation, getTrace, invokeDagConcurrently } from '@stormglass/client';
+import {
+  type ApiResult,
+  getInvocation,
+  getKey,
+  getTrace,
+  invokeDagConcurrently,
+  listCachedKeys,
+} from '@stormglass/client';
 import type { DagInvocationBody, InvocationStatus } from '@stormglass/contract';
-import type { DagName, InvocationId, Key } from '@stormglass/core';
+import type { DagName, InvocationId, Key, WorkerId } from '@stormglass/core';
 import type { Backend } from '../base/backend/backend.ts';
 import { findMarkedRun } from '../base/backend/search-runs.ts';
+import { mergedKeyOf, type MergedRuns, mergedRunsOf } from '../base/picture/merged-runs.ts';
 
 export interface TwoRuns {
   /** The run to show: the one that has lost an update, failed or started again, or else the later one. */
   readonly invocation: InvocationId;
   /** Set if an update of this key was lost, or the two have write skew on it. */
   readonly key?: Key;
+  /** Set if both have merged into one key. */
+  readonly merged?: MergedRuns | undefined;
   /** Says what has happened instead. */
   readonly note?: string;
 }
@@ -39,6 +49,34 @@ function noteOf(runs: readonly (InvocationStatus | undefined)[]): string {
     : 'Both runs are done, and no update was lost this time.';
 }
 
+async function loadMergedRuns(
+  backend: Backend,
+  invocations: readonly InvocationId[],
+): Promise<MergedRuns | undefined> {
+  const responses = await Promise.all(invocations.map((id) => getTrace(backend, id)));
+  const traces = responses.flatMap((response) => (response.ok ? response.value : []));
+  const key = mergedKeyOf(traces);
+  if (key === undefined) return undefined;
+  const workers = new Set(
+    traces.flatMap(({ events }) =>
+      events.flatMap((event) => (event.kind === 'cache.write' ? event.worker : [])),
+    ),
+  );
+  const cachedIn = async (worker: WorkerId) => {
+    const page = await listCachedKeys(backend, worker, { contains: key });
+    const held = page.ok ? page.value.keys.find((cached) => cached.key === key) : undefined;
+    return held === undefined ? [] : [[worker, held.version] as const];
+  };
+  const [stored, cached] = await Promise.all([
+    getKey(backend, key),
+    Promise.all([...workers].map(cachedIn)),
+  ]);
+  return mergedRunsOf(traces, key, {
+    stored: stored.ok ? stored.value : undefined,
+    cached: new Map(cached.flat()),
+  });
+}
+
 export async function runTwo(
   backend: Backend,
   dag: DagName,
@@ -60,5 +98,8 @@ export async function runTwo(
   });
   const shown = runs.find((run) => run?.status === 'failed') ?? runs.find(hasRestarted);
   const invocation = shown?.invocation ?? last;
-  return { ok: true, value: anomaly ?? { invocation, note: noteOf(runs) } };
+  if (anomaly !== undefined) return { ok: true, value: anomaly };
+  const hasSucceeded = runs.every((run) => run?.status === 'succeeded');
+  const merged = hasSucceeded ? await loadMergedRuns(backend, invocations) : undefined;
+  return { ok: true, value: merged ? { invocation, merged } : { invocation, note: noteOf(runs) } };
 }

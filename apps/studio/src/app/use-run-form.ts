@@ -25,6 +25,7 @@ import { leadsToFault, loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
 import type { DraftRisk } from '../author/problems/draft-risks.ts';
+import { mergedRunsStore } from '../base/picture/merged-runs-store.ts';
 
 export async function prepareDraft(backend: Backend) {
   if (await leadsToFault(backend)) return undefined;
@@ -109,6 +110,7 @@ export function useRunForm() {
       prepare: prepareOrAsk,
     });
     setIsStarting(false);
+    if (two.merged !== undefined) mergedRunsStore.setState(two.merged, true);
     if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
     if (begun.status === 'started' && two.key !== undefined)
       navigate(whyAddress(begun.invocation, two.key));

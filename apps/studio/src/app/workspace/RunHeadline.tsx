@@ -48,6 +48,8 @@ import { partsText } from '../../base/blocks/parts.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
+import { useMergedRuns } from '../../base/picture/merged-runs-store.ts';
+import { MergedHeadline } from './MergedHeadline.tsx';
 import styles from './RunHeadline.module.css';
 
 const RetryDraftDialog = lazyComponent(
@@ -115,6 +117,9 @@ function shownUpdateOf(run: RunState) {
   return updateOf(
     nodes.flatMap(({ reads }) => reads),
     nodes.flatMap(({ writes }) => writes),
+    run.records
+      .filter((record) => record.kind === 'storage.merged')
+      .filter(({ invocation }) => invocation === run.invocation),
   );
 }
 
@@ -261,10 +266,12 @@ export function RetryWithDraft({ run }: { readonly run: InvocationStatus }) {
 
 function Links({ run }: { readonly run: ListedRun }) {
   const backend = useBackend();
+  const merged = useMergedRuns();
+  const other = merged?.runs.find(({ invocation }) => invocation !== run.invocation)?.invocation;
   return (
     <>
       <Link href={listedRunAddress(run)}>Open the run</Link>
-      <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
+      <Link href={listedRunAddress(run, { t: 'live', with: other, key: merged?.key })}>Step</Link>
       <IconButton
         label="Stop showing this run"
         data-testid="close-run"
@@ -286,6 +293,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const outdated = useOutdatedRun();
   const wait = useTriedWait(run);
   const block = useFailedSentence(run);
+  const merged = useMergedRuns();
   const { dag, invocation } = run;
   if (otherRun !== undefined) {
     return (
@@ -316,7 +324,13 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       data-run={invocation}
     >
       <div className={styles['words']}>
-        <Sentence run={run} /> <Notes run={run} isLive={isLive} />
+        {merged === undefined ? (
+          <>
+            <Sentence run={run} /> <Notes run={run} isLive={isLive} />
+          </>
+        ) : (
+          <MergedHeadline merged={merged} />
+        )}
         {behind > 0 && (
           <Link href={listedRunAddress({ dag, invocation }, { changes: 1 })}>
             {behindText(behind)}
@@ -339,7 +353,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
           </Button>
         )}
         {run.outcome && <RetryWithDraft key={`retry ${invocation}`} run={run.outcome} />}
-        {shownUpdateOf(run) !== undefined && (
+        {(merged ?? shownUpdateOf(run)) !== undefined && (
           <Button data-testid="run-two" onPress={() => offeredCommands().get('run-two')?.()}>
             <Copy size={14} aria-hidden />
             Run two at once

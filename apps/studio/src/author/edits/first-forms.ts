@@ -15,7 +15,7 @@ import { chipFor, fieldGroupsOf } from '../example/fields.ts';
 import type { Preview } from '../../base/blocks/preview.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 
-const GIVERS = new Set(['get', 'add', 'make', 'function', 'dag']);
+const GIVERS = new Set(['get', 'merge', 'add', 'make', 'function', 'dag']);
 
 /** The nearest card on each way to this one that gives a value, or else the start. */
 function nearestGivers(sketch: Sketch, id: string): ReadonlySet<string> {

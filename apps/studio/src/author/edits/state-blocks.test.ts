@@ -7,6 +7,8 @@ import { draftRisksOf } from '../problems/draft-risks.ts';
 import { findProblems } from '../problems/find-problems.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
+import { Sketch } from '../drawing/sketch.ts';
+import released from '../library/testkit/released-blocks.json' with { type: 'json' };
 
 const field = (path: string) => ({ $field: path });
 const COUNT = { ...BLANK_FORMS.merge, key: 'seats' };
@@ -186,4 +188,20 @@ test.each([
   ['another block uses the key', { clear: { block: 'delete', key: KEY } }],
 ])('Count instead is not offered if %s', (_title, changes) => {
   expect(countPlanOf(chain({ ...JAR, ...changes }).sketch, 'put')).toBeUndefined();
+});
+
+test('a Put with the code of 1.3.0 is saved as it was, and a new setting in it is an error', () => {
+  const source = released.find(({ code }) => code === 'form-put').lines.join('\n');
+  function open(settings: object) {
+    const form = { block: 'put', key: 'k', value: 1, ...settings };
+    const nodes = [{ id: 'put', function: 'blockPut', arguments: { form } }];
+    const { document, callees } = new Drawer({ nodes }).sketch;
+    expect(toDagBody(document).nodes).toEqual(nodes);
+    return problemsOf({ sketch: new Sketch(document, callees, [{ name: 'blockPut', source }]) });
+  }
+  expect([open({}), open({ onlyIfNew: true }), open({ ttlMs: 1_000 })]).toEqual([
+    [],
+    ['put outdated-code'],
+    ['put outdated-code'],
+  ]);
 });

@@ -43,6 +43,8 @@ interface PictureProps {
   /** Stand where no key is shown. */
   readonly noCaches?: string | undefined;
   readonly noKeys?: string | undefined;
+  /** Other lower floors, which the picture shows while `floors` is `none`. */
+  readonly below?: ReactNode;
   /** The top floor. */
   readonly children: ReactNode;
 }
@@ -184,6 +186,7 @@ export function Picture(props: PictureProps) {
           </ul>
         )}
       </div>
+      {props.below}
     </div>
   );
 }

@@ -5,6 +5,11 @@ import { checkpointedNodes } from '../run/marks/committed-nodes.ts';
 import { Picture } from './Picture.tsx';
 import { floorsOfRun } from './run-floors.tsx';
 import { useRunConflicts } from '../backend/run-conflicts.ts';
+import { lazyComponent } from '../ui/lazy-component.ts';
+import { Suspense } from '../ui/Suspense.tsx';
+import { useMergedRuns } from './merged-runs-store.ts';
+
+const MergedFloors = lazyComponent(async () => (await import('./MergedFloors.tsx')).MergedFloors);
 
 interface RunPictureProps {
   readonly className?: string | undefined;
@@ -27,11 +32,20 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
     return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node), timeline);
   }, [nodes, records, isCommitted, timeline]);
   const hasKeys = floors.store.length > 0 || floors.caches.some(({ held = [] }) => held.length > 0);
+  const merged = useMergedRuns();
   const isTraced = records.length > 0;
   return (
     <Picture
       className={className}
-      floors={inEdit === undefined ? 'strips' : hasKeys ? inEdit : 'none'}
+      floors={inEdit === undefined ? 'strips' : hasKeys && !merged ? inEdit : 'none'}
+      below={
+        merged &&
+        inEdit && (
+          <Suspense>
+            <MergedFloors merged={merged} />
+          </Suspense>
+        )
+      }
       grows={grows}
       {...floors}
       countsKeys

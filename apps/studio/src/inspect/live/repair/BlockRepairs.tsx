@@ -1,6 +1,6 @@
 /** The repairs of a lost update in a drawn DAG. None of them needs code. */
 import type { Repair } from '@stormglass/functions/repair';
-import { ArrowRight, Lock } from 'lucide-react';
+import { ArrowRight, Lock, Tally5 } from 'lucide-react';
 import { useState } from 'react';
 import {
   countInsteadFix,
@@ -68,12 +68,11 @@ export function BlockRepairs({ offer, put, lostKey, onApplied }: BlockRepairsPro
     setRefusal(reason);
     if (reason === undefined) onApplied('count');
   }
-  const CountIcon = plan && entryOf(plan.count).icon;
   const choices = [
-    CountIcon && (
+    plan && (
       <li key="count">
         <button type="button" data-testid="repair-count" onClick={() => void count()}>
-          <CountIcon size={16} aria-hidden />
+          <Tally5 size={16} aria-hidden />
           <b>Count instead</b>
           <span>Loses nothing, and no run waits</span>
           <ArrowRight size={16} aria-hidden />

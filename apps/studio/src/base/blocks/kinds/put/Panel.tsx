@@ -15,16 +15,17 @@ import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
 import { useSketch } from '../../../../author/drawing/use-drawing.ts';
 import { firstFormOf } from '../../../../author/edits/first-forms.ts';
 import { usePreview } from '../../../../author/example/example-store.ts';
-import { Check, Hint, Line } from '../../../../author/panel-parts/parts.tsx';
+import { Check, Hint } from '../../../../author/panel-parts/parts.tsx';
 import { ttlText } from '../../../text/format-amount.ts';
 import { FIRST_TTL_MS } from './block.ts';
+import styles from './Panel.module.css';
 
 function Expiry({ form, edit }: Pick<PanelProps<'put'>, 'form' | 'edit'>) {
   // The field stays while its number is deleted and typed again.
   const [isEmptied, setEmptied] = useState(false);
   const isOn = form.ttlMs !== undefined || isEmptied;
   return (
-    <Line>
+    <div className={styles['expiry']}>
       <Check
         isOn={isOn}
         onChange={(on) => {
@@ -47,7 +48,7 @@ function Expiry({ form, edit }: Pick<PanelProps<'put'>, 'form' | 'edit'>) {
           }}
         />
       )}
-    </Line>
+    </div>
   );
 }
 

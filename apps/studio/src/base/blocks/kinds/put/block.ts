@@ -58,10 +58,11 @@ export const putBlock: Block<'put'> = {
   sentence: ({ key, value, onlyIfNew, ttlMs }, { partsOf }) =>
     saying(
       'Put',
-      [...partsOf(key, 'key', true), ...(onlyIfNew ? [words(' if new')] : [])],
+      partsOf(key, 'key', true),
       words(' = '),
       ...partsOf(value, 'value'),
-      ...(ttlMs === undefined ? [] : [words(` for ${ttlText(ttlMs)}`)]),
+      ...(onlyIfNew ? [words(' if new')] : []),
+      ...(ttlMs === undefined ? [] : [words(`${onlyIfNew ? ',' : ''} for ${ttlText(ttlMs)}`)]),
     ),
   previewLine({ value }, { operation, room }) {
     if (operation?.kind === 'get')
