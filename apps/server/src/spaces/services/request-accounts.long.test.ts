@@ -159,7 +159,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
   });
 });
 
-test("[JUDGE5] an endpoint's rollback leaves its payment to a person, unless it has committed first", async () => {
+test("[JUDGE5] an endpoint's rollback leaves its payment to a person only if it drops a write", async () => {
   const { bank, define, put, settled, toDo } = await start();
   const { url } = await put('triggers/buy', {
     function: 'pay',
@@ -175,7 +175,10 @@ test("[JUDGE5] an endpoint's rollback leaves its payment to a person, unless it 
     await settled();
     return (await toDo()).concerns;
   };
-  expect([await concernsAfter('await cloud.commit()'), await concernsAfter('')]).toEqual([0, 1]);
+  const write = "await cloud.put('paid', true)";
+  expect(await concernsAfter(`${write}; await cloud.commit()`)).toBe(0);
+  expect(await concernsAfter('')).toBe(0);
+  expect(await concernsAfter(write)).toBe(1);
 });
 
 test('[JUDGE5] a request that its call has not awaited needs a person', async () => {
