@@ -15,6 +15,10 @@ export const runSummary = z.object({
   write: z.object({ key: z.string(), operation: z.string() }).optional(),
   /** The number of keys that it has committed. */
   keys: z.number(),
+  /** Present if an item of a list has failed, also if the run went on. `total` counts the items of all its lists. */
+  items: z.object({ failed: z.number(), total: z.number() }).optional(),
+  /** The first limit at which a block has stopped instead of failing, such as `20 pages`. */
+  stoppedAt: z.string().optional(),
 });
 export type RunSummary = z.infer<typeof runSummary>;
 
@@ -29,11 +33,55 @@ const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 /** The kinds that {@link summaryOf} reads. */
 export const SUMMARY_KINDS: ReadonlySet<string> = new Set([
   'invocation.resumed',
+  'function.started',
   'function.finished',
+  'log',
   'fetch.finished',
   'cache.write',
   'storage.merged',
 ]);
+
+// The studio's blocks log these lines. An item that the filter cannot test has no call of its own.
+const UNTESTED_ITEM = 'The filter cannot test an item,';
+const STOPPED = /^Stopped at the limit of (\d+ [a-z ]+)\.$/u;
+
+/** A restart abandons the earlier attempts of its segment. */
+function lastAttemptsOf(events: readonly RuntimeEvent[]) {
+  const calls = events.filter(
+    (event) =>
+      event.kind === 'function.started' ||
+      event.kind === 'function.finished' ||
+      event.kind === 'log',
+  );
+  const lastAttempts = new Map(
+    calls
+      .toSorted((a, b) => a.attempt - b.attempt)
+      .map(({ segment, attempt }) => [segment, attempt]),
+  );
+  return calls.filter(({ segment, attempt }) => lastAttempts.get(segment) === attempt);
+}
+
+function listFactsOf(events: readonly RuntimeEvent[]): Pick<RunSummary, 'items' | 'stoppedAt'> {
+  const lengths = new Map<string, number>();
+  const failedItems = new Set<string>();
+  const lines: string[] = [];
+  for (const event of lastAttemptsOf(events)) {
+    const { node = '' } = event;
+    if (event.kind === 'log') lines.push(event.text);
+    else if (event.kind === 'function.started') {
+      if (event.items !== undefined) lengths.set(node, event.items);
+    } else if (node.endsWith(']') && lengths.has(node.replace(/\[\d+\]$/u, ''))) {
+      // A later try of the item may succeed.
+      if (event.status === 'failed') failedItems.add(node);
+      else failedItems.delete(node);
+    }
+  }
+  const untested = lines.filter((line) => line.startsWith(UNTESTED_ITEM)).length;
+  const failed = failedItems.size + untested;
+  const total = [...lengths.values()].reduce((sum, length) => sum + length, untested);
+  const [stoppedAt] = lines.flatMap((line) => STOPPED.exec(line)?.[1] ?? []);
+  return { ...(failed > 0 && { items: { failed, total } }), ...(stoppedAt && { stoppedAt }) };
+}
 
 /** @param events those of one run, in their order */
 export function summaryOf(events: readonly RuntimeEvent[]): TraceSummary {
@@ -62,5 +110,6 @@ export function summaryOf(events: readonly RuntimeEvent[]): TraceSummary {
     requests: summarized.length,
     write: key === undefined ? undefined : { key, operation: operations.get(key) ?? 'put' },
     keys: committed.size,
+    ...listFactsOf(events),
   };
 }

@@ -5,6 +5,7 @@ import { useSelectedNode } from '../../base/document/selection-store.ts';
 import { outputKindOf, shortExpression } from '../../base/text/conditions.ts';
 import { takesEdge } from '../../base/text/flow-texts.ts';
 import { namesText } from '../../base/text/phrases.ts';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
 
@@ -35,7 +36,10 @@ export function NodeCause({ page }: { readonly page: RunPage }) {
   return (
     <>
       <b>It ran {causes.length > 0 ? 'because' : 'after'}</b>{' '}
-      {namesText([...new Set(causes.length > 0 ? causes : taken.map(({ from }) => from))])}.
+      <Drawn>
+        {namesText([...new Set(causes.length > 0 ? causes : taken.map(({ from }) => from))])}
+      </Drawn>
+      .
     </>
   );
 }

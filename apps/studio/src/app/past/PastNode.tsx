@@ -11,6 +11,7 @@ import { useAskedRow } from '../../author/panel-parts/use-asked-row.ts';
 import { workbenchAddress } from '../../base/address/addresses.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
 import { LOOKS } from '../../base/blocks/looks.ts';
 import type { BlockSentence } from '../../base/blocks/sentence.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
@@ -47,10 +48,11 @@ interface PastNodeProps {
   /** Absent for a sub-DAG and a wait. */
   readonly ran: FunctionDetail | undefined;
   readonly sentence: BlockSentence | undefined;
+  readonly box: Card | undefined;
   readonly cause: ReactNode;
 }
 
-export function PastNode({ node, ran, edges, sentence, cause }: PastNodeProps) {
+export function PastNode({ node, ran, edges, sentence, box, cause }: PastNodeProps) {
   const { id, dag, wait } = node;
   const record = useRun((state) => state.outcome);
   const { run } = useShownNode(id);
@@ -71,8 +73,8 @@ export function PastNode({ node, ran, edges, sentence, cause }: PastNodeProps) {
     <>
       <PanelHead
         look={look}
-        title={isNamed ? id : look.title}
-        name={isNamed ? callee.join(' ') : id}
+        title={isNamed ? (box?.id ?? id) : look.title}
+        name={isNamed ? callee.join(' ') : (box?.id ?? id)}
       >
         {mayChange && sentence && (
           <EditBlockLink run={record}>Edit with this example</EditBlockLink>
@@ -89,7 +91,7 @@ export function PastNode({ node, ran, edges, sentence, cause }: PastNodeProps) {
           {dag !== undefined && <Hint>This node runs the DAG {dag}.</Hint>}
           {run === undefined && sentence && <FormRows rows={sentence.rows} />}
           {run === undefined && record !== undefined && <Hint>This run knows nothing of it.</Hint>}
-          <ItRan node={id} edges={edges} sentence={sentence} cause={cause} isAlone />
+          <ItRan node={id} edges={edges} sentence={sentence} box={box} cause={cause} isAlone />
         </PanelBody>
       )}
       {mayChange && ran && !sentence && (

@@ -14,6 +14,7 @@ import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
 import { RunGraph } from './RunGraph.tsx';
 import type { RunTime } from './time/run-time.ts';
+import { boxesOf } from '../../base/blocks/drawn-names.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import panel from '../../author/panel/Panel.module.css';
@@ -58,6 +59,7 @@ export function ReadOnlyWorkspace({
 }: ReadOnlyWorkspaceProps) {
   const backend = useBackend();
   const graph = useMemo(() => graphOf(program), [program]);
+  const boxes = useMemo(() => boxesOf(graph), [graph]);
   const isCut = useRun((run) => run.trace?.missing !== undefined);
   const selected = useSelectedNode();
   const node = graph.nodes.find(({ id }) => id === selected);
@@ -99,6 +101,7 @@ export function ReadOnlyWorkspace({
             ran={ran}
             edges={graph.edges}
             sentence={sentence}
+            box={boxes.find(({ nodes }) => nodes.includes(node.id))}
             cause={cause}
           />
         </section>

@@ -45,6 +45,7 @@ import { SupersededRun } from './SupersededRun.tsx';
 import type { RunPage } from './use-run-page.ts';
 import { useFailedBlock } from './use-failed-block.ts';
 import { runTitleOf } from '../../base/text/run-label.ts';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './Run.module.css';
@@ -322,7 +323,7 @@ export function RunAction({ page }: { readonly page: RunPage }) {
       {needsPerson?.map((concern) => (
         <Fragment key={concern.group}>
           <Notice tone="warning" data-testid="needs-person">
-            {concern.message} {adviceOn(concern.type)}
+            <Drawn>{concern.message}</Drawn> {adviceOn(concern.type)}
           </Notice>
           <GroupLinks run={page.record} concern={concern} />
         </Fragment>

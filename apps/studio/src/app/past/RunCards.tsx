@@ -26,6 +26,7 @@ import { endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { useFailedBlock } from './use-failed-block.ts';
 import { tellsResult, useClauses } from './use-clauses.ts';
 import styles from './Run.module.css';
@@ -199,7 +200,7 @@ export function Requests(props: {
               {sentText(request)}
             </span>
             <p>
-              {facts} <em>{doubt}</em>{' '}
+              <Drawn>{facts}</Drawn> <em>{doubt}</em>{' '}
               {request.invocations.includes(props.shown ?? '') && (
                 <Button variant="link" onPress={() => show(request)}>
                   Show it

@@ -56,6 +56,8 @@ import { runLabelOf } from '../../base/text/run-label.ts';
 import { tellsResult, useClauses } from './use-clauses.ts';
 import { useFailedBlock } from './use-failed-block.ts';
 import { capital } from '../../base/text/phrases.ts';
+import { boxesOf, useDrawnText } from '../../base/blocks/drawn-names.ts';
+import { useShortfall } from '../../base/run/marks/use-shortfall.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
 import styles from './Run.module.css';
 
@@ -274,18 +276,19 @@ function Headline({ page, time }: TimedProps) {
   const [anomaly] = anomaliesOf({ marks });
   const { status, waits = [] } = record;
   const block = useFailedBlock(page);
+  const [drawn, shortfall] = [useDrawnText(), useShortfall()];
   const name = runLabelOf(record);
   const subject = name.isId ? 'The run' : name.text;
   const lead = name.isId ? '' : `${subject}: `;
   const stopped = failure && stoppedHeadline(failure);
-  if (stopped !== undefined) return lead + stopped;
+  if (stopped !== undefined) return lead + drawn(stopped);
   if (failure !== undefined) {
     const { node, thrown, detail } = failure;
     const words =
       (thrown?.name === 'Error' || block !== undefined) && thrown?.message
         ? stripAnsi(thrown.message)
         : undefined;
-    const place = block ? <Sentence parts={block.sentence.brief} /> : node;
+    const place = block ? <Sentence parts={block.sentence.brief} /> : node && drawn(node);
     return (
       <>
         {name.isId || place === undefined ? (
@@ -296,7 +299,7 @@ function Headline({ page, time }: TimedProps) {
           </>
         )}{' '}
         <em data-tone={settlementOf(record)}>
-          {words ?? (thrown === undefined ? detail : failureHeadline(failure))}
+          {words ?? drawn(thrown === undefined ? detail : failureHeadline(failure))}
         </em>
       </>
     );
@@ -311,12 +314,18 @@ function Headline({ page, time }: TimedProps) {
     );
   }
   if (refusal !== undefined) return lead + refusal.text;
+  if (status === 'succeeded' && shortfall !== undefined)
+    return (
+      <>
+        <Did page={page} isSlow />, but <em>{shortfall}</em>
+      </>
+    );
   if (status === 'succeeded') {
     const cause = time !== undefined && time.workUs >= SLOW_US ? causeOf(time) : undefined;
     if (cause === undefined) return <Did page={page} />;
     return (
       <>
-        <Did page={page} isSlow />, but <em data-tone="slow">{cause.text}</em>
+        <Did page={page} isSlow />, but <em data-tone="slow">{drawn(cause.text)}</em>
       </>
     );
   }
@@ -332,7 +341,7 @@ function Headline({ page, time }: TimedProps) {
     node.status === 'running' ? node.node : [],
   );
   if (running.length === 0) return `${subject} is under way`;
-  return `${lead}${nodesText(running)} ${running.length === 1 ? 'is' : 'are'} running`;
+  return `${lead}${drawn(nodesText(running))} ${running.length === 1 ? 'is' : 'are'} running`;
 }
 
 function Summary({ page }: Props) {
@@ -351,11 +360,14 @@ function Summary({ page }: Props) {
   const isCutShort = status === 'failed' || status === 'cancelled';
   const kept = new Set(skippedBehind(failed, edges, nodes));
   const mentioned = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
+  const boxes = program.dag === undefined ? [] : boxesOf(program.dag);
+  const ownerOf = (id: string) => boxes.find((box) => box.nodes.includes(id))?.id ?? id;
   const idle = [...nodes.values()]
     .filter((node) => node.status === 'skipped' && !mentioned.has(node.node))
     .filter((node) => !isCutShort || node.skipped === undefined || kept.has(node.node))
     .filter((node) => record.retryOf === undefined || behind.has(node.node))
-    .map(({ node }) => node);
+    .map(({ node }) => node)
+    .filter((id) => ownerOf(id) !== ownerOf(failed));
   const [wait, second] = status === 'suspended' ? (waits?.open ?? []) : [];
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
   const { handled } = flowSummaryOf(nodes);
@@ -380,7 +392,7 @@ function Summary({ page }: Props) {
       )}
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
       {handled !== undefined && `${handled}. `}
-      {idle.length > 0 && `${nodesText(idle)} did not run. `}
+      {idle.length > 0 && `${nodesText([...new Set(idle.map((id) => ownerOf(id)))])} did not run. `}
       {record.onHold === true && 'It goes on only when the hold has ended. '}
       {record.heldBy && `${heldSentence(record, record.heldBy, program)} `}
       {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}

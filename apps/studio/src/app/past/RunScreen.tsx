@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { listedRunAddress, subjectOf } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
-import { isOpen } from '../../base/backend/run-store.ts';
+import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { hasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
@@ -27,6 +27,7 @@ import { useRunTime } from './time/use-run-time.ts';
 import { TimeCard } from './TimeCard.tsx';
 import { type RunPage, useRunPage } from './use-run-page.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { NodeCause } from './NodeCause.tsx';
 import styles from './Run.module.css';
 
@@ -126,6 +127,10 @@ interface RunScreenProps {
 export function RunScreen({ invocation, name }: RunScreenProps) {
   const query = useAddressQuery();
   const { page, problem } = useRunPage(invocation);
+  const drawn = useDrawnTextOf(
+    page?.program.dag,
+    useRun(({ records }) => records),
+  );
   if (page === undefined) {
     return (
       problem && (
@@ -140,7 +145,9 @@ export function RunScreen({ invocation, name }: RunScreenProps) {
       {name !== undefined && name !== subjectOf(page.record).name && (
         <Redirect replace to={listedRunAddress(page.record, query)} />
       )}
-      <LoadedRun page={page} />
+      <DrawnTextContext value={drawn}>
+        <LoadedRun page={page} />
+      </DrawnTextContext>
     </>
   );
 }

@@ -12,6 +12,7 @@ import type { RunTime } from './time/run-time.ts';
 import { causeOf, timeTitle } from './time/time-cause.ts';
 import { TimeBars } from './time/TimeBars.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import buttons from '../../base/ui/Button.module.css';
 import styles from './Run.module.css';
 
@@ -46,7 +47,11 @@ export function TimeCard({ run, time, isPlayable }: TimeCardProps) {
   return (
     <section className={styles['time']} aria-label="Time" data-region>
       <header>
-        {time !== undefined && <h3>{timeTitle(time, cause)}</h3>}
+        {time !== undefined && (
+          <h3>
+            <Drawn>{timeTitle(time, cause)}</Drawn>
+          </h3>
+        )}
         <div className={styles['ways']}>
           {PANELS.map(({ id, title }) => (
             <Button key={id} variant="link" aria-expanded={open === id} onPress={() => toggle(id)}>

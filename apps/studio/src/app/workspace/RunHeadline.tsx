@@ -1,6 +1,7 @@
 /** The headline of the run on the canvas. A failure, a conflict or a lost update takes it. */
 import { isCurrent } from '@stormglass/client';
 import type { InvocationStatus, Problem } from '@stormglass/contract';
+import { topNodeOf } from '@stormglass/core';
 import { Copy, X } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
@@ -45,11 +46,14 @@ import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { partsText } from '../../base/blocks/parts.ts';
-import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { sentenceOf, sentenceOfCard } from '../../base/blocks/sentence.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { useMergedRuns } from '../../base/picture/merged-runs-store.ts';
 import { MergedHeadline } from './MergedHeadline.tsx';
+import { boxesOf, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
+import { useShortfall } from '../../base/run/marks/use-shortfall.ts';
+import { failedBlockOf } from '../../base/blocks/kinds/each/failed-block.ts';
 import styles from './RunHeadline.module.css';
 
 const RetryDraftDialog = lazyComponent(
@@ -79,6 +83,12 @@ function useFailedSentence({ summary, outcome, nodes: calls }: RunState) {
   const { nodes, edges } = useDocument();
   const functions = useBlockSources();
   const failure = runFailureOf(summary, outcome, calls);
+  const box = boxesOf({ nodes, edges }).find((card) =>
+    card.nodes.includes(topNodeOf(failure?.node ?? '')),
+  );
+  const inner = box?.row.find(({ id }) => id === failedBlockOf(failure?.thrown?.name)?.node);
+  if (box !== undefined && (inner !== undefined || failure?.node === box.entry))
+    return failure?.thrown && sentenceOfCard(inner ?? box, { nodes, edges, functions });
   const node = nodes.find(({ id }) => id === failure?.node);
   return node && failure?.thrown && sentenceOf(node, { nodes, edges, functions });
 }
@@ -181,6 +191,7 @@ function Sentence({ run }: { readonly run: RunState }) {
   const graph = useDocument();
   const block = useFailedSentence(run);
   const wait = useTriedWait(run);
+  const [drawn, shortfall] = [useDrawnTextOf(graph, run.records), useShortfall()];
   const status = shownStatus(run);
   if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
   if (wait !== undefined)
@@ -207,24 +218,28 @@ function Sentence({ run }: { readonly run: RunState }) {
   const requests = run.records
     .filter((record) => record.kind === 'fetch.finished')
     .filter((record) => record.status !== undefined && !record.replayed);
-  const update = refusal === undefined && requests.length === 0 ? shownUpdateOf(run) : undefined;
+  const update =
+    (refusal ?? shortfall) === undefined && requests.length === 0 ? shownUpdateOf(run) : undefined;
   const isDryRun = run.outcome?.isDryRun === true;
   const written = [...run.nodes.values()].flatMap(({ writes, uncommitted }) =>
     writes.filter((write) => uncommitted?.has(write) !== true),
   );
   const text = update?.change
     ? `Done: ${update.key} ${update.change}.`
-    : runHeadlineOf({
-        status,
-        refusal,
-        failure,
-        block: block && partsText(block.brief),
-        waitsAt: run.summary?.waitsAt ?? [],
-        requests,
-        written: written.map(({ key }) => key),
-        read: reads.map(({ key }) => key),
-        isDryRun,
-      });
+    : drawn(
+        runHeadlineOf({
+          status,
+          refusal,
+          failure,
+          block: block && partsText(block.brief),
+          waitsAt: run.summary?.waitsAt ?? [],
+          requests,
+          written: written.map(({ key }) => key),
+          read: reads.map(({ key }) => key),
+          isDryRun,
+          shortfall,
+        }),
+      );
   return (
     <span className={styles['sentence']} data-long={text.length > SHORT_LENGTH_MAX}>
       <StateMark status={refusal === undefined ? status : 'cancelled'} size={16} />
@@ -290,6 +305,7 @@ function Links({ run }: { readonly run: ListedRun }) {
 export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undefined }) {
   const run = useRun((state) => state);
   const isLive = useStore(useBackend().connection, isCurrent);
+  const graph = useDocument();
   const outdated = useOutdatedRun();
   const wait = useTriedWait(run);
   const block = useFailedSentence(run);
@@ -312,6 +328,8 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const failed = runFailureOf(run.summary, run.outcome, run.nodes);
   const isHeld = failed?.type === 'request-held';
   const culprit = failed?.function === undefined || wait !== undefined ? undefined : failed.node;
+  const box = boxesOf(graph).find(({ nodes }) => nodes.includes(topNodeOf(culprit ?? '')));
+  const card = (block && box?.id) ?? culprit;
   const behind = outdated === undefined ? 0 : versionsBehind(outdated);
   return (
     <div
@@ -340,13 +358,13 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       <span className={styles['links']}>
         {isOpen(status) && <CancelButton key={invocation} invocation={invocation} />}
         <Suspense>{wait && <TriedWait run={run} node={wait} />}</Suspense>
-        {culprit !== undefined && (
+        {card !== undefined && (
           <Button
             size="small"
             onPress={() => {
-              selectNode(culprit);
+              selectNode(card);
               if (block === undefined) openWorkbench('focus');
-              else openPanel(culprit, 'ran');
+              else openPanel(card, 'ran');
             }}
           >
             {block === undefined ? 'Open the code' : 'Open the block'}

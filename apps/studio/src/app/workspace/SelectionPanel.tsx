@@ -18,6 +18,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
+import { nodeIn } from '../../base/document/outputs.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
@@ -25,6 +26,7 @@ import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { ItRan } from '../../inspect/inspector/ItRan.tsx';
+import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { Grip } from './Grip.tsx';
 import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
 import panel from '../../author/panel/Panel.module.css';
@@ -41,11 +43,16 @@ function Strip({ id }: { readonly id: string }) {
 }
 
 function CardPanel({ card }: { readonly card: Card }) {
-  const { program, document } = useSketch();
+  const sketch = useSketch();
+  const { program, document } = sketch;
   const [isCodeShown, setCodeShown] = useState(false);
   const { id, node, kind, form } = card;
   useAskedRow('code', () => setCodeShown(true));
-  const { run } = useShownNode(node.id);
+  const box = kind === 'each' ? card : sketch.card(card.box);
+  // If the list or the filter of a box fails, no item runs.
+  const isFilterFailed = useShownNode(card.entry).run?.status === 'failed';
+  const shownNode = (isFilterFailed && nodeIn(document, card.entry)) || node;
+  const { run } = useShownNode(shownNode.id);
   const isWaiting = useRun((state) => openWaitsOf(state, run?.node ?? node.id).length > 0);
   const interaction = useInteraction((state) => state.interaction);
   const backEdge = interaction.kind === 'repeating' ? interaction.backEdge : undefined;
@@ -57,12 +64,19 @@ function CardPanel({ card }: { readonly card: Card }) {
     </>
   );
   const hasRun = run !== undefined && run.status !== 'waiting' && !isWaiting;
+  const drawn = useDrawnTextOf(
+    program,
+    useRun(({ records }) => records),
+  );
   const ran = hasRun && (
-    <ItRan
-      node={node.id}
-      edges={document.edges}
-      sentence={kind === 'wait' ? undefined : sentenceOf(node, program, run.arguments)}
-    />
+    <DrawnTextContext value={drawn}>
+      <ItRan
+        node={shownNode.id}
+        box={box}
+        edges={document.edges}
+        sentence={kind === 'wait' ? undefined : sentenceOf(shownNode, program, run.arguments)}
+      />
+    </DrawnTextContext>
   );
   return (
     <>

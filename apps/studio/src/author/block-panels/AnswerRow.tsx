@@ -40,12 +40,13 @@ async function send(
   valueOf: (chip: Chip) => unknown,
 ): Promise<string | undefined> {
   const item: Record<string, unknown> = {};
-  const own = mapFormChips(form, (chip) => {
+  // The example needs only the first page.
+  const own = mapFormChips({ ...form, pages: undefined }, (chip) => {
     const name = `field${Object.keys(item).length}`;
     if (!isFieldChip(chip) && !('$run' in chip && chip.$run !== 'key')) return chip;
     item[name] = valueOf(chip);
     return isFieldChip(chip)
-      ? { $item: name, as: chip.as, else: chip.else, leaveOut: chip.leaveOut }
+      ? { $item: name, as: chip.as, of: chip.of, else: chip.else, leaveOut: chip.leaveOut }
       : { $item: name };
   });
   const { sourceOfCode } = await import('../library/block-sources.ts');
@@ -138,7 +139,12 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
           ) : (
             <>
               {ORIGINS[origin]}
-              <code>{valueWithin(JSON.stringify(preview?.result) ?? '', ANSWER_LENGTH_MAX)}</code>
+              <code>
+                {valueWithin(
+                  JSON.stringify(preview?.firstPage ?? preview?.result) ?? '',
+                  ANSWER_LENGTH_MAX,
+                )}
+              </code>
             </>
           ))}
       </span>
@@ -147,7 +153,7 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
       {dialog === 'paste' && (
         <PasteAnswer
           card={card}
-          known={origin && preview?.result}
+          known={form.pages === undefined ? origin && preview?.result : preview?.firstPage}
           onClose={() => setDialog(undefined)}
         />
       )}

@@ -14,11 +14,11 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import { AddButton, Hint, Section } from '../panel-parts/parts.tsx';
-import { readingText } from '../slots/field-texts.ts';
 import { type Edit, FormSlot, type How } from '../slots/FormSlot.tsx';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import type { TestedCondition } from '../../base/blocks/preview.ts';
+import { readingText } from '../../base/blocks/reading-text.ts';
 import { fitted, readAsNumbers } from './condition-edits.ts';
 import styles from './BlockPanels.module.css';
 

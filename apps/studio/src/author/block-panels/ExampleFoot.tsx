@@ -54,7 +54,10 @@ export function Problem({
       {error?.at !== undefined && <b>{placeText(error.at)}: </b>}
       {readable(error?.message ?? '')}
       {error?.at !== undefined && (
-        <i> A click on a chip gives it a stand-in, or reads it as a number, a count or lines.</i>
+        <i>
+          {' '}
+          A click on a chip gives it a stand-in, or reads it as a number, a count, lines or a sum.
+        </i>
       )}
     </div>
   );

@@ -13,6 +13,7 @@ import {
 } from '@stormglass/core';
 import { type Card, drawingOf } from '../../base/blocks/drawing.ts';
 import { blockOf } from '../../base/document/block-functions.ts';
+import { withNewSeenPrefix } from '../../base/document/box-nodes.ts';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
@@ -176,7 +177,12 @@ export function pasteOf(
       rename(node.id),
       part.places.get(node.id) ?? { x: 0, y: 0 },
     ];
-    perform({ ...withRenamedChips(node, rename), type: 'add-node', id, place: shift(place) });
+    perform({
+      ...withNewSeenPrefix(withRenamedChips(node, rename)),
+      type: 'add-node',
+      id,
+      place: shift(place),
+    });
   }
   const ids = added.map(({ id }) => rename(id));
   // The edges of chips follow from the forms.

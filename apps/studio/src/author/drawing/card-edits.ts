@@ -4,7 +4,7 @@ import { type Card, START } from '../../base/blocks/drawing.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
-import { formCommand } from '../../base/document/following.ts';
+import { formCommand } from '../../base/document/form-command.ts';
 import { renameInForm } from '../../base/document/form-renames.ts';
 import {
   FILTERED_ITEMS,
@@ -142,7 +142,8 @@ function refill(
   port: string,
 ): Command[] {
   const { id } = box.node;
-  const { arguments: _fixed, ...options } = optionsOf(box.node);
+  // The key belongs to what the box held before.
+  const { arguments: _fixed, eachKey: _eachKey, ...options } = optionsOf(box.node);
   const { preset: _preset, ...rest } = callee;
   const place = sketch.document.places.get(id) ?? { x: 0, y: 0 };
   return [
@@ -165,6 +166,8 @@ function addToBox(
       return 'To wait for each item, put the wait into a sub-DAG, and that into the box.';
     if (box.row.length > 0)
       return 'A For each holds a row of blocks, or else one function or sub-DAG.';
+    if (box.form?.block === 'each' && box.form.onlyNew !== undefined)
+      return 'Only new items needs a box of blocks. Switch it off to call a function or a sub-DAG.';
     const [port] = offeredPorts(sketch.callees?.get(calleeKey(callee))?.parameters ?? []);
     if (port === undefined)
       return `${calleeOf({ id: '', ...callee })} has no port that could take the item.`;

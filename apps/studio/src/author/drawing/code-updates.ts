@@ -7,6 +7,8 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { hasOwnCode, outdatedCodeOf } from '../../base/blocks/program.ts';
 import type { Command } from '../../base/document/command.ts';
 import { optionsOf } from '../../base/document/document.ts';
+import { formCommand } from '../../base/document/form-command.ts';
+import { nodeIn } from '../../base/document/outputs.ts';
 import { type StoredBlock, storedFormOf } from '../../base/document/forms.ts';
 import { newerSettingsOf } from '../../base/document/newer-settings.ts';
 import type { CardFinding } from './finding.ts';
@@ -35,14 +37,31 @@ export const outdatedBlocksOf = (sketch: Sketch, cards: readonly string[]): Stor
 
 /** @param successorOf the function that a node gets, or `undefined` if it stays as it is */
 export function repointCommands(
-  { document }: Sketch,
+  sketch: Sketch,
   successorOf: (node: DagNode) => FunctionName | undefined,
 ): Command[] {
-  return document.nodes.flatMap((node): Command | [] => {
+  const { document, drawing } = sketch;
+  const repointed = document.nodes.flatMap((node): Command | [] => {
     const name = successorOf(node);
     if (name === undefined) return [];
     return { type: 'set-options', id: node.id, options: optionsOf(node), function: name };
   });
+  const updated = drawing.cards.filter(({ node }) => successorOf(node) !== undefined);
+  return [...repointed, ...updated.flatMap((card) => keyByCommands(sketch, card))];
+}
+
+/** Whether the first node of the box can give each item a key: it holds blocks, and nobody changed its code. */
+export const canKeyItems = (sketch: Sketch, { id, node }: Card): boolean =>
+  storedFormOf(node)?.block === 'row' &&
+  nodesOf(sketch, [id]).every((member) => !hasOwnCode(member, sketch.program));
+
+/** In 1.3.0 the server took each item's key from `eachKey`, and a repeated id failed the whole list. */
+function keyByCommands(sketch: Sketch, box: Card): Command[] {
+  const list = nodeIn(sketch.document, box.entry);
+  const [form, keyBy] = [storedFormOf(list), box.node.eachKey];
+  if (list === undefined || form?.block !== 'each' || !canKeyItems(sketch, box)) return [];
+  const isMoved = keyBy !== undefined && (form.keyBy ?? form.onlyNew) === undefined;
+  return isMoved ? [formCommand(list, { ...form, keyBy })] : [];
 }
 
 export function updateCodeCommands(

@@ -77,7 +77,7 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
   if (!isFieldChip(chip)) return undefined;
   const { node, isError } = originOf(chip);
   if (node === undefined)
-    return card.box !== undefined || (at[0] === 'conditions' && card.kind === 'each')
+    return card.box !== undefined || (at[0] !== 'list' && card.kind === 'each')
       ? undefined
       : lost('Only a For each has an item.');
   const ids = sketch.card(card.box)?.row.map(({ id }) => id) ?? [];

@@ -11,7 +11,7 @@ import { calleeKey } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey, optionsOf } from '../../base/document/document.ts';
 import { sourcesOf } from '../../base/document/field-edges.ts';
-import { formCommand } from '../../base/document/following.ts';
+import { formCommand } from '../../base/document/form-command.ts';
 import {
   type FieldChip,
   isFieldChip,

@@ -5,6 +5,7 @@
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { createStore } from 'zustand';
 import type { Backend } from '../../base/backend/backend.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
 import type { CalleeName } from '../../base/document/callees.ts';
 import type { Command, Gesture } from '../../base/document/command.ts';
 import { amendGesture, documentStore, performGesture } from '../../base/document/document-store.ts';
@@ -27,7 +28,12 @@ import {
   type Where,
 } from '../drawing/card-edits.ts';
 import { betterNameOf, unusedNameOf } from '../drawing/card-names.ts';
-import { changedCardsOf, outdatedBlocksOf, updateCodeCommands } from '../drawing/code-updates.ts';
+import {
+  canKeyItems,
+  changedCardsOf,
+  outdatedBlocksOf,
+  updateCodeCommands,
+} from '../drawing/code-updates.ts';
 import { eachKeyOf, firstFormOf } from './first-forms.ts';
 import {
   formCommands,
@@ -119,22 +125,27 @@ export function applyFix(backend: Backend, fix: Fix): Promise<Refusal> {
   );
 }
 
-/** Distinct ids in the example's list tell a box's items apart. */
-function eachKeyCommands(sketch: Sketch, id: NodeId, form: Form): Command[] {
-  const card = sketch.card(id);
+const PAGES_TIMEOUT_MS = 60_000;
+
+/** The field `id` of the example's items tells them apart, once the list is chosen. */
+function withGuessedKey(sketch: Sketch, card: Card | undefined, form: Form): Form {
   if (form.block !== 'each' || card?.form?.block !== 'each' || card.form.list === form.list)
-    return [];
-  const eachKey = isChip(form.list)
-    ? eachKeyOf(valueOfChip(sketch, getPreview(), form.list))
-    : undefined;
-  return [{ type: 'set-options', id: card.node.id, options: { ...optionsOf(card.node), eachKey } }];
+    return form;
+  const list = isChip(form.list) ? valueOfChip(sketch, getPreview(), form.list) : undefined;
+  const keyBy = canKeyItems(sketch, card) ? eachKeyOf(list) : undefined;
+  return { ...form, keyBy };
 }
 
-function withEachKey(sketch: Sketch, id: NodeId, form: Form, functionOf: FunctionOfBlock): Edit {
-  const commands = formCommands(sketch, id, form, functionOf);
-  return typeof commands === 'string'
-    ? commands
-    : [...commands, ...eachKeyCommands(sketch, id, form)];
+function withGuesses(sketch: Sketch, id: NodeId, form: Form, functionOf: FunctionOfBlock): Edit {
+  const card = sketch.card(id);
+  const commands = formCommands(sketch, id, withGuessedKey(sketch, card, form), functionOf);
+  if (typeof commands === 'string' || form.block !== 'request' || form.pages === undefined)
+    return commands;
+  // One call reads all pages, so the time limit of a single request would be too short.
+  const { node } = sketch.after(commands).card(id) ?? {};
+  if (node === undefined || node.timeoutMs !== undefined) return commands;
+  const options = { ...optionsOf(node), timeoutMs: PAGES_TIMEOUT_MS };
+  return [...commands, { type: 'set-options', id: node.id, options }];
 }
 
 /**
@@ -166,7 +177,7 @@ export function addCard(
     const after = sketch.after(commands);
     const first =
       'block' in what && what.form === undefined ? firstFormOf(after, getPreview(), id) : undefined;
-    const filled = first === undefined ? [] : withEachKey(after, id, first, functionOf);
+    const filled = first === undefined ? [] : withGuesses(after, id, first, functionOf);
     performGesture(
       `Add ${id}`,
       ...commands,
@@ -207,7 +218,7 @@ export function changeForm(
     edit(
       backend,
       `Change ${id}`,
-      (now) => withCurrentCode(now, withEachKey(now, id, form, functionOf), functionOf),
+      (now) => withCurrentCode(now, withGuesses(now, id, form, functionOf), functionOf),
       key,
     ),
   );

@@ -13,6 +13,8 @@ import type { Form } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { chipFor, fieldGroupsOf } from '../example/fields.ts';
 import type { Preview } from '../../base/blocks/preview.ts';
+import { withOnlyNew } from '../../base/blocks/kinds/each/only-new.ts';
+import { amountPathOf } from '../slots/item-paths.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 
 const GIVERS = new Set(['get', 'merge', 'add', 'make', 'function', 'dag']);
@@ -34,24 +36,31 @@ function nearestGivers(sketch: Sketch, id: string): ReadonlySet<string> {
   return found;
 }
 
-/** The field `id` of a list whose items all have their own. */
+/** The field `id` of a list whose items all have one. */
 export function eachKeyOf(list: unknown): string | undefined {
   const ids = Array.isArray(list)
     ? list.map((item) => (isRecord(item) ? item['id'] : undefined))
     : [];
   const isId = (id: unknown) => typeof id === 'string' || typeof id === 'number';
-  return ids.length > 0 && ids.every(isId) && new Set(ids.map(String)).size === ids.length
-    ? 'id'
-    : undefined;
+  return ids.length > 0 && ids.every(isId) ? 'id' : undefined;
 }
 
 /** The form that the cards before a new block propose. With two that could be meant, a slot stays empty. */
 export function firstFormOf(sketch: Sketch, preview: Preview, id: string): Form | undefined {
   const form = sketch.card(id)?.form;
   const groups = fieldGroupsOf(sketch, preview, id).filter(({ isUsable }) => isUsable);
+  const list = groups.flatMap(({ fields }) => fields).find(({ value }) => Array.isArray(value));
   if (form?.block === 'each') {
-    const list = groups.flatMap(({ fields }) => fields).find(({ value }) => Array.isArray(value));
-    return list && { ...form, list: chipFor(list) };
+    const listed = list === undefined ? form : { ...form, list: chipFor(list) };
+    if (form.onlyNew === undefined) return list && listed;
+    // The entry of the library has no prefix, since each box needs its own.
+    return withOnlyNew({ ...listed, keyBy: eachKeyOf(list?.value) });
+  }
+  if (form?.block === 'make' && form.name === 'sum' && list !== undefined) {
+    const [chip, of] = [chipFor(list), amountPathOf(list.value)];
+    return isFieldChip(chip)
+      ? { ...form, value: { ...chip, as: 'sum', ...(of && { of }) } }
+      : undefined;
   }
   // A 200 would tell the caller that all is well.
   if (form?.block === 'respond' && followsFailure(sketch, id)) return { ...form, status: 500 };

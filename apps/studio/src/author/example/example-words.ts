@@ -59,6 +59,9 @@ function itemsText(sketch: Sketch, { form }: Card, { items, length }: CardPrevie
 }
 
 function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
+  const [first] = played.operations;
+  if (card.form?.block === 'request' && card.form.pages !== undefined && first?.kind === 'request')
+    return [`reads all pages of ${addressOf(first)}`];
   const sent = played.operations.flatMap((operation) => {
     if (operation.kind === 'request') return `sends ${addressOf(operation)}`;
     if (operation.kind === 'find') return `finds the keys under ${quoted(operation.prefix)}`;

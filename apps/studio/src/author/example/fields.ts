@@ -127,10 +127,9 @@ function* namesIn(value: unknown, names: readonly string[] = []): Generator<read
 }
 
 /** The fields of a result that its card always has, or may have, whatever the example knows. */
-function declaredFieldsOf({ kind, node, form }: Card): readonly string[] | undefined {
+function declaredFieldsOf({ node, form }: Card): readonly string[] | undefined {
   const own = form && definitionOf(form).effects(form).fields;
   if (own !== undefined) return own;
-  if (kind === 'each') return ['items', 'results', 'count', 'failed', 'failures'];
   const answer = node.each === undefined ? node.wait?.answer : undefined;
   if (answer === undefined) return undefined;
   return answer === 'yes-no' ? ['note'] : ['choice', 'note'];

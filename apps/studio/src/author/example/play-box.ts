@@ -1,7 +1,8 @@
 /** Plays a *For each* on the example. */
 import { checkItemNames } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
-import type { FormOf } from '../../base/document/forms.ts';
+import { withoutEachKey } from '../../base/blocks/drawn-names.ts';
+import { type FormOf, storedFormOf } from '../../base/document/forms.ts';
 import { countOf } from '../../base/blocks/kinds/each/run-count.ts';
 import { listOf } from '../../base/blocks/kinds/each/run.ts';
 import {
@@ -21,6 +22,7 @@ import {
   memberAt,
   UNKNOWN,
 } from '../../base/blocks/preview.ts';
+import { ExampleClaims, type Verdict } from './play-claims.ts';
 import { type OwnWrite, withWrites, writesAmong } from './example-keys.ts';
 
 /** Each keystroke plays them all. Of a longer list, what follows the box is unknown. */
@@ -83,12 +85,14 @@ async function playItem(
   return { row, end, error, isSure: way !== 'maybe' };
 }
 
-/** A run fails before its first item if two have one name, or one has none. */
-function errorOfNames({ id, node: { eachKey } }: Card, items: readonly ItemPreview[]) {
+/** Unless the first node gives each item a key, a run fails if two items have one name, or one has none. */
+function errorOfNames({ id, node }: Card, items: readonly ItemPreview[]) {
+  const form = storedFormOf(node);
+  const eachKey = form?.block === 'row' && form.isKeyed ? undefined : node.eachKey;
   const known = items.filter(({ item, stays }) => stays === true && !hasUnknown(item));
   const texts = known.map(({ item }) => JSON.stringify(item));
   const refusal = eachKey === undefined ? undefined : checkItemNames(id, texts, eachKey);
-  return refusal && { message: refusal.detail, at: undefined };
+  return refusal && { message: withoutEachKey(refusal.detail), at: undefined };
 }
 
 export async function playBox(
@@ -123,32 +127,43 @@ export async function playBox(
     PreviewOperation[],
   ] = [[], [], [], []];
   const written: OwnWrite[] = [];
+  const claims = new ExampleClaims(form, given.around[0].read);
   let [isSure, error, filterError]: [boolean, CardPreview['error'], CardPreview['error']] = [
     list.length <= ITEMS_MAX,
     undefined,
     undefined,
   ];
   for (const item of list.slice(0, ITEMS_MAX)) {
-    const { holds: stays, conditions, ...filter } = await playConditions(form, { ...scope, item });
+    const { holds, conditions, ...tested } = await playConditions(form, { ...scope, item });
+    const {
+      stays,
+      isRemembered = false,
+      claim,
+      ...filter
+    }: Verdict = holds === true
+      ? await claims.judge({ ...scope, item })
+      : { stays: holds, ...tested };
     if (mayFail && filter.error !== undefined && filter.error.isOfCaller !== true) {
       items.push({ item, stays: false, error: filter.error, conditions, row: new Map() });
       continue;
     }
     filterError ??= filter.error;
     const played = stays === false ? undefined : await playItem(box, item, given, written);
-    items.push({ item, stays, conditions, row: played?.row ?? new Map() });
+    items.push({ item, stays, isRemembered, conditions, row: played?.row ?? new Map() });
     if (played === undefined) continue;
     isSure &&= stays === true && played.isSure;
     error ??= mayFail ? undefined : played.error && { ...played.error, at: undefined };
     staying.push(item);
     ends.push(played.end);
+    if (claim !== undefined && played.error === undefined)
+      operations.push({ kind: 'put', key: claim, value: true });
     // A failed item has sent its requests, and keeps nothing else.
     const done = [...played.row.values()].flatMap((preview) =>
       preview.way === 'skipped' ? [] : preview.operations,
     );
     operations.push(...done.filter(({ kind }) => played.error === undefined || kind === 'request'));
   }
-  filterError ??= errorOfNames(box, items);
+  filterError ??= claims.error ?? errorOfNames(box, items);
   const isRow = box.row.every(({ form: inner }) => inner !== undefined);
   const { standIn: other } = staying.length === 0 ? await standIn() : { standIn: undefined };
   const failures = items.flatMap((item) =>
@@ -156,7 +171,11 @@ export async function playBox(
   );
   const result =
     isSure && (filterError ?? error) === undefined
-      ? countOf({ isRow, mayFail }, { items: staying, failures }, ends)
+      ? countOf(
+          { isRow, mayFail },
+          { items: staying, failures, ...(form.onlyNew?.thenStop && { hasMore: claims.hasMore }) },
+          ends,
+        )
       : UNKNOWN;
   return {
     ...NOTHING,

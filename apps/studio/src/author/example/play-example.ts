@@ -115,6 +115,13 @@ function playWait(
   return { ...base, result: { ...(!isTimedOut && (isRecord(given) ? given : first)), question } };
 }
 
+/** The last run may have been before its request read all pages, and then its result is the first page. */
+const isOfAllPages = ({ origin, result }: Pick<CardPreview, 'result' | 'origin'>): boolean =>
+  origin === 'mock' ||
+  (origin !== 'pasted' &&
+    isRecord(result) &&
+    /^items,pages(?:,hasMore)?$/u.test(Object.keys(result).join()));
+
 class Play {
   readonly cards = new Map<string, CardPreview>();
   readonly #sketch: Sketch;
@@ -296,7 +303,12 @@ class Play {
     }
     if (card.isReleased && form.block === 'add' && known.origin !== 'mock')
       return { ...NOTHING, ...playReleasedAdd(form, this.#portsOf(node, way)) };
-    const played = await playForm(form, this.#around(node, way, known.result));
+    const around = this.#around(node, way, known.result);
+    if (form.block === 'request' && form.pages !== undefined) {
+      const played = await playForm(form, { ...around, isAnswerWhole: isOfAllPages(known) });
+      return { ...NOTHING, ...played, origin: known.origin };
+    }
+    const played = await playForm(form, around);
     const isKnown = known.origin === 'mock' || form.block === 'request';
     return { ...NOTHING, ...played, ...(isKnown && !played.error && known) };
   }

@@ -12,7 +12,9 @@ import { sourceName } from '../../base/document/field-edges.ts';
 import {
   type Conditions,
   type Form,
+  type FormOf,
   mapFormChips,
+  type Pages,
   type SlotPath,
   slotsOf,
 } from '../../base/document/forms.ts';
@@ -32,6 +34,8 @@ import {
   type TestedCondition,
   UNKNOWN,
 } from '../../base/blocks/preview.ts';
+import { playRequest } from '../../base/blocks/kinds/request/run.ts';
+import { itemsOfPage } from '../../base/blocks/kinds/request/run-pages.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import { contributionSlotOf } from '../../base/blocks/kinds/merge/block.ts';
 import type { ExampleKeys } from './example-keys.ts';
@@ -41,12 +45,15 @@ export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'
   readonly startedAtMs: number;
   /** The answer that the service of a request is taken to give. */
   readonly answer: unknown;
+  /** That answer has the items of all pages. */
+  readonly isAnswerWhole?: boolean;
 }
 
 export interface PlayedForm {
   readonly result: unknown;
   readonly operations: readonly PreviewOperation[];
   readonly error?: PreviewError | undefined;
+  readonly firstPage?: unknown;
   readonly conditions?: readonly TestedCondition[] | undefined;
 }
 
@@ -90,7 +97,10 @@ export function knownForm<Kind extends Form>(
     if (!isFieldChip(chip)) return chip;
     const { node, isError, names } = originOf(chip);
     const whole = node === undefined ? item : results.get(sourceName(node, isError));
-    return isUnknown(memberAt(whole, names)) ? UNKNOWN : chip;
+    const value = memberAt(whole, names);
+    const read = chip.of && Array.isArray(value) ? value : [];
+    const members = read.map((element) => memberAt(element, chip.of ?? []));
+    return [value, ...members].some(isUnknown) ? UNKNOWN : chip;
   });
   return JSON.parse(JSON.stringify(known).replaceAll('{"$empty":true}', JSON.stringify(UNKNOWN)));
 }
@@ -148,6 +158,44 @@ const withUnknownMerge = (played: PlayedForm): PlayedForm => ({
   ),
 });
 
+/** The answer in the example is the first page, or else the result that the block gave in the last run. */
+async function playPages(
+  form: FormOf<'request'>,
+  pages: Pages,
+  around: PlayContext,
+): Promise<PlayedForm> {
+  const { answer, isAnswerWhole = false } = around;
+  const operations: PreviewOperation[] = [];
+  const scope = recordingScope(around, operations);
+  const firstPage = isAnswerWhole || isUnknown(answer) ? undefined : answer;
+  const sender: Sender = async (url, { method, headers }) => {
+    operations.push({ kind: 'request', method, url, headers: [...headers], body: undefined });
+    if (firstPage === undefined || operations.length > 1) throw new Recorded();
+    return Response.json(firstPage);
+  };
+  const unknownRest = { pages: UNKNOWN, ...(pages.thenStop && { hasMore: UNKNOWN }) };
+  const partly = () => ({
+    items: firstPage === undefined ? UNKNOWN : itemsOfPage(pages, firstPage, 1),
+    ...unknownRest,
+  });
+  try {
+    const result = await playRequest(form, { ...scope, sender });
+    // The example has no headers of the response, so it cannot tell whether there is a next link.
+    const isOpen = pages.by === 'link' && (pages.next ?? []).length === 0;
+    return { result: isOpen ? partly() : result, operations, firstPage };
+  } catch (thrown) {
+    if (thrown instanceof Recorded)
+      return { result: isAnswerWhole ? answer : partly(), operations, firstPage };
+    const error = errorOf(form, thrown);
+    return {
+      result: UNKNOWN,
+      operations,
+      firstPage,
+      error: isUnknown(error.message) ? undefined : error,
+    };
+  }
+}
+
 export async function playForm(
   form: Exclude<Form, { block: 'each' }>,
   around: PlayContext,
@@ -166,6 +214,8 @@ export async function playForm(
     const [slot, value] = contributionSlotOf(known);
     if (isUnknown(value)) return withUnknownMerge(await playForm({ ...known, [slot]: 0 }, around));
   }
+  if (known.block === 'request' && known.pages !== undefined)
+    return playPages(known, known.pages, around);
   try {
     return { result: await definitionOf(known).run(known, scope), operations };
   } catch (thrown) {

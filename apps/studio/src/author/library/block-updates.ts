@@ -17,6 +17,8 @@ const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
   'plain-request': READS,
   'put-by-fields': LISTS,
   add: 'fails on a long id, which it would round',
+  'form-row':
+    'also runs an item whose id is repeated or missing, and names the block at which an item fails',
 };
 
 /** For each kind of outdated code among these nodes, a sentence that says what today's code does differently. */

@@ -278,6 +278,8 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
     node.shield === true && 'shielded',
     mock !== undefined && 'mocked',
   ].filter((one) => one !== false);
+  // A request cannot use its last answer, so each round would read the same page.
+  const hasRounds = kind !== 'each' && (kind !== 'request' || node.repeat !== undefined);
   // A block has its own outcomes, unless an earlier release has given it conditions.
   const hasOutcomes =
     isWait ||
@@ -292,7 +294,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
       title="More"
       summary={
         set.join(', ').replace(/^./u, (first) => first.toUpperCase()) ||
-        (summary ?? `Time limit, ${kind === 'each' ? '' : 'repeat, '}shield, mock`)
+        (summary ?? `Time limit, ${hasRounds ? 'repeat, ' : ''}shield, mock`)
       }
     >
       {children}
@@ -320,7 +322,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
           </Hint>
         </>
       )}
-      {kind !== 'each' && <Rounds node={node} />}
+      {hasRounds && <Rounds node={node} />}
       <Mock node={id} />
       {hasOutcomes && <Outcomes node={id} title="Outcomes" />}
       <IncomingEdges card={card} />

@@ -11,6 +11,7 @@ import type { Mark } from '../paths/mark.ts';
 import { pathsOf } from '../paths/paths.ts';
 import { type Rollbacks, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import { estimateWarnings, lostUpdateWarnings, racingDeleteWarnings } from './lost-updates.ts';
+import { boxWarnings } from './box-warnings.ts';
 import { textWarningsOf } from './text-warnings.ts';
 
 export interface Problem extends CardFinding {
@@ -27,6 +28,7 @@ const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [
   racingDeleteWarnings,
   estimateWarnings,
   changedCodeWarnings,
+  boxWarnings,
 ];
 
 function cardWarnings(sketch: Sketch): Problem[] {

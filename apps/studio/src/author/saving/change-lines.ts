@@ -2,6 +2,7 @@
 import type { DagDetail } from '@stormglass/contract';
 import { canonicalJson, settingLinesOf } from '@stormglass/core';
 import { drawingOf } from '../../base/blocks/drawing.ts';
+import { boxesOf } from '../../base/blocks/drawn-names.ts';
 import { type Change, dagChangesOf } from '../../base/diff/dag-changes.ts';
 import { levelOf } from '../../base/document/document.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
@@ -28,6 +29,12 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
     return [`${countText(drawn, 'node')}, at the level ${level}`];
   }
   const { nodes, edges } = dagChangesOf(before, after, []);
+  // The three nodes of a For each are one box to its author.
+  const boxes = [...boxesOf(after), ...boxesOf(before)];
+  const drawnId = (id: string) => boxes.find((box) => box.nodes.includes(id))?.id ?? id;
+  const drawnEdges = edges
+    .map((edge) => ({ ...edge, from: drawnId(edge.from), to: drawnId(edge.to) }))
+    .filter(({ from, to }) => from !== to);
   const line = (change: Change, noun: string, names: readonly string[]) =>
     names.length === 0
       ? []
@@ -39,16 +46,14 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
       : `Time-out: ${timeText(before.timeoutMs)} → ${timeText(after.timeoutMs)}`,
     settingLines(before, after),
     ...(['added', 'changed', 'removed'] as const).map((change) =>
-      line(
-        change,
-        'node',
-        nodes.flatMap((node) => (node.change === change ? node.node.id : [])),
-      ),
+      line(change, 'node', [
+        ...new Set(nodes.flatMap((node) => (node.change === change ? drawnId(node.node.id) : []))),
+      ]),
     ),
     ...(['added', 'removed'] as const).map((change) =>
       line(change, 'line', [
         ...new Set(
-          edges.flatMap((edge) => (edge.change === change ? `${edge.from} → ${edge.to}` : [])),
+          drawnEdges.flatMap((edge) => (edge.change === change ? `${edge.from} → ${edge.to}` : [])),
         ),
       ]),
     ),

@@ -17,6 +17,7 @@ import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { useCardFields } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { ifMissingOf, shortText } from './field-texts.ts';
+import { ReadingChoices } from './ReadingChoices.tsx';
 import styles from './Chips.module.css';
 
 interface Choosing<Kind extends Chip> {
@@ -41,22 +42,8 @@ const IF_MISSING = [
   { id: 'leave', label: 'Leave out' },
 ] as const;
 
-const READ_AS = [
-  { id: 'itself', label: 'Itself' },
-  { id: 'number', label: 'A number' },
-  { id: 'count', label: 'A count' },
-  { id: 'lines', label: 'Lines' },
-] as const;
-
-const READ_HINTS = {
-  number: 'The text "17" becomes the number 17.',
-  count: 'The number of its items.',
-  lines: 'A text with one line for each item.',
-};
-
 function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<FieldChip>) {
   const { else: standIn, leaveOut, onlyIf, orFail, ...bare } = chip;
-  const { as, ...unread } = chip;
   const { groups, about, offer } = useCardFields(card);
   const isUndecided = orFail !== true && about(chip).mayBeMissing;
   const others = groups
@@ -97,15 +84,11 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
           </div>
         )}
       </Section>
-      <Section title="Read it as">
-        <Segments
-          label="Read it as"
-          choices={READ_AS}
-          value={as ?? 'itself'}
-          onChange={(id) => onChange(id === 'itself' ? unread : { ...unread, as: id }, false)}
-        />
-        {as !== undefined && <Hint>{READ_HINTS[as]}</Hint>}
-      </Section>
+      <ReadingChoices
+        chip={chip}
+        value={about(chip).value}
+        onChange={(next) => onChange(next, false)}
+      />
     </>
   );
 }

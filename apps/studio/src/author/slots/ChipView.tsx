@@ -8,7 +8,7 @@ import {
 } from '../../base/document/form-values.ts';
 import { useIsPointed } from '../example/pointed-store.ts';
 import { useCardFields } from './card-fields.ts';
-import { readingText } from './field-texts.ts';
+import { readingText } from '../../base/blocks/reading-text.ts';
 import styles from './Chips.module.css';
 
 interface ChipViewProps extends ComponentProps<'span'> {

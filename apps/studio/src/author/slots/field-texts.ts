@@ -1,14 +1,9 @@
 /** The words for a field's value, and for the way in which a chip reads it. Pure. */
-import { type Chip, type FieldChip, isFieldChip } from '../../base/document/form-values.ts';
+import type { FieldChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { readable, UNKNOWN } from '../../base/blocks/preview.ts';
 
 const LENGTH_MAX = 200;
-
-const READINGS = { number: 'as a number', count: 'as a count', lines: 'as lines' } as const;
-
-export const readingText = (chip: Chip): string | undefined =>
-  isFieldChip(chip) ? chip.as && READINGS[chip.as] : undefined;
 
 /** The choice that a chip has for a missing field. While the editor asks for one, it has none. */
 export function ifMissingOf({ else: standIn, leaveOut }: FieldChip, isAsked: boolean) {

@@ -129,6 +129,8 @@ export const triggersAddress = (subject?: Subject, query: Query = {}): string =>
   `${subject === undefined ? '' : subjectAddress(subject)}/triggers${queryText(query)}`;
 
 /** @param page the path of a file below `docs`, without its extension */
+export const keysAddress = (prefix: string): string => `/keys${queryText({ prefix })}`;
+
 export const manualAddress = (page: string): string => `/manual/${page}`;
 
 export const FUNCTIONS_ADDRESS = '/functions';

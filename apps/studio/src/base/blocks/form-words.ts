@@ -22,6 +22,7 @@ import { countText } from '../text/format-amount.ts';
 import { saying, type Wording } from './wording.ts';
 import { type Look, LOOKS } from './looks.ts';
 import { code, type FieldChip, namesInBraces, type Part, valueText, words } from './parts.ts';
+import { readingLead, readingText } from './reading-text.ts';
 import type { Row } from './ports.ts';
 import { hasOwnCode, type Program } from './program.ts';
 import { BLOCKS, definitionOf, entryOf, isFormBlock } from './kinds/table.ts';
@@ -139,13 +140,12 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
         return [code(namesInBraces(shape.rows.map(([name]) => name)))];
       case 'chip': {
         const { chip } = shape;
-        const { as, else: other, leaveOut }: Reading = isFieldChip(chip) ? chip : {};
+        const { else: other, leaveOut }: Reading = isFieldChip(chip) ? chip : {};
+        const reading = isWhole ? readingText(chip) : readingLead(chip);
         return [
-          ...(as === 'count' && !isWhole ? [words('the count of ')] : []),
+          ...(reading !== undefined && !isWhole ? [words(reading)] : []),
           chipPart(chip, isText),
-          ...(isWhole && as !== undefined
-            ? [words(as === 'lines' ? ' as lines' : ` as a ${as}`)]
-            : []),
+          ...(reading !== undefined && isWhole ? [words(` ${reading}`)] : []),
           ...(isWhole && leaveOut ? [words(' or else leave out')] : []),
           ...(isWhole && other !== undefined
             ? [words(' or else '), ...partsOf(other, 'value', false, true)]

@@ -101,6 +101,8 @@ export interface CardPreview {
   readonly ports: ReadonlyMap<string, unknown>;
   /** Each condition of an *If*, also those after the one that decides. */
   readonly conditions?: readonly TestedCondition[] | undefined;
+  /** The body of the first page of a request that reads all pages, if the example knows it. */
+  readonly firstPage?: unknown;
   /** The first 300 items of a *For each*. Its `operations` are those of all of them. */
   readonly items?: readonly ItemPreview[] | undefined;
   /** The length of the list of a *For each*, before the filter. */
@@ -117,6 +119,8 @@ export interface ItemPreview {
   readonly item: unknown;
   /** Absent if the filter cannot tell. */
   readonly stays: boolean | undefined;
+  /** *Only new items* leaves it out. */
+  readonly isRemembered?: boolean;
   /** The filter cannot test it, so it counts as failed while the others go on. */
   readonly error?: PreviewError | undefined;
   readonly conditions: readonly TestedCondition[];

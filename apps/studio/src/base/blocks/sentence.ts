@@ -3,7 +3,7 @@
  * and the search all get it from {@link sentenceOf}. `KINDS` has the released blocks, which have ports, and
  * the wait. Pure.
  */
-import type { DagNode, NodeId } from '@stormglass/core';
+import { calleeOf, type DagNode, type NodeId } from '@stormglass/core';
 import { ttlText } from '../text/format-amount.ts';
 import { blockOf, type CodeBlockId, isBlockNode } from '../document/block-functions.ts';
 import { sourceName } from '../document/field-edges.ts';
@@ -15,6 +15,7 @@ import {
   type StoredForm,
   storedFormOf,
 } from '../document/forms.ts';
+import type { Card } from './drawing.ts';
 import { formWordsOf, type Got, lookOf, lookOfKind } from './form-words.ts';
 import { code, words } from './parts.ts';
 import { gotOf, type Ports, portsOf, type Row } from './ports.ts';
@@ -131,6 +132,16 @@ export const sentenceOfCard = (
   program: Program,
 ): BlockSentence | undefined =>
   form === undefined ? sentenceOf(node, program) : sentenceOfForm(form, program);
+
+/** A whole *For each* in one sentence: its list, its filter, and the blocks in it. */
+export function sentenceOfBox(box: Card, program: Program): BlockSentence | undefined {
+  const own = sentenceOfCard(box, program);
+  const steps = box.row.flatMap((step, at) => [
+    words(at === 0 ? ': ' : ', '),
+    ...(sentenceOfCard(step, program)?.brief ?? [code(calleeOf(step.node))]),
+  ]);
+  return own && { ...own, parts: [...own.parts, ...steps] };
+}
 
 /**
  * `undefined` for a node with code of its own.

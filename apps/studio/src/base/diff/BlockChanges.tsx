@@ -26,6 +26,9 @@ function Values({ before, after, isNew }: RowChange & { readonly isNew: boolean 
   );
 }
 
+/** These nodes of a *For each* are named after the box that was drawn. */
+const BOX_PARTS = new Set(['each', 'row']);
+
 export function BlockChanges({ changes }: { readonly changes: readonly BlockChange[] }) {
   if (changes.length === 0) return null;
   return (
@@ -35,7 +38,8 @@ export function BlockChanges({ changes }: { readonly changes: readonly BlockChan
           <BlockIcon look={sentence.look} />
           <Sentence parts={sentence.parts} />
           <small>
-            {id}, <span>{WORDS[change]}</span>
+            {BOX_PARTS.has(sentence.kind) ? id.replace(/-(?:list|item)$/u, '') : id},{' '}
+            <span>{WORDS[change]}</span>
           </small>
           {rows.map((row, at) => (
             <p key={at}>

@@ -1,23 +1,17 @@
 /** The commands that follow from a gesture, so that all that the studio derives stays in step. Pure. */
 import type { DagEdge, DagNode } from '@stormglass/core';
 import { blockOf } from './block-functions.ts';
+import { boxCommands } from './box-nodes.ts';
 import { applyGesture, type Command } from './command.ts';
-import { type DagDocument, edgeKey, optionsOf } from './document.ts';
+import { type DagDocument, edgeKey } from './document.ts';
 import { fieldEdgesOf, isFieldEdge, Precedence } from './field-edges.ts';
-import { isChip, isFieldChip, originOf } from './form-values.ts';
-import { chipsInForm, FORM_PORT, type FormOf, type StoredForm, storedFormOf } from './forms.ts';
+import { formCommand } from './form-command.ts';
+import { isFieldChip, originOf } from './form-values.ts';
+import { chipsInForm, type StoredForm, storedFormOf } from './forms.ts';
 import { drawCommands } from './lines.ts';
 import { portChipCommands } from './port-chips.ts';
 import { needsCommands } from './request-needs.ts';
 import { responderCommands } from './responders.ts';
-
-/** Its kind and its sources come first, where a reader of the file looks for them. */
-export function formCommand(node: DagNode, { from, ofCaller, ...form }: StoredForm): Command {
-  const sources = { ...(from?.length ? { from } : {}), ...(ofCaller?.length ? { ofCaller } : {}) };
-  const stored = { ...{ block: form.block }, ...sources, ...form };
-  const options = { ...optionsOf(node), arguments: { ...node.arguments, [FORM_PORT]: stored } };
-  return { type: 'set-options', id: node.id, options };
-}
 
 /**
  * The node of a request's query and headers exists while a chip uses it, and takes only the named headers.
@@ -32,35 +26,9 @@ function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm):
   return [formCommand(node, { ...form, block: 'parts', names: [...new Set(headers)].toSorted() })];
 }
 
-/** With a *Get* in the row, items take turns, so that two of one key both count. */
-function turnCommands(node: DagNode, { withoutGet, ...form }: FormOf<'row'>): Command[] {
-  const { concurrency } = node;
-  if (form.row.every(({ block }) => block !== 'get'))
-    return withoutGet ? [formCommand({ ...node, concurrency: withoutGet.concurrency }, form)] : [];
-  return concurrency === 1
-    ? []
-    : [formCommand({ ...node, concurrency: 1 }, { ...form, withoutGet: { concurrency } })];
-}
-
-/** The filter and the count of a *For each* follow the node of its items. */
-function boxCommands({ nodes }: DagDocument, count: DagNode, form: FormOf<'count'>): Command[] {
-  const [list, each] = [form.items, form.results].map((value) =>
-    isChip(value) && isFieldChip(value)
-      ? nodes.find(({ id }) => id === originOf(value).node)
-      : undefined,
-  );
-  const [isRow, mayFail] = [storedFormOf(each)?.block === 'row', each?.continueOnError === true];
-  const [own, stored] = [formCommand(count, { ...form, isRow, mayFail }), storedFormOf(list)];
-  if (list === undefined || stored?.block !== 'each') return [own];
-  const { mayFail: _before, ...filter } = stored;
-  return [own, formCommand(list, mayFail ? { ...filter, mayFail: true } : filter)];
-}
-
 function ownCommands(document: DagDocument, node: DagNode): Command[] {
   const form = storedFormOf(node);
-  if (form?.block === 'parts') return partsCommands(document, node, form);
-  if (form?.block === 'row') return turnCommands(node, form);
-  return form?.block === 'count' ? boxCommands(document, node, form) : [];
+  return form?.block === 'parts' ? partsCommands(document, node, form) : [];
 }
 
 const exactly = (edge: DagEdge): string => `${edgeKey(edge)} ${edge.required}`;
@@ -103,6 +71,7 @@ export function followingOf(before: DagDocument, drawn: DagDocument, own: readon
   const isRedrawn = drawn.nodes !== before.nodes || drawn.edges !== before.edges;
   if (isRedrawn) {
     apply(drawn.nodes.flatMap((node) => ownCommands(drawn, node)));
+    apply(boxCommands(before, document));
     apply(portChipCommands(before, document));
     apply(fieldCommands(document));
     apply(responderCommands(before, document, own));

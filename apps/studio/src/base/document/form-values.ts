@@ -8,7 +8,9 @@ import type { NodeId } from '@stormglass/core';
 export type Path = string | readonly string[];
 
 export interface Reading {
-  readonly as?: 'number' | 'count' | 'lines' | undefined;
+  readonly as?: 'number' | 'count' | 'lines' | 'sum' | 'smallest' | 'largest' | undefined;
+  /** With a reading of a list: the names that lead to the field of each item that is read. */
+  readonly of?: readonly string[] | undefined;
   /** Stands in if the field is missing or `null`. */
   readonly else?: FormValue | undefined;
   /** Without the field, its row or item is left out, and in a text it is empty. */

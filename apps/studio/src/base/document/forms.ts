@@ -29,6 +29,22 @@ export interface Limit {
   readonly thenStop?: true | undefined;
 }
 
+/** The setting *Read all pages* of a GET. A path is a list of names in a page's body. */
+export interface Pages extends Limit {
+  readonly by: 'link' | 'cursor' | 'number';
+  /** Empty if the body is the list. */
+  readonly items: readonly string[];
+  /** The path of the link or the cursor. Without one, the link is in the header `Link`. */
+  readonly next?: readonly string[] | undefined;
+  /** The name of the cursor or the page number in the URL's query. */
+  readonly parameter?: string | undefined;
+}
+
+/** The setting *Only new items*. The box remembers each id in a key that begins with the prefix. */
+export interface OnlyNew extends Limit {
+  readonly prefix: string;
+}
+
 interface Message {
   /** Rows of texts. Its `Content-Type` says how the body is encoded, which is JSON by default. */
   readonly headers?: FormValue | undefined;
@@ -55,11 +71,21 @@ export type Form =
   | { readonly block: 'find'; readonly prefix: FormValue; readonly limit: Limit }
   | { readonly block: 'add'; readonly number: FormValue; readonly amount: FormValue }
   | { readonly block: 'make'; readonly name: string; readonly value: FormValue }
-  | ({ readonly block: 'request'; readonly method: string; readonly url: FormValue } & Message)
+  | ({
+      readonly block: 'request';
+      readonly method: string;
+      readonly url: FormValue;
+      readonly pages?: Pages | undefined;
+    } & Message)
   | ({ readonly block: 'if' } & Conditions)
   | ({
       readonly block: 'each';
       readonly list: FormValue;
+      /** The path of the field that an item's idempotency keys follow, or `.` for the item itself. */
+      readonly keyBy?: string | undefined;
+      readonly onlyNew?: OnlyNew | undefined;
+      /** An item's id for `onlyNew`. */
+      readonly by?: FormValue | undefined;
       /** The others go on after a failed item. Only a stored form has it, from the node of the items. */
       readonly mayFail?: true | undefined;
     } & Conditions)
@@ -89,7 +115,9 @@ export type StoredForm = (
   | {
       readonly block: 'row';
       readonly row: readonly RowForm[];
-      /** The node's setting before a *Get* made its items take turns. */
+      /** Each item arrives with its key, as a `KeyedItem`. */
+      readonly isKeyed?: true | undefined;
+      /** The node's setting before a block that uses a key made its items take turns. */
       readonly withoutGet?: Pick<DagNode, 'concurrency'> | undefined;
     }
   | {
@@ -157,7 +185,7 @@ const SLOTS: Readonly<Record<StoredBlock, readonly string[]>> = {
   make: ['value'],
   request: ['url', 'headers', 'body'],
   if: [],
-  each: ['list'],
+  each: ['list', 'by'],
   row: [],
   count: ['items', 'results'],
   respond: ['headers', 'body'],

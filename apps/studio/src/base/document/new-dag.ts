@@ -4,6 +4,7 @@ import type { DagName } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
 import { findLastRun } from '../backend/last-run.ts';
 import { whileBusy } from '../ui/busy.ts';
+import { withNewSeenPrefix } from './box-nodes.ts';
 import { documentStore, getDocument } from './document-store.ts';
 import { createDocument } from './open-document.ts';
 import { copyForm } from './run-form-store.ts';
@@ -39,6 +40,9 @@ export const newDag = async (backend: Backend): Promise<DagName> =>
 export async function duplicateDag(backend: Backend): Promise<DagName> {
   const [{ name }, document] = [documentStore.getState(), getDocument()];
   const copy = await whileBusy(freshName(backend, `${name.slice(0, STEM_LENGTH_MAX)}-copy`));
-  copyForm(name, createDocument(copy, document));
+  copyForm(
+    name,
+    createDocument(copy, { ...document, nodes: document.nodes.map(withNewSeenPrefix) }),
+  );
   return copy;
 }

@@ -35,6 +35,8 @@ function newerMembersOf(form: StoredForm): string[] {
 export function newerSettingsOf(form: StoredForm): string[] {
   const readings = chipsInForm(form)
     .filter(isFieldChip)
-    .flatMap(({ as }) => (as === undefined || RELEASED_READINGS.has(as) ? [] : as));
+    .flatMap(({ as, of }) =>
+      as !== undefined && !RELEASED_READINGS.has(as) ? as : of ? 'of' : [],
+    );
   return [...new Set([...newerMembersOf(form), ...readings])];
 }

@@ -33,7 +33,7 @@ import { type ShownDag, useDrawing } from './use-drawing.ts';
 import { wirePathsOf } from './wire-paths.ts';
 import { type WireLook, Wires } from './Wires.tsx';
 import { partsText } from '../blocks/parts.ts';
-import { type BlockSentence, sentenceOf } from '../blocks/sentence.ts';
+import { type BlockSentence, sentenceOf, sentenceOfBox } from '../blocks/sentence.ts';
 import { columnOf } from './column.ts';
 import styles from './DagGraph.module.css';
 import { foldedDagOf } from './folded-dag.ts';
@@ -51,7 +51,7 @@ interface DagGraphProps {
   /** The calls of a run, whose values the chips of its blocks then hold. */
   readonly calls?: ReadonlyMap<
     NodeId,
-    { readonly arguments?: Readonly<Record<string, string>> | undefined }
+    { readonly arguments?: Readonly<Record<string, string>> | undefined; readonly status?: string }
   >;
   /** Blocks may leave their places for a column, in which their sentences are whole. */
   readonly mayStack?: boolean;
@@ -110,19 +110,29 @@ const nodeAround = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest('.react-flow__node') : null;
 
 export function DagGraph(props: DagGraphProps) {
-  const { dag, label, rowsHeight = 0, nodeLook, wireLook, focus, selected, onPress } = props;
+  const { dag, label, rowsHeight = 0, nodeLook, wireLook, onPress } = props;
   const [box, ref] = useBox();
   const floor = use(TopFloor);
   const isPresenting = useAddressQuery()['present'] === '1';
   const { calls, mayStack = false } = props;
+  const { shown, indexes, boxes } = useMemo(() => foldedDagOf(dag), [dag]);
   const sentences = useMemo(
     () =>
-      new Map(
-        dag.nodes.map((node) => [node.id, sentenceOf(node, dag, calls?.get(node.id)?.arguments)]),
-      ),
-    [dag, calls],
+      new Map([
+        ...dag.nodes.map(
+          (node) => [node.id, sentenceOf(node, dag, calls?.get(node.id)?.arguments)] as const,
+        ),
+        ...boxes.map((card) => [card.node.id, sentenceOfBox(card, dag)] as const),
+      ]),
+    [dag, calls, boxes],
   );
-  const { shown, indexes } = useMemo(() => foldedDagOf(dag), [dag]);
+  const boxOf = (id = '') => boxes.find((card) => card.nodes.includes(id));
+  const [focus, selected] = [props.focus, props.selected].map((id) => boxOf(id)?.node.id ?? id);
+  // A box has the look of its node that is selected or has failed, and otherwise that of its items.
+  const leadingNodeOf = (id: NodeId) =>
+    boxOf(id)?.nodes.find(
+      (part) => part === props.selected || calls?.get(part)?.status === 'failed',
+    ) ?? id;
   const isStacked = shown !== dag;
   const drawing = useDrawing(shown, rowsHeight, box.width < NARROW, sentences);
   const [side, top, bottom] = [box.width < NARROW ? 12 : 24, floor?.inset ?? 20, 20];
@@ -162,13 +172,19 @@ export function DagGraph(props: DagGraphProps) {
           measured: { width, height },
           data: {},
         },
-        ...(byId.has(id) && { ariaRole: 'group', ariaLabel: spokenName(id, sentences.get(id)) }),
+        ...(byId.has(id) && {
+          ariaRole: 'group',
+          ariaLabel: spokenName(
+            boxes.find(({ node }) => node.id === id)?.id ?? id,
+            sentences.get(id),
+          ),
+        }),
         domAttributes: {
           tabIndex: isPressable && byId.has(id) ? 0 : undefined,
           'aria-current': id === selected || undefined,
         },
       })),
-    [arranged, byId, sentences, isPressable, selected],
+    [arranged, byId, boxes, sentences, isPressable, selected],
   );
   // The reader's own view holds until the nodes move, or another one is selected.
   const [moved, setMoved] = useState<{
@@ -198,7 +214,7 @@ export function DagGraph(props: DagGraphProps) {
           node={node}
           form={form}
           sentence={sentences.get(id)}
-          {...nodeLook?.(node, { form, width })}
+          {...nodeLook?.(byId.get(leadingNodeOf(id)) ?? node, { form, width })}
         />
       );
     const note = drawing?.items.find((item) => item.id === id);
@@ -225,7 +241,7 @@ export function DagGraph(props: DagGraphProps) {
     if (event.key === 'Escape') props.onPressBeside?.();
     if (node !== event.target || !['Enter', ' '].includes(event.key)) return;
     event.preventDefault();
-    onPress?.(node.dataset['id'] ?? '', event.shiftKey);
+    onPress?.(leadingNodeOf(node.dataset['id'] ?? ''), event.shiftKey);
   };
   return (
     <div
@@ -248,7 +264,9 @@ export function DagGraph(props: DagGraphProps) {
             onViewportChange={(next) => {
               if (next.x !== view.x || next.y !== view.y || next.zoom !== view.zoom) move(next);
             }}
-            onNodeClick={({ shiftKey }, { id }) => byId.has(id) && onPress?.(id, shiftKey)}
+            onNodeClick={({ shiftKey }, { id }) =>
+              byId.has(id) && onPress?.(leadingNodeOf(id), shiftKey)
+            }
             onPaneClick={() => props.onPressBeside?.()}
             minZoom={ZOOM_MIN}
             maxZoom={2}
@@ -279,7 +297,7 @@ export function DagGraph(props: DagGraphProps) {
                   hasRows(arranged.form) || arranged.form === 'row' ? drawing?.labelOf : undefined
                 }
                 indexOf={(at) => indexes[at] ?? at}
-                wireLook={wireLook}
+                wireLook={wireLook && ((edge, index) => wireLook(dag.edges[index] ?? edge, index))}
               />
             </EdgeLabelRenderer>
           </ReactFlow>

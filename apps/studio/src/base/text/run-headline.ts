@@ -15,6 +15,8 @@ interface HeadlineFacts {
   readonly written: readonly string[];
   readonly read: readonly string[];
   readonly isDryRun: boolean;
+  /** Such as `1 of 5 items failed`. */
+  readonly shortfall?: string | undefined;
 }
 
 export const RUN_WORDS = {
@@ -67,5 +69,7 @@ export function runHeadlineOf(facts: HeadlineFacts): string {
   }
   if (refusal !== undefined) return `${RUN_WORDS[status]}. ${refusal}.`;
   if (status === 'suspended' && waitsAt.length > 0) return `Waiting at ${namesText(waitsAt)}.`;
+  if (status === 'succeeded' && facts.shortfall !== undefined)
+    return `Done, but ${facts.shortfall}.${operationsText(facts)}`;
   return `${RUN_WORDS[status]}.${status === 'succeeded' ? operationsText(facts) : ''}`;
 }

@@ -40,5 +40,17 @@ export function clausesOf({ answers, request, requests, write, keys }: RunSummar
   return [got, sent, wrote].filter((clause) => typeof clause === 'object');
 }
 
+/** Such as `1 of 5 items failed`: the work that a run has left undone, although it may have succeeded. */
+export function shortfallOf(
+  summary: Pick<RunSummary, 'items' | 'stoppedAt'> = {},
+): string | undefined {
+  const { items, stoppedAt } = summary;
+  const texts = [
+    items && `${items.failed.toLocaleString('en')} of ${countText(items.total, 'item')} failed`,
+    stoppedAt && `stopped at the limit of ${stoppedAt}`,
+  ];
+  return texts.filter(Boolean).join(', ') || undefined;
+}
+
 export const clausesText = (clauses: readonly Clause[]): string =>
   clauses.map(({ verb, object, more = '' }) => `${verb} ${object}${more}`).join(', ');

@@ -25,6 +25,7 @@ import { bytesText, countText, durationText } from '../../base/text/format-amoun
 import { Button } from '../../base/ui/Button.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
+import { useDrawnText } from '../../base/blocks/drawn-names.ts';
 import { KeyValue } from './KeyValue.tsx';
 import styles from './Inspector.module.css';
 
@@ -82,8 +83,9 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
     why.current?.focus({ preventScroll: true });
     why.current?.closest('li')?.scrollIntoView({ block: 'start' });
   });
+  const drawn = useDrawnText();
   const words = [
-    ...(access.node === run.node ? [] : [access.node]),
+    ...(access.node === run.node ? [] : [drawn(access.node ?? '')]),
     ...accessWords(access, isUncommitted),
   ];
   return (

@@ -17,6 +17,7 @@ import { streamedText } from '../../base/text/streamed-text.ts';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { ValueText } from '../../base/ui/ValueText.tsx';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import styles from './Inspector.module.css';
 
 interface RunProps {
@@ -120,7 +121,7 @@ export function Log({ logs }: { readonly logs: readonly LogRecord[] }) {
     <ol className={styles['log']} tabIndex={0} aria-label="Log lines">
       {logs.map((line) => (
         <li key={line.seq} data-level={line.level}>
-          <LogLevel level={line.level} /> {stripAnsi(line.text)}
+          <LogLevel level={line.level} /> <Drawn>{stripAnsi(line.text)}</Drawn>
         </li>
       ))}
     </ol>

@@ -6,6 +6,7 @@ import { Fold, Hint, PreviewFoot } from '../../author/panel-parts/parts.tsx';
 import { focusIn, useAskedRow } from '../../author/panel-parts/use-asked-row.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
+import type { Card } from '../../base/blocks/drawing.ts';
 import type { Row } from '../../base/blocks/ports.ts';
 import { RowName, Sentence } from '../../base/blocks/Sentence.tsx';
 import type { BlockSentence } from '../../base/blocks/sentence.ts';
@@ -17,7 +18,9 @@ import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { callWord } from '../../base/text/status-words.ts';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { Accesses } from './Accesses.tsx';
+import { BoxItems } from './BoxItems.tsx';
 import { Arguments, Log, Result, SentOn } from './CallFacts.tsx';
 import { Edges, FlowReport } from './FlowReport.tsx';
 import wire from '../../base/run/requests/Wire.module.css';
@@ -28,6 +31,8 @@ interface ItRanProps {
   readonly edges: readonly DagEdge[];
   /** A block's, with the values of the shown run. */
   readonly sentence?: BlockSentence | undefined;
+  /** The *For each* of which the node is a part. */
+  readonly box?: Card | undefined;
   /** No form above it shows the node's values. */
   readonly isAlone?: boolean;
   /** Why the node ran. */
@@ -69,10 +74,14 @@ function Facts({ run, isEarlier }: { readonly run: NodeRun; readonly isEarlier: 
     hasStarted && durationUs !== undefined && `in ${durationText(durationUs)}`,
     run.attempt > 1 && `attempt ${run.attempt}${run.cause === undefined ? '' : `: ${run.cause}`}`,
   ];
-  return <span data-testid="node-facts">{facts.filter(Boolean).join(', ')}</span>;
+  return (
+    <span data-testid="node-facts">
+      <Drawn>{facts.filter(Boolean).join(', ')}</Drawn>
+    </span>
+  );
 }
 
-export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanProps) {
+export function ItRan({ node, edges, sentence, box: card, isAlone = false, cause }: ItRanProps) {
   const { run, isEarlier } = useShownNode(node);
   const outcome = useRun((state) => state.outcome);
   const box = useRef<HTMLDivElement>(null);
@@ -80,6 +89,20 @@ export function ItRan({ node, edges, sentence, isAlone = false, cause }: ItRanPr
   if (run === undefined) return null;
   const { requests, omitted, result, error, logs, skipped } = run;
   const hasSent = requests.length > 0;
+  if (card?.node.id === node && run.items !== undefined)
+    return (
+      <div ref={box} className={styles['ran']} data-alone={isAlone} data-testid="it-ran">
+        <PreviewFoot
+          title={TITLES[run.status] ?? 'In this run'}
+          note={<Facts run={run} isEarlier={isEarlier} />}
+          action={<Rerun run={outcome} from={card.entry} />}
+        >
+          <BoxItems box={card} run={run} />
+          <Accesses run={run} />
+          {logs.length > 0 && <Log logs={logs} />}
+        </PreviewFoot>
+      </div>
+    );
   const onward = run.triggers.filter(({ taken }) => taken !== false).map(({ to }) => to);
   return (
     <div ref={box} className={styles['ran']} data-alone={isAlone} data-testid="it-ran">

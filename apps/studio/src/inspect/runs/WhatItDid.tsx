@@ -11,7 +11,8 @@ import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { Clauses } from '../../base/run/result/Clauses.tsx';
 import { type RunFailure, runFailureOf } from '../../base/text/run-failure.ts';
 import { outputText } from '../../base/text/run-texts.ts';
-import { clausesOf, clausesText } from '../../base/text/summary-words.ts';
+import { clausesOf, clausesText, shortfallOf } from '../../base/text/summary-words.ts';
+import { capital } from '../../base/text/phrases.ts';
 import { promptOf, waitingText } from '../../base/text/wait-texts.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Runs.module.css';
@@ -78,8 +79,11 @@ export function WhatItDid({ run }: Props) {
   const hasCode = Object.keys(run.functionVersions ?? {}).some((name) => !hasBlockName(name));
   const showsReturn = output !== '' && (clauses.length === 0 || hasCode);
   const returned = showsReturn ? [{ verb: 'returned', object: output, isCode: true }] : [];
+  const shortfall = shortfallOf(run.summary);
+  const lead = shortfall === undefined ? '' : `${capital(shortfall)}. `;
   return (
-    <Cell title={clausesText([...clauses, ...returned])}>
+    <Cell title={lead + clausesText([...clauses, ...returned])}>
+      {lead !== '' && <span className={styles['failure']}>{lead}</span>}
       <Clauses clauses={[...clauses, ...returned]} />
     </Cell>
   );

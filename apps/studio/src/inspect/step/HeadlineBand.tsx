@@ -1,6 +1,7 @@
 /** The top of Step and of the Lab: one large sentence, a line of facts, and the buttons at their end. */
 import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { RunBadge } from '../../base/step-picture/Tags.tsx';
+import { useDrawnText } from '../../base/blocks/drawn-names.ts';
 import styles from './Step.module.css';
 
 const SPEAK_INTERVAL_MS = 2_000;
@@ -33,7 +34,8 @@ export function HeadlineBand({
   facts,
   children,
 }: HeadlineBandProps) {
-  const text = headlineText(sentence);
+  const drawn = useDrawnText();
+  const text = drawn(headlineText(sentence));
   const fitted: CSSProperties & { '--length': number } = { '--length': text.length };
   const Heading = isPresenting ? 'h1' : 'h2';
   return (
@@ -41,7 +43,7 @@ export function HeadlineBand({
       <div className={styles['fitted']} style={fitted}>
         <Heading className={styles['sentence']} title={text} data-testid="step-sentence">
           {sentence.map((part, at) => {
-            if (typeof part === 'string') return part;
+            if (typeof part === 'string') return drawn(part);
             if ('key' in part) return <code key={at}>{part.key}</code>;
             return (
               <RunBadge

@@ -18,6 +18,7 @@ import { lettersOf, markOf, type Scene } from './scene.ts';
 import { entriesCarried } from '../../base/step-picture/session-entries.ts';
 import { SessionMark } from '../../base/step-picture/SessionMark.tsx';
 import { countText } from '../../base/text/format-amount.ts';
+import { useDrawnText } from '../../base/blocks/drawn-names.ts';
 import { crosses, type Trigger } from './session/session-at.ts';
 import styles from './Step.module.css';
 
@@ -80,6 +81,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
       return isKept ? [[`${record.from} ${record.to}`, record]] : [];
     }),
   );
+  const drawn = useDrawnText();
   const accesses = lastAccessesOf(scene, view);
   const current = nodeOf(lead ?? head);
   const nodeLook = ({ id }: DagNode): NodeLook => {
@@ -93,7 +95,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
       view.summary?.waitsAt,
     );
     const isCommitted = run !== view.nodes.get(id) && status === 'succeeded';
-    const state = isCommitted ? 'committed earlier' : `${word} ${detail}`.trim();
+    const state = isCommitted ? 'committed earlier' : drawn(`${word} ${detail}`.trim());
     const access = accesses.get(id);
     const isIdle = status === 'waiting' || status === 'skipped';
     const result = run?.result && `→ ${oneValueOf(run.result, { room: RESULT_ROOM }).text}`;
@@ -133,7 +135,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
     const isCrossing = crosses(timeline, trigger);
     if (!isCrossing && !isRuleOpen) return {};
     const { length } = entriesCarried(trigger);
-    const words = `The session from ${from} to ${to}: ${countText(length, 'entry', 'entries')}`;
+    const words = `The session from ${drawn(from)} to ${drawn(to)}: ${countText(length, 'entry', 'entries')}`;
     return {
       mark: (
         <button

@@ -20,6 +20,7 @@ import { SubjectTabs, ToLab } from '../../base/page/SubjectTabs.tsx';
 import { TopBar } from '../../base/page/TopBar.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
+import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { useLedPosition } from './lead/use-led-position.ts';
 import { headAt, rankedKeys } from './scene.ts';
 import { Stepper } from './Stepper.tsx';
@@ -41,6 +42,7 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const [position, setPosition] = useLedPosition(invocation);
   const loaded = useSteppedRun(invocation);
   const { run } = loaded;
+  const drawn = useDrawnTextOf(run?.graph, run?.trace.events);
   const timeline = useMemo(() => run && timelineOf(run.trace), [run]);
   const keys = useMemo(() => (timeline === undefined ? [] : rankedKeys(timeline)), [timeline]);
   const head = timeline && headAt(timeline, position.t);
@@ -77,15 +79,17 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
         followed={shown.with && shown.key}
       />
       {run !== undefined && timeline !== undefined && head !== undefined ? (
-        <Stepper
-          run={run}
-          timeline={timeline}
-          head={head}
-          keys={keys}
-          position={shown}
-          findings={findings}
-          onChange={(change) => setPosition({ ...shown, ...change })}
-        />
+        <DrawnTextContext value={drawn}>
+          <Stepper
+            run={run}
+            timeline={timeline}
+            head={head}
+            keys={keys}
+            position={shown}
+            findings={findings}
+            onChange={(change) => setPosition({ ...shown, ...change })}
+          />
+        </DrawnTextContext>
       ) : invocation === undefined ? (
         <NewestRun subject={{ kind, name }} labHref={labHref} />
       ) : (

@@ -11,6 +11,7 @@ import { Tracks } from '../../base/step-picture/Tracks.tsx';
 import { sentenceText } from '../../base/text/event-sentence.ts';
 import { runLabelOf } from '../../base/text/run-label.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
+import { useDrawnText } from '../../base/blocks/drawn-names.ts';
 import type { Branches } from './branches.ts';
 import { type CallView, callViewOf, nodeAt } from './code/call-view.ts';
 import { CallPane } from './code/CallPane.tsx';
@@ -94,6 +95,7 @@ export function PanesOfOne(
 export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }) {
   const { graph, scene, moves, branches } = props;
   const { timeline, head, followed } = scene;
+  const drawn = useDrawnText();
   const crossingAt = (index: number) =>
     triggersIn(timeline.steps[index]).find((trigger) => crosses(timeline, trigger));
   const stopAt = (index: number) => {
@@ -108,7 +110,7 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
     return {
       track: branches.trackOf.get(node) ?? 0,
       text: isNamed ? (isCommit ? 'commits' : operationText(moment)) : undefined,
-      title: sentenceText(stepSentence(timeline, moment, followed, graph.edges)),
+      title: drawn(sentenceText(stepSentence(timeline, moment, followed, graph.edges))),
       mark: markOnTrack(moment),
       tone: isBad ? ('bad' as const) : undefined,
       sessionTo: crossing && targetOf(timeline, crossing),
@@ -118,8 +120,8 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
     <Tracks
       tracks={branches.names.map((name) => ({
         label: (
-          <span className="ellipsis" title={name}>
-            {name}
+          <span className="ellipsis" title={drawn(name)}>
+            {drawn(name)}
           </span>
         ),
       }))}

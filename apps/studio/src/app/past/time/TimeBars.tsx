@@ -5,6 +5,7 @@ import { selectNode } from '../../../base/document/selection-store.ts';
 import { fetchOutcomeText } from '../../../base/text/fetch-text.ts';
 import { durationText } from '../../../base/text/format-amount.ts';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
+import { useDrawnText } from '../../../base/blocks/drawn-names.ts';
 import type { Bar, RunTime, Span, TimeRow } from './run-time.ts';
 import { type TimeScale, timeScaleOf } from './time-scale.ts';
 import styles from './TimeBars.module.css';
@@ -83,7 +84,9 @@ interface RowProps extends Omit<RowsProps, 'rows'> {
 
 function Row({ row, isSlowest, ...shared }: RowProps) {
   const { depth, scale, isAllOpen, named } = shared;
-  const { id, kind, label, hasFailed, children } = row;
+  const { id, kind, hasFailed, children } = row;
+  const drawn = useDrawnText();
+  const label = drawn(id) === id || kind !== 'call' ? row.label : drawn(id);
   const [choice, setChoice] = useState<boolean>();
   const isOpen = choice ?? (isAllOpen || hasFailed || isSlowest);
   const isNode = depth === 0 && (kind === 'call' || kind === 'wait');
@@ -101,7 +104,7 @@ function Row({ row, isSlowest, ...shared }: RowProps) {
             <button
               type="button"
               className={styles['opener']}
-              aria-label={`Parts of ${id}`}
+              aria-label={`Parts of ${drawn(id)}`}
               aria-expanded={isOpen}
               onClick={() => setChoice(!isOpen)}
             >
@@ -109,7 +112,11 @@ function Row({ row, isSlowest, ...shared }: RowProps) {
             </button>
           )}
           {isNode ? (
-            <button type="button" aria-label={`Inspect ${id}`} onClick={() => selectNode(id)}>
+            <button
+              type="button"
+              aria-label={`Inspect ${drawn(id)}`}
+              onClick={() => selectNode(id)}
+            >
               {withBreaks(label)}
             </button>
           ) : (

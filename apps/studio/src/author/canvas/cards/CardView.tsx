@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { useRun } from '../../../base/backend/run-store.ts';
 import type { Card } from '../../../base/blocks/drawing.ts';
 import { documentStore, useDocument } from '../../../base/document/document-store.ts';
+import { nodeIn } from '../../../base/document/outputs.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
@@ -21,6 +22,7 @@ import { takesMore } from '../scene.ts';
 import { getScene, sceneStore } from '../scene-store.ts';
 import { printAt } from '../viewport.ts';
 import { sourceCardOf } from '../measure/card-words.ts';
+import { BoxRunCount, InnerRun } from './BoxRun.tsx';
 import { pointedCardStore } from './CardSentence.tsx';
 import { CardTitle, usePrint } from './CardTitle.tsx';
 import { exampleLineOf } from './example-line.ts';
@@ -79,8 +81,12 @@ function Example({ card, geometry, problem }: PartProps & Pick<CardData, 'proble
 function Ran({ card, geometry }: PartProps) {
   const body = useRunBody();
   const print = useViewportStore(({ transform }) => printAt(transform[2]));
-  const { node, kind } = card;
-  const edges = useDocument().edges.filter(({ from }) => from === node.id);
+  const { kind } = card;
+  const document = useDocument();
+  // If the list or the filter of a box fails, no item runs.
+  const isFilterFailed = useRun((run) => runOfNode(run, card.entry)?.status === 'failed');
+  const node = (isFilterFailed && nodeIn(document, card.entry)) || card.node;
+  const edges = document.edges.filter(({ from }) => from === node.id);
   const isSink = edges.every((edge) => isErrorEdge(edge));
   const place =
     kind === 'each'
@@ -208,7 +214,7 @@ function DrawnCard({
         </>
       )}
       <CardTitle card={card} geometry={geometry} mark={mark} problem={problem} hasRun={hasRun}>
-        {kind === 'each' && !isRunShown && <Count card={card} />}
+        {kind === 'each' && (isRunShown ? <BoxRunCount card={card} /> : <Count card={card} />)}
       </CardTitle>
       {ports.map((port) => (
         <PortRow
@@ -234,6 +240,7 @@ function DrawnCard({
       ))}
       {kind === 'each' && <Row card={card} geometry={geometry} hasRun={hasRun} />}
       {hasRun && <Ran card={card} geometry={geometry} />}
+      {isRunShown && box !== undefined && <InnerRun card={card} geometry={geometry} />}
       {!isRunShown && foot > 0 && <Example card={card} geometry={geometry} problem={problem} />}
       <Exits card={id} geometry={geometry} hasRoom={hasRoom} />
     </div>

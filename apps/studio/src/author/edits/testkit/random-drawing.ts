@@ -3,7 +3,12 @@ import fc from 'fast-check';
 import { START } from '../../../base/blocks/drawing.ts';
 import { FAILED } from '../../../base/blocks/outcomes.ts';
 import { optionsOf } from '../../../base/document/document.ts';
-import { type FormValue, isFieldChip, originOf } from '../../../base/document/form-values.ts';
+import {
+  type FormValue,
+  isChip,
+  isFieldChip,
+  originOf,
+} from '../../../base/document/form-values.ts';
 import type { Condition, Form } from '../../../base/document/forms.ts';
 import { fieldGroupsOf } from '../../example/fields.ts';
 import type { Example } from '../../example/play-example.ts';
@@ -189,6 +194,11 @@ export async function fillForms(
         () => chip(),
         () => ({ a: chip(), b: [chip('number'), text('t ')] }),
         () => chip('number'),
+        () => {
+          const list = chip('list', 0);
+          const as = pick(['sum', 'smallest', 'largest'] as const);
+          return isChip(list) && isFieldChip(list) ? { ...list, as, of: ['n'] } : list;
+        },
       ])();
     const condition = (): Condition =>
       pick<() => Condition>([
@@ -244,13 +254,40 @@ export async function fillForms(
       make: () => ({ block: 'make', name: id, value: value() }),
       request: () => ({
         block: 'request',
-        method: 'POST',
         url: text(`${url}&from=${id}&v=`),
         headers: { 'x-n': chip('number') },
-        body: value(),
+        ...pick([
+          { method: 'POST', body: value() },
+          { method: 'POST', body: value() },
+          {
+            method: 'GET',
+            pages: {
+              by: 'link' as const,
+              items: [pick(['list', 'list', 'n'])],
+              next: ['next'],
+              atMost: 2,
+            },
+          },
+        ]),
       }),
       if: () => ({ block: 'if', ...conditions() }),
-      each: () => ({ block: 'each', list: chip('list', []), match: 'all', conditions: [] }),
+      each: () => ({
+        block: 'each',
+        list: chip('list', []),
+        match: 'all',
+        conditions: [],
+        ...pick([
+          {},
+          { keyBy: 'n' },
+          {
+            onlyNew: {
+              prefix: `${prefix}seen-${id}:`,
+              ...pick([{ atMost: 9 }, { atMost: 1 }, { atMost: 1, thenStop: true as const }]),
+            },
+            by: { $text: [{ $item: pick(['id', 'n']) }] },
+          },
+        ]),
+      }),
       respond: () => ({
         block: 'respond',
         status: pick([200, 201]),

@@ -2,7 +2,7 @@
 import type { FieldChip, FormValue, RunChip } from '../../document/form-values.ts';
 import { fieldError } from './field-error.ts';
 import type { Encode } from './filler.ts';
-import { readAs } from './read-as.ts';
+import { memberAt, readAs } from './read-as.ts';
 import type { Scope, Sources } from './scope.ts';
 import { startOf } from './start-of.ts';
 
@@ -21,7 +21,7 @@ interface Marks {
 }
 
 type Marked = Marks &
-  Pick<FieldChip, 'as' | 'else' | 'leaveOut' | 'onlyIf'> &
+  Pick<FieldChip, 'as' | 'of' | 'else' | 'leaveOut' | 'onlyIf'> &
   Omit<RunChip, '$run'>;
 
 // A form is the JSON that it makes, with an object such as {"$field": "request.id"} for each chip.
@@ -71,9 +71,6 @@ export function blamed(error: unknown, value: FormValue | undefined, scope: Sour
   return error;
 }
 
-const memberAt = (whole: unknown, names: readonly string[]): unknown =>
-  names.reduce((holder, one) => Object.getOwnPropertyDescriptor(holder ?? {}, one)?.value, whole);
-
 const isChipValue = (marked: Marked): boolean =>
   (fieldOf(marked) ?? marked.$run ?? marked.$secret ?? marked.$link) !== undefined;
 
@@ -95,13 +92,17 @@ async function readChip(chip: Marked, scope: Scope): Promise<unknown> {
   if ($run !== undefined) return startOf({ ...chip, $run }, Date.parse(cloud.invocation.startedAt));
   const { source, names = [], name = '' } = fieldOf(chip) ?? {};
   const value = memberAt(source === undefined ? item : results.get(source), names);
+  const isExtreme = chip.as === 'smallest' || chip.as === 'largest';
+  const hasNoExtreme = isExtreme && Array.isArray(value) && value.length === 0;
   const isAbsent =
-    value === undefined ? chip.onlyIf !== 'null' : value === null && chip.onlyIf !== 'missing';
+    hasNoExtreme ||
+    (value === undefined ? chip.onlyIf !== 'null' : value === null && chip.onlyIf !== 'missing');
   if (isAbsent && chip.leaveOut) return undefined;
   if (isAbsent && chip.else !== undefined) return fill(chip.else, scope);
   try {
     if (value === undefined) throw fieldError(name, 'is missing');
-    return readAs(value, chip.as, name);
+    if (hasNoExtreme) throw fieldError(name, `is an empty list, which has no ${chip.as}`);
+    return readAs(value, chip, name);
   } catch (error) {
     throw blamed(error, Object(chip), scope);
   }

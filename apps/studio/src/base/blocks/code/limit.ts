@@ -7,4 +7,6 @@ export function failUnlessStopping({ atMost, thenStop }: Limit, plural: string):
     throw new RangeError(
       `There are more ${plural} than the limit of ${atMost}. Raise “At most”, or choose “then stop”.`,
     );
+  // The list of runs looks for this line.
+  console.warn(`Stopped at the limit of ${atMost} ${plural}.`);
 }

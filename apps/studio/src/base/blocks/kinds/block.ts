@@ -3,8 +3,9 @@ import type { DagNode, NodeId } from '@stormglass/core';
 import type { ComponentType } from 'react';
 import type { PanelProps } from '../../../author/block-panels/FormBody.tsx';
 import type { FormValue } from '../../document/form-values.ts';
-import type { Form, FormBlock } from '../../document/forms.ts';
+import type { Form, FormBlock, Limit } from '../../document/forms.ts';
 import type { Output } from '../../document/outputs.ts';
+import { countText } from '../../text/format-amount.ts';
 import type { Scope } from '../code/scope.ts';
 import type { FormWords } from '../form-words.ts';
 import type { Look } from '../looks.ts';
@@ -73,6 +74,10 @@ export const missingValue = (row: string, advice: string): Finding => ({
   row,
   headline: ['One value is missing.', advice],
 });
+
+/** Such as `20 pages, then fail`. */
+export const limitText = ({ atMost, thenStop }: Limit, noun: string): string =>
+  `${countText(atMost, noun)}, then ${thenStop ? 'stop' : 'fail'}`;
 
 export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kind>> {
   readonly entries: readonly [Entry<Own>, ...Entry<Own>[]];

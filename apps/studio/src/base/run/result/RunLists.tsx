@@ -7,6 +7,7 @@ import { KeyLink } from '../marks/KeyLink.tsx';
 import { LogLevel } from '../marks/LogLevel.tsx';
 import { Mark } from '../marks/Mark.tsx';
 import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
+import { Drawn } from '../../blocks/drawn-names.ts';
 import styles from './ResultPanel.module.css';
 
 const SHOWN_MAX = 500;
@@ -33,8 +34,14 @@ function List<Item>({ label, items, none, rowOf }: ListProps<Item>) {
 
 const logRow = ({ seq, level, node, attempt, text }: LogRecord) => (
   <li key={seq}>
-    <LogLevel level={level} /> <strong>{node}</strong>
-    {attempt > 1 && ` attempt ${attempt}`} <code>{stripAnsi(text)}</code>
+    <LogLevel level={level} />{' '}
+    <strong>
+      <Drawn>{node ?? ''}</Drawn>
+    </strong>
+    {attempt > 1 && ` attempt ${attempt}`}{' '}
+    <code>
+      <Drawn>{stripAnsi(text)}</Drawn>
+    </code>
   </li>
 );
 

@@ -3,7 +3,13 @@ import type { Moment, RecordOf, Timeline } from '@stormglass/contract';
 import { type DagNode, topNodeOf, topologicalOrder } from '@stormglass/core';
 import { code, words } from '../../../base/blocks/parts.ts';
 import { BlockIcon, Sentence } from '../../../base/blocks/Sentence.tsx';
-import { lookOf, type Program, sentenceOf, gotIn } from '../../../base/blocks/sentence.ts';
+import {
+  lookOf,
+  type Program,
+  sentenceOf,
+  sentenceOfBox,
+  gotIn,
+} from '../../../base/blocks/sentence.ts';
 import type { CodeLine } from '../../../base/step-picture/CodePane.tsx';
 import type { LineAnnotation } from '../../../base/step-picture/Tags.tsx';
 import { fetchOutcomeText } from '../../../base/text/fetch-text.ts';
@@ -11,6 +17,7 @@ import { shortValue } from '../../../base/text/short-value.ts';
 import { callViewOf } from './call-view.ts';
 import { storedFormOf } from '../../../base/document/forms.ts';
 import { type FormValue, isChip, isFieldChip } from '../../../base/document/form-values.ts';
+import { boxesOf } from '../../../base/blocks/drawn-names.ts';
 
 /** A run as far as it has come. */
 export interface BlockRun {
@@ -89,7 +96,8 @@ export function blockLinesOf(
     if (record.kind === 'fetch.finished') return { text: answerText(record) };
     if (record.kind === 'function.finished' && record.status === 'succeeded') {
       const kind = sentenceOf(node, program)?.kind;
-      if (['receive', 'respond', 'each', 'row'].includes(kind ?? '')) return { text: 'done' };
+      if (['receive', 'respond', 'each', 'row', 'count'].includes(kind ?? ''))
+        return { text: 'done' };
       if (kind === 'if') return { text: record.result?.includes('true') === true ? 'Yes' : 'No' };
       if (kind === 'wait') return { text: record.timedOut === true ? 'timed out' : 'answered' };
       const started = lastOf(node.id, 'function.started');
@@ -100,13 +108,19 @@ export function blockLinesOf(
     return tagOf(operation, operation === current.head, call.status === 'committed');
   }
 
+  const boxes = boxesOf(program);
   const byId = new Map(program.nodes.map((node) => [node.id, node]));
   return topologicalOrder(program).flatMap((id): CodeLine | [] => {
     const node = byId.get(id);
     if (node === undefined) return [];
     const isHere = id === topNodeOf(current.node);
-    if (!isHere && ['count', 'parts'].includes(storedFormOf(node)?.block ?? '')) return [];
-    const parts = sentenceOf(node, program)?.parts ?? [words('Call '), code(id)];
+    if (!isHere && storedFormOf(node)?.block === 'parts') return [];
+    // A For each is one line: that of its current node, or else that of its items.
+    const box = boxes.find(({ nodes }) => nodes.includes(id));
+    const isInBox = box?.nodes.includes(topNodeOf(current.node)) === true;
+    if (box !== undefined && !(isInBox ? isHere : node === box.node)) return [];
+    const sentence = box === undefined ? sentenceOf(node, program) : sentenceOfBox(box, program);
+    const parts = sentence?.parts ?? [words('Call '), code(id)];
     const annotation = annotationOf(node, isHere);
     return {
       pieces: [],

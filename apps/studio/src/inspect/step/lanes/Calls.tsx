@@ -5,6 +5,7 @@ import { isCrash } from '../scene.ts';
 import type { Drawing } from './Marks.tsx';
 import { GUTTER } from './viewport.ts';
 import { durationText } from '../../../base/text/format-amount.ts';
+import { useDrawnText } from '../../../base/blocks/drawn-names.ts';
 import styles from './Lanes.module.css';
 
 const CHARACTER_WIDTH = 7.5;
@@ -82,6 +83,7 @@ function labelOf({ node, moments }: Call): string {
 }
 
 export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
+  const drawn = useDrawnText();
   const newest = Math.max(
     ...timeline.breaks.map(({ record }) => ('attempt' in record ? record.attempt : 0)),
   );
@@ -93,7 +95,7 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
         y,
         height,
       } = bar;
-      const node = labelOf(bar.call);
+      const node = drawn(labelOf(bar.call));
       const isSkipped = end?.record.kind === 'function.skipped';
       const { left, right } = view.edgesOf(bar);
       const textX = Math.max(left, GUTTER) + (right - left > 60 ? 6 : 2);

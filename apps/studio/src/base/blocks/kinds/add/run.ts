@@ -2,7 +2,7 @@
 import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
 import { blamed, fillNeeded, valueError } from '../../code/fill.ts';
-import { numberOf, shortText } from '../../code/read-as.ts';
+import { added, numberOf, shortText } from '../../code/read-as.ts';
 
 // It puts nothing. A Put after it keeps the sum.
 export async function playAdd(form: FormOf<'add'>, scope: Scope): Promise<number> {
@@ -19,15 +19,4 @@ export async function playAdd(form: FormOf<'add'>, scope: Scope): Promise<number
     sum = added(sum, number);
   }
   return sum;
-}
-
-// As people add amounts: 59.99 and -50 give 9.99, and not 9.990000000000002.
-function added(one: number, other: number): number {
-  const places = [one, other].map((number) => {
-    const [digits = '', exponent = '0'] = String(number).split('e');
-    return (digits.split('.')[1] ?? '').length - Number(exponent);
-  });
-  return Math.max(...places) > 100
-    ? one + other
-    : Number((one + other).toFixed(Math.max(0, ...places)));
 }

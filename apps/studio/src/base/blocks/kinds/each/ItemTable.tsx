@@ -77,8 +77,10 @@ export function ItemTable({ items, conditions, shown, onShow }: ItemTableProps) 
         preview.conditions[at]?.holds === false && pathOf(field)?.join('.') === names.join('.'),
     );
   const failed = left.filter(({ error }) => error !== undefined).length;
-  const out = left.length - failed;
+  const notNew = left.filter(({ isRemembered }) => isRemembered).length;
+  const out = left.length - failed - notNew;
   const others = [
+    ...(notNew === 0 ? [] : [`${notNew} ${notNew === 1 ? 'is' : 'are'} not new`]),
     ...(out === 0 ? [] : [`${out} ${out === 1 ? 'is' : 'are'} left out`]),
     ...(failed === 0 ? [] : [`${failed} ${failed === 1 ? 'fails' : 'fail'}`]),
   ];

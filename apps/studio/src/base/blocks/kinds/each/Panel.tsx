@@ -27,7 +27,12 @@ import {
 } from '../../../../author/block-panels/PreviewLines.tsx';
 import { ExampleFoot, Problem } from '../../../../author/block-panels/ExampleFoot.tsx';
 import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { canKeyItems } from '../../../../author/drawing/code-updates.ts';
+import { useSketch } from '../../../../author/drawing/use-drawing.ts';
+import { needsTurns } from '../../../document/box-nodes.ts';
+import { useNodeRun } from '../../../document/use-node-run.ts';
 import { ItemTable } from './ItemTable.tsx';
+import { OnlyNewRows } from './OnlyNewRows.tsx';
 import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
 
 const VERBS: Readonly<Partial<Record<string, string>>> = {
@@ -93,10 +98,14 @@ function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview
   ));
 }
 
-function LastRows({ card }: { readonly card: Card }) {
+function LastRows({ card, form, edit }: PanelProps<'each'>) {
   const { node } = card;
+  const isKeyedByList = canKeyItems(useSketch(), card);
+  // Until its first edit, a box of 1.3.0 has the key on its node.
+  const keyBy = form.onlyNew === undefined ? (form.keyBy ?? node.eachKey) : undefined;
   const goesOn = node.continueOnError === true;
-  const takesTurns = card.row.some(({ kind }) => kind === 'get');
+  const takesTurns =
+    node.concurrency === 1 && needsTurns(card.row.map(({ kind }) => ({ block: kind })));
   const atOnce = node.concurrency ?? FLOW_LIMITS.concurrencyDefault;
   return (
     <>
@@ -110,7 +119,7 @@ function LastRows({ card }: { readonly card: Card }) {
       >
         <Segments
           label="If an item fails"
-          choices={IF_FAILED}
+          choices={form.onlyNew === undefined ? IF_FAILED : IF_FAILED.slice(1)}
           value={goesOn ? 'goes-on' : 'fails'}
           onChange={(id) =>
             changeOptions(
@@ -134,14 +143,14 @@ function LastRows({ card }: { readonly card: Card }) {
       </Fold>
       <MoreRow
         card={card}
-        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} at once`}${node.eachKey === undefined ? '' : `, told apart by ${node.eachKey}`}`}
+        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} at once`}${keyBy === undefined ? '' : `, told apart by ${keyBy}`}`}
       >
         <LiveField
           label="Items at once"
           placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
           hint={
             takesTurns
-              ? 'With a Get inside, items take turns, so that two of one key both count.'
+              ? 'With a Get, Put or Delete inside, items take turns, so that two of one key act in their order.'
               : undefined
           }
           isDisabled={takesTurns}
@@ -151,13 +160,19 @@ function LastRows({ card }: { readonly card: Card }) {
             changeOptions(node, 'items at once', { concurrency: countOf(text) })
           }
         />
-        <LiveField
-          label="Items are told apart by"
-          placeholder="their place in the list"
-          hint="A field such as id, or a dot for the item itself. Idempotency keys then follow it, also if the list changes."
-          value={node.eachKey}
-          onChange={(eachKey) => changeOptions(node, 'item’s key', { eachKey })}
-        />
+        {form.onlyNew === undefined && (
+          <LiveField
+            label="Items are told apart by"
+            placeholder="their place in the list"
+            hint="A field such as id, or a dot for the item itself. Idempotency keys then follow it, also if the list changes."
+            value={keyBy}
+            onChange={(path) =>
+              isKeyedByList
+                ? edit({ ...form, keyBy: path }, 'typed')
+                : changeOptions(node, 'item’s key', { eachKey: path })
+            }
+          />
+        )}
       </MoreRow>
     </>
   );
@@ -172,8 +187,10 @@ export function EachPanel(props: PanelProps<'each'>) {
   const item = staying[place];
   const steps = item ?? (items === undefined ? preview?.standIn : undefined);
   const verbs = [...new Set(card.row.flatMap(({ kind }) => VERBS[kind] ?? []))];
-  const name =
-    card.node.eachKey && memberAt(item?.item, card.node.eachKey.split('.').filter(Boolean));
+  const keyBy = form.keyBy ?? card.node.eachKey;
+  const name = keyBy && memberAt(item?.item, keyBy.split('.').filter(Boolean));
+  // The table of the shown run then has that run's items.
+  const hasRun = useNodeRun(card.node.id)?.items !== undefined;
   const hasOwnError = item !== undefined && preview?.error?.at?.[0] !== 'conditions';
   const foot = (
     <ExampleFoot
@@ -199,7 +216,7 @@ export function EachPanel(props: PanelProps<'each'>) {
     </ExampleFoot>
   );
   return (
-    <FormBody {...props} foot={foot} last={<LastRows card={card} />}>
+    <FormBody {...props} foot={foot} last={<LastRows {...props} />}>
       <LabelledRow label="List">
         <FormSlot
           at={['list']}
@@ -211,6 +228,7 @@ export function EachPanel(props: PanelProps<'each'>) {
           onEdit={(list, how) => edit({ ...form, list }, how)}
         />
       </LabelledRow>
+      <OnlyNewRows {...props} />
       <ConditionRows
         title="Only those where"
         needsOne={false}
@@ -233,7 +251,7 @@ export function EachPanel(props: PanelProps<'each'>) {
           The example plays the first {items.length} of {length} items.
         </Hint>
       )}
-      {items !== undefined && items.length > 0 && (
+      {!hasRun && items !== undefined && items.length > 0 && (
         <ItemTable
           items={items}
           conditions={shown.conditions}

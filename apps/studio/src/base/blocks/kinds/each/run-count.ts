@@ -2,30 +2,44 @@
 import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
 import { fill } from '../../code/fill.ts';
+import { failedBlockOf } from './failed-block.ts';
+import type { Filtered, KeyedItem } from './run.ts';
+
+interface End {
+  readonly error?: { readonly name?: string };
+  readonly result?: unknown;
+  readonly isSkipped?: true;
+}
 
 export async function playCount(form: FormOf<'count'>, scope: Scope) {
-  return countOf(
-    form,
-    Object(await fill(form.items, scope)),
-    Object(await fill(form.results, scope)),
-  );
+  const filtered: Filtered = Object(await fill(form.items, scope));
+  const ends: unknown[] = Object(await fill(form.results, scope));
+  if (filtered.isKeyed !== true) return countOf(form, filtered, ends);
+  const keyed: readonly KeyedItem[] = Object(filtered.items);
+  // A failed item stays new, so that the next run tries it again.
+  for (const [at, { claim }] of keyed.entries())
+    if (claim !== undefined && Object(ends[at]).error !== undefined)
+      await scope.cloud.delete(claim);
+  return countOf(form, { ...filtered, items: keyed.map(({ item }) => item) }, ends);
 }
 
 // The items that have passed, with their results, and those that have failed.
 export function countOf(
   { isRow, mayFail }: Pick<FormOf<'count'>, 'isRow' | 'mayFail'>,
-  filtered: { readonly items: readonly unknown[]; readonly failures: readonly unknown[] },
+  { hasMore, ...filtered }: Filtered,
   ends: readonly unknown[],
 ) {
   const [items, results]: [unknown[], unknown[]] = [[], []];
   const failures = [...filtered.failures];
   for (const [at, item] of filtered.items.entries()) {
-    const end: { error?: unknown; result?: unknown; isSkipped?: true } = Object(ends[at]);
-    if (mayFail && end.error !== undefined) failures.push({ item, error: end.error });
-    else if (!isRow || end.isSkipped !== true) {
+    const { error, result, isSkipped }: End = Object(ends[at]);
+    if (mayFail && error !== undefined)
+      failures.push({ item, error: isRow ? { ...error, ...failedBlockOf(error.name) } : error });
+    else if (!isRow || isSkipped !== true) {
       items.push(item);
-      results.push((isRow ? end.result : ends[at]) ?? null);
+      results.push((isRow ? result : ends[at]) ?? null);
     }
   }
-  return { items, results, count: items.length, failed: failures.length, failures };
+  const counts = { items, results, count: items.length, failed: failures.length, failures };
+  return hasMore === undefined ? counts : { ...counts, hasMore };
 }

@@ -1,5 +1,7 @@
 /** The node of a *For each* that is called for each item. */
 import type { FormOf, RowForm } from '../../../document/forms.ts';
+import { withFailedBlock } from './failed-block.ts';
+import type { KeyedItem } from './run.ts';
 import { playAdd } from '../add/run.ts';
 import { playGet } from '../get/run.ts';
 import { playIf } from '../if/run.ts';
@@ -12,21 +14,30 @@ import { playDelete } from '../delete/run.ts';
 import { playMerge } from '../merge/run.ts';
 
 // The item passes all blocks of the row, unless an If says No.
-export async function playRow({ row }: FormOf<'row'>, scope: Scope) {
+export async function playRow({ row, isKeyed }: FormOf<'row'>, scope: Scope) {
   const { cloud, results } = scope;
-  let result = scope.item;
+  const { item, claim }: Partial<KeyedItem> = isKeyed ? Object(scope.item) : { item: scope.item };
+  // A failure forgets the claim, but not what was sent. So such an item has the same keys in every run.
+  const itemKey = claim === undefined ? cloud.invocation.key : await digestOf(claim);
+  let result = item;
   for (const form of row) {
     // Two requests of one item must not share a key.
-    const invocation = {
-      ...cloud.invocation,
-      key: `${cloud.invocation.key}-${form.firstId ?? form.id}`,
-    };
-    const own = await playBlock(form, { ...scope, cloud: { ...cloud, invocation } });
+    const invocation = { ...cloud.invocation, key: `${itemKey}-${form.firstId ?? form.id}` };
+    const own = await playBlock(form, { ...scope, item, cloud: { ...cloud, invocation } }).catch(
+      (error: unknown) => Promise.reject(withFailedBlock(error, form.id)),
+    );
     results.set(form.id, own);
     if (form.block !== 'if') result = own;
-    else if (Object(own).ok !== true) return { isSkipped: true };
+    else if (Object(own).ok !== true) return { isSkipped: true, at: form.id };
   }
   return { result };
+}
+
+async function digestOf(text: string): Promise<string> {
+  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text));
+  return Array.from(new Uint8Array(digest, 0, 16), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('');
 }
 
 export function playBlock(form: FormOf<RowForm['block']>, scope: Scope): Promise<unknown> {

@@ -7,7 +7,7 @@ import { nameAfterKey } from '../../node-names.ts';
 import { words } from '../../parts.ts';
 import { strong } from '../../preview-pieces.ts';
 import { saying } from '../../wording.ts';
-import type { Block } from '../block.ts';
+import { type Block, limitText } from '../block.ts';
 import { playFind } from './run.ts';
 
 export const KEYS_BY_DEFAULT = 1_000;
@@ -44,9 +44,7 @@ export const findBlock: Block<'find'> = {
     const more = ownMemberOf(result, 'hasMore') === true ? [words(', and stops there')] : [];
     return [words('finds '), strong(countText(rows.length, 'key')), ...more];
   },
-  settings: ({ limit: { atMost, thenStop } }) => ({
-    'At most': `${countText(atMost, 'key')}, then ${thenStop ? 'stop' : 'fail'}`,
-  }),
+  settings: ({ limit }) => ({ 'At most': limitText(limit, 'key') }),
   effects: () => ({ hasFields: true, fields: ['rows', 'hasMore'] }),
   check: ({ prefix }) =>
     endsInField(prefix)

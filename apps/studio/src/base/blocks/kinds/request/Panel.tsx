@@ -36,6 +36,8 @@ import {
 } from '../../../../author/pasting/paste-curl.ts';
 import { SecretNotices, SecretOffers } from '../../../../author/block-panels/SecretNotices.tsx';
 import { tokensIn } from '../../../../author/pasting/tokens.ts';
+import { readable } from '../../preview.ts';
+import { PagesRows } from './PagesRows.tsx';
 import styles from '../../../../author/block-panels/BlockPanels.module.css';
 
 type Request = FormOf<'request'>;
@@ -107,7 +109,8 @@ export function RequestPanel(props: PanelProps<'request'>) {
   useEffect(() => acceptOwn(), []);
 
   const edit: Edit<Partial<Request>> = (change, how) => {
-    const next = { ...form, ...change };
+    const { pages, ...rest } = { ...form, ...change };
+    const next = pages !== undefined && rest.method === 'GET' ? { ...rest, pages } : rest;
     props.edit(how === undefined ? withHeldTokens(withWholeUrl(next)) : next, how);
   };
   function changeLater(change: (now: Request) => Request) {
@@ -132,6 +135,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
   }
 
   const host = hostOf(form.url);
+  const page = form.pages === undefined ? preview?.origin && preview.result : preview?.firstPage;
   const hasRun = useNodeRun(card.node.id) !== undefined;
   const offers = <SecretOffers form={form} onChange={changeLater} />;
   const foot = (
@@ -143,9 +147,16 @@ export function RequestPanel(props: PanelProps<'request'>) {
       preview={preview}
       after={<AnswerRow card={card.id} form={form} preview={preview} />}
     >
-      {preview?.operations.map((operation, at) => (
-        <OperationLines key={at} card={card.id} form={shown} operation={operation} />
-      ))}
+      {preview?.operations.map((operation, at) =>
+        at > 0 && operation.kind === 'request' ? (
+          <div key={at}>
+            <hr />
+            <b>GET</b> {readable(operation.url)} <i>is the next page, not sent yet</i>
+          </div>
+        ) : (
+          <OperationLines key={at} card={card.id} form={shown} operation={operation} />
+        ),
+      )}
     </ExampleFoot>
   );
   return (
@@ -187,6 +198,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
           />
         </Line>
         {host !== undefined && <AllowHost hosts={[host]} />}
+        {form.method === 'GET' && <PagesRows form={form} page={page} onEdit={edit} />}
         <HeaderRows message={form} onEdit={edit} />
         {(form.body !== undefined || !/^(?:GET|HEAD)$/u.test(form.method)) && (
           <BodyRows message={form} onEdit={edit} />

@@ -1,13 +1,15 @@
 /** The block *HTTP request*. */
 import { Globe } from 'lucide-react';
 import { EMPTY } from '../../../document/form-values.ts';
+import { countText } from '../../../text/format-amount.ts';
 import { looksRandom } from '../../../text/looks-random.ts';
 import { lastWordsOf, typedText, wordsIn } from '../../node-names.ts';
 import { code, words } from '../../parts.ts';
-import { parsed, valuePieces } from '../../preview-pieces.ts';
-import { readable, UNKNOWN } from '../../preview.ts';
+import { parsed, strong, valuePieces } from '../../preview-pieces.ts';
+import { memberAt, readable, UNKNOWN } from '../../preview.ts';
 import { sayRequest } from '../../wording.ts';
-import type { Block } from '../block.ts';
+import { type Block, limitText } from '../block.ts';
+import { proposePages } from './propose-pages.ts';
 import { playRequest } from './run.ts';
 import { checkRequest } from './check.ts';
 
@@ -22,17 +24,25 @@ function addressWordsOf(url: string): string[] {
   return wordsIn(last ?? host.split('.').at(-2)?.replace(/^\d+$/u, '') ?? '');
 }
 
+const LOOK = { icon: Globe, tone: 'web', group: 'Keys and services', firstName: 'send' } as const;
+
 export const requestBlock: Block<'request'> = {
   entries: [
     {
       title: 'HTTP request',
-      icon: Globe,
-      tone: 'web',
-      group: 'Keys and services',
+      ...LOOK,
       hint: 'Call another service',
       searchWords: 'fetch api url post curl send slack discord teams email notify message',
-      firstName: 'send',
       blank: { block: 'request', method: 'POST', url: EMPTY },
+    },
+    {
+      ...LOOK,
+      id: 'read-all-pages',
+      isSetting: true,
+      title: 'Read all pages',
+      hint: 'A GET that follows a link, a cursor or a page number',
+      searchWords: 'page paging pagination paginate cursor next',
+      blank: { block: 'request', method: 'GET', url: EMPTY, pages: proposePages('', undefined) },
     },
   ],
   run: playRequest,
@@ -44,16 +54,38 @@ export const requestBlock: Block<'request'> = {
       ? undefined
       : `${verb || 'send'}-${lastWordsOf(addressWordsOf(url)) || 'url'}`;
   },
-  sentence: ({ method, url, body }, { partsOf, chipsIn }) =>
-    sayRequest([code(method)], partsOf(url, 'URL', true), chipsIn(url), chipsIn(body)),
-  previewLine({ body }, { operation, result, room }) {
+  sentence({ method, url, body, pages }, { partsOf, chipsIn }) {
+    const said = sayRequest([code(method)], partsOf(url, 'URL', true), chipsIn(url), chipsIn(body));
+    return pages === undefined ? said : { ...said, parts: [...said.parts, words(' all pages')] };
+  },
+  previewLine({ body, pages }, { operation, result, room, firstPage }) {
     if (operation?.kind !== 'request') return undefined;
+    const items = pages && memberAt(result, ['items']);
+    if (Array.isArray(items))
+      return [
+        strong(countText(items.length, 'item')),
+        words(firstPage === undefined ? ' on all pages' : ' on the first page'),
+      ];
     if (operation.body !== undefined) return valuePieces(parsed(operation.body), room, body);
     if (operation.method === 'GET' && result !== UNKNOWN) return valuePieces(result, room);
     const address = code(readable(operation.url).replace(/^\w+:\/\//u, ''));
     return operation.method === 'GET' ? [address, words(' answers '), code('?')] : [address];
   },
-  effects: () => ({ hasFields: true }),
+  settings({ pages }) {
+    if (pages === undefined) return {};
+    const { by, items, next = [], parameter } = pages;
+    return {
+      'All pages by': by,
+      'Items in': items.join('.') || 'the body',
+      ...(by !== 'number' && { 'Next from': next.join('.') || 'the header Link' }),
+      ...(parameter !== undefined && { 'Send it as': parameter }),
+      'At most': limitText(pages, 'page'),
+    };
+  },
+  effects: ({ pages }) => ({
+    hasFields: true,
+    ...(pages && { fields: ['items', 'pages', ...(pages.thenStop ? ['hasMore'] : [])] }),
+  }),
   check: checkRequest,
   panel: async () => (await import('./Panel.tsx')).RequestPanel,
 };

@@ -2,11 +2,24 @@
 import type { Finding } from '../../../../author/drawing/finding.ts';
 import { FIXED_KEY_EFFECT, fixedKeyOfForm } from '../../../document/fixed-key.ts';
 import { chipsOf, textPartsOf } from '../../../document/form-values.ts';
-import type { FormOfKind } from '../block.ts';
+import { type FormOfKind, missingValue } from '../block.ts';
+import { hasParameter } from './propose-pages.ts';
+
+function pagesErrorsOf({ pages, url }: FormOfKind<'request'>): Finding[] {
+  if (pages === undefined || pages.by === 'link') return [];
+  const { by, next = [], parameter = '' } = pages;
+  if (by === 'cursor' && next.length === 0)
+    return [missingValue('pages.next', 'Say which field has the cursor.')];
+  if (parameter === '')
+    return [missingValue('pages.parameter', 'Say under which name the query takes it.')];
+  return by === 'number' && !hasParameter(url, parameter)
+    ? [missingValue('url', `Add the first page to the URL, such as \`?${parameter}=1\`.`)]
+    : [];
+}
 
 export function checkRequest(form: FormOfKind<'request'>): Finding[] {
   const { method, url, body } = form;
-  const findings: Finding[] = [];
+  const findings = pagesErrorsOf(form);
   const warn = (kind: string, row: string | undefined, ...headline: [string, string]) =>
     findings.push({ severity: 'warning', kind, row, headline });
   const [first, second] = textPartsOf(url) ?? chipsOf(url);

@@ -1,0 +1,246 @@
+// Drawn lists on a real server, judged by the ledger of a service.
+import {
+  getInvocation,
+  getKey,
+  invokeDag,
+  listInvocations,
+  listKeys,
+  putOutboundHosts,
+  startDag,
+  unwrap,
+} from '@stormglass/client';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { startRealServer } from '../../base/backend/testkit/real-server.ts';
+import { toDagBody } from '../../base/document/document.ts';
+import type { Form, Pages } from '../../base/document/forms.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
+import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
+
+const { api, server } = await startRealServer();
+const { client } = api;
+
+interface Answer {
+  readonly body: unknown;
+  readonly status?: number;
+  readonly link?: string;
+}
+
+let ledger: { id: unknown; key: unknown; status: number }[];
+let pageKeys: unknown[];
+let pageOf: (query: URLSearchParams) => Answer;
+let statusOf: (id: unknown) => number | Promise<number>;
+
+const service = createServer((request, response) => {
+  const key = request.headers['idempotency-key'];
+  response.setHeader('content-type', 'application/json');
+  if (request.method === 'GET') {
+    pageKeys.push(key);
+    const { body, status = 200, link } = pageOf(new URL(request.url, 'http://shop').searchParams);
+    return void response
+      .writeHead(status, link === undefined ? {} : { link })
+      .end(JSON.stringify(body));
+  }
+  void json(request).then(async ({ id }) => {
+    const entry = { id, key, status: 200 };
+    ledger.push(entry);
+    entry.status = await statusOf(id);
+    return response.writeHead(entry.status).end('{}');
+  });
+});
+await once(service.listen(0, '127.0.0.1'), 'listening');
+const HOST = `127.0.0.1:${(service.address() as AddressInfo).port}`;
+
+beforeAll(async () => {
+  for (const { name, source } of FUNCTIONS) await api.putFunction(name, source);
+  await unwrap(putOutboundHosts(client, [HOST]));
+});
+beforeEach(() => {
+  [ledger, pageKeys, statusOf] = [[], [], () => 200];
+});
+afterAll(() => void service.close().closeAllConnections());
+
+const POST: Form = {
+  block: 'request',
+  method: 'POST',
+  url: `http://${HOST}/rows`,
+  body: { id: { $item: 'id', else: null } },
+};
+const withIds = (...ids: unknown[]) => ids.map((id) => ({ id }));
+const range = (length: number) => Array.from({ length }, (_, at) => at + 1);
+const sentIds = () => ledger.map(({ id }) => id).toSorted((a, b) => Number(a) - Number(b));
+
+let count = 0;
+
+async function publish(drawer: Drawer, consistency?: string): Promise<string> {
+  const name = `lists${(count += 1)}`;
+  await api.putDag(name, {
+    ...toDagBody(drawer.sketch.document),
+    ...(consistency && { consistency }),
+  });
+  return name;
+}
+
+/** A GET of the list, and a box with one block. */
+function drawBox(settings: object, inner: Form = POST): Drawer {
+  const drawer = new Drawer({ nodes: [] });
+  drawer.add('feed', { block: 'request', method: 'GET', url: `http://${HOST}/feed` });
+  drawer.add('all', { ...BLANK_FORMS.each, list: { $field: 'feed' }, ...settings }, 'feed');
+  drawer.add('inner', inner, { kind: 'box', box: 'all' });
+  return drawer;
+}
+
+const onlyNew = (limit: object = {}) => ({
+  onlyNew: { prefix: `seen:${count}:`, atMost: 100, ...limit },
+  by: { $text: [{ $item: 'id' }] },
+});
+
+async function run(name: string) {
+  const { invocation } = await unwrap(startDag(client, name, {}));
+  await api.settled(invocation);
+  return unwrap(getInvocation(client, invocation));
+}
+
+async function summaryOfLast(dag: string) {
+  const { invocations } = await unwrap(listInvocations(client, { dag, with: 'summary' }));
+  return invocations[0]?.summary;
+}
+
+const LIMIT = { atMost: 3, items: ['data'] };
+const CURSOR: Pages = { ...LIMIT, by: 'cursor', next: ['next'], parameter: 'page' };
+const LINK: Pages = { ...LIMIT, by: 'link', next: ['next'] };
+const NUMBER: Pages = { ...LIMIT, by: 'number', parameter: 'page' };
+
+async function readPages(pages: Pages, answer: (page: number) => Answer) {
+  pageOf = (query) => answer(Number(query.get('page')));
+  const drawer = new Drawer({ nodes: [] });
+  drawer.add('feed', { block: 'request', method: 'GET', url: `http://${HOST}/feed?page=1`, pages });
+  const name = await publish(drawer);
+  return { ...(await run(name)), name };
+}
+
+test.each<[string, Pages, (page: number) => Answer]>([
+  ['a cursor', CURSOR, (page) => ({ body: { data: [page], next: page < 3 ? page + 1 : '' } })],
+  [
+    'a link',
+    LINK,
+    (page) => ({ body: { data: [page], next: page < 3 ? `?page=${page + 1}` : null } }),
+  ],
+  [
+    'the header Link',
+    { ...LIMIT, by: 'link' },
+    (page) => ({
+      body: { data: [page] },
+      link: `</feed?page=1>; rel="first"${page < 3 ? `, </feed?page=${page + 1}>; rel="next"` : ''}`,
+    }),
+  ],
+  ['a page number', NUMBER, (page) => ({ body: { data: page <= 3 ? [page] : [] } })],
+])('%s reads as many pages as the limit, each with its own key', async (_, pages, answer) => {
+  expect((await readPages(pages, answer)).result).toEqual({ items: [1, 2, 3], pages: 3 });
+  expect(new Set(pageKeys).size).toBe(pageKeys.length);
+});
+
+test.each<[string, Pages, (page: number) => Answer]>([
+  ['more pages than the limit of 3', NUMBER, (page) => ({ body: { data: [page] } })],
+  ['answered 500', NUMBER, (page) => ({ body: { data: [page] }, status: page === 2 ? 500 : 200 })],
+  ['Page 2 has no list in data', NUMBER, (page) => ({ body: page === 1 ? { data: [1] } : {} })],
+  ['Page 2 has the same items', NUMBER, () => ({ body: { data: [1] } })],
+  ['Page 2 has the URL of an earlier page', CURSOR, () => ({ body: { data: [], next: 1 } })],
+  ['another origin', LINK, () => ({ body: { data: [1], next: `https://${HOST}/feed` } })],
+])('reading pages fails with “%s”', async (reason, pages, answer) => {
+  expect((await readPages(pages, answer)).error?.detail).toContain(reason);
+});
+
+test('pages that stop at their limit say so, also in the list of runs', async () => {
+  const { result, name } = await readPages({ ...CURSOR, thenStop: true }, (page) => ({
+    body: { data: [page], next: page + 1 },
+  }));
+  expect(result).toEqual({ items: [1, 2, 3], pages: 3, hasMore: true });
+  expect(await summaryOfLast(name)).toMatchObject({ stoppedAt: '3 pages' });
+});
+
+test('a repeated or missing id fails no other item, and shares no idempotency key', async () => {
+  pageOf = () => ({ body: [...withIds(6, '6', '6#2', 7, null, ''), {}] });
+  const { result } = await run(await publish(drawBox({ keyBy: 'id' })));
+  expect(result).toMatchObject({ count: 7, failed: 0 });
+  expect(new Set(ledger.map(({ key }) => key)).size).toBe(7);
+});
+
+test('the last item of a key wins', async () => {
+  pageOf = () => ({ body: withIds(...range(8)) });
+  const name = await publish(
+    drawBox({}, { block: 'put', key: 'parcel', value: { $item: 'id' } }),
+    'causal',
+  );
+  for (const _ of range(10)) {
+    await unwrap(invokeDag(client, name, {}));
+    const stored = await unwrap(getKey(client, 'parcel'));
+    expect(stored.value).toBe(8);
+  }
+});
+
+test('a failed item stays new, and is sent again with the same idempotency key', async () => {
+  pageOf = () => ({ body: [...withIds(1, 2, 2, 3), {}] });
+  statusOf = (id) => (id === 3 ? 500 : 200);
+  const name = await publish(drawBox(onlyNew()));
+  expect((await run(name)).result).toMatchObject({
+    items: withIds(1, 2),
+    failures: [{ item: {} }, { item: { id: 3 }, error: { name: 'Error', node: 'inner' } }],
+  });
+  expect(await summaryOfLast(name)).toMatchObject({ items: { failed: 2, total: 4 } });
+  statusOf = () => 200;
+  await run(name);
+  await run(name);
+  expect(sentIds()).toEqual([1, 2, 3, 3]);
+  expect(new Set(ledger.map(({ key }) => key)).size).toBe(3);
+});
+
+test('with too many new items it sends none, or else stops and leaves the rest new', async () => {
+  pageOf = () => ({ body: withIds(1, 2, 3) });
+  const failing = await run(await publish(drawBox(onlyNew({ atMost: 2 }))));
+  expect([failing.status, ledger]).toEqual(['failed', []]);
+  const name = await publish(drawBox(onlyNew({ atMost: 2, thenStop: true })));
+  expect((await run(name)).result).toMatchObject({ items: withIds(1, 2), hasMore: true });
+  expect((await run(name)).result).toMatchObject({ items: withIds(3), hasMore: false });
+});
+
+test.each(['lww', 'causal', 'serializable'])(
+  'overlapping syncs send each item once at %s',
+  async (level) => {
+    // Each run sees another part of the list, in another order.
+    let calls = 0;
+    pageOf = () => {
+      const ids = range(60).slice(0, 40 + 10 * (calls += 1));
+      return { body: withIds(...(calls % 2 === 0 ? ids.toReversed() : ids)) };
+    };
+    const refused = new Set<unknown>([7, 33]);
+    statusOf = (id) => (refused.delete(id) ? 500 : 200);
+    const name = await publish(drawBox(onlyNew()), level);
+    const runs = [...(await Promise.all(range(4).map(() => run(name)))), await run(name)];
+    expect(runs.map(({ status }) => status)).toEqual(range(5).map(() => 'succeeded'));
+    expect(sentIds()).toEqual([...range(60), 7, 33].toSorted((a, b) => a - b));
+  },
+);
+
+test('after a kill, only the requests without an answer are repeated, with their keys', async () => {
+  pageOf = () => ({ body: withIds(...range(30)) });
+  const never = new Promise<number>(() => undefined);
+  statusOf = (id) => (Number(id) > 20 ? never : 200);
+  const settings = onlyNew();
+  const name = await publish(drawBox(settings));
+  const { invocation } = await unwrap(startDag(client, name, {}));
+  await vi.waitUntil(() => ledger.length === 28, { timeout: 20_000 });
+  await server.killEverything();
+  statusOf = () => 200;
+  await server.start();
+  await Promise.all([api.settled(invocation), run(name)]);
+  const keysById = Map.groupBy(ledger, ({ id }) => id);
+  expect(keysById.size).toBe(30);
+  expect(new Set(ledger.map(({ key }) => key)).size).toBe(30);
+  expect(ledger).toHaveLength(30 + 8);
+  const { keys } = await unwrap(listKeys(client, { prefix: settings.onlyNew.prefix }));
+  expect(keys).toHaveLength(30);
+});

@@ -1,0 +1,171 @@
+// The settings of lists in the editor: readings, warnings with their fixes, and the code of earlier releases.
+import { expect, test } from 'vitest';
+import { fakeBackend } from '../../base/backend/testkit/fake-backend.ts';
+import { documentStore, getDocument } from '../../base/document/document-store.ts';
+import { optionsOf, toDagBody } from '../../base/document/document.ts';
+import { FORM_FUNCTIONS } from '../../base/document/forms.ts';
+import { functionStoreOf } from '../../base/document/function-store.ts';
+import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
+import { faultsOf } from '../drawing/faults.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { differenceLinesOf } from '../library/block-updates.ts';
+import released from '../library/testkit/released-blocks.json' with { type: 'json' };
+import { findProblems } from '../problems/find-problems.ts';
+import { changeForm } from './actions.ts';
+import { BLANK_FORMS } from './testkit/blank-forms.ts';
+import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
+
+const POST = { block: 'request', method: 'POST', url: 'https://books.example/rows', body: {} };
+const PUT = { block: 'put', key: 'last', value: { $item: '' } };
+const ONLY_NEW = { onlyNew: { prefix: 'seen:orders-a1:', atMost: 100 }, by: { $item: 'id' } };
+
+function boxWith(settings: object, ...row: object[]) {
+  const drawer = new Drawer();
+  drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }], ...settings });
+  for (const [at, form] of row.entries())
+    drawer.add(`step${at}`, form, { kind: 'box', box: 'all' });
+  return drawer;
+}
+
+const warningOf = ({ sketch }: Drawer, kind: string) =>
+  findProblems(sketch).find((problem) => problem.kind === kind);
+
+function fix(drawer: Drawer, kind: string): void {
+  drawer.edit(
+    warningOf(drawer, kind).fixes[0].edit(drawer.sketch, (block) => FORM_FUNCTIONS[block]),
+  );
+  expect(warningOf(drawer, kind)).toBeUndefined();
+}
+
+test.each([
+  [[0.1, 0.2, '4'], { as: 'sum' }, 4.3],
+  [[], { as: 'sum' }, 0],
+  [[{ n: 10 }, { n: 9 }], { as: 'smallest', of: ['n'] }, 9],
+  [[{ n: 10 }, { n: 9 }], { as: 'largest', of: ['n'] }, 10],
+  [[], { as: 'largest', else: -1 }, -1],
+  [[], { as: 'smallest' }, 'The field list is an empty list, which has no smallest.'],
+  [[1, null], { as: 'sum' }, 'The field list has null in item 2, which is no number.'],
+  [[{ n: 1 }, {}], { as: 'sum', of: ['n'] }, 'The field list has no n in item 2.'],
+])('%j read with %j gives %j', async (list, reading, expected) => {
+  const drawer = new Drawer();
+  drawer.add('total', {
+    block: 'make',
+    name: 'total',
+    value: { $field: 'request.list', ...reading },
+  });
+  const { error, result } = (await drawer.play({ body: { list } })).cards.get('total');
+  expect(error?.message ?? result).toBe(expected);
+});
+
+test.each([
+  [
+    '/orders',
+    { value: [1], '@odata.nextLink': 'https://a.example/2' },
+    { by: 'link', items: ['value'], next: ['@odata.nextLink'] },
+  ],
+  ['/orders', { files: [1], nextPageToken: 'x' }, { by: 'cursor', parameter: 'pageToken' }],
+  [
+    '/orders?page=1',
+    { items: [1], next_page: 2 },
+    { by: 'cursor', next: ['next_page'], parameter: 'page' },
+  ],
+  ['/orders?page=0', [1], { by: 'number', items: [], parameter: 'page' }],
+])('the pages of %s with %j are proposed as %j', (url, page, expected) => {
+  expect(proposePages(url, page)).toMatchObject(expected);
+});
+
+test('a Put makes items take turns, but a published box only gets a warning', () => {
+  const drawn = boxWith({}, PUT);
+  const { node } = drawn.sketch.card('all');
+  expect(node.concurrency).toBe(1);
+  const { withoutGet: _withoutGet, ...form } = node.arguments.form;
+  const body = toDagBody(drawn.sketch.document);
+  const stored = { ...node, concurrency: undefined, arguments: { form } };
+  const drawer = new Drawer({
+    ...body,
+    nodes: body.nodes.map((own) => (own.id === node.id ? stored : own)),
+  });
+  drawer.add('other', { ...PUT, value: 1 }, 'all');
+  expect(drawer.sketch.card('all').node.concurrency).toBeUndefined();
+  fix(drawer, 'item-order');
+});
+
+test('an If at the start of a box of new items moves into the filter', () => {
+  const conditions = [{ left: { $item: 'id' }, test: '>', right: 0 }];
+  const drawer = boxWith(ONLY_NEW, { block: 'if', match: 'all', conditions }, POST);
+  fix(drawer, 'remembered-no');
+  expect(drawer.sketch.card('all')).toMatchObject({ form: { conditions }, row: [{ id: 'step1' }] });
+});
+
+test('a request behind a box of new items gets a commit before it', () => {
+  const drawer = boxWith(ONLY_NEW, POST, POST);
+  drawer.add('report', POST, 'all');
+  expect(warningOf(drawer, 'resent-item')).toBeDefined();
+  fix(drawer, 'resent-items');
+  expect(drawer.lines).toEqual(expect.arrayContaining(['all > wait', 'wait > report']));
+});
+
+test('a pasted box remembers its items under a prefix of its own', () => {
+  const drawer = boxWith(ONLY_NEW, POST);
+  drawer.paste(drawer.copy('all'));
+  const prefixes = drawer.sketch.drawing.cards.map(({ form }) => form.onlyNew.prefix);
+  expect(prefixes).toEqual([
+    'seen:orders-a1:',
+    expect.stringMatching(/^seen:orders-(?!a1:)\w+:$/u),
+  ]);
+});
+
+/** The server has the code of 1.3.0 under the plain names, and today's under those with a 2. */
+function openReleased(drawer: Drawer) {
+  const backend = fakeBackend({ request: () => new Promise(() => undefined) });
+  const old = Object.entries(FORM_FUNCTIONS).flatMap(([block, name]) =>
+    released.flatMap(({ code, lines }) =>
+      code === `form-${block}` ? { name, source: lines.join('\n') } : [],
+    ),
+  );
+  const today = FUNCTIONS.map((fn) =>
+    old.some(({ name }) => name === fn.name) ? { ...fn, name: `${fn.name}2` } : fn,
+  );
+  const functions = new Map([...old, ...today].map((fn) => [fn.name, { ...fn, parameters: [] }]));
+  functionStoreOf(backend).setState({ functions, details: functions });
+  documentStore.setState({ name: 'orders', phase: { status: 'open' }, history: drawer.history });
+  return backend;
+}
+
+test('an edit gives all three nodes of a released box new code, and no other node', async () => {
+  const drawer = boxWith({}, POST);
+  drawer.add('other', { ...PUT, value: 1 }, 'all');
+  const { node } = drawer.sketch.card('all');
+  drawer.edit([
+    { type: 'set-options', id: node.id, options: { ...optionsOf(node), eachKey: 'sku' } },
+  ]);
+  const backend = openReleased(drawer);
+  const { program } = getSketch(backend);
+  await changeForm(backend, 'step0', { ...POST, method: 'PUT' });
+  expect(getDocument().nodes.map((own) => own.function)).toEqual([
+    'blockStart',
+    'blockList2',
+    'blockRow2',
+    'blockCount2',
+    'blockPut',
+  ]);
+  expect(getSketch(backend).card('all')).toMatchObject({
+    form: { keyBy: 'sku' },
+    node: { eachKey: 'id' },
+  });
+  expect(functionStoreOf(backend).getState().drafts.size).toBe(0);
+  expect(differenceLinesOf(program, ({ id }) => id !== 'other')).toEqual([
+    expect.stringContaining('of all also runs an item whose id is repeated'),
+  ]);
+});
+
+test.each([
+  [ONLY_NEW, POST, true],
+  [{}, { ...PUT, ttlMs: 5 }, true],
+  [{}, { ...PUT, value: { $item: 'lines', as: 'sum' } }, true],
+  [{}, { block: 'delete', key: 'last' }, true],
+  [{}, PUT, false],
+])('with released code, a box with %j and %j is an error: %s', (settings, inner, isError) => {
+  const faults = faultsOf(getSketch(openReleased(boxWith(settings, inner))));
+  expect(faults.some(({ kind }) => kind === 'outdated-code')).toBe(isError);
+});

@@ -1,0 +1,90 @@
+/** Keeps the three nodes of each *For each* consistent with each other. Pure. */
+import type { DagNode } from '@stormglass/core';
+import type { Command } from './command.ts';
+import type { DagDocument } from './document.ts';
+import { formCommand } from './form-command.ts';
+import { isChip, isFieldChip, originOf } from './form-values.ts';
+import { FORM_PORT, type FormOf, type OnlyNew, type RowForm, storedFormOf } from './forms.ts';
+
+/** The member of a `KeyedItem` that has its name. */
+const ITEM_KEY = 'id';
+
+/** Whether the result depends on the order of the items. Merges commute, so they need no order. */
+export const needsTurns = (row: readonly { readonly block: string }[]): boolean =>
+  row.some(({ block }) => ['get', 'put', 'delete'].includes(block));
+
+/** @param isEdited false for a row that an earlier release has stored, and that must keep its behaviour */
+function withTurns(node: DagNode, { withoutGet, ...form }: FormOf<'row'>, isEdited: boolean) {
+  const { concurrency } = node;
+  const hasGet = form.row.some(({ block }) => block === 'get');
+  const takesTurns = hasGet || (needsTurns(form.row) && (isEdited || withoutGet !== undefined));
+  if (!takesTurns) return { form, concurrency: withoutGet ? withoutGet.concurrency : concurrency };
+  const earlier = concurrency === 1 ? withoutGet : { concurrency };
+  return { form: { ...form, ...(earlier && { withoutGet: earlier }) }, concurrency: 1 };
+}
+
+function rowIn({ nodes }: DagDocument, id: string): readonly RowForm[] | undefined {
+  const form = storedFormOf(nodes.find((node) => node.id === id));
+  return form?.block === 'row' ? form.row : undefined;
+}
+
+function itemCommands(before: DagDocument, node: DagNode, filter: FormOf<'each'>): Command[] {
+  const stored = storedFormOf(node);
+  if (stored?.block !== 'row') return [];
+  const earlierRow = rowIn(before, node.id);
+  const isEdited = earlierRow !== undefined && needsTurns(stored.row) && !needsTurns(earlierRow);
+  const {
+    form: { isKeyed: wasKeyed, ...form },
+    concurrency,
+  } = withTurns(node, stored, isEdited);
+  const isKeyed = (filter.keyBy ?? filter.onlyNew) !== undefined;
+  const eachKey = isKeyed ? ITEM_KEY : wasKeyed ? undefined : node.eachKey;
+  const continueOnError = filter.onlyNew === undefined ? node.continueOnError : true;
+  return [
+    formCommand(
+      { ...node, concurrency, eachKey, continueOnError },
+      isKeyed ? { ...form, isKeyed } : form,
+    ),
+  ];
+}
+
+export const boxCommands = (before: DagDocument, { nodes }: DagDocument): Command[] =>
+  nodes.flatMap((count) => {
+    const form = storedFormOf(count);
+    if (form?.block !== 'count') return [];
+    const [list, item] = [form.items, form.results].map((value) =>
+      isChip(value) && isFieldChip(value)
+        ? nodes.find(({ id }) => id === originOf(value).node)
+        : undefined,
+    );
+    const stored = storedFormOf(list);
+    if (list === undefined || item === undefined || stored?.block !== 'each') return [];
+    const { mayFail: _before, keyBy, ...filter } = stored;
+    const isRow = storedFormOf(item)?.block === 'row';
+    const mayFail = item.continueOnError === true || stored.onlyNew !== undefined;
+    return [
+      ...itemCommands(before, item, stored),
+      formCommand(count, { ...form, isRow, mayFail }),
+      // A function gets the bare item, so the first node cannot give it a key.
+      formCommand(list, {
+        ...filter,
+        ...(isRow && keyBy && { keyBy }),
+        ...(mayFail && { mayFail }),
+      }),
+    ];
+  });
+
+/** The random part keeps two boxes apart, also in different DAGs, and after one of them is deleted. */
+export function newSeenPrefix(subject: string): string {
+  const random = Math.random().toString(36).slice(2, 8);
+  return `seen:${subject.replaceAll(/[^\w-]/gu, '').slice(0, 24) || 'items'}-${random}:`;
+}
+
+/** A copy of a box must not take the items of its original for its own. */
+export function withNewSeenPrefix(node: DagNode): DagNode {
+  const form = storedFormOf(node);
+  if (form?.block !== 'each' || form.onlyNew === undefined) return node;
+  const subject = form.onlyNew.prefix.replaceAll(/^seen:|-\w+:$/gu, '');
+  const onlyNew: OnlyNew = { ...form.onlyNew, prefix: newSeenPrefix(subject) };
+  return { ...node, arguments: { ...node.arguments, [FORM_PORT]: { ...form, onlyNew } } };
+}
