@@ -36,7 +36,7 @@ const canvasModules = [
  */
 const controlModules = [
   /\/base\/ui\/(?:ActionDialog|CopyButton|DialogWindow|Field|LongList|Menu|Select)\.tsx$/u,
-  /\/(?:FilterField|DagLevel|LevelPicker|Version|VersionColumns)\.tsx$/u,
+  /\/(?:FilterField|DagLevel|LevelPicker|FittedVector|VersionTable)\.tsx$/u,
   /\/base\/\w+\/(?:SideBySide|TextDiff|WireLabel)\.tsx$/u,
   /\/(?:queries|time-text|version-text|use-live|written-text)\.ts$/u,
   /\/client\/src\/routes\/keys\.ts$/u,

@@ -99,7 +99,7 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
         .locator('button[data-conflict="siblings"]');
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version-label')).toBeInViewport({ ratio: 0.9 });
-      await expect(row.getByTestId('version-label')).toHaveText(/^\{w\d: \d+\}$/u);
+      await expect(row.getByTestId('version-label')).toHaveText(/^(?:\{w\d: \S+\}|\d entries)$/u);
     }
     await expect(caption.getByTestId('version')).toHaveText([/^\d+/u, /^\d+/u]);
     await expect(caption).toBeInViewport({ ratio: 1 });

@@ -88,6 +88,7 @@ const TICK_DIGITS = 4;
 /** `14:15:39.3656252` in UTC, after its date unless that is the day of `nowMs`. */
 function timestampText(timestamp: HybridTimestamp, nowMs: number | undefined): string {
   const wallMs = wallMsOf(timestamp);
+  // oxlint-disable-next-line no-restricted-globals -- formats a given time, and reads no clock
   const [date, time] = new Date(wallMs).toISOString().slice(0, -1).split('T');
   const fraction = (timestamp % HYBRID_TICKS_PER_MS) / HYBRID_TICKS_PER_MS;
   const ticks = String(Math.floor(fraction * 10 ** TICK_DIGITS)).padStart(TICK_DIGITS, '0');

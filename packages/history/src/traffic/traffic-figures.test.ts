@@ -477,9 +477,9 @@ test('each place holds the newest of the writes that it covers, or else a state'
   const { store } = new History().second(times(7, () => ({ puts: true })));
   const held = (stored: number, ...cached: number[]) => {
     const caches = cached.map((lww, at) => ({ ...state(lww), worker: `w${at + 1}` }));
-    const [{ versions = [] } = {}] = newestWritesOf(store, [
+    const { versions } = newestWritesOf(store, [
       { key: 'stock', store: state(stored), caches },
-    ]);
+    ])[0]!;
     return versions.map(({ version, write, stored: isStored, caches: workers }) =>
       [version['lww'], write ? 'write' : 'state', ...(isStored ? ['store'] : []), ...workers].join(
         ' ',
@@ -521,7 +521,7 @@ test('the versions of a key that has lost an update have the two writes of that 
   for (let second = 0; second < 10; second += 1) history.second(times(10, () => ({ puts: true })));
   const { lostUpdateRun } = history.traffic().keys[0] ?? {};
   const places = { key: 'stock', store: state(103), caches: [], lostUpdateRun };
-  const [{ versions = [] } = {}] = newestWritesOf(history.store, [places]);
+  const { versions } = newestWritesOf(history.store, [places])[0]!;
   expect(versions.map(({ version, write }) => [version['lww'], write?.lost])).toEqual([
     [2, true],
     ...[3, 100, 101, 102, 103].map((lww) => [lww, undefined]),

@@ -47,10 +47,9 @@ const VALUES_MAX = 3;
 
 const valuesOf = (previews: string | readonly string[]) =>
   [previews].flat().map((preview, at) => (
-    <Fragment key={at}>
-      {at > 0 && ' | '}
-      <ShortValue preview={preview} />
-    </Fragment>
+    <span key={at} data-sibling={at > 0 || undefined}>
+      <ShortValue preview={preview} />{' '}
+    </span>
   ));
 
 const isEmpty = (version: object): boolean => Object.keys(version).length === 0;

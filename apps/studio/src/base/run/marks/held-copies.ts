@@ -1,6 +1,6 @@
 /** The copy of a key that a cache or the store holds, as far as the traces of some runs show it. Pure. */
 import { heldAt, savedBy, type Timeline, type VersionVector } from '@stormglass/contract';
-import { isSameVector, joinOf } from '../../clock-glyph/vector-order.ts';
+import { coversVector, isSameVector, joinOf } from '../../clock-glyph/vector-order.ts';
 
 export interface HeldCopy {
   /** The join of its siblings' versions. */
@@ -55,17 +55,17 @@ export function versionAt(
   const past = (timeline.byKey.get(key) ?? []).filter(
     (moment) => moment.isOwn && moment.step <= step,
   );
-  const committed = past.flatMap(({ record }) => {
-    const isOfPlace =
-      record.kind === 'storage.merged' &&
-      past.some(
-        ({ record: write }) =>
-          write.kind === 'cache.write' &&
-          write.worker === place &&
-          isSameVector(write.version, record.incoming),
-      );
-    return isOfPlace ? [record.incoming] : [];
-  });
+  const commits = past.flatMap(({ record }) =>
+    record.kind === 'storage.merged' ? [record.incoming] : [],
+  );
+  const committed = past.flatMap(({ record, isDropped }) =>
+    record.kind === 'cache.write' &&
+    record.worker === place &&
+    !isDropped &&
+    commits.some((commit) => coversVector(commit, record.version))
+      ? [record.version]
+      : [],
+  );
   const known = [held.get(place)?.version ?? [], committed].flat();
   return known.length === 0 ? undefined : joinOf(known);
 }
