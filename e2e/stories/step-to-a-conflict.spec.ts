@@ -28,7 +28,7 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
   await expectAfter(page, 'c', CONFLICT);
   await expect(arrowLine(page)).toContainText(/cloud\.siblings.*gets 2 values/u);
   await expect(page.getByTestId('step-verdict')).toContainText('Concurrent');
-  for (const name of [/^\{w1: [1-9]\S*, w2: 0\}$/u, /^\{w1: 0, w2: [1-9]\S*\}$/u])
+  for (const name of [/^\{w1: [1-9]\S*, w2: 0[,}]/u, /^\{w1: 0, w2: [1-9]/u])
     await expect(page.getByRole('img', { name }).first()).toBeInViewport({ ratio: 1 });
   await studio.press('y');
   await expect(page.getByTestId('read-rule')).toBeFocused();

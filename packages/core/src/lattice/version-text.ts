@@ -56,7 +56,7 @@ export function processName(writer: WriterId): string {
 }
 
 /** `w1`; `w1-2` for its second writer slot; `w1#2` for a process that could not reuse the name. */
-export function writerName(writer: WriterId): string {
+function writerName(writer: WriterId): string {
   const { family = 1, slot = 1 } = writerPartsOf(writer) ?? {};
   return `${processName(writer)}${family > 1 ? `#${family}` : ''}${slot > 1 ? `-${slot}` : ''}`;
 }
