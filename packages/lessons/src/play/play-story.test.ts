@@ -44,6 +44,7 @@ test('versions have their causes even at a level that ignores them', async () =>
   ]);
   expect(events.map((event) => event.versions)).toEqual([[1], [1], [2], [3], [3]]);
   expect(events.at(-1)?.copies).toContainEqual({
+    version: { lww: expect.any(Number) },
     machine: 'C',
     key: 'audience',
     value: 'everyone',

@@ -33,7 +33,7 @@ async function startShop(
   });
   const base = await server.trigger('order', http, { dag: 'order', edition: 2027 });
   const keys: string[] = [];
-  const answer = (response: ServerResponse, status: number): void => {
+  const respond = (response: ServerResponse, status: number): void => {
     keys.push(String(response.req.headers['idempotency-key']));
     response.writeHead(status).end();
   };
@@ -50,8 +50,8 @@ async function startShop(
       const response = await server.upstream();
       const { held } = carrier;
       carrier.held = undefined;
-      if (held === undefined) answer(response, carrier.status);
-      else held.resolve(() => answer(response, 200));
+      if (held === undefined) respond(response, carrier.status);
+      else held.resolve(() => respond(response, 200));
     }
   })();
   let deliveries = 0;
