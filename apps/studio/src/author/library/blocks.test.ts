@@ -4,6 +4,8 @@ import { matchBlocks } from './blocks.ts';
 test.each([
   ['dedupe', 'Only if new'],
   ['duplicates', 'Only if new'],
+  ['page', 'Read all pages'],
+  ['changed', 'Only new items'],
   ['ttl', 'Expires after'],
   ['switch', 'If'],
   ['merge', 'Count'],
@@ -11,7 +13,7 @@ test.each([
   ['Slack', 'HTTP request'],
   ['form', 'Endpoint'],
   ['webhook', 'Endpoint'],
-  ['sum', 'Add to a number'],
+  ['sum', 'Sum of a list'],
   ['loop', 'For each'],
   ['filter', 'For each'],
   ['approval', 'Wait'],

@@ -13,7 +13,7 @@ import { type Share, totalOf } from '../clock-glyph/counter-shares.ts';
 export interface MergedCopy {
   /** Its JSON text, perhaps cut; `undefined` if the key is absent. */
   readonly preview: string | undefined;
-  /** Of a counter, with the same writers in every copy. Absent unless they are known for all copies. */
+  /** A counter's shares, with the same writers in every copy. Absent unless all copies have them. */
   readonly shares?: readonly Share[] | undefined;
 }
 
@@ -24,7 +24,7 @@ export interface MergingRun {
   readonly offered: string;
   /** The writer whose share of a counter it has changed. */
   readonly writer: string;
-  /** What it read after its merge. */
+  /** The copy that the run read after its merge. */
   readonly saw: MergedCopy;
   readonly hasRestarted: boolean;
 }
