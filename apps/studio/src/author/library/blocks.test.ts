@@ -13,7 +13,7 @@ test.each([
   ['Slack', 'HTTP request'],
   ['form', 'Endpoint'],
   ['webhook', 'Endpoint'],
-  ['sum', 'Sum of a list'],
+  ['sum', 'Sum, smallest or largest'],
   ['loop', 'For each'],
   ['filter', 'For each'],
   ['approval', 'Wait'],
