@@ -11,7 +11,7 @@ import { BlockDriver } from '../drivers/block-driver.ts';
 import { idle } from '../drivers/idle.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
-import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { expect, test } from '../fixtures/studio-fixture.ts';
 
 const ORDERS = [120, 45, 0, 80, 100].map((total, at) => ({ id: 1048 + at, total }));
 
