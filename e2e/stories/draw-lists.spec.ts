@@ -1,4 +1,4 @@
-/** Stories: a paged digest and a sync of new items are drawn without code, and judged by what a service got. */
+/** Stories: a paged digest and a sync of new items are drawn without code, and judged by a ledger. */
 import { invokeDag, putOutboundHosts, unwrap } from '@stormglass/client';
 import type { Page } from '@playwright/test';
 import { once } from 'node:events';

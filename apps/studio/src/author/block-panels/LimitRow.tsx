@@ -13,7 +13,7 @@ const ENDINGS = [
 ] as const;
 
 interface LimitRowProps {
-  /** What is counted, such as `pages`. */
+  /** The noun for the counted things, such as `pages`. */
   readonly plural: string;
   readonly limit: Limit;
   /** The limit while the field is empty. */

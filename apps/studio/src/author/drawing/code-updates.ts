@@ -1,5 +1,5 @@
 /**
- * Moves the nodes of a card from the code of an earlier release to today's. DAGs share a function by its name,
+ * Moves a card's nodes from the code of an earlier release to today's. DAGs share a function by its name,
  * so today's code is in another function, and no other DAG changes. Pure.
  */
 import type { DagNode, FunctionName } from '@stormglass/core';
@@ -50,7 +50,7 @@ export function repointCommands(
   return [...repointed, ...updated.flatMap((card) => keyByCommands(sketch, card))];
 }
 
-/** Whether the first node of the box can give each item a key: it holds blocks, and nobody changed its code. */
+/** Whether the box can give each item a key: it holds blocks, and nobody has changed its code. */
 export const canKeyItems = (sketch: Sketch, { id, node }: Card): boolean =>
   storedFormOf(node)?.block === 'row' &&
   nodesOf(sketch, [id]).every((member) => !hasOwnCode(member, sketch.program));
@@ -79,7 +79,7 @@ function newerSettingsAmong(nodes: readonly DagNode[]): string {
   return [...new Set(names)].map((name) => `\`${name}\``).join(', ');
 }
 
-/** An edit in the studio updates the code, so this finds DAGs that were imported, pasted or edited as files. */
+/** An edit in the studio updates the code, so this finds DAGs that were imported or edited as files. */
 export function outdatedCodeErrors(sketch: Sketch, { id }: Card): CardFinding[] {
   const settings = newerSettingsAmong(outdatedNodesOf(sketch, [id]).map(({ node }) => node));
   if (settings === '') return [];

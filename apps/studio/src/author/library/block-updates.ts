@@ -11,7 +11,7 @@ const READS =
   'keeps every digit of a long id, reads a response in its charset, and keeps a body that is no JSON';
 const LISTS = 'takes fields inside lists';
 
-/** What today's code does differently from that of an earlier release, given the same settings. */
+/** The differences between today's code and that of an earlier release, given the same settings. */
 const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
   request: `${READS}. It also ${LISTS}`,
   'plain-request': READS,
@@ -21,7 +21,7 @@ const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
     'also runs an item whose id is repeated or missing, and names the block at which an item fails',
 };
 
-/** For each kind of outdated code among these nodes, a sentence that says what today's code does differently. */
+/** One sentence for each kind of outdated code among the updated nodes, with its difference. */
 export function differenceLinesOf(
   program: Program,
   isUpdated: (node: DagNode) => boolean,

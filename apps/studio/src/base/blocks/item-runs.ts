@@ -1,4 +1,4 @@
-/** What a run did with each item of a *For each*, and how many items came to each block in it. Pure. */
+/** The outcome of each item of a *For each* in a run, and the number of items at each of its blocks. Pure. */
 import type { CallRun, NodeRun } from '@stormglass/contract';
 import { type NodeId, parseJsonText } from '@stormglass/core';
 import { storedFormOf } from '../document/forms.ts';
@@ -113,7 +113,7 @@ export function boxRunOf(box: Card, filter: NodeRun | undefined, run: NodeRun): 
   };
 }
 
-/** What became of the item at one block of the box. `undefined` if the trace does not tell. */
+/** The item's outcome at one block of the box. `undefined` if the trace does not tell. */
 export function outcomeAt(box: Card, block: NodeId, { outcome, at }: ItemRun) {
   if (outcome === 'passed') return outcome;
   if (at === box.id) return 'not reached';

@@ -22,7 +22,7 @@ export const BLOCK_CODES = [
 
 export type BlockCode = (typeof BLOCK_CODES)[number];
 
-/** The code of the releases, newest first. An entry stays for ever. A block that no release has needs none. */
+/** The code of the releases, newest first. An entry stays for ever. A new block needs none. */
 const RELEASED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
   get: ['2mdkz4cnv3'],
   'get-by-fields': ['1wtju69hmi', 'mkphbt4ev'],

@@ -1,4 +1,4 @@
-/** A run on the cards of a *For each*: how many items came to each block, and what became of the shown one. */
+/** A run on the cards of a *For each*: the number of items at each block, and the shown item's outcome. */
 import { useStore } from 'zustand';
 import { useRun } from '../../../base/backend/run-store.ts';
 import type { Card } from '../../../base/blocks/drawing.ts';

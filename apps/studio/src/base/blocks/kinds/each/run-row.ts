@@ -40,7 +40,7 @@ async function digestOf(text: string): Promise<string> {
   ).join('');
 }
 
-export function playBlock(form: FormOf<RowForm['block']>, scope: Scope): Promise<unknown> {
+function playBlock(form: FormOf<RowForm['block']>, scope: Scope): Promise<unknown> {
   switch (form.block) {
     case 'get':
       return playGet(form, scope);

@@ -30,7 +30,7 @@ const HINTS = {
 interface PathRowProps {
   readonly label: string;
   readonly row: string;
-  /** What an empty path means. */
+  /** The meaning of an empty path. */
   readonly placeholder: string;
   readonly path: readonly string[] | undefined;
   readonly page: unknown;
