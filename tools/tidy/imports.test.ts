@@ -18,8 +18,8 @@ test('every import follows the rules', () => {
 });
 
 /**
- * A block's folder is in the studio's lowest wing, but also holds its panel, which belongs to the editor and
- * is loaded on demand. So its components, and the types that it imports, may lead back up.
+ * A block's folder is in the studio's lowest top-level folder, but also holds its panel, which belongs to the
+ * editor and is loaded on demand. So its components, and the types that it imports, may lead back up.
  */
 const BLOCK_FOLDERS = 'apps/studio/src/base/blocks/kinds/';
 

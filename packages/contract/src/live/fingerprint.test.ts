@@ -33,8 +33,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   20: '19d27894',
   21: '10439fdc',
   22: '959b8887',
-  23: 'e961ed69',
-  24: 'e961ed69',
+  23: 'b9d37236',
+  24: 'b9d37236',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -56,7 +56,7 @@ test('a trace shows messages, versions, faults and answers, by machine', async (
     return lines.filter((line) => line.search(/\S/u) < column && text.test(line.slice(column)));
   };
   expect(description('s1', /^← storage\.get from from cache\/w1, sent at/u)).not.toEqual([]);
-  expect(description('w1', /^i#1 n reads from @\w{5} \(causal\//u)).not.toEqual([]);
+  expect(description('w1', /^i#1 n reads from \{time: [^}]+\} \(causal\//u)).not.toEqual([]);
   expect(description('w1', /^i#1 n writes to \{w1: 1\}, after from/u)).not.toEqual([]);
   expect(description('s1', /^to is \{w1: 1\} with \{w1: 1\}/u)).not.toEqual([]);
   expect(description('control', /^answers i: ok \(1\)/u)).toHaveLength(1);
