@@ -14,7 +14,7 @@ import { isRecord } from '../../base/document/stored-document.ts';
 import { chipFor, fieldGroupsOf } from '../example/fields.ts';
 import type { Preview } from '../../base/blocks/preview.ts';
 import { withOnlyNew } from '../../base/blocks/kinds/each/only-new.ts';
-import { amountPathOf } from '../slots/item-paths.ts';
+import { amountPathOf } from '../example/item-paths.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 
 const GIVERS = new Set(['get', 'merge', 'add', 'make', 'function', 'dag']);

@@ -8,7 +8,7 @@ import { functionStoreOf } from '../../base/document/function-store.ts';
 import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { differenceLinesOf } from '../library/block-updates.ts';
+import { differenceLinesOf } from '../drawing/block-updates.ts';
 import released from '../library/testkit/released-blocks.json' with { type: 'json' };
 import { findProblems } from '../problems/find-problems.ts';
 import { changeForm } from './actions.ts';

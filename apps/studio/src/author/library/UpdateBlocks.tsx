@@ -3,15 +3,14 @@ import { CircleArrowUp } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { isBlockNode, stemOf } from '../../base/document/block-functions.ts';
-import { useDocument } from '../../base/document/document-store.ts';
+import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { loadSource, useFunctions } from '../../base/document/function-store.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { repointCommands } from '../drawing/code-updates.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { edit } from '../edits/actions.ts';
-import { type BlockUpdate, blockUpdateOf, differenceLinesOf } from './block-updates.ts';
+import { type BlockUpdate, blockUpdateOf, differenceLinesOf } from '../drawing/block-updates.ts';
 import styles from './UpdateBlocks.module.css';
 
 async function update(
@@ -28,10 +27,12 @@ async function update(
     if (typeof found === 'string') return found;
     successors.set(name, found.function);
   }
-  return edit(backend, 'Update the blocks', (sketch) => [
+  performGesture(
+    'Update the blocks',
     ...(respondWith === undefined ? [] : [{ type: 'configure', respondWith } as const]),
-    ...repointCommands(sketch, (node) => successors.get(node.function)),
-  ]);
+    ...repointCommands(getSketch(backend), (node) => successors.get(node.function)),
+  );
+  return undefined;
 }
 
 export function UpdateBlocks() {

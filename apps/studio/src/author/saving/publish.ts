@@ -36,7 +36,7 @@ import { fetchDag } from '../../base/document/open-document.ts';
 import { moveDocument } from '../../base/document/rename-document.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp, followInAddress } from './catch-up.ts';
-import { differenceLinesOf } from '../library/block-updates.ts';
+import { differenceLinesOf } from '../drawing/block-updates.ts';
 import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { fixedKeysOf } from '../../base/document/fixed-key.ts';

@@ -5,7 +5,7 @@ import type { FieldChip, Reading } from '../../base/document/form-values.ts';
 import { Select } from '../../base/ui/Select.tsx';
 import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { shortText } from './field-texts.ts';
-import { amountPathOf, itemPathsOf } from './item-paths.ts';
+import { amountPathOf, itemPathsOf } from '../example/item-paths.ts';
 
 const OF_ANY_FIELD = [
   { id: 'itself', label: 'Itself' },
