@@ -108,7 +108,9 @@ export const functionInvocationBody = z.strictObject({
   ...options,
   draft: functionDraft.optional(),
   /** Retries the family of a failed accepted run. */
-  rerun: z.strictObject({ invocation: z.string() }).optional(),
+  rerun: z
+    .strictObject({ invocation: z.string(), unlessSuperseded: rerun.shape.unlessSuperseded })
+    .optional(),
   hold: hold.optional(),
 });
 export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;

@@ -289,7 +289,7 @@ async function bindRetryOfFunction(
   definition: FunctionDefinition,
   request: GivenRequest & { readonly rerun: Rerun },
 ): Promise<Result<BoundGiven | RedundantRetry>> {
-  const { invocation } = request.rerun;
+  const { invocation, unlessSuperseded } = request.rerun;
   const past = await findEarlier(context, invocation, joinsFamily(request), 'function');
   if (!past.ok) return past;
   const { name } = definition;
@@ -301,7 +301,11 @@ async function bindRetryOfFunction(
         : `${invocation} has run the function ${ran.name}, and not ${name}.`;
     return fail({ type: 'invalid-request', detail });
   }
-  const rerun = { invocation, ...(ran.name !== name && { renamed: { [ran.name]: name } }) };
+  const rerun = {
+    invocation,
+    unlessSuperseded,
+    ...(ran.name !== name && { renamed: { [ran.name]: name } }),
+  };
   const sent = { [name]: new Map(entriesOf(request.rawBody)).get('arguments') };
   const parts = { past: past.value, mocks: new Map(), sent };
   const bound = bindEarlier(context, { kind: 'function', name }, { ...request, rerun }, parts);

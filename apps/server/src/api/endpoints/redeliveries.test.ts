@@ -242,3 +242,28 @@ test('the link is saved although nobody looks at the failed run', async () => {
   await shop.advance(20 * 60_000);
   await expect.poll(() => shop.cluster.ownStore.load(`superseded/${failed}`)).toBeDefined();
 });
+
+test('the retry of a queued function takes unlessSuperseded, as the command and the studio send it', async () => {
+  await using shop = await startShop(BY_FIELD);
+  const base = await shop.trigger('queue', { ...BY_FIELD, async: true }, { function: 'ship' });
+  async function deliver(id: string, attempt: string): Promise<string> {
+    const request = postJson({ id, url: shop.mock.url }, { 'x-try': attempt });
+    const response = await call(`${base}/queue`, request);
+    await shop.settled();
+    return idOf(response);
+  }
+  async function retry(invocation: string): Promise<number> {
+    const body = { rerun: { invocation, unlessSuperseded: true } };
+    return (await shop.send('POST', '/api/v1/functions/ship/invocations', body)).statusCode;
+  }
+  await shop.put('/functions/ship', {
+    source: "export default (request) => { throw new Error('Bug.') }",
+  });
+  const [retried, superseded] = [await deliver('e1', '1'), await deliver('e2', '1')];
+  await shop.put('/functions/ship', { source: SHIP });
+  // The first run has neither committed nor sent anything, so a request with other headers runs.
+  await deliver('e2', '2');
+  expect(await shop.get(`invocations/${superseded}`)).toHaveProperty('supersededBy');
+  expect([await retry(retried), await retry(superseded)]).toEqual([200, 409]);
+  expect([await shop.shipped(), await shop.toDo()]).toEqual([2, 0]);
+});
