@@ -43,6 +43,7 @@ export {
   isKeylessCase,
   isMarkOfRepeat,
   marksOfFindings,
+  withRemedyOfEnd,
 } from './protocol/values/request-findings.ts';
 export {
   attemptTagOf,

@@ -11,7 +11,12 @@ import {
   type InvocationId,
   withCanceller,
 } from '@stormglass/core';
-import { EMPTY_REQUEST_LOG, listOfRequests, resultsOfCalls } from '@stormglass/runtime';
+import {
+  EMPTY_REQUEST_LOG,
+  listOfRequests,
+  resultsOfCalls,
+  withRemedyOfEnd,
+} from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
@@ -95,7 +100,8 @@ export async function cancelFailed(
   const isTakenOn =
     run.isDryRun === true || (handling !== undefined && catalog.takesRequests(onFailure));
   const end = { attempts: 0, hasFailed: true, receipts: [] };
-  const marks = isTakenOn ? [] : new KeyedAccount(cluster, past.keyedRequests, [], end).openMarks();
+  const open = isTakenOn ? [] : new KeyedAccount(cluster, past.keyedRequests, [], end).openMarks();
+  const marks = withRemedyOfEnd(open, { hasHandler: handling !== undefined });
   return table.withRun(id, async () => {
     if ((await store.retries.sequelOf(id)) !== undefined) return settled;
     // Saved first, so that no crash takes the run out of *To do* without its entries.

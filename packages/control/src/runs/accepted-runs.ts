@@ -27,6 +27,7 @@ import {
   NO_KEYED_REQUESTS,
   PARTS_UNAVAILABLE,
   type StoreEntry,
+  withRemedyOfEnd,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
@@ -593,7 +594,9 @@ export class AcceptedRuns {
     // A checkpoint that no segment follows is a cancellation.
     const asCancelled = { hasFailed: true, checkpoint: undefined };
     const marks = answer.openMarks ?? this.#accountOf(run, answer, asCancelled)?.openMarks();
-    return this.concerns.maskedMarks(id, { marks }).marks ?? [];
+    return (
+      this.concerns.maskedMarks(id, { marks: marks && withRemedyOfEnd(marks, end) }).marks ?? []
+    );
   };
 
   /** @param committed the answer of a cancelled segment that has committed a checkpoint */

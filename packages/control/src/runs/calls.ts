@@ -7,6 +7,7 @@ import {
   isOpenTimeOut,
   isPlatformFault,
   type RequestIdentity,
+  withRemedyOfEnd,
 } from '@stormglass/runtime';
 import type { Unrecorded } from '../ports/masking.ts';
 import type { AcceptedRuns, AcceptedRunsDependencies } from './accepted-runs.ts';
@@ -180,8 +181,8 @@ export class SynchronousCalls {
           answer,
           unrecorded,
         );
-        const { openMarks: marks } = invoked;
         const end = { failure: answer.failure, hasHandler: handledBy !== undefined };
+        const marks = invoked.openMarks && withRemedyOfEnd(invoked.openMarks, end);
         if (marks !== undefined && handlers.leavesRequests(request, end, false)) {
           if (request.trace) logLines(cluster, id, invoked, marks.map(lineOfMark));
           await concerns.noteMarks(id, { marks }, false);

@@ -36,6 +36,23 @@ const SAME_CONTENT = 'Keep the time and random values out of the key, the URL an
 export const harmlessRemedy = (host: string): string =>
   `If requests to this host change nothing that matters, say "stormglass host add ${host} --harmless".`;
 
+const HANDLER_REMEDY =
+  'If the onFailure handler undoes such requests, give it the port "requests". The run then gets no entry.';
+
+/**
+ * The marks for the open requests of a failed run, with the remedy that fits its end. If a handler has started,
+ * the marks exist only because it lacks the port `requests`, and a harmless host would hide real repeats too.
+ */
+export const withRemedyOfEnd = (
+  marks: readonly RequestMark[],
+  { hasHandler }: { readonly hasHandler: boolean },
+): RequestMark[] =>
+  marks.map((mark) =>
+    hasHandler
+      ? { ...mark, message: mark.message.replace(harmlessRemedy(mark.host), HANDLER_REMEDY) }
+      : mark,
+  );
+
 const stableKey = ({ hasCallKey }: RequestFinding): string =>
   hasCallKey === false ? 'Give each repeat of a request the same key.' : `${OWN_KEY}.`;
 
