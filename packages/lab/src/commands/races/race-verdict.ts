@@ -61,6 +61,14 @@ const advice: Readonly<Partial<Record<InconclusiveReason['cause'], string>>> = {
   'missing-name': 'Check the spelling.',
 };
 
+export function cutOffAdvice(budget: number): string {
+  const more =
+    budget < BUDGET_MAX
+      ? `--budget ${Math.min(5 * budget, BUDGET_MAX)} tries more.`
+      : 'No larger budget is possible.';
+  return `${more} Fewer items and keys need fewer orders.`;
+}
+
 function against({ rival, experiment: { level, runs } }: Pairing): string {
   const other = runs.find((run) => run.level !== undefined)?.level;
   const levels = `${levelWords(level)}${other === undefined ? '' : ` and ${levelWords(other)}`}`;
@@ -231,7 +239,7 @@ function withoutRaces(judged: Judged): Judgement {
       ({
         ...advice,
         'blind-spot': `--allow ${spots} accepts that.`,
-        'cut-off': `--budget ${Math.min(5 * budget, BUDGET_MAX)} tries more. Fewer items and keys need fewer orders.`,
+        'cut-off': cutOffAdvice(budget),
       })[cause];
     return [
       `No verdict${against(pairing)}:`,

@@ -63,5 +63,5 @@ export function dateRemarks(starts: readonly (number | undefined)[]): string[] {
   const startMs = starts.find((ms) => ms !== undefined);
   if (startMs === undefined) return [];
   const time = new Date(startMs).toISOString().replace(/\.\d+Z$/u, 'Z');
-  return [`The code reads the time. The search has played it at ${time}, and at no other.`];
+  return [`The code reads the time. The runs started at ${time}, and no other time was searched.`];
 }
