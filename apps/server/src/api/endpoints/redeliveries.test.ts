@@ -70,8 +70,8 @@ async function startShop(
   const sendRetry = async (invocation: string, more = {}, headers = {}) => {
     const body = { rerun: { invocation, ...more } };
     const response = await server.send('POST', '/api/v1/dags/order/invocations', body, headers);
-    const answer: Record<string, unknown> = { status: response.statusCode, ...response.json() };
-    return answer;
+    const outcome: Record<string, unknown> = { status: response.statusCode, ...response.json() };
+    return outcome;
   };
   return {
     ...server,
