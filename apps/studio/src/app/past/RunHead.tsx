@@ -11,7 +11,7 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { versionsBehind } from '../../base/backend/past-run.ts';
 import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { refusalOf, skippedBehind } from '../../base/run/marks/refusal.ts';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';

@@ -28,7 +28,7 @@ import { useIsDraft } from '../../base/document/use-is-draft.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { ownRun } from '../../base/run/form/own-run.ts';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { refusalOf } from '../../base/run/marks/refusal.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';

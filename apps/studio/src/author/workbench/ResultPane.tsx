@@ -4,7 +4,7 @@ import type { ReactNode, Ref } from 'react';
 import stripAnsi from 'strip-ansi';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { LogLevel } from '../../base/run/marks/LogLevel.tsx';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { accessPreview, accessValueText, markOfRead } from '../../base/run/marks/read-outcome.ts';
 import { outcomeWord } from '../../base/text/event-words.ts';
 import { fetchOutcomeText } from '../../base/text/fetch-text.ts';

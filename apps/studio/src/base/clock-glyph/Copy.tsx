@@ -1,6 +1,6 @@
 /** A key as a cache or the store holds it: its value, its version, and the number of its siblings. */
 import type { ReactNode } from 'react';
-import { Mark } from '../run/marks/Mark.tsx';
+import { Mark } from '../ui/Mark.tsx';
 import { FittedVector, type FittedVectorProps } from './FittedVector.tsx';
 import styles from './Copy.module.css';
 

@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { Copy, Siblings } from '../clock-glyph/Copy.tsx';
 import { FittedVector } from '../clock-glyph/FittedVector.tsx';
 import { VectorDialog } from '../clock-glyph/VectorDialog.tsx';
-import { Mark } from '../run/marks/Mark.tsx';
+import { Mark } from '../ui/Mark.tsx';
 import { type CacheCard, cardTitleOf, type HeldKey, type StoreTile } from './floors.ts';
 import styles from './Picture.module.css';
 

@@ -2,7 +2,7 @@
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { createStore, useStore } from 'zustand';
-import { Mark } from '../run/marks/Mark.tsx';
+import { Mark } from '../ui/Mark.tsx';
 import { IconButton } from '../ui/Button.tsx';
 import { MarkPlayer } from './mark-player.ts';
 import { type Sample, strideOf } from './trips.ts';

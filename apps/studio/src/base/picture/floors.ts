@@ -2,7 +2,7 @@
 import type { Key, MachineId, WorkerId } from '@stormglass/core';
 import type { ReactNode } from 'react';
 import type { CopyVersion } from '../clock-glyph/Copy.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 
 /** One key in a cache. */
 export interface HeldKey {

@@ -3,7 +3,7 @@
  * the browser animates. The ways are read from the page, so they hold for every form of the floors.
  */
 import type { SampledRun } from '@stormglass/contract';
-import { markShapes } from '../run/marks/mark-shapes.ts';
+import { markShapes } from '../ui/mark-shapes.ts';
 import { MARKS_MAX, type Sample, spacingMsOf, type Trip, tripsOf } from './trips.ts';
 import { type Sides, wayDown } from './way-down.ts';
 import styles from './Motion.module.css';

@@ -8,8 +8,8 @@ import {
 } from '@stormglass/contract';
 import { Fragment } from 'react';
 import { keyAddress, workerAddress } from '../address/addresses.ts';
-import { Mark } from '../run/marks/Mark.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { Mark } from '../ui/Mark.tsx';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 import { countText } from '../text/format-amount.ts';
 import { shortValue } from '../text/short-value.ts';
 import type { CacheCard, HeldKey, StoreTile } from './floors.ts';

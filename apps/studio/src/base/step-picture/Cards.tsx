@@ -7,8 +7,8 @@ import { useColumns } from '../clock-glyph/use-columns.ts';
 import { widthOf } from '../clock-glyph/vector-columns.ts';
 import type { Caption } from '../clock-glyph/vector-order.ts';
 import { versionsIn, VersionTable } from '../clock-glyph/VersionTable.tsx';
-import { Mark } from '../run/marks/Mark.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { Mark } from '../ui/Mark.tsx';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 import styles from './Cards.module.css';
 
 /** A longer value is no figure, and gets smaller type. */

@@ -1,7 +1,7 @@
 /** The seven levels, each with what becomes of one order there. Narrow, they are marks and a menu. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Check, CircleDashed } from 'lucide-react';
-import { Mark } from '../run/marks/Mark.tsx';
+import { Mark } from '../ui/Mark.tsx';
 import { isConsistencyLevel, levels } from '../text/levels.ts';
 import { TouchSelect } from '../ui/TouchSelect.tsx';
 import styles from './LevelStrip.module.css';

@@ -1,7 +1,7 @@
 /** The lines between the parts of the picture. Each end is the element with that `data-anchor`. */
 import { useLayoutEffect, useRef, useState } from 'react';
-import { MarkPath } from '../run/marks/Mark.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { MarkPath } from '../ui/Mark.tsx';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 import styles from './Floors.module.css';
 
 export interface Pipe {

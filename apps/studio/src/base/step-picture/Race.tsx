@@ -3,7 +3,7 @@ import type { VersionVector } from '@stormglass/contract';
 import { compareClocks, writerAfter } from '@stormglass/core';
 import { Fragment } from 'react';
 import type { Caption } from '../clock-glyph/vector-order.ts';
-import { Mark } from '../run/marks/Mark.tsx';
+import { Mark } from '../ui/Mark.tsx';
 import { capital } from '../text/phrases.ts';
 import { CacheCard, ComparisonCard, Figure } from './Cards.tsx';
 import { raceCaption } from './verdict.ts';

@@ -1,7 +1,7 @@
 /** The small labels of the picture: a run's badge, an annotation, and a state. */
 import type { ReactNode } from 'react';
-import { Mark } from '../run/marks/Mark.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { Mark } from '../ui/Mark.tsx';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 import styles from './CodePane.module.css';
 
 const LOOKS = 4;

@@ -1,7 +1,7 @@
 /** The steps as stops on a track for each run or branch. Only those near the current one are drawn. */
 import { type ComponentProps, Fragment, type ReactNode, useLayoutEffect, useRef } from 'react';
-import { Mark } from '../run/marks/Mark.tsx';
-import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import { Mark } from '../ui/Mark.tsx';
+import type { MarkKind } from '../ui/mark-shapes.ts';
 import { SessionMark } from './SessionMark.tsx';
 import styles from './Tracks.module.css';
 

@@ -11,7 +11,7 @@ import { versionsOfAccess } from '../../base/run/marks/access-versions.ts';
 import { AccessPreview } from '../../base/run/marks/AccessPreview.tsx';
 import { InlineVector } from '../../base/run/marks/AccessVersions.tsx';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import type { Access } from '../../base/run/marks/node-accesses.ts';
 import {
   accessPreview,

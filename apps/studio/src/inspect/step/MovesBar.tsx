@@ -19,7 +19,7 @@ import { type CommandId, commands, offeredCommands } from '../../base/ui/command
 import { IconButton } from '../../base/ui/Button.tsx';
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { Tooltip } from '../../base/ui/Tooltip.tsx';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
 import { Picker } from './Picker.tsx';
 import styles from './MovesBar.module.css';

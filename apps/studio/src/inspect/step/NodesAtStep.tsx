@@ -7,7 +7,7 @@ import type { NodeLook } from '../../base/picture/NodeCard.tsx';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { AccessVersions } from '../../base/run/marks/AccessVersions.tsx';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { takesEdge } from '../../base/text/flow-texts.ts';

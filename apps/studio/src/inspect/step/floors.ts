@@ -10,7 +10,7 @@ import { isSameVector, joinOf } from '../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import { writerOfWrite } from '../../base/run/marks/access-versions.ts';
 import { copyOf, versionAt } from '../../base/run/marks/held-copies.ts';
-import type { MarkKind } from '../../base/run/marks/mark-shapes.ts';
+import type { MarkKind } from '../../base/ui/mark-shapes.ts';
 import { showsReturned } from './code/operations.ts';
 import { previewOf, shownValuesOf } from './panel/shown-values.ts';
 import { actorOf } from './step-sentence.ts';

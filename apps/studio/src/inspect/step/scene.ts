@@ -17,7 +17,7 @@ import {
   type Timeline,
 } from '@stormglass/contract';
 import { markOfEvent } from '../../base/run/trace/event-row.ts';
-import type { MarkKind } from '../../base/run/marks/mark-shapes.ts';
+import type { MarkKind } from '../../base/ui/mark-shapes.ts';
 import type { Position } from './use-position.ts';
 
 /** Two events compared. A is the earlier one. */

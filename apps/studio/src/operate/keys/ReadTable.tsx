@@ -7,7 +7,7 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { inputText } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { MomentLink } from './MomentLink.tsx';

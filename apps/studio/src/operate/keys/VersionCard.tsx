@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { countText } from '../../base/text/format-amount.ts';
-import { Mark } from '../../base/run/marks/Mark.tsx';
+import { Mark } from '../../base/ui/Mark.tsx';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
 import { AccessTable, type AccessTableProps, outcomeOf } from './AccessTable.tsx';
 import { AccessVersions } from './AccessVersions.tsx';
-import { Mark } from './Mark.tsx';
-import { markShapes } from './mark-shapes.ts';
+import { Mark } from '../../ui/Mark.tsx';
+import { markShapes } from '../../ui/mark-shapes.ts';
 import {
   accessCountsOf,
   accessTextsOf,

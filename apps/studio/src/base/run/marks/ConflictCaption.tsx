@@ -9,7 +9,7 @@ import { explainAccess } from './explain-access.ts';
 import { namesText } from '../../text/phrases.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { InlineVector } from './AccessVersions.tsx';
-import { Mark } from './Mark.tsx';
+import { Mark } from '../../ui/Mark.tsx';
 import { keyParts } from './read-outcome.ts';
 import { useStepAddress } from './use-step-address.ts';
 import styles from './ConflictCaption.module.css';

@@ -13,7 +13,7 @@ import { durationText } from '../../text/format-amount.ts';
 import { skipReason } from '../../text/phrases.ts';
 import { callWord, failureWord } from '../../text/status-words.ts';
 import { AccessMarks } from './AccessMarks.tsx';
-import { Mark } from './Mark.tsx';
+import { Mark } from '../../ui/Mark.tsx';
 import { accessCountsOf, type ConflictOf, leadingAccessOf } from './node-accesses.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
 import { shapeOf } from './refusal.ts';

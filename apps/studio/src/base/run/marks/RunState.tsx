@@ -4,7 +4,7 @@
  */
 import type { InvocationStatus } from '@stormglass/contract';
 import { anomaliesOf } from '../../text/run-texts.ts';
-import { Mark } from './Mark.tsx';
+import { Mark } from '../../ui/Mark.tsx';
 import { StateMark } from './StateMark.tsx';
 
 type State = Pick<

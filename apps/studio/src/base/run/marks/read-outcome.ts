@@ -3,7 +3,7 @@
  */
 import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import { shortValue } from '../../text/short-value.ts';
-import type { MarkKind } from './mark-shapes.ts';
+import type { MarkKind } from '../../ui/mark-shapes.ts';
 
 export function markOfRead(read: Pick<ReadRecord, 'outcome' | 'rule'>): MarkKind {
   if (read.outcome !== 'hit') return read.outcome;

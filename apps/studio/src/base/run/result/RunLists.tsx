@@ -5,7 +5,7 @@ import stripAnsi from 'strip-ansi';
 import { useRun } from '../../backend/run-store.ts';
 import { KeyLink } from '../marks/KeyLink.tsx';
 import { LogLevel } from '../marks/LogLevel.tsx';
-import { Mark } from '../marks/Mark.tsx';
+import { Mark } from '../../ui/Mark.tsx';
 import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
 import { Drawn } from '../../blocks/drawn-names.ts';
 import styles from './ResultPanel.module.css';

@@ -6,7 +6,7 @@ import { FittedVector } from '../../clock-glyph/FittedVector.tsx';
 import { eventRowOf } from './event-row.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { LogMark } from '../marks/LogLevel.tsx';
-import { Mark } from '../marks/Mark.tsx';
+import { Mark } from '../../ui/Mark.tsx';
 import { StateMark } from '../marks/StateMark.tsx';
 import styles from './EventsPanel.module.css';
 

@@ -15,7 +15,7 @@ import { wordsOf } from '../../text/event-words.ts';
 import { bytesText, countText } from '../../text/format-amount.ts';
 import { leavesSiblings } from '../../text/merge-text.ts';
 import { shortValue } from '../../text/short-value.ts';
-import type { MarkKind } from '../marks/mark-shapes.ts';
+import type { MarkKind } from '../../ui/mark-shapes.ts';
 import { accessValueText, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
 
 export interface EventRow {

@@ -8,7 +8,7 @@ import { showVersionsOf, versionInRun } from '../../../base/run/marks/access-ver
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { eventSentence } from '../../../base/text/event-sentence.ts';
 import { levelWords } from '../../../base/text/levels.ts';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { lettersOf, markOf, type Pair, type Scene, stationsOf } from '../scene.ts';
 import { SentenceView } from '../SentenceView.tsx';

@@ -22,7 +22,7 @@ import { wordsOf } from '../../../base/text/event-words.ts';
 import { latticeRules } from '../../../base/text/merge-text.ts';
 import { showVersionsOf } from '../../../base/run/marks/access-versions.ts';
 import { InlineVector } from '../../../base/run/marks/AccessVersions.tsx';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { type EventScene, markOf } from '../scene.ts';
 import { actorOf, delayText } from '../step-sentence.ts';

@@ -1,7 +1,7 @@
 /** The steps that belong to no call, on the store's floor: messages, outside writes, passing time. */
 import { isMessageMove, type LabChoice, type PlayResult } from '@stormglass/contract/lab';
 import { ChevronDown, Ellipsis, Pause, Undo2 } from 'lucide-react';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { sentenceText } from '../../../base/text/event-sentence.ts';
 import { capital } from '../../../base/text/phrases.ts';
 import { shortValue } from '../../../base/text/short-value.ts';

@@ -12,7 +12,7 @@ import type { CopyVersion } from '../../../base/clock-glyph/Copy.tsx';
 import { isSameVector, joinOf } from '../../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { writerOfWrite } from '../../../base/run/marks/access-versions.ts';
-import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
+import type { MarkKind } from '../../../base/ui/mark-shapes.ts';
 import { isRead } from '../play/cells.ts';
 import { letterOf } from '../play/actors.ts';
 

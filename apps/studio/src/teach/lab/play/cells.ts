@@ -9,7 +9,7 @@ import {
   verbOf,
 } from '@stormglass/contract/lab';
 import { valueText } from '@stormglass/contract/text/short-value';
-import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
+import type { MarkKind } from '../../../base/ui/mark-shapes.ts';
 import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
 import { namesText } from '../../../base/text/phrases.ts';
 

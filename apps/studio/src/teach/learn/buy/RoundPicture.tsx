@@ -1,6 +1,6 @@
 /** A round in the shared picture: the shop's lines, two writes of the chosen stack, and all stacks. */
 import type { RoundState, Tap } from '@stormglass/contract';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { CacheCard } from '../../../base/step-picture/Cards.tsx';
 import { CodePane } from '../../../base/step-picture/CodePane.tsx';
 import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';

@@ -1,7 +1,7 @@
 /** On a phone: the own write beside the one that it raced with. Nothing moves, and no classmate is named. */
 import type { RoundState, Tap } from '@stormglass/contract';
 import { FittedVector } from '../../../base/clock-glyph/FittedVector.tsx';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { StoreTile } from '../../../base/step-picture/Cards.tsx';
 import { Floors } from '../../../base/step-picture/Floors.tsx';
 import type { Pipe } from '../../../base/step-picture/Pipes.tsx';

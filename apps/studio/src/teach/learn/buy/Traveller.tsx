@@ -1,7 +1,7 @@
 /** One purchase as a named mark: to the function, to its cache, and into its stack. */
 import type { Tap } from '@stormglass/contract';
 import { useEffect, useRef, useState } from 'react';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { type Edges, edgesOf } from '../../../base/step-picture/Pipes.tsx';
 import { stackIdOf } from './stack-layout.ts';
 import { nameOf } from './updates.ts';

@@ -3,7 +3,7 @@ import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../../base/class/invite/QrCode.tsx';
 import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { levels, levelWords } from '../../../base/text/levels.ts';
 import { StormGlass } from '../../../base/ui/StormGlass.tsx';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';

@@ -1,7 +1,7 @@
 /** The events of a story with their values at one or two levels, and the reason for the selected read. */
 import type { StoryEvent } from '@stormglass/lessons';
 import { Fragment, useEffect, useRef } from 'react';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { isDifferent, MASKED_VALUE, reasonOf, type Row, valueText } from './rows.ts';
 import type { Scene } from './use-scene.ts';

@@ -10,7 +10,7 @@ import {
   type TimingRow,
 } from '@stormglass/lessons';
 import type { CSSProperties } from 'react';
-import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { Mark } from '../../../base/ui/Mark.tsx';
 import { countText } from '../../../base/text/format-amount.ts';
 import type { Script } from './script.ts';
 import { Measured, useDials } from './TimingDials.tsx';

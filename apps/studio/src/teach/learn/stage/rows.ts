@@ -1,6 +1,6 @@
 /** The table of a story at one or two levels. All pictures are drawn from its rows. Pure. */
 import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
-import type { MarkKind } from '../../../base/run/marks/mark-shapes.ts';
+import type { MarkKind } from '../../../base/ui/mark-shapes.ts';
 import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
 import { outcomeWord } from '../../../base/text/event-words.ts';
 import { isReadLine, type Script } from './script.ts';
