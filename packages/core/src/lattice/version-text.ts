@@ -177,7 +177,8 @@ function summaryOf(entries: readonly VersionEntry[], among: readonly Counts[]): 
 
 /**
  * A version in a sentence: `{w1: 4, w2: 1}`, `absent`, or `30 entries of 8 workers`.
- * @param among the other versions of the sentence. A vector too large for braces names entries that they lack.
+ * @param among the other versions of the sentence. A vector too large for braces names entries that they
+ * lack.
  */
 export function versionText(
   version: Counts,

@@ -1,4 +1,6 @@
-/** Finds a recent put that read several siblings of its key, from which Live draws a comparison and a join. */
+/**
+ * Finds a recent put that read several siblings of its key, from which Live draws a comparison and a join.
+ */
 import { compareVersions, joinVersions, type TrafficJoin } from '@stormglass/contract';
 import type { Commit, CommitReader } from '../marks/key-commits.ts';
 import { verdictsOn } from '../marks/key-updates.ts';

@@ -1,4 +1,6 @@
-/** A counter's vector, which says which merges a copy has, above its shares, which say how much each added. */
+/**
+ * A counter's vector, which says which merges a copy has, above its shares, which say how much each added.
+ */
 import type { VersionVector } from '@stormglass/contract';
 import type { Share } from './counter-shares.ts';
 import { Shares } from './Shares.tsx';

@@ -1,4 +1,6 @@
-/** Versions of one key as rows under shared columns. Arrows, tints and verdicts are computed from the rows. */
+/**
+ * Versions of one key as rows under shared columns. Arrows, tints and verdicts are computed from the rows.
+ */
 import type { VersionVector } from '@stormglass/contract';
 import type { ShownVersion } from '@stormglass/core';
 import { ArrowDown, ArrowUp } from 'lucide-react';
@@ -42,7 +44,7 @@ export interface VersionTableProps {
   /** Names the table for a screen reader. */
   readonly title: string;
   readonly groups: readonly VersionGroup[];
-  /** Of the rows' `details`. */
+  /** The column headings of the rows' `details`. */
   readonly headings?: readonly string[] | undefined;
   /** The counts are large, and the captions stand beside their rows, as long as there is room for that. */
   readonly isLarge?: boolean | undefined;

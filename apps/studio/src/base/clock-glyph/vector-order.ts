@@ -1,4 +1,6 @@
-/** How drawn vectors stand to each other, and the words for that. All of it follows from their counts. Pure. */
+/**
+ * How drawn vectors stand to each other, and the words for that. All of it follows from their counts. Pure.
+ */
 import type { VersionVector } from '@stormglass/contract';
 import { versionEntriesOf } from '@stormglass/core';
 import { capital, namesText } from '../text/phrases.ts';

@@ -125,7 +125,10 @@ function judge(
   return { words: 'covers', tone: 'good' };
 }
 
-/** The copy that the table compares with the need: the first that was refused, or else the one that was served. */
+/**
+ * The copy that the table compares with the need: the first that was refused, or else the one that was
+ * served.
+ */
 function comparedCopyOf({
   level,
   read,

@@ -181,7 +181,7 @@ export function floorsOfRun(timeline: Timeline, head: Moment, key: string): Floo
   };
 }
 
-/** What one of several runs has done with the key, up to the current stop. */
+/** The accesses that one of several runs has made to the key, up to the current stop. */
 function progressOf(side: Side, past: readonly Stop[], key: string) {
   const read = lastOf(past, side, 'cache.read', key);
   const write = lastOf(past, side, 'cache.write', key);

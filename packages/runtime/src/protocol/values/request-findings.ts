@@ -40,8 +40,9 @@ const HANDLER_REMEDY =
   'If the onFailure handler undoes such requests, give it the port "requests". The run then gets no entry.';
 
 /**
- * The marks for the open requests of a failed run, with the remedy that fits its end. If a handler has started,
- * the marks exist only because it lacks the port `requests`, and a harmless host would hide real repeats too.
+ * The marks for the open requests of a failed run, with the remedy that fits its end. If a handler has
+ * started, the marks exist only because it lacks the port `requests`, and a harmless host would hide real
+ * repeats too.
  */
 export const withRemedyOfEnd = (
   marks: readonly RequestMark[],
