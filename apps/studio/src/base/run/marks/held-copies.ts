@@ -51,7 +51,7 @@ export function versionAt(
     const owner = timeline.replicas.get(key)?.[0] ?? held.keys().find((name) => /^s\d/u.test(name));
     return held.get(owner ?? '')?.version;
   }
-  // A cache takes its own committed write without an event.
+  // A cache that wrote the key takes the whole commit without an event, with the writes of other branches.
   const past = (timeline.byKey.get(key) ?? []).filter(
     (moment) => moment.isOwn && moment.step <= step,
   );
@@ -59,11 +59,8 @@ export function versionAt(
     record.kind === 'storage.merged' ? [record.incoming] : [],
   );
   const committed = past.flatMap(({ record, isDropped }) =>
-    record.kind === 'cache.write' &&
-    record.worker === place &&
-    !isDropped &&
-    commits.some((commit) => coversVector(commit, record.version))
-      ? [record.version]
+    record.kind === 'cache.write' && record.worker === place && !isDropped
+      ? commits.filter((commit) => coversVector(commit, record.version))
       : [],
   );
   const known = [held.get(place)?.version ?? [], committed].flat();
