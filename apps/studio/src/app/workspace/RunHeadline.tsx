@@ -201,7 +201,12 @@ function Sentence({ run }: { readonly run: RunState }) {
         <strong>A real run would wait at {wait.id}.</strong>
       </span>
     );
-  if (status === 'succeeded' && hasConflict) return <ConflictCaption />;
+  if (status === 'succeeded' && hasConflict)
+    return (
+      <div className={styles['finding']}>
+        <ConflictCaption />
+      </div>
+    );
   if (anomaly !== undefined) {
     const text = `Done, but marked: ${anomaly.name} on ${namesText(anomaly.keys)}.`;
     return (
