@@ -113,7 +113,7 @@ export function KeyVersions({ traffic, followed, onFollow }: KeyVersionsProps) {
         onBlur={() => setFocus(false)}
       >
         <Versions shown={shown}>
-          <p>
+          <p data-links>
             {stepAddress !== undefined && (
               <>
                 <Link href={stepAddress}>Step through these runs</Link>

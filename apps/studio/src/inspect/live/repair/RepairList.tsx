@@ -4,7 +4,7 @@ import { ArrowRight, Code, Lock, Pencil } from 'lucide-react';
 import { Link } from 'wouter';
 import { codeAddress } from '../../../base/address/addresses.ts';
 import { REPAIR_TITLES } from '../../../base/text/repair-words.ts';
-import { linesText, repairText } from './repair-texts.ts';
+import { hasCaveat, linesText, repairText } from './repair-texts.ts';
 import type { Offer } from './use-repairs.ts';
 import { lazyComponent } from '../../../base/ui/lazy-component.ts';
 import { Suspense } from '../../../base/ui/Suspense.tsx';
@@ -41,13 +41,14 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
   const choiceOf = (repair: Repair) => {
     const { kind, draft } = repair;
     const Icon = draft === undefined ? Pencil : kind === 'update' ? Code : Lock;
+    const detail = repairText(repair, place);
     const content = (
       <>
         <Icon size={16} aria-hidden />
         <b>
           <RepairTitle kind={kind} />
         </b>
-        <span>{repairText(repair, place)}</span>
+        <span>{detail}</span>
         {draft !== undefined && <ArrowRight size={16} aria-hidden />}
       </>
     );
@@ -55,7 +56,12 @@ export function RepairList({ dag, offer, lostKey, onApplied }: RepairListProps) 
       apply(repair);
       onApplied(repair);
     };
-    const control = { 'data-testid': `repair-${kind}`, onClick: choose };
+    const control = {
+      'data-testid': `repair-${kind}`,
+      'data-warns': hasCaveat(repair),
+      title: detail,
+      onClick: choose,
+    };
     return draft === undefined ? (
       <Link href={addressOf(place?.putLine, kind)} {...control}>
         {content}

@@ -29,6 +29,10 @@ export function repairText(
     : 'A run restarts if the key changed';
 }
 
+/** Whether its {@link repairText} is a warning, which must stay in view where room is short. */
+export const hasCaveat = ({ kind, draft, warnings }: Repair): boolean =>
+  kind !== 'merge' && (draft === undefined || warnings.some(({ uses }) => uses === 'flush'));
+
 /** The effect of restarts on the draft's runs. */
 export function costText({
   runs = 0,
