@@ -30,6 +30,7 @@ import { Select } from '../../base/ui/Select.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { spanText } from './figures.ts';
+import { defaultKeyOf } from './key-versions.ts';
 import { KeyVersions } from './KeyVersions.tsx';
 import { LiveHeadline } from './LiveHeadline.tsx';
 import { TrafficPicture } from './TrafficPicture.tsx';
@@ -89,7 +90,7 @@ function Panels({ dag, draft, figures }: PanelsProps) {
   const followed =
     [chosen, kept?.key ?? lostKey].flatMap(
       (name) => keys.find(({ key }) => key === name) ?? [],
-    )[0] ?? keys[0];
+    )[0] ?? defaultKeyOf(keys);
   const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
     <>

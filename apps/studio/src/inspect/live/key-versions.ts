@@ -45,3 +45,7 @@ export function storeText({ store, silentStore }: TrafficKey): string | undefine
   if (store !== undefined) return undefined;
   return silentStore === true ? 'no answer' : 'no value';
 }
+
+/** The hottest key that runs update or count in, because a key that is only read has no versions to watch. */
+export const defaultKeyOf = (keys: readonly TrafficKey[]): TrafficKey | undefined =>
+  keys.find(({ updates, store }) => updates > 0 || store?.shares !== undefined) ?? keys[0];
