@@ -17,7 +17,6 @@ import type { ControlPorts } from '../ports/ports.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { warningsOfErrorTypes } from './error-types.ts';
-import { warningsOfHandler } from './handler-warnings.ts';
 import { invokes } from './invoked-names.ts';
 import { warningsOfCall, warningsOfNode } from './setting-warnings.ts';
 
@@ -71,7 +70,6 @@ export async function findDagWarnings(
       ...ofEdges.map((edge) => ({ ...edge, isOfEdges: true })),
       ...(names.has(dag.name) ? timeoutWarningsOf(dag, dagOf) : []),
       ...(names.has(dag.name) ? ofSettings(dag) : []).map((detail) => ({ detail })),
-      ...(names.has(dag.name) ? warningsOfHandler(dag, { function: functionOf, dag: dagOf }) : []),
       ...subDagWarningsOf(dag, (inner) => (isAsked(dag, inner) ? traits.get(inner) : undefined)),
       ...dag.nodes.flatMap((node) => {
         if (node.dag !== undefined)

@@ -5,7 +5,6 @@
 import { calleeOf, type DagNode } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { warningsOfErrorTypes } from './error-types.ts';
-import { warningsOfHandler } from './handler-warnings.ts';
 import { invokes, type Lookup, namesInvokedBy } from './invoked-names.ts';
 
 type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
@@ -92,15 +91,5 @@ export function warningsOfFunction(
     warningsOfCall(name, callee === name ? saved : calleeNamed(callee)),
   );
   const details = [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
-  const ofHandler = warningsOfHandler(saved, {
-    function: (callee) => {
-      const found = calleeNamed(callee);
-      return found && 'source' in found ? found : undefined;
-    },
-    dag: (callee) => {
-      const found = calleeNamed(callee);
-      return found && 'nodes' in found ? found : undefined;
-    },
-  });
-  return [...warningsOfErrorTypes(saved), ...details, ...ofHandler];
+  return [...warningsOfErrorTypes(saved), ...details];
 }

@@ -14,10 +14,7 @@ async function startShop() {
   await put('/outbound-hosts', { hosts: [service.host] });
   const sources = {
     pay: `async (cloud) => { ${postTo(service.url)}; throw new Error('Sold out.') }`,
-    count: '() => 1',
     refund: `async (cloud) => { ${postTo(service.url)} }`,
-    refundRequests: `async (requests, cloud) => { ${postTo(service.url)} }`,
-    restock: "(cloud) => cloud.put('stock', 1)",
   };
   for (const [name, source] of Object.entries(sources))
     await put(`/functions/${name}`, { source: `export default ${source}` });
@@ -25,23 +22,8 @@ async function startShop() {
     (await app.send(method, `/api/v1/${path}`, body, headers)).json();
   const saveOrder = (node: string, onFailure?: object) =>
     send('PUT', 'dags/order', { nodes: [{ id: 'first', function: node }], edges: [], onFailure });
-  return { app, send, saveOrder, sources };
+  return { app, send, saveOrder };
 }
-
-test('saving warns only if the run may send a keyed request, and its handler may undo it without the port', async () => {
-  const { app, send, saveOrder, sources } = await startShop();
-  await using _ = app;
-  const warningOf = async (node: string, handler: string) =>
-    (await saveOrder(node, { function: handler })).warning;
-  expect(await warningOf('pay', 'refund')).toMatch(/handler refund has no port "requests"/u);
-  expect(await warningOf('pay', 'refundRequests')).toBeUndefined();
-  expect(await warningOf('pay', 'restock')).toBeUndefined();
-  expect(await warningOf('count', 'refund')).toBeUndefined();
-  const pay = { source: `export default ${sources.pay}`, onFailure: { function: 'refund' } };
-  expect((await send('PUT', 'functions/pay', pay)).warnings).toEqual([
-    { detail: expect.stringContaining('handler refund has no port "requests"') },
-  ]);
-});
 
 test.each([
   ['a call', {}, false],
