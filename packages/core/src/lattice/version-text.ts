@@ -5,6 +5,7 @@
  * The text depends on the version alone. So any two vectors can be compared entry by entry, even if they
  * come from different screens.
  */
+import { utcDateAndTime } from '../text/iso-time.ts';
 import { withoutEra, type WriterId } from '../base/ids.ts';
 import { machineOfWorker } from '../base/machine.ts';
 import { HYBRID_TICKS_PER_MS, type HybridTimestamp, wallMsOf } from '../clock/hybrid-clock.ts';
@@ -88,8 +89,7 @@ const TICK_DIGITS = 4;
 /** `14:15:39.3656252` in UTC, after its date unless that is the day of `nowMs`. */
 function timestampText(timestamp: HybridTimestamp, nowMs: number | undefined): string {
   const wallMs = wallMsOf(timestamp);
-  // oxlint-disable-next-line no-restricted-globals -- formats a given time, and reads no clock
-  const [date, time] = new Date(wallMs).toISOString().slice(0, -1).split('T');
+  const { date, time } = utcDateAndTime(wallMs);
   const fraction = (timestamp % HYBRID_TICKS_PER_MS) / HYBRID_TICKS_PER_MS;
   const ticks = String(Math.floor(fraction * 10 ** TICK_DIGITS)).padStart(TICK_DIGITS, '0');
   const isToday = nowMs !== undefined && Math.floor(nowMs / DAY_MS) === Math.floor(wallMs / DAY_MS);

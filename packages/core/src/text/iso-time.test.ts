@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { msOfIsoTime } from './iso-time.ts';
+import { msOfIsoTime, utcDateAndTime } from './iso-time.ts';
 
 test('a time is read as `Date` reads it', () => {
   const times = fc.integer({ min: Date.UTC(1600, 0), max: Date.UTC(2500, 0) });
@@ -24,3 +24,14 @@ test.each(['2027-02-29', '2027-13-01', '2027-04-31', '2027-01-01T25:00Z', '2027-
   '%s is no time',
   (value) => expect(msOfIsoTime(value)).toBeUndefined(),
 );
+
+test('a time is written as `Date` writes it', () => {
+  const leapDay = Date.UTC(2028, 1, 29, 23, 59, 59, 999);
+  fc.assert(
+    fc.property(fc.integer({ min: 0, max: Date.UTC(2500, 0) }), (wallMs) => {
+      const { date, time } = utcDateAndTime(wallMs);
+      expect(`${date}T${time}Z`).toBe(new Date(wallMs).toISOString());
+    }),
+    { examples: [[0], [leapDay], [leapDay + 1], [Date.UTC(2027, 0) - 1], [Date.UTC(2027, 0)]] },
+  );
+});

@@ -1,5 +1,6 @@
 /**
- * Times in ISO 8601, read without `Date`, which core may not use and which takes February 30 for March.
+ * Times in ISO 8601, read and written without `Date`, which core may not use and which takes February 30 for
+ * March.
  */
 const DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 const TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
@@ -47,4 +48,21 @@ export function isoTimeOfMs(ms: number): string {
   const time = `${two(seconds / 3_600)}:${two((seconds / 60) % 60)}:${two(seconds % 60)}`;
   const fraction = String(Math.floor(ms % 1_000)).padStart(3, '0');
   return `${year}-${two(month)}-${two(days - daysBefore(year, month) + 1)}T${time}.${fraction}Z`;
+}
+
+const padded = (number: number, digits: number): string => String(number).padStart(digits, '0');
+
+/** The date and the time of day in UTC, such as `2027-01-04` and `14:15:39.365`, for a time since 1970. */
+export function utcDateAndTime(wallMs: number): { readonly date: string; readonly time: string } {
+  const [days, ms] = [Math.floor(wallMs / 86_400_000), wallMs % 86_400_000];
+  let year = 1970 + Math.floor(days / 366);
+  while (daysBefore(year + 1, 1) <= days) year += 1;
+  let month = 12;
+  while (daysBefore(year, month) > days) month -= 1;
+  const day = days - daysBefore(year, month) + 1;
+  const clock = [ms / 3_600_000, (ms / 60_000) % 60, (ms / 1_000) % 60];
+  return {
+    date: `${year}-${padded(month, 2)}-${padded(day, 2)}`,
+    time: `${clock.map((part) => padded(Math.floor(part), 2)).join(':')}.${padded(ms % 1_000, 3)}`,
+  };
 }
