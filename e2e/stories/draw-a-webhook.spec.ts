@@ -217,3 +217,18 @@ test('no point of a node gives a value that the hint has not named', async ({
   await studio.selectNode('ask');
   await expect(new BlockDriver(page).slot('Shows')).toContainText('from');
 });
+
+test('a new endpoint that drops repeats by a field gets stable keys', async ({
+  api,
+  page,
+  studio,
+}) => {
+  using bank = await MockBank.start();
+  await drawWebhook(studio, bank.host);
+  await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
+  await new BlockDriver(page).choose('Repeats', 'Drop by a field');
+  await publishWebhook(studio);
+  expect(await unwrap(listTriggers(api.client))).toMatchObject([
+    { http: { idempotencyKey: 'request.body.id', stableKeys: true } },
+  ]);
+});
