@@ -1,6 +1,8 @@
 /**
  * Judges whether a retry would send a request with the idempotency key that it had so far.
  */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { RequestEffect } from '@stormglass/contract';
 import { withoutCallKey } from '@stormglass/core';
 import { keySourceOf } from '../protocol/run-record.ts';
@@ -20,6 +22,8 @@ export interface KeyUse {
 const TELLING_LENGTH_MIN = 3;
 const RESULT_LENGTH_MIN = 6;
 const WORD = /[\p{L}\p{N}]+/gu;
+const DIGEST_LENGTH = 32;
+const DIGEST = new RegExp(`\\b[\\da-f]{${DIGEST_LENGTH}}\\b`, 'gu');
 
 function scalarsOf(value: unknown): string[] {
   if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(scalarsOf);
@@ -38,6 +42,16 @@ const callsOf = (runs: readonly TracedRun[], areCommitted: boolean) =>
 
 const resultsOf = (calls: ReturnType<typeof callsOf>): string[] =>
   calls.flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
+
+/** *Only new items* derives an item's idempotency keys in this way from the key that remembers the item. */
+const committedKeyDigestsOf = (runs: readonly TracedRun[]): string[] =>
+  runs.flatMap((traced) => {
+    const segments = committedSegmentsOf(traced);
+    return traced.events
+      .filter((event) => event.kind === 'cache.write')
+      .filter(({ segment = 1 }) => segment <= segments)
+      .map(({ key }) => bytesToHex(sha256(utf8ToBytes(key))).slice(0, DIGEST_LENGTH));
+  });
 
 export function keyJudgeOf(
   runs: readonly TracedRun[],
@@ -61,10 +75,19 @@ export function keyJudgeOf(
   const isFixed = (word: string): boolean =>
     lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
+  /** Computed on first use, since most idempotency keys contain no digest. */
+  let digests: ReadonlySet<string> | undefined;
+  function withoutKnownDigests(key: string): string {
+    return key.replaceAll(DIGEST, (digest) => {
+      digests ??= new Set(committedKeyDigestsOf(runs));
+      return digests.has(digest) ? ' ' : digest;
+    });
+  }
+
   function isConstant(key: string, uses: readonly KeyUse[]): boolean {
     const ofFamily = uses.filter(({ isByDryRun }) => isByDryRun !== true);
     if (new Set(ofFamily.map(({ invocation }) => invocation)).size > 1) return true;
-    const own = withoutCallKey(key, first);
+    const own = withoutKnownDigests(withoutCallKey(key, first));
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
     // That all tries had the same key proves nothing: it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);
