@@ -239,7 +239,7 @@ function Sentence({ run }: { readonly run: RunState }) {
           block: block && partsText(block.brief),
           waitsAt: run.summary?.waitsAt ?? [],
           requests,
-          written: written.map(({ key }) => key),
+          written: written.toSorted((a, b) => a.seq - b.seq),
           read: reads.map(({ key }) => key),
           isDryRun,
           shortfall,

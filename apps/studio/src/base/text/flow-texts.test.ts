@@ -18,6 +18,8 @@ const skip = (node: string) => ['function.skipped', { node, because: 'no-edge-ta
 const trigger = (from: string, to: string, ...edges: number[]) =>
   ['function.triggered', { from, to, taken: edges.length > 0, edges }] as const;
 
+const put = (key: string) => ({ key, operation: 'put' }) as const;
+
 test('a list counts its items, and shows the failed ones first', () => {
   const events = [start('a', { items: 120 }), end('a[10]'), end('a[2]'), end('a[7]', 'failed')];
   const running = nodesOf(...events).get('a')!;
@@ -63,12 +65,22 @@ test('a run’s headline names requests, then writes, then reads, unless it wait
   } as const;
   const failure = { type: 'timeout', detail: 'It ran for 10 s.', node: 'pay' };
   const post = { method: 'POST', url: 'https://pay.example/charge' };
-  const all = { ...run, requests: [post], written: ['order:7'], read: ['a', 'b', 'a'] };
+  const all = { ...run, requests: [post], written: [put('order:7')], read: ['a', 'b', 'a'] };
   expect(runHeadlineOf(all)).toBe('Done. Sent POST /charge, wrote order:7 and read 2 keys.');
   expect(runHeadlineOf({ ...run, requests: [post, post, post] })).toBe(
     'Done. Sent 3 POST requests.',
   );
-  expect(runHeadlineOf({ ...run, written: ['a'], isDryRun: true })).toBe('Done. Would write a.');
+  expect(runHeadlineOf({ ...run, written: [put('a')], isDryRun: true })).toBe(
+    'Done. Would write a.',
+  );
+  const removal = { key: 'a', operation: 'delete' } as const;
+  expect(runHeadlineOf({ ...run, written: [put('a'), put('b'), removal] })).toBe(
+    'Done. Wrote b and deleted a.',
+  );
+  expect(runHeadlineOf({ ...run, written: [removal, put('a')] })).toBe('Done. Wrote a.');
+  expect(runHeadlineOf({ ...run, written: [removal], isDryRun: true })).toBe(
+    'Done. Would delete a.',
+  );
   expect(runHeadlineOf(run)).toBe('Done.');
   expect(runHeadlineOf({ ...run, status: 'suspended', waitsAt: ['ask'] })).toBe('Waiting at ask.');
   expect(runHeadlineOf({ ...run, status: 'failed', failure })).toBe('pay failed: It ran for 10 s.');

@@ -12,7 +12,8 @@ interface HeadlineFacts {
   readonly block?: string | undefined;
   readonly waitsAt: readonly string[];
   readonly requests: readonly { readonly method: string; readonly url: string }[];
-  readonly written: readonly string[];
+  /** Oldest first. */
+  readonly written: readonly { readonly key: string; readonly operation: string }[];
   readonly read: readonly string[];
   readonly isDryRun: boolean;
   /** Such as `1 of 5 items failed`. */
@@ -49,10 +50,18 @@ function keysText(keys: readonly string[]): string {
 
 /** The run's requests, which cannot be taken back, and then its writes and reads. Empty without any. */
 function operationsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
-  const [send, write] = isDryRun ? ['would send', 'would write'] : ['sent', 'wrote'];
+  const [send, write, remove] = isDryRun
+    ? ['would send', 'would write', 'would delete']
+    : ['sent', 'wrote', 'deleted'];
+  // The last write of a key decides whether the run leaves a value in it.
+  const last = new Map(written.map(({ key, operation }) => [key, operation]));
+  const { kept, deleted } = Object.groupBy(last.keys(), (key) =>
+    last.get(key) === 'delete' ? 'deleted' : 'kept',
+  );
   const operations = [
     ...(requests.length > 0 ? [`${send} ${requestsText(requests)}`] : []),
-    ...(written.length > 0 ? [`${write} ${keysText(written)}`] : []),
+    ...(kept ? [`${write} ${keysText(kept)}`] : []),
+    ...(deleted ? [`${remove} ${keysText(deleted)}`] : []),
     ...(read.length > 0 ? [`read ${keysText(read)}`] : []),
   ];
   return operations.length === 0 ? '' : ` ${capital(namesText(operations))}.`;
