@@ -1,11 +1,16 @@
 /** One group in *To do*: its cause, the buttons for its chosen runs, and its rows. */
-import { listInvocations } from '@stormglass/client';
+import { getProgram, listInvocations } from '@stormglass/client';
 import type { RunGroup } from '@stormglass/contract';
 import { ChevronDown, ChevronRight, RotateCw } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
+import {
+  POLL_INTERVAL_MS,
+  reloadQueries,
+  useRequest,
+  useSnapshot,
+} from '../../base/backend/queries.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ANSWER_ICONS } from '../../base/run/waits/answer-icons.tsx';
 import { adviceOn } from '../../base/text/concern-texts.ts';
@@ -25,6 +30,7 @@ import {
 } from './to-do-rows.ts';
 import { answerText, causeText, concernOf, kindOf, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
+import { useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { hasBadField } from '../../base/blocks/block-fault.ts';
 import styles from './ToDo.module.css';
 
@@ -57,6 +63,13 @@ function Successes({ group, lastMs }: { readonly group: RunGroup; readonly lastM
   );
 }
 
+/** A text about the run, in which a *For each* has the name that was drawn. */
+function DrawnIn({ invocation, text }: { readonly invocation: string; readonly text: string }) {
+  const backend = useBackend();
+  const { value } = useSnapshot(['program of', invocation], () => getProgram(backend, invocation));
+  return useDrawnTextOf(value?.dag, undefined)(text);
+}
+
 function About({ group, rows }: { readonly group: RunGroup; readonly rows: readonly Row[] }) {
   const now = nowOf(useBackend());
   const open = rows.filter(isOpen);
@@ -71,7 +84,8 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
     const { message } =
       (group.concern === 'repeated-request' && row && concernOf(row.run, group)) || {};
     const example = message !== undefined && group.runs > 1 ? `For example: ${message}` : message;
-    return example ?? where + adviceOn(group.concern);
+    const text = example ?? where + adviceOn(group.concern);
+    return row === undefined ? text : <DrawnIn invocation={row.run.invocation} text={text} />;
   }
   const failed = failureTimesOf(group, rows);
   const [first, last] = failed ?? ([group.from, group.to] as const);
@@ -172,6 +186,8 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
     group,
     (open.length > 0 ? open : rows).map(({ run }) => run),
   );
+  const title = causeText({ ...group, cause });
+  const namedRun = isFailure && group.dag !== undefined ? rows[0]?.run : undefined;
   const Chevron = isExpanded ? ChevronDown : ChevronRight;
   return (
     <section
@@ -192,7 +208,12 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
         </b>
         <div className={styles['cause']}>
           <h2 id={heading}>
-            <span>{group.dag ?? `${group.function}()`} ·</span> {causeText({ ...group, cause })}
+            <span>{group.dag ?? `${group.function}()`} ·</span>{' '}
+            {namedRun === undefined ? (
+              title
+            ) : (
+              <DrawnIn invocation={namedRun.invocation} text={title} />
+            )}
           </h2>
           {example !== undefined && <p>For example: {example}</p>}
           <p>

@@ -2,6 +2,7 @@
 import type { Conflict, EventRecord } from '@stormglass/contract';
 import { Maximize2 } from 'lucide-react';
 import { type KeyboardEvent, memo } from 'react';
+import { useDrawnText } from '../../blocks/drawn-names.ts';
 import { FittedVector } from '../../clock-glyph/FittedVector.tsx';
 import { eventRowOf } from './event-row.ts';
 import { durationText } from '../../text/format-amount.ts';
@@ -33,7 +34,13 @@ const UNCUT_LENGTH_MAX = 32;
 
 function EventTableRowView(props: EventTableRowProps) {
   const { record, rowIndex, afterUs, isSelected, isUncommitted, isTabStop, onSelect } = props;
-  const row = eventRowOf(record, isUncommitted, props.conflict);
+  const drawn = useDrawnText();
+  const stored = eventRowOf(record, isUncommitted, props.conflict);
+  const row = {
+    ...stored,
+    node: stored.node && drawn(stored.node),
+    sentence: record.kind === 'log' ? stored.sentence : drawn(stored.sentence),
+  };
   const level = record.kind === 'log' ? record.level : undefined;
   const isUsersText = level !== undefined || row.state === 'failed';
   const opens =
