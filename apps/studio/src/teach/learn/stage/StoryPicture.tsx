@@ -117,7 +117,9 @@ function StoryFloors(props: StoryPictureProps) {
   const hasVectors = levelTraits[story.level].isCausal;
   const isTold = !isCompared && !rule;
   const join = hasVectors && isTold && !isMasked ? joinIn(story, events) : undefined;
-  const race = rule || (room.panes < 2 && !hasVectors) ? undefined : raceIn(story, events);
+  // With room for a single run, two writes are shown only as the table of their vectors.
+  const showsRace = room.panes > 1 ? !rule : hasVectors && isTold;
+  const race = showsRace ? raceIn(story, events) : undefined;
   const racers = people.filter(({ name }) => !join && room.panes > 1 && race?.names.includes(name));
   const unfolded = firstOf(
     people,
