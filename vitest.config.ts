@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
+import { labExamples } from './apps/studio/lab-examples.config.ts';
 import { chromiumLaunchOptions } from './tools/test/browsers.mjs';
 import { UNIT_FOLDERS } from './tools/test/stages.mjs';
 
@@ -99,7 +100,7 @@ export default defineConfig({
         ...isolatedTests.map((files) => `!${files}`),
       ]),
       project('isolated', '.', isolatedTests),
-      project('studio', STUDIO, ['src/**/*.test.{ts,tsx}']),
+      { ...project('studio', STUDIO, ['src/**/*.test.{ts,tsx}']), plugins: [labExamples] },
       inChromium('core-in-chromium', 'packages', ['{core,contract}/src/**/*.test.ts']),
       inChromium(
         'simulator-in-chromium',

@@ -6,7 +6,8 @@ const PREFIX = /^.?virtual:lab-example\//u;
 
 export const labExamples: Plugin = {
   name: 'lab-examples',
-  resolveId: { filter: { id: PREFIX }, handler: (id) => `\0${id}` },
+  // Vitest resolves an id again that is already resolved.
+  resolveId: { filter: { id: PREFIX }, handler: (id) => id.replace(/^\0?/u, '\0') },
   load: {
     filter: { id: PREFIX },
     async handler(id) {

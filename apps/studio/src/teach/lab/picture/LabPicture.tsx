@@ -75,7 +75,7 @@ function CacheMenu({
   );
 }
 
-function tableOf({ kind, rows, reader, put }: LabComparison): Comparison {
+export function tableOf({ kind, rows, reader, put }: LabComparison): Comparison {
   const rowOf = ({ badge, preview, ...row }: ComparedRow) => ({
     ...row,
     ...(badge === undefined
