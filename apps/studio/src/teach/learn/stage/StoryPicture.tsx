@@ -176,7 +176,13 @@ function StoryFloors(props: StoryPictureProps) {
   const shownOf = (copy: StoryCopy) => {
     const { version, machine, key, shares } = copy;
     if (isHidden(copy)) return { value: MASKED_VALUE };
-    const isShown = (hasVectors || shares !== undefined) && Object.keys(version).length > 0;
+    // A slide has the height for one floor of shares, so the replicas have them if there are any.
+    const yieldsShares =
+      room.isSlide &&
+      story.machines.includes(machine ?? '') &&
+      replicas.some((replica) => replica.key === key);
+    const isShown =
+      (shares === undefined ? hasVectors : !yieldsShares) && Object.keys(version).length > 0;
     const newest = machine && stored.find((candidate) => candidate.key === key);
     return {
       value: valueText(copy.value),
