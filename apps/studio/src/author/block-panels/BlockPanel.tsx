@@ -16,6 +16,7 @@ import { WaitPanel } from './WaitPanel.tsx';
 
 const panels: { [Kind in FormBlock]?: ComponentType<PanelProps<Kind>> } = {};
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- it ties the panel to its key
 async function loadPanelOf<Kind extends FormBlock>(kind: Kind): Promise<void> {
   const loaded: { [Own in Kind]?: ComponentType<PanelProps<Own>> } = panels;
   loaded[kind] = await BLOCKS[kind].panel();
