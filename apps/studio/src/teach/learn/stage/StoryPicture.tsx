@@ -131,10 +131,15 @@ function StoryFloors(props: StoryPictureProps) {
     room.isSlide && (rule ?? join) ? [] : people.filter((person) => !unfolded.includes(person));
   const event = now?.event;
   const sender = rule && event?.kind !== 'stage' ? event?.triggers[0] : undefined;
+  // A revealed verdict shares the slide's height with the answers.
+  const hasVerdictAndAnswers =
+    script.hasQuestion && !isMasked && hasVectors && race?.verdict !== undefined;
   const linesOf = (person: (typeof people)[number]) =>
     linesAround(
       person,
-      room.isSlide && (hasHistory || join) ? Math.min(room.lines, cut ? 2 : 1) : room.lines,
+      room.isSlide && (hasHistory || hasVerdictAndAnswers || join)
+        ? Math.min(room.lines, cut ? 2 : 1)
+        : room.lines,
     );
 
   const { copies = [], replicas = [] } = events.at(-1) ?? {};
