@@ -5,7 +5,9 @@ import { documentStore, getDocument } from '../../base/document/document-store.t
 import { optionsOf, toDagBody } from '../../base/document/document.ts';
 import { FORM_FUNCTIONS } from '../../base/document/forms.ts';
 import { functionStoreOf } from '../../base/document/function-store.ts';
+import { earlierPrefixOf } from '../../base/blocks/kinds/each/only-new.ts';
 import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
+import { renameCommands } from '../drawing/card-edits.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { differenceLinesOf } from '../drawing/block-updates.ts';
@@ -113,6 +115,35 @@ test('a pasted box remembers its items under a prefix of its own', () => {
     'seen:orders-a1:',
     expect.stringMatching(/^seen:orders-(?!a1:)\w+:$/u),
   ]);
+});
+
+test('a box gets its prefix back when Only new items is switched off and on', () => {
+  const drawer = boxWith(ONLY_NEW, POST);
+  const published = drawer.sketch.document;
+  drawer.change('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
+  expect(earlierPrefixOf('all-list', drawer.history)).toBe('seen:orders-a1:');
+  const reopened = new Drawer(toDagBody(drawer.sketch.document));
+  expect(earlierPrefixOf('all-list', reopened.history, published)).toBe('seen:orders-a1:');
+});
+
+test.each([
+  ['renamed', (drawer: Drawer) => drawer.edit(renameCommands(drawer.sketch, 'all', 'first'))],
+  ['deleted', (drawer: Drawer) => drawer.remove('all')],
+])('a new box does not inherit the prefix of a %s box that had its name', (_how, freeName) => {
+  const drawer = boxWith(ONLY_NEW, POST);
+  const published = drawer.sketch.document;
+  freeName(drawer);
+  drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
+  expect(earlierPrefixOf('all-list', drawer.history, published)).toBeUndefined();
+});
+
+test('a box does not take a published prefix that another box of the draft has', () => {
+  const drawer = boxWith(ONLY_NEW, POST);
+  const published = drawer.sketch.document;
+  drawer.edit(renameCommands(drawer.sketch, 'all', 'first'));
+  drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
+  const reopened = new Drawer(toDagBody(drawer.sketch.document));
+  expect(earlierPrefixOf('all-list', reopened.history, published)).toBeUndefined();
 });
 
 /** The server has the code of 1.3.0 under the plain names, and today's under those with a 2. */

@@ -7,20 +7,9 @@ import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
 import { keysAddress } from '../../../address/addresses.ts';
 import { documentStore } from '../../../document/document-store.ts';
 import { isFieldChip } from '../../../document/form-values.ts';
-import { storedFormOf } from '../../../document/forms.ts';
-import { nodeIn } from '../../../document/outputs.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { memberAt } from '../../preview.ts';
-import { NEW_ITEMS_DEFAULT, NEW_ITEMS_MAX, withOnlyNew } from './only-new.ts';
-
-/** The prefix that the box had last, in this draft or as it is published. */
-function earlierPrefixOf(list: string): string | undefined {
-  const { history, saved } = documentStore.getState();
-  return [...(saved ? [saved.document] : []), ...history.documents.slice(0, history.done)]
-    .map((document) => storedFormOf(nodeIn(document, list)))
-    .map((form) => (form?.block === 'each' ? form.onlyNew?.prefix : undefined))
-    .findLast((prefix) => prefix !== undefined);
-}
+import { earlierPrefixOf, NEW_ITEMS_DEFAULT, NEW_ITEMS_MAX, withOnlyNew } from './only-new.ts';
 
 export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
   const { onlyNew, by, ...plain } = form;
@@ -31,7 +20,10 @@ export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
     return typeof id === 'string' || typeof id === 'number' ? String(id) : [];
   });
   const repeated = onlyNew === undefined ? ids.find((id, at) => ids.indexOf(id) < at) : undefined;
-  const switchOn = () => edit(withOnlyNew(form, earlierPrefixOf(card.entry)));
+  function switchOn() {
+    const { history, saved } = documentStore.getState();
+    edit(withOnlyNew(form, earlierPrefixOf(card.entry, history, saved?.document)));
+  }
   return (
     <>
       <Check
