@@ -6,6 +6,7 @@ import { optionsOf, toDagBody } from '../../base/document/document.ts';
 import { FORM_FUNCTIONS } from '../../base/document/forms.ts';
 import { functionStoreOf } from '../../base/document/function-store.ts';
 import { earlierPrefixOf } from '../../base/blocks/kinds/each/only-new.ts';
+import { playEach } from '../../base/blocks/kinds/each/run.ts';
 import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { faultsOf } from '../drawing/faults.ts';
@@ -144,6 +145,16 @@ test('a box does not take a published prefix that another box of the draft has',
   drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
   const reopened = new Drawer(toDagBody(drawer.sketch.document));
   expect(earlierPrefixOf('all-list', reopened.history, published)).toBeUndefined();
+});
+
+test.each([
+  ['lines.0.sku', { lines: [{ sku: 'a' }] }],
+  ['lines[0].sku', { lines: [{ sku: 'a' }] }],
+  ['["order.id"]', { 'order.id': 'a' }],
+  ['.', 'a'],
+])('items are told apart by the path %s, as by an eachKey', async (keyBy, item) => {
+  const form = { ...BLANK_FORMS.each, list: [item], keyBy };
+  expect((await playEach(form, { results: new Map() })).items).toEqual([{ id: 'a', item }]);
 });
 
 /** The server has the code of 1.3.0 under the plain names, and today's under those with a 2. */

@@ -1,11 +1,12 @@
 /** The first node of a *For each*. */
+import { valueAtSteps } from '@stormglass/core';
 import type { FormOf, OnlyNew } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
 import { holdAll } from '../../code/conditions.ts';
 import { blamed, fillNeeded, valueError } from '../../code/fill.ts';
 import { inKey } from '../../code/in-key.ts';
 import { failUnlessStopping } from '../../code/limit.ts';
-import { memberAt, shortText } from '../../code/read-as.ts';
+import { shortText } from '../../code/read-as.ts';
 
 /** An item with the name that its node's `eachKey` reads. No two items of a list have the same. */
 export interface KeyedItem {
@@ -79,7 +80,7 @@ export async function idOf(
     if (onlyNew.prefix.length + id.length <= 1000) return id;
     throw new RangeError(`The id ${shortText(id)} is too long for a key.`);
   }
-  const id = keyBy && memberAt(scope.item, keyBy.split('.').filter(Boolean));
+  const id = keyBy && valueAtSteps(scope.item, keyBy.split('.').filter(Boolean));
   const isUsable = typeof id === 'number' || (typeof id === 'string' && id.length <= 1000);
   return isUsable ? String(id).toWellFormed() : '';
 }
