@@ -211,3 +211,11 @@ test.each([
   const faults = faultsOf(getSketch(openReleased(boxWith(settings, inner))));
   expect(faults.some(({ kind }) => kind === 'outdated-code')).toBe(isError);
 });
+
+test.each([
+  [[{ $item: 'order' }, { $item: 'line' }], 'error'],
+  [[{ $item: 'order' }, ':', { $item: 'line' }], undefined],
+])('an id of %j, whose fields could run together, has the problem %s', (parts, severity) => {
+  const drawer = boxWith({ ...ONLY_NEW, by: { $text: parts } }, POST);
+  expect(warningOf(drawer, 'joined-fields')?.severity).toBe(severity);
+});

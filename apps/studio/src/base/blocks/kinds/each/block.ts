@@ -1,6 +1,6 @@
 /** The block *For each*. */
 import { Copy } from 'lucide-react';
-import { chipsOf, EMPTY, shapeOf } from '../../../document/form-values.ts';
+import { chipsOf, EMPTY, type FormValue, shapeOf } from '../../../document/form-values.ts';
 import type { Output } from '../../../document/outputs.ts';
 import { fieldName, nameAfter } from '../../node-names.ts';
 import { words } from '../../parts.ts';
@@ -14,6 +14,15 @@ const SOME_FAILED: Output = { when: 'result.failed > 0' };
 const LOOK = { icon: Copy, tone: 'flow', group: 'Flow', firstName: 'each' } as const;
 const BLANK = { block: 'each', list: EMPTY, match: 'all', conditions: [] } as const;
 const FIELDS = ['items', 'results', 'count', 'failed', 'failures'];
+
+/** Without a separator, the fields 1 and 23 give the same id as 12 and 3, and one item would never run. */
+function hasAdjacentFields(by: FormValue): boolean {
+  const shape = shapeOf(by);
+  const parts = shape.kind === 'text' ? shape.parts.filter((part) => part !== '') : [];
+  return parts.some(
+    (part, at) => at > 0 && typeof part !== 'string' && typeof parts[at - 1] !== 'string',
+  );
+}
 
 export const eachBlock: Block<'each'> = {
   entries: [
@@ -60,6 +69,18 @@ export const eachBlock: Block<'each'> = {
     fields: onlyNew?.thenStop ? [...FIELDS, 'hasMore'] : FIELDS,
   }),
   check({ onlyNew, by = '' }) {
+    if (onlyNew !== undefined && hasAdjacentFields(by))
+      return [
+        {
+          severity: 'error',
+          kind: 'joined-fields',
+          row: 'by',
+          headline: [
+            'Two fields of By run together, so different items could get the same id.',
+            'Type a separator such as `:` between them.',
+          ],
+        },
+      ];
     const hasId = shapeOf(by).kind === 'empty' || chipsOf(by).some((chip) => '$item' in chip);
     // All items would have one id, and only the first would ever run.
     return onlyNew === undefined || hasId
