@@ -222,6 +222,7 @@ export { maskLinks } from './triggers/link-text.ts';
 export { warningsOfIndex } from './batches/index-warnings.ts';
 export { warningsOfIgnored } from './triggers/closed-ports.ts';
 export { parseRequestPath } from './triggers/request-path.ts';
+export { sweepDeliveries } from './triggers/sweep-deliveries.ts';
 export { triggerNotFound } from './triggers/triggers.ts';
 export type { CountedGroup } from './directory/run-groups.ts';
 export type { FailedMember, FailurePage } from './ports/run-history.ts';

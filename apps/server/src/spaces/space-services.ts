@@ -16,6 +16,7 @@ import {
   type ManagedServices,
   ServiceList,
   type SpaceControl,
+  sweepDeliveries,
 } from '@stormglass/control';
 import { type FunctionDefinition, hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
 import { draftIdOf, problemOf } from '@stormglass/contract';
@@ -234,6 +235,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       listening(() => cluster.router.watch(needsEvents)),
       listening(record),
       ofController,
+      // This needs the index of failed runs, which the test kit's history in memory does not have.
+      { start: (term) => sweepDeliveries({ ...control, onBug: deps.onBug }, term) },
       forgettingMaintenance({
         forgetter,
         nowMs: () => lastingMsOf(cluster, history.nowMs()),

@@ -35,7 +35,6 @@ import type { LoopSettings } from '../triggers/lineages.ts';
 import { NoteRuns } from '../triggers/note-runs.ts';
 import { bindPorts } from '../triggers/open-ports.ts';
 import { Schedules } from '../triggers/schedules.ts';
-import { sweepDeliveries } from '../triggers/sweep-deliveries.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { detailsOfHolds } from './hold-details.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
@@ -299,7 +298,6 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     { start: () => noteRuns.start(scheduling.signal) },
     { start: () => failureTriggers.start(scheduling.signal) },
     { start: () => concernNotices.start(scheduling.signal) },
-    { start: (term) => sweepDeliveries({ invocations, runs, triggers, onBug }, term) },
     { start: () => schedules.start(scheduling.signal), stop: stopSchedules },
     // The next controller finds the waiting invocations in the store.
     { stop: () => queueing.abort() },
