@@ -116,11 +116,11 @@ test('the picture has the lines of accesses, the stale copy, and the update that
     { sourceLine: 2 },
     { cargo: [{ key: 'balance', preview: '110' }] },
   ]);
-  expect(floorsOf(played, play, play, 'balance')).toMatchObject({
+  expect(floorsOf(played, play, 'balance')).toMatchObject({
     caches: [
       { isStale: false, rows: [{ preview: '110' }] },
       { isStale: true, rows: [{ preview: '100' }] },
     ],
-    verdict: { title: 'Stale' },
+    comparison: { kind: 'stale', workers: ['w2'] },
   });
 });
