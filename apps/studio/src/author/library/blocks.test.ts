@@ -10,6 +10,8 @@ test.each([
   ['switch', 'If'],
   ['merge', 'Count'],
   ['count', 'Count'],
+  ['http', 'HTTP request'],
+  ['schedule', 'Schedule'],
   ['Slack', 'HTTP request'],
   ['form', 'Endpoint'],
   ['webhook', 'Endpoint'],

@@ -46,7 +46,7 @@ export const SUB_DAG = other('dag', 'Code', 'Another DAG as a node', 'dag subdag
 export const NEW_FUNCTION = other('new', 'Code', '', 'code javascript python');
 
 const ENTRIES: readonly BlockEntry[] = [
-  other('http', 'Start and answer', 'Run it when a URL is called', 'webhook trigger form'),
+  other('http', 'Start and answer', 'Run it when a URL is called', 'http webhook trigger form'),
   other('schedule', 'Start and answer', 'Run it at set times', 'cron timer trigger daily hourly'),
   ...BLOCK_KINDS.flatMap((block) =>
     BLOCKS[block].entries.map(({ blank, id = block, ...entry }) => ({
@@ -87,11 +87,13 @@ const wordsOf = (text: string): string[] =>
 
 /** Lower is better; `undefined` if the entry does not match. */
 function rankOf(
-  { id, title, searchWords }: BlockEntry,
+  { id, title, searchWords, choice }: BlockEntry,
   typed: readonly string[],
 ): number | undefined {
   const [ofTitle, others] = [wordsOf(title), wordsOf(searchWords)];
-  if (typed.join('-') === id || typed.join(' ') === ofTitle.join(' ')) return 0;
+  // An endpoint's id is `http`, but a search for that word means an HTTP request.
+  const isId = typed.join('-') === id && !isTrigger(choice.block);
+  if (isId || typed.join(' ') === ofTitle.join(' ')) return 0;
   const ranks = typed.map((word) => {
     const isWord = (known: string) => known === word || `${known}s` === word;
     const begins = (known: string) => known.startsWith(word);
