@@ -244,7 +244,7 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await expect(page.getByTestId('marks')).toBeHidden();
   await block.add('Respond');
   await studio.pressPublish();
-  await page.getByRole('button', { name: 'Use Serializable' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Run at Serializable' }).click();
   await expect(page.getByRole('dialog')).toContainText('at the level Serializable');
   await studio.confirmPublish();
   await studio.expectSaved();

@@ -13,6 +13,7 @@ import { WarningButtons } from '../problems/WarningButtons.tsx';
 import type { Fix } from '../drawing/finding.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import styles from '../paths/Words.module.css';
+import dialogStyles from './PublishDialog.module.css';
 
 interface DagWarningsProps {
   /** The server's. */
@@ -68,22 +69,18 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
         </Notice>
       )}
       {ofCards.map((warning) => (
-        <Notice
-          key={`${warning.card} ${warning.kind}`}
-          tone="warning"
-          data-testid={warning.kind}
-          actions={
+        <Notice key={`${warning.card} ${warning.kind}`} tone="warning" data-testid={warning.kind}>
+          <strong>
+            {warning.card}: {withCode(warning.headline[0])}
+          </strong>{' '}
+          {withCode(warning.headline[1])}
+          <div className={dialogStyles['fixes']}>
             <WarningButtons
               warning={warning}
               onFix={(fix) => apply(warning, fix)}
               onToggled={onEdited}
             />
-          }
-        >
-          <strong>
-            {warning.card}: {withCode(warning.headline[0])}
-          </strong>{' '}
-          {withCode(warning.headline[1])}
+          </div>
         </Notice>
       ))}
       {others.length > 0 && <WarningList title="A DAG may not run as drawn" warnings={others} />}
