@@ -3,6 +3,7 @@ import { getKey, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
+import { idle } from '../drivers/idle.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test('two runs of a Count merge, and its function is in no list', async ({ studio, api, page }) => {
@@ -59,13 +60,16 @@ test('the plus finds a setting, and Undo removes a function that it made', async
   await studio.open();
   await studio.startEmpty();
   async function quickAdd(text: string) {
-    await page.getByTestId('start').focus();
+    await idle(page);
+    await expect(page.getByTestId('start')).toBeVisible();
+    await page.getByTestId('canvas').focus();
     await studio.press('n');
     await page.getByTestId('quick-add').fill(text);
     await studio.press('Enter');
   }
   await quickAdd('ttl');
   await expect(page.getByRole('checkbox', { name: 'Expires after' })).toBeChecked();
+  await expect(page.getByRole('textbox', { name: 'Key', exact: true })).toBeFocused();
   await quickAdd('tidyUp');
   await expect(page.getByTestId('library-item-tidyUp')).toBeVisible();
   await page.getByRole('button', { name: /^Undo/u }).click();
