@@ -1,4 +1,6 @@
-/** At every event of every shipped lesson, at every level, the verdicts and joins follow from the drawn rows. */
+/**
+ * At every event of every shipped lesson, at every level, the verdicts and joins follow from the drawn rows.
+ */
 import { allLevels } from '@stormglass/core';
 import { playStory } from '@stormglass/lessons/engine';
 import { parseLesson } from '@stormglass/lessons/read';
