@@ -17,3 +17,10 @@ test('each table has all seven levels, and names one that prevents its story', (
     }
   }
 });
+
+test('no lesson says that a level forbids stale reads, or that a cache can recognise one', () => {
+  // Below Serializable a level refuses only what is too old for the session, and serves other stale copies.
+  const falseClaim =
+    /(?:nothing [^.]*|refuses [^.]*|(?:sees|know) that its [^.]*|turns? out (?:to be )?)stale/giu;
+  for (const { lesson, text } of shipped) expect(text.match(falseClaim), lesson.id).toBeNull();
+});

@@ -59,7 +59,7 @@ export const levels: readonly LevelWords[] = [
   {
     level: 'causal-cut',
     words: levelWords('causal-cut'),
-    sentence: 'As Causal, and nothing read later reveals that an earlier read was already stale.',
+    sentence: 'As Causal, and nothing read later reveals that an earlier read was too old.',
     answers: ['yes', 'yes', 'yes', 'no'],
   },
   {
