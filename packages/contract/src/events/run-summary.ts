@@ -2,6 +2,7 @@
  * The few facts by which a list says what a run did: its first request and its first key.
  */
 import * as z from 'zod';
+import { blockCallTest, claimKeysOf } from './block-calls.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
 
 export const runSummary = z.object({
@@ -13,7 +14,7 @@ export const runSummary = z.object({
   requests: z.number(),
   /** The first key that it has committed, with `put`, `merge` or `delete` as its last `operation`. */
   write: z.object({ key: z.string(), operation: z.string() }).optional(),
-  /** The number of keys that it has committed. */
+  /** The number of keys that it has committed, without those in which *Only new items* remembers items. */
   keys: z.number(),
   /** Present if an item of a list has failed, also if the run went on. `total` counts the items of all its lists. */
   items: z.object({ failed: z.number(), total: z.number() }).optional(),
@@ -41,8 +42,11 @@ export const SUMMARY_KINDS: ReadonlySet<string> = new Set([
   'storage.merged',
 ]);
 
-// The studio's blocks log these lines. An item that the filter cannot test has no call of its own.
-const UNTESTED_ITEM = 'The filter cannot test an item,';
+/** The result of a box's first node begins with its counts, so a cut result still has them. */
+const FILTER_COUNTS = /^\{"listed":\d+,"untested":(\d+)/u;
+
+/** The blocks with the setting *At most*. They log no text of a user, and name their limit in this line. */
+const LIMITED_BLOCKS = ['blockList', 'blockFind', 'blockRequest', 'blockRow'];
 const STOPPED = /^Stopped at the limit of (\d+ [a-z ]+)\.$/u;
 
 /** A restart abandons the earlier attempts of its segment. */
@@ -64,22 +68,27 @@ function lastAttemptsOf(events: readonly RuntimeEvent[]) {
 function listFactsOf(events: readonly RuntimeEvent[]): Pick<RunSummary, 'items' | 'stoppedAt'> {
   const lengths = new Map<string, number>();
   const failedItems = new Set<string>();
-  const lines: string[] = [];
+  const [isFilter, isLimited] = [blockCallTest(events, ['blockList']), blockCallTest(events, LIMITED_BLOCKS)];
+  // An item that has failed in the filter has no call of its own.
+  const failedInFilter = new Map<string, number>();
+  let stoppedAt: string | undefined;
   for (const event of lastAttemptsOf(events)) {
     const { node = '' } = event;
-    if (event.kind === 'log') lines.push(event.text);
-    else if (event.kind === 'function.started') {
+    if (event.kind === 'log') {
+      if (isLimited(node)) stoppedAt ??= STOPPED.exec(event.text)?.[1];
+    } else if (event.kind === 'function.started') {
       if (event.items !== undefined) lengths.set(node, event.items);
+    } else if (isFilter(node)) {
+      failedInFilter.set(node, Number(FILTER_COUNTS.exec(event.result ?? '')?.[1] ?? 0));
     } else if (node.endsWith(']') && lengths.has(node.replace(/\[\d+\]$/u, ''))) {
       // A later try of the item may succeed.
       if (event.status === 'failed') failedItems.add(node);
       else failedItems.delete(node);
     }
   }
-  const untested = lines.filter((line) => line.startsWith(UNTESTED_ITEM)).length;
+  const untested = [...failedInFilter.values()].reduce((sum, count) => sum + count, 0);
   const failed = failedItems.size + untested;
   const total = [...lengths.values()].reduce((sum, length) => sum + length, untested);
-  const [stoppedAt] = lines.flatMap((line) => STOPPED.exec(line)?.[1] ?? []);
   return { ...(failed > 0 && { items: { failed, total } }), ...(stoppedAt && { stoppedAt }) };
 }
 
@@ -101,6 +110,7 @@ export function summaryOf(events: readonly RuntimeEvent[]): TraceSummary {
       requests.set(`${segment} ${request}`, { method, url });
     }
   }
+  for (const claim of claimKeysOf(events)) committed.delete(claim);
   const unsafe = [...requests.values()].filter(({ method }) => !SAFE_METHODS.has(method));
   const summarized = unsafe.length > 0 ? unsafe : [...requests.values()];
   const key = [...operations.keys(), ...committed].find((one) => committed.has(one));

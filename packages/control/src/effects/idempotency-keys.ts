@@ -3,8 +3,8 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { RequestEffect } from '@stormglass/contract';
-import { withoutCallKey } from '@stormglass/core';
+import { claimKeysOf, type RequestEffect } from '@stormglass/contract';
+import { ownMemberOf, withoutCallKey } from '@stormglass/core';
 import { keySourceOf } from '../protocol/run-record.ts';
 import { committedSegmentsOf, jsonOrNothing, type TracedRun } from './traced-run.ts';
 
@@ -43,15 +43,25 @@ const callsOf = (runs: readonly TracedRun[], areCommitted: boolean) =>
 const resultsOf = (calls: ReturnType<typeof callsOf>): string[] =>
   calls.flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
 
-/** *Only new items* derives an item's idempotency keys in this way from the key that remembers the item. */
-const committedKeyDigestsOf = (runs: readonly TracedRun[]): string[] =>
-  runs.flatMap((traced) => {
-    const segments = committedSegmentsOf(traced);
-    return traced.events
-      .filter((event) => event.kind === 'cache.write')
-      .filter(({ segment = 1 }) => segment <= segments)
-      .map(({ key }) => bytesToHex(sha256(utf8ToBytes(key))).slice(0, DIGEST_LENGTH));
+/**
+ * *Only new items* derives an item's idempotency keys in this way from the key that remembers the item. That
+ * key follows from the item's id, so it is the same in a retry even if the run has not committed it.
+ */
+const claimDigestsOf = (runs: readonly TracedRun[]): string[] =>
+  runs
+    .flatMap(({ events }) => [...claimKeysOf(events)])
+    .map((key) => bytesToHex(sha256(utf8ToBytes(key))).slice(0, DIGEST_LENGTH));
+
+/** A block in a *For each* ends its idempotency keys with its name, which may have digits. */
+function blockSuffixesOf(program: TracedRun['program'] | undefined): string[] {
+  return (program?.dag?.nodes ?? []).flatMap((node) => {
+    const row = ownMemberOf(node.arguments?.['form'], 'row');
+    return (Array.isArray(row) ? row : []).flatMap((block: unknown) => {
+      const name = ownMemberOf(block, 'firstId') ?? ownMemberOf(block, 'id');
+      return typeof name === 'string' ? `-${name}` : [];
+    });
   });
+}
 
 export function keyJudgeOf(
   runs: readonly TracedRun[],
@@ -75,11 +85,13 @@ export function keyJudgeOf(
   const isFixed = (word: string): boolean =>
     lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
+  const blockSuffixes = blockSuffixesOf(runs.at(-1)?.program).toSorted((a, b) => b.length - a.length);
+
   /** Computed on first use, since most idempotency keys contain no digest. */
   let digests: ReadonlySet<string> | undefined;
   function withoutKnownDigests(key: string): string {
     return key.replaceAll(DIGEST, (digest) => {
-      digests ??= new Set(committedKeyDigestsOf(runs));
+      digests ??= new Set(claimDigestsOf(runs));
       return digests.has(digest) ? ' ' : digest;
     });
   }
@@ -87,7 +99,8 @@ export function keyJudgeOf(
   function isConstant(key: string, uses: readonly KeyUse[]): boolean {
     const ofFamily = uses.filter(({ isByDryRun }) => isByDryRun !== true);
     if (new Set(ofFamily.map(({ invocation }) => invocation)).size > 1) return true;
-    const own = withoutKnownDigests(withoutCallKey(key, first));
+    const suffix = blockSuffixes.find((candidate) => key.endsWith(candidate)) ?? '';
+    const own = withoutKnownDigests(withoutCallKey(key.slice(0, key.length - suffix.length), first));
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
     // That all tries had the same key proves nothing: it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);

@@ -299,6 +299,8 @@ export const concern = z.object({
   /** These two of a `repeated-request` since 1.3.0. The cases are the ids of the judge's findings. */
   host: z.string().optional(),
   cases: z.array(z.string()).optional(),
+  /** As in the mark of a `repeated-request`. Absent up to 1.3.0. */
+  isAbandoned: z.boolean().optional(),
   /** If absent, as up to 1.2.0, the entry is dismissed with its succeeded run. */
   isDismissed: z.boolean().optional(),
   /** The run is that of a failure trigger, or follows from one. */

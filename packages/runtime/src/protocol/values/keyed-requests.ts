@@ -143,6 +143,8 @@ export const requestMark = z.object({
   message: z.string(),
   /** The ids of the findings. */
   cases: z.array(z.string()),
+  /** The message is about a request of an abandoned attempt, try or run. Absent up to 1.3.0. */
+  isAbandoned: z.boolean().optional(),
 });
 export type RequestMark = z.infer<typeof requestMark>;
 

@@ -14,20 +14,21 @@ const KEYLESS = ' keyless';
 export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
-const OF_EARLIER_ATTEMPT = 'An earlier attempt, try or run has sent';
-const ABANDONED_OPENINGS = [OF_EARLIER_ATTEMPT, 'An abandoned attempt', 'A fault has interrupted'];
+/** The wording of 1.3.0, which must not follow later changes of the messages. */
+const ABANDONED_OPENINGS = ['An earlier attempt, try or run has sent', 'An abandoned attempt', 'A fault has interrupted'];
 const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
 
 /**
  * Whether a run has this mark because it has repeated or abandoned a request, and not only because no
- * committed call has an answer. In a stored mark, only the message tells the kind `open` from those.
+ * committed call has an answer. A mark that 1.3.0 has stored lacks `isAbandoned`, so its message decides.
  */
 export const isMarkOfRepeat = ({
   message,
   cases,
-}: Pick<RequestMark, 'message' | 'cases'>): boolean =>
+  isAbandoned = ABANDONED_OPENINGS.some((opening) => message.startsWith(opening)),
+}: Pick<RequestMark, 'message' | 'cases' | 'isAbandoned'>): boolean =>
   cases.some((id) => isKeylessCase(id) || MISMATCH_CASE.test(id)) ||
-  (cases.length > 0 && ABANDONED_OPENINGS.some((opening) => message.startsWith(opening)));
+  (cases.length > 0 && isAbandoned);
 
 const CHECK = "Check the service's records.";
 const SAME_CONTENT = 'Keep the time and random values out of the key, the URL and the body.';
@@ -77,12 +78,13 @@ const TEXTS: Readonly<
     `request with the key ${JSON.stringify(finding.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
     'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
   open: (request, finding) =>
-    `${OF_EARLIER_ATTEMPT} ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
+    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
     `The service may have acted on something that the run has not committed. ${CHECK}`,
   uncommitted: (request, finding) =>
     `The service has taken ${request} ${withKey(finding)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,
   unanswered: (request, finding) =>
-    `The run has sent ${request} ${withKey(finding)}, and no committed call has learnt what became of it. The service may have acted. ${CHECK}`,
+    `The run has sent ${request} ${withKey(finding)}, ` +
+    `and has recorded no response, or only a server error such as 500. The service may have acted all the same. ${CHECK}`,
 };
 
 /** A mark with its line for the log. */
@@ -113,6 +115,7 @@ function markOf(host: string, first: RequestFinding, all: readonly RequestFindin
     node: topNodeOf(first.node),
     message: [...texts, harmlessRemedy(host)].join(' '),
     cases: all.map(({ id = host }) => id).slice(-MARKED_CASES_MAX),
+    isAbandoned: first.kind === 'open',
   };
 }
 

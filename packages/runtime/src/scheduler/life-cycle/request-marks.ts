@@ -67,7 +67,7 @@ function withAbandoned(
   const key = conflictKeyOf(invocation);
   const isFinal = keyless.length > 0 || judged?.line?.repeatedRequest !== undefined;
   return {
-    mark: { host, node, message: text, cases: [...(judged?.mark.cases ?? []), ...own] },
+    mark: { host, node, message: text, cases: [...(judged?.mark.cases ?? []), ...own], isAbandoned: true },
     line: {
       level: 'warn',
       node,

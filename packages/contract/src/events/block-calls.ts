@@ -1,0 +1,29 @@
+/** Tells the events of the studio's blocks from those of users' code, by the function that a call has run. */
+import type { RuntimeEvent } from './runtime-event.ts';
+
+/** A number follows the name if a function with other code has it. */
+const stemOf = (name: string): string => name.replace(/\d+$/u, '');
+
+/** A test of whether the call at a path has run one of the block functions with these names. */
+export function blockCallTest(
+  events: readonly RuntimeEvent[],
+  functions: readonly string[],
+): (path: string | undefined) => boolean {
+  const paths = new Set(
+    events.flatMap((event) =>
+      event.kind === 'function.started' && functions.includes(stemOf(event.function))
+        ? event.node
+        : [],
+    ),
+  );
+  // The trace omits the starts of a long list's items, which run the function of their node.
+  return (path = '') => paths.has(path) || paths.has(path.replace(/\[\d+\]$/u, ''));
+}
+
+/** The keys in which *Only new items* remembers its items. Only a box's first and last node write them. */
+export function claimKeysOf(events: readonly RuntimeEvent[]): ReadonlySet<string> {
+  const isOfBox = blockCallTest(events, ['blockList', 'blockCount']);
+  return new Set(
+    events.flatMap((event) => (event.kind === 'cache.write' && isOfBox(event.node) ? event.key : [])),
+  );
+}
