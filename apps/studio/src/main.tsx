@@ -11,6 +11,7 @@ import './base/design/tokens.css';
 import './base/design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
 import './base/backend/no-eval.ts';
+import { DraftConsent } from './app/DraftConsent.tsx';
 import { App } from './app/App.tsx';
 import { serverUrl } from './base/address/base-path.ts';
 import { spaceOfPath, spacePrefix } from './base/address/space-address.ts';
@@ -43,7 +44,9 @@ if (root !== null) {
       <I18nProvider locale="en-US">
         <BackendContext value={backend}>
           <Router base={spacePrefix(backend.space)} aroundNav={keepPresenting}>
-            <App />
+            <DraftConsent>
+              <App />
+            </DraftConsent>
           </Router>
         </BackendContext>
       </I18nProvider>

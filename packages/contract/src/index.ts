@@ -351,7 +351,7 @@ export {
   openedFields,
   requestFieldsIn,
 } from './values/input-fields.ts';
-export { claimKeysOf } from './events/block-calls.ts';
+export { blockCallTest, CLAIMING_BLOCKS, claimKeysOf } from './events/block-calls.ts';
 export { parseBeginning } from './values/json-beginning.ts';
 export {
   type RunSummary,

@@ -1,4 +1,4 @@
-/** The question before a draft's *Run* that would change real keys for good. */
+/** The question before a draft's *Run* or *Send traffic* that would change real keys for good. */
 import { getSketch } from '../author/drawing/use-drawing.ts';
 import { type DraftRisk, draftRisksOf } from '../author/problems/draft-risks.ts';
 import type { Backend } from '../base/backend/backend.ts';
@@ -19,17 +19,25 @@ export function unacceptedRisksOf(backend: Backend): readonly DraftRisk[] {
 
 interface RealKeysDialogProps {
   readonly risks: readonly DraftRisk[];
+  readonly action?: 'Run' | 'Send traffic';
   readonly onRun: () => void;
-  readonly onTry: () => void;
+  /** Absent if there is no dry run of the action. */
+  readonly onTry?: () => void;
   readonly onClose: () => void;
 }
 
-export function RealKeysDialog({ risks, onRun, onTry, onClose }: RealKeysDialogProps) {
+export function RealKeysDialog({
+  risks,
+  action = 'Run',
+  onRun,
+  onTry,
+  onClose,
+}: RealKeysDialogProps) {
   function accept() {
     const { base } = documentStore.getState().history;
     accepted.set(base, new Set([...(accepted.get(base) ?? []), ...risks.map(({ text }) => text)]));
-    onClose();
     onRun();
+    onClose();
   }
   return (
     <Dialog
@@ -41,11 +49,13 @@ export function RealKeysDialog({ risks, onRun, onTry, onClose }: RealKeysDialogP
           <Button variant="plain" onPress={onClose}>
             Cancel
           </Button>
-          <Button data-testid="dry-run-instead" onPress={() => (onClose(), onTry())}>
-            Try it as a dry run
-          </Button>
+          {onTry && (
+            <Button data-testid="dry-run-instead" onPress={() => (onClose(), onTry())}>
+              Try it as a dry run
+            </Button>
+          )}
           <Button variant="primary" data-testid="run-for-real" onPress={accept}>
-            Run
+            {action}
           </Button>
         </>
       }
@@ -56,7 +66,7 @@ export function RealKeysDialog({ risks, onRun, onTry, onClose }: RealKeysDialogP
           <b>{card}</b> {text}.
         </p>
       ))}
-      <p>A dry run writes and sends nothing.</p>
+      {onTry && <p>A dry run writes and sends nothing.</p>}
     </Dialog>
   );
 }

@@ -20,10 +20,15 @@ export function blockCallTest(
   return (path = '') => paths.has(path) || paths.has(path.replace(/\[\d+\]$/u, ''));
 }
 
-/** The keys in which *Only new items* remembers its items. Only a box's first and last node write them. */
+/** The first and the last node of a *For each*. They use no keys but those of *Only new items*. */
+export const CLAIMING_BLOCKS = ['blockList', 'blockCount'];
+
+/** The keys in which *Only new items* remembers its items. */
 export function claimKeysOf(events: readonly RuntimeEvent[]): ReadonlySet<string> {
-  const isOfBox = blockCallTest(events, ['blockList', 'blockCount']);
+  const isOfBox = blockCallTest(events, CLAIMING_BLOCKS);
   return new Set(
-    events.flatMap((event) => (event.kind === 'cache.write' && isOfBox(event.node) ? event.key : [])),
+    events.flatMap((event) =>
+      event.kind === 'cache.write' && isOfBox(event.node) ? event.key : [],
+    ),
   );
 }

@@ -68,7 +68,10 @@ function lastAttemptsOf(events: readonly RuntimeEvent[]) {
 function listFactsOf(events: readonly RuntimeEvent[]): Pick<RunSummary, 'items' | 'stoppedAt'> {
   const lengths = new Map<string, number>();
   const failedItems = new Set<string>();
-  const [isFilter, isLimited] = [blockCallTest(events, ['blockList']), blockCallTest(events, LIMITED_BLOCKS)];
+  const [isFilter, isLimited] = [
+    blockCallTest(events, ['blockList']),
+    blockCallTest(events, LIMITED_BLOCKS),
+  ];
   // An item that has failed in the filter has no call of its own.
   const failedInFilter = new Map<string, number>();
   let stoppedAt: string | undefined;

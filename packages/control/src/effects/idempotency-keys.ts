@@ -85,7 +85,9 @@ export function keyJudgeOf(
   const isFixed = (word: string): boolean =>
     lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
-  const blockSuffixes = blockSuffixesOf(runs.at(-1)?.program).toSorted((a, b) => b.length - a.length);
+  const blockSuffixes = blockSuffixesOf(runs.at(-1)?.program).toSorted(
+    (a, b) => b.length - a.length,
+  );
 
   /** Computed on first use, since most idempotency keys contain no digest. */
   let digests: ReadonlySet<string> | undefined;
@@ -100,7 +102,9 @@ export function keyJudgeOf(
     const ofFamily = uses.filter(({ isByDryRun }) => isByDryRun !== true);
     if (new Set(ofFamily.map(({ invocation }) => invocation)).size > 1) return true;
     const suffix = blockSuffixes.find((candidate) => key.endsWith(candidate)) ?? '';
-    const own = withoutKnownDigests(withoutCallKey(key.slice(0, key.length - suffix.length), first));
+    const own = withoutKnownDigests(
+      withoutCallKey(key.slice(0, key.length - suffix.length), first),
+    );
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
     // That all tries had the same key proves nothing: it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);

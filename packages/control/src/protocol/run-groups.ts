@@ -138,9 +138,13 @@ export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
  * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that edition 2027 had at its
  * release do, since operators rely on that limit to delete the data of all other runs.
  */
-const keepsWholeRun = ({ status }: RunRecord, { type, message, cases, isAbandoned }: Concern): boolean =>
+const keepsWholeRun = (
+  { status }: RunRecord,
+  { type, message, cases, isAbandoned }: Concern,
+): boolean =>
   type === 'missed-resume' ||
-  (status === 'succeeded' && (cases === undefined || isMarkOfRepeat({ message, cases, isAbandoned })));
+  (status === 'succeeded' &&
+    (cases === undefined || isMarkOfRepeat({ message, cases, isAbandoned })));
 
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;

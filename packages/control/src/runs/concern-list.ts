@@ -13,7 +13,10 @@ const isSameEntry = (a: Concern, b: Concern): boolean =>
 function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
   const known = new Set(before.cases);
   const newCases = (added.cases ?? []).filter((one) => !known.has(one));
-  if (newCases.length === 0) return hasLostCase ? { ...before, message: added.message, isAbandoned: added.isAbandoned } : before;
+  if (newCases.length === 0)
+    return hasLostCase
+      ? { ...before, message: added.message, isAbandoned: added.isAbandoned }
+      : before;
   return {
     ...added,
     // The node is part of the group's id.

@@ -16,6 +16,7 @@ import { slowestOf } from '../../base/picture/slowest.ts';
 import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { carriedText } from '../../base/run/marks/carried-versions.ts';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
+import { boxesOf } from '../../base/blocks/drawn-names.ts';
 import { NodeRunBody } from '../../base/run/marks/NodeRunBody.tsx';
 import { shapeOf } from '../../base/run/marks/refusal.ts';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
@@ -45,6 +46,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
   const earlier = useEarlierOfShown();
   const selected = useSelectedNode();
   const outgoing = useMemo(() => Map.groupBy(dag.edges, ({ from }) => from), [dag]);
+  const boxes = useMemo(() => boxesOf(dag), [dag]);
   const runOf = (id: string) => ownOrEarlier(own.get(id), earlier.get(id));
   const timeOf = (id: string) => times.get(id) ?? runOf(id)?.durationUs;
   // A person's thinking is no latency.
@@ -95,6 +97,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
               <NodeRunBody
                 node={node}
                 edges={edges}
+                box={boxes.find((box) => box.node.id === node.id)}
                 ranEdges={dag.edges}
                 isSink={edges.every(isErrorEdge)}
                 width={width}

@@ -1,6 +1,11 @@
 /** The headline of the run on the canvas. A failure, a conflict or a lost update takes it. */
 import { isCurrent } from '@stormglass/client';
-import type { InvocationStatus, Problem } from '@stormglass/contract';
+import {
+  blockCallTest,
+  CLAIMING_BLOCKS,
+  type InvocationStatus,
+  type Problem,
+} from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
 import { Copy, X } from 'lucide-react';
 import { useState } from 'react';
@@ -223,11 +228,16 @@ function Sentence({ run }: { readonly run: RunState }) {
   const requests = run.records
     .filter((record) => record.kind === 'fetch.finished')
     .filter((record) => record.status !== undefined && !record.replayed);
+  // The keys of *Only new items* are the box's bookkeeping.
+  const isClaim = blockCallTest(run.records, CLAIMING_BLOCKS);
+  const isOwn = ({ node }: { readonly node?: string | undefined }) => !isClaim(node);
   const update =
-    (refusal ?? shortfall) === undefined && requests.length === 0 ? shownUpdateOf(run) : undefined;
+    (refusal ?? shortfall) === undefined && requests.length === 0 && reads.every(isOwn)
+      ? shownUpdateOf(run)
+      : undefined;
   const isDryRun = run.outcome?.isDryRun === true;
   const written = [...run.nodes.values()].flatMap(({ writes, uncommitted }) =>
-    writes.filter((write) => uncommitted?.has(write) !== true),
+    writes.filter((write) => uncommitted?.has(write) !== true).filter(isOwn),
   );
   const text = update?.change
     ? `Done: ${update.key} ${update.change}.`
@@ -240,7 +250,7 @@ function Sentence({ run }: { readonly run: RunState }) {
           waitsAt: run.summary?.waitsAt ?? [],
           requests,
           written: written.toSorted((a, b) => a.seq - b.seq),
-          read: reads.map(({ key }) => key),
+          read: reads.filter(isOwn).map(({ key }) => key),
           isDryRun,
           shortfall,
         }),

@@ -26,6 +26,8 @@ import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { ItRan } from '../../inspect/inspector/ItRan.tsx';
+import { RanTwice } from '../../inspect/inspector/RanTwice.tsx';
+import { mergingNodeOf, useMergedRuns } from '../../base/picture/merged-runs-store.ts';
 import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { Grip } from './Grip.tsx';
 import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
@@ -68,6 +70,10 @@ function CardPanel({ card }: { readonly card: Card }) {
     program,
     useRun(({ records }) => records),
   );
+  const merged = useMergedRuns();
+  const twice = merged && kind === 'merge' && mergingNodeOf(merged) === id && (
+    <RanTwice merged={merged} />
+  );
   const ran = hasRun && (
     <DrawnTextContext value={drawn}>
       <ItRan
@@ -89,7 +95,7 @@ function CardPanel({ card }: { readonly card: Card }) {
       {isCodeShown ? (
         <BlockSource card={card} />
       ) : (
-        <AroundBody value={{ top, ran }}>
+        <AroundBody value={{ top, ran: twice || ran }}>
           {form === undefined && kind !== 'wait' ? (
             <FunctionPanel card={card} />
           ) : (

@@ -7,7 +7,7 @@ import type { NodeId } from '@stormglass/core';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { START } from '../../base/blocks/drawing.ts';
-import { getDocument } from '../../base/document/document-store.ts';
+import { documentStore } from '../../base/document/document-store.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { startNote } from './notes/note-gestures.ts';
@@ -46,9 +46,9 @@ import {
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { startPicking, usePickingKeys } from './interactions/use-picking-keys.ts';
 import { focusNode } from './focus-node.ts';
-import { getCallees } from '../../base/document/callee-store.ts';
-import { closeMark, markStore, openNextMark } from '../paths/mark-store.ts';
-import { pathsOf } from '../paths/paths.ts';
+import { closeMark, markStore } from '../paths/mark-store.ts';
+import { findProblems, isOpenWarning } from '../problems/find-problems.ts';
+import { showNextWarning } from '../problems/show-problem.ts';
 import type { Rollbacks } from '../triggers/rollbacks.ts';
 import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { nudge } from './nudge.ts';
@@ -121,7 +121,8 @@ function stepBack(backend: Backend): void {
 }
 
 function nextMark(backend: Backend, rollbacks: Rollbacks): void {
-  const { marks } = pathsOf(getDocument(), getCallees(backend), rollbacks);
+  const published = documentStore.getState().saved?.document;
+  const marks = findProblems(getSketch(backend), published, rollbacks).filter(isOpenWarning);
   const { name, isAsked } = markStore.getState();
   // What is amber or grey comes first, since it stops a run.
   const [fault] = getFaults(backend);
@@ -129,7 +130,7 @@ function nextMark(backend: Backend, rollbacks: Rollbacks): void {
   else if (marks.length === 0) showNote('Nothing is marked.');
   // A card that has opened by itself gets the focus first.
   else if (name !== undefined && !isAsked) markStore.setState({ isAsked: true });
-  else openNextMark(marks);
+  else showNextWarning(marks);
 }
 
 function renameSelected(): void {

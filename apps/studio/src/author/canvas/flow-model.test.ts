@@ -4,6 +4,7 @@ import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/do
 import { BLOCK_WIDTH, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { APPROVAL } from '../library/blocks.ts';
+import { Sketch } from '../drawing/sketch.ts';
 import { cardDataOf } from './flow-model.ts';
 import { flowProblemsOf } from './flow-problems.ts';
 import { type Scene, sceneAfter, wireOf, withDragged } from './scene.ts';
@@ -21,12 +22,11 @@ const documentWith = (...edges: DagEdge[]): DagDocument =>
   });
 
 function dataOf(scene: Scene, id: string) {
-  const { document, callees } = scene.input.sketch;
   const findings = {
     hasDags: true,
     ofCallees: new Map(),
     faults: new Map(),
-    flow: flowProblemsOf(document, callees),
+    flow: flowProblemsOf(scene.input.sketch),
   };
   return cardDataOf(scene, findings).get(id)!;
 }
@@ -66,13 +66,13 @@ test('a bad condition, and a join without any, show on their card', () => {
   const bad = sceneWith(documentWith(edge, { ...edge, when: 'total > 1' }));
   expect(dataOf(bad, 'a').problem).toContain('`total` is not known here. Say result.total.');
   const twice = sceneWith(documentWith(edge, { ...edge, value: 'result.a' }));
-  expect(dataOf(twice, 'b').mark).toMatchObject({ kind: 'two-values', isRefused: true });
+  expect(dataOf(twice, 'b').warning?.mark).toMatchObject({ kind: 'two-values', isRefused: true });
 });
 
 test('a warning about a condition is a problem only if the published DAG lacks it', () => {
   const drawn = documentWith({ from: 'a', to: 'b', when: 'error.status == 503' });
-  expect(flowProblemsOf(drawn, CALLEES, documentWith(edge)).edges.size).toBe(1);
-  expect(flowProblemsOf(drawn, CALLEES, drawn).edges.size).toBe(0);
+  expect(flowProblemsOf(new Sketch(drawn, CALLEES, []), documentWith(edge)).edges.size).toBe(1);
+  expect(flowProblemsOf(new Sketch(drawn, CALLEES, []), drawn).edges.size).toBe(0);
 });
 
 test('else is not taken for a condition that has no edge', () => {

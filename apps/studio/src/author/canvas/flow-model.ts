@@ -8,6 +8,7 @@ import { calleeKey } from '../../base/document/callees.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { isUnfilled } from '../../base/document/port-chips.ts';
 import type { Mark } from '../paths/mark.ts';
+import type { Problem } from '../problems/find-problems.ts';
 import { portPartsOf } from './measure/card-words.ts';
 import type { CardGeometry } from './measure/card-geometry.ts';
 import type { FlowProblems } from './flow-problems.ts';
@@ -17,8 +18,8 @@ import type { Placed, Scene, SceneWire } from './scene.ts';
 
 export interface CardData extends Record<string, unknown> {
   readonly placed: Placed;
-  /** The first open mark of the card, or else of an earlier one that concerns it too. */
-  readonly mark: Mark | undefined;
+  /** The first open warning of the card, or else of an earlier one that concerns it too. */
+  readonly warning: Problem | undefined;
   /** Why it is amber. That is known without a run. */
   readonly problem: string | undefined;
   readonly label: string;
@@ -87,14 +88,16 @@ function describe({ input: { sketch } }: Scene, card: Card, geometry: CardGeomet
   ];
 }
 
+export const warningTitleOf = ({ mark, headline }: Problem): string =>
+  (mark?.title ?? headline.join(' ')).replaceAll('`', '');
+
 export function cardDataOf(scene: Scene, findings: Findings): ReadonlyMap<string, CardData> {
-  const { ownerOf } = scene.input.sketch.drawing;
-  const marks = findings.flow?.marks ?? [];
+  const warnings = findings.flow?.warnings ?? [];
   const dataOf = (placed: Placed): CardData => {
     const { id, card, geometry } = placed;
-    const mark =
-      marks.find(({ node }) => ownerOf.get(node) === id) ??
-      marks.find(({ behind }) => behind?.includes(id));
+    const warning =
+      warnings.find((open) => open.card === id) ??
+      warnings.find(({ mark }) => mark?.behind?.includes(id));
     const problem =
       findings.faults.get(id) ??
       (card &&
@@ -104,8 +107,8 @@ export function cardDataOf(scene: Scene, findings: Findings): ReadonlyMap<string
       card && geometry
         ? describe(scene, card, geometry)
         : ['Start', ...scene.input.start.titles.map(({ parts }) => partsText(parts))];
-    const texts = [...own, problem, mark && `Marked: ${mark.title.replaceAll('`', '')}`];
-    return { placed, mark, problem, label: texts.filter(Boolean).join('. ') };
+    const texts = [...own, problem, warning && `Marked: ${warningTitleOf(warning)}`];
+    return { placed, warning, problem, label: texts.filter(Boolean).join('. ') };
   };
   return new Map(scene.cards.map((placed) => [placed.id, dataOf(placed)]));
 }

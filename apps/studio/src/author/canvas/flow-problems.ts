@@ -7,12 +7,15 @@ import {
   type NodeId,
   validateDag,
 } from '@stormglass/core';
-import type { Callees } from '../../base/document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { findProblems, isOpenWarning, type Problem } from '../problems/find-problems.ts';
 import { type Paths, pathsOf } from '../paths/paths.ts';
 import type { Rollbacks } from '../triggers/rollbacks.ts';
 
 export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
+  /** Those of `findProblems` that nobody has dismissed. */
+  readonly warnings: readonly Problem[];
   readonly nodes: ReadonlyMap<NodeId, string>;
   readonly edges: ReadonlyMap<EdgeKey, string>;
 }
@@ -23,11 +26,11 @@ export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
  * @param published a doubtful condition that this has already is not marked
  */
 export function flowProblemsOf(
-  document: DagDocument,
-  callees: Callees | undefined,
+  sketch: Sketch,
   published?: DagDocument,
   rollbacks?: Rollbacks,
 ): FlowProblems {
+  const { document, callees } = sketch;
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
   for (const problem of [
     ...validateDag(document, () => undefined),
@@ -41,5 +44,6 @@ export function flowProblemsOf(
     nodes.set(edge.from, text);
     edges.set(edgeKey(edge), text);
   }
-  return { ...pathsOf(document, callees, rollbacks), nodes, edges };
+  const warnings = findProblems(sketch, published, rollbacks).filter(isOpenWarning);
+  return { ...pathsOf(document, callees, rollbacks), warnings, nodes, edges };
 }

@@ -24,6 +24,8 @@ export interface SceneInput {
   readonly start: StartRows;
   /** A run is shown, for which a narrow card needs two more rows. */
   readonly hasRun: boolean;
+  /** The node that has a row for each run of *Run two at once*. */
+  readonly ranTwice?: string | undefined;
 }
 
 export interface Placed extends Rect {
@@ -76,6 +78,7 @@ export function cardMeasurer(input: SceneInput) {
     return geometryOf(
       {
         ...{ card, width, hasRun, isStacked: isStackedOf(drawing), ...wordsOf(sketch, card) },
+        hasRunTwice: card.kind === 'merge' && card.id === input.ranTwice,
         callee: callees?.get(calleeKey(card.node)),
         edges: into.get(card.node.id) ?? [],
         leaving: [...new Set(lines.map(({ output }) => outputId(output)))],

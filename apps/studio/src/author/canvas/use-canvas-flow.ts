@@ -13,6 +13,7 @@ import type { DagDocument } from '../../base/document/document.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { hasDraft } from '../../base/document/open-document.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
+import { mergingNodeOf, useMergedRuns } from '../../base/picture/merged-runs-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { useFaults } from '../drawing/use-faults.ts';
@@ -95,7 +96,7 @@ const subDagDrafts = (document: DagDocument) =>
 const useFlowProblems = deferredModule(() => import('./flow-problems.ts'));
 
 function useFindings({ input: { sketch } }: Scene) {
-  const { document, callees } = sketch;
+  const { document } = sketch;
   const problemsOf = useFlowProblems()?.flowProblemsOf;
   const published = useOpenDocument(({ saved }) => saved?.document);
   const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
@@ -103,8 +104,8 @@ function useFindings({ input: { sketch } }: Scene) {
   const faults = useFaults();
   const rollbacks = useRollbacks();
   const flow = useMemo(
-    () => problemsOf?.(document, callees, published, rollbacks),
-    [problemsOf, document, callees, published, rollbacks],
+    () => problemsOf?.(sketch, published, rollbacks),
+    [problemsOf, sketch, published, rollbacks],
   );
   return useMemo(() => {
     const ofFunctions = [...problems].map(([name, { detail }]) => [name, detail] as const);
@@ -128,7 +129,11 @@ export function useCanvasFlow() {
   const backend = useBackend();
   const [sketch, start] = [useSketch(), useStartRows()];
   const hasRun = useRun(({ nodes }) => nodes.size > 0);
-  const scene = useMemo(() => sceneOf({ sketch, start, hasRun }), [sketch, start, hasRun]);
+  const ranTwice = mergingNodeOf(useMergedRuns());
+  const scene = useMemo(
+    () => sceneOf({ sketch, start, hasRun, ranTwice }),
+    [sketch, start, hasRun, ranTwice],
+  );
   const findings = useFindings(scene);
   const data = useMemo(() => cardDataOf(scene, findings), [scene, findings]);
   const missing = useMemo(() => missingLinesOf(scene, findings.flow?.marks), [scene, findings]);

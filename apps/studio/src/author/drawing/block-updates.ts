@@ -21,6 +21,13 @@ const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
     'also runs an item whose id is repeated or missing, and names the block at which an item fails',
 };
 
+/** Today's box hands the server each item under the key `id`, and a retry cannot change a list's key. */
+function differenceOf(code: BlockCode, { eachKey = 'id' }: DagNode): string | undefined {
+  return code === 'form-row' && eachKey !== 'id'
+    ? `${DIFFERENCES[code]}. A run that has already failed in this box cannot be retried with it, so retry such runs first`
+    : DIFFERENCES[code];
+}
+
 /** One sentence for each kind of outdated code among the updated nodes, with its difference. */
 export function differenceLinesOf(
   program: Program,
@@ -31,7 +38,7 @@ export function differenceLinesOf(
     const code = outdatedCodeOf(node, program);
     if (code === undefined || !isUpdated(node)) return [];
     const owner = ownerOf.get(node.id) ?? node.id;
-    return { card: owner === START ? 'the start' : owner, difference: DIFFERENCES[code] };
+    return { card: owner === START ? 'the start' : owner, difference: differenceOf(code, node) };
   });
   const differing = new Set(updated.flatMap(({ card, difference }) => (difference ? card : [])));
   const told = updated.filter(({ card, difference }) => difference ?? !differing.has(card));

@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { fakeBackend } from '../../base/backend/testkit/fake-backend.ts';
 import { documentStore, getDocument } from '../../base/document/document-store.ts';
 import { optionsOf, toDagBody } from '../../base/document/document.ts';
-import { FORM_FUNCTIONS } from '../../base/document/forms.ts';
+import { formWordsOf } from '../../base/blocks/form-words.ts';
+import { partsText } from '../../base/blocks/parts.ts';
+import { FORM_FUNCTIONS, storedFormOf } from '../../base/document/forms.ts';
 import { functionStoreOf } from '../../base/document/function-store.ts';
-import { earlierPrefixOf } from '../../base/blocks/kinds/each/only-new.ts';
+import { withOnlyNew, withoutOnlyNew } from '../../base/blocks/kinds/each/only-new.ts';
 import { playEach } from '../../base/blocks/kinds/each/run.ts';
 import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
@@ -118,33 +120,41 @@ test('a pasted box remembers its items under a prefix of its own', () => {
   ]);
 });
 
-test('a box gets its prefix back when Only new items is switched off and on', () => {
+test('a box keeps its prefix while Only new items is off, also when renamed, but a copy does not', () => {
   const drawer = boxWith(ONLY_NEW, POST);
-  const published = drawer.sketch.document;
-  drawer.change('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
-  expect(earlierPrefixOf('all-list', drawer.history)).toBe('seen:orders-a1:');
-  const reopened = new Drawer(toDagBody(drawer.sketch.document));
-  expect(earlierPrefixOf('all-list', reopened.history, published)).toBe('seen:orders-a1:');
-});
-
-test.each([
-  ['renamed', (drawer: Drawer) => drawer.edit(renameCommands(drawer.sketch, 'all', 'first'))],
-  ['deleted', (drawer: Drawer) => drawer.remove('all')],
-])('a new box does not inherit the prefix of a %s box that had its name', (_how, freeName) => {
-  const drawer = boxWith(ONLY_NEW, POST);
-  const published = drawer.sketch.document;
-  freeName(drawer);
-  drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
-  expect(earlierPrefixOf('all-list', drawer.history, published)).toBeUndefined();
-});
-
-test('a box does not take a published prefix that another box of the draft has', () => {
-  const drawer = boxWith(ONLY_NEW, POST);
-  const published = drawer.sketch.document;
+  drawer.change('all', withoutOnlyNew(drawer.sketch.card('all').form));
   drawer.edit(renameCommands(drawer.sketch, 'all', 'first'));
-  drawer.add('all', { ...BLANK_FORMS.each, list: [{ id: 1 }] });
+  drawer.paste(drawer.copy('first'));
   const reopened = new Drawer(toDagBody(drawer.sketch.document));
-  expect(earlierPrefixOf('all-list', reopened.history, published)).toBeUndefined();
+  const prefixes = reopened.sketch.drawing.cards.map(
+    ({ form }) => withOnlyNew(form).onlyNew.prefix,
+  );
+  expect(prefixes).toEqual(['seen:orders-a1:', expect.not.stringContaining('a1:')]);
+});
+
+test('a box with a function fails an item with a repeated or missing id alone, as the example shows', async () => {
+  const list = [{ id: 6 }, { id: '6' }, {}, { id: 7 }];
+  const drawer = boxWith({ list }, { function: 'needs' });
+  const { node } = drawer.sketch.card('all');
+  const options = { ...optionsOf(node), eachKey: 'id', continueOnError: true };
+  drawer.edit([{ type: 'set-options', id: node.id, options }]);
+  const stored = storedFormOf(drawer.sketch.document.nodes.find(({ id }) => id === 'all-list'));
+  const { items, failures } = await playEach(stored, { results: new Map() });
+  expect(items).toEqual([{ id: 6 }, { id: 7 }]);
+  expect(failures.map(({ error }) => error.message)).toEqual([
+    'An earlier item has the same id, "6".',
+    'The item has no id in "id", which tells the items apart.',
+  ]);
+  const preview = (await drawer.play({})).cards.get('all');
+  expect(preview.error).toBeUndefined();
+  expect(preview.items.map(({ stays }) => stays)).toEqual([true, false, false, true]);
+});
+
+test('the sentence of a request says that it sends a sum, and not the list', () => {
+  const drawer = new Drawer();
+  const body = { total: { $field: 'request.items', as: 'sum', of: ['n'] } };
+  const { parts } = formWordsOf(drawer.sketch.program).say({ ...POST, body });
+  expect(partsText(parts)).toContain('with sum of n in items');
 });
 
 test.each([

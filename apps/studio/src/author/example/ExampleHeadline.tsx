@@ -9,7 +9,8 @@ import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { usePreview } from './example-store.ts';
 import { exampleWordsOf } from './example-words.ts';
 import { isOpenWarning } from '../problems/find-problems.ts';
-import { showProblem, useProblems } from '../problems/use-problems.ts';
+import { showProblem } from '../problems/show-problem.ts';
+import { useProblems } from '../problems/use-problems.ts';
 import styles from './ExampleHeadline.module.css';
 
 /** A longer sentence gets smaller print, and two lines. */

@@ -1,7 +1,12 @@
-/** Plays *Only new items* on the example, one item after the other. */
-import { idOf } from '../../base/blocks/kinds/each/run.ts';
+/** Plays *Only new items* and the check of the items' ids on the example, one item after the other. */
+import { checkUnique, idOf } from '../../base/blocks/kinds/each/run.ts';
 import { failUnlessStopping } from '../../base/blocks/code/limit.ts';
-import { isUnknown, type ItemPreview, type PreviewError } from '../../base/blocks/preview.ts';
+import {
+  hasUnknown,
+  isUnknown,
+  type ItemPreview,
+  type PreviewError,
+} from '../../base/blocks/preview.ts';
 import type { Scope } from '../../base/blocks/code/scope.ts';
 import type { FormOf } from '../../base/document/forms.ts';
 import { errorOf, knownForm } from './play-form.ts';
@@ -14,6 +19,7 @@ export type Verdict = Pick<ItemPreview, 'stays' | 'isRemembered' | 'error'> & {
 export class ExampleClaims {
   hasMore = false;
   readonly #claimed = new Set<string>();
+  readonly #ids = new Set<string>();
   readonly #form: FormOf<'each'>;
   readonly #read: (key: string) => unknown;
 
@@ -25,9 +31,10 @@ export class ExampleClaims {
   /** For an item that has passed the filter. */
   async judge(scope: Scope): Promise<Verdict> {
     const form = this.#form;
-    if (form.onlyNew === undefined) return { stays: true };
     let claim: string;
     try {
+      if (!hasUnknown(scope.item)) checkUnique(form, scope.item, this.#ids);
+      if (form.onlyNew === undefined) return { stays: true };
       claim = form.onlyNew.prefix + (await idOf(knownForm(form, scope), scope));
     } catch (thrown) {
       return { stays: false, error: errorOf(form, thrown) };

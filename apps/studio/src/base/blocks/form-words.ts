@@ -165,7 +165,11 @@ export function formWordsOf(program: Program, got: Got = () => undefined) {
     chipsOf(value ?? null)
       .filter((chip) => !('$secret' in chip))
       .filter((chip, _, all) => all.every((one) => !isFieldChip(one) || one.else !== chip))
-      .map((chip) => chipPart(chip, false));
+      .map((chip) => {
+        const part = chipPart(chip, false);
+        // A sum is another value than its list, so the chip must not look like the list.
+        return { ...part, text: (readingLead(chip)?.replace(/^the /u, '') ?? '') + part.text };
+      });
 
   /** The value, or if it has rows with chips, the first of those. */
   function summaryOf(value: FormValue, lead: string): Part[] {

@@ -4,7 +4,7 @@ import type { Command } from './command.ts';
 import type { DagDocument } from './document.ts';
 import { formCommand } from './form-command.ts';
 import { isChip, isFieldChip, originOf } from './form-values.ts';
-import { FORM_PORT, type FormOf, type OnlyNew, type RowForm, storedFormOf } from './forms.ts';
+import { FORM_PORT, type FormOf, type RowForm, storedFormOf } from './forms.ts';
 
 /** The member of a `KeyedItem` that has its name. */
 const ITEM_KEY = 'id';
@@ -48,6 +48,21 @@ function itemCommands(before: DagDocument, node: DagNode, filter: FormOf<'each'>
   ];
 }
 
+/** A box of 1.3.0 stays as it is, until its key or its code changes. */
+function uniqueByOf({ nodes }: DagDocument, list: DagNode, item: DagNode): string | undefined {
+  const [listBefore, itemBefore] = [list, item].map((node) =>
+    nodes.find(({ id }) => id === node.id),
+  );
+  const hasIt = [list, listBefore]
+    .map(storedFormOf)
+    .some((form) => form?.block === 'each' && form.uniqueBy !== undefined);
+  const isChanged =
+    listBefore !== undefined &&
+    itemBefore !== undefined &&
+    (itemBefore.eachKey !== item.eachKey || listBefore.function !== list.function);
+  return hasIt || isChanged ? item.eachKey : undefined;
+}
+
 export const boxCommands = (before: DagDocument, { nodes }: DagDocument): Command[] =>
   nodes.flatMap((count) => {
     const form = storedFormOf(count);
@@ -59,9 +74,10 @@ export const boxCommands = (before: DagDocument, { nodes }: DagDocument): Comman
     );
     const stored = storedFormOf(list);
     if (list === undefined || item === undefined || stored?.block !== 'each') return [];
-    const { mayFail: _before, keyBy, ...filter } = stored;
+    const { mayFail: _before, uniqueBy: _derived, keyBy, ...filter } = stored;
     const isRow = storedFormOf(item)?.block === 'row';
     const mayFail = item.continueOnError === true || stored.onlyNew !== undefined;
+    const uniqueBy = isRow ? undefined : uniqueByOf(before, list, item);
     return [
       ...itemCommands(before, item, stored),
       formCommand(count, { ...form, isRow, mayFail }),
@@ -69,6 +85,7 @@ export const boxCommands = (before: DagDocument, { nodes }: DagDocument): Comman
       formCommand(list, {
         ...filter,
         ...(isRow && keyBy && { keyBy }),
+        ...(uniqueBy !== undefined && { uniqueBy }),
         ...(mayFail && { mayFail }),
       }),
     ];
@@ -83,8 +100,11 @@ export function newSeenPrefix(subject: string): string {
 /** A copy of a box must not take the items of its original for its own. */
 export function withNewSeenPrefix(node: DagNode): DagNode {
   const form = storedFormOf(node);
-  if (form?.block !== 'each' || form.onlyNew === undefined) return node;
-  const subject = form.onlyNew.prefix.replaceAll(/^seen:|-\w+:$/gu, '');
-  const onlyNew: OnlyNew = { ...form.onlyNew, prefix: newSeenPrefix(subject) };
-  return { ...node, arguments: { ...node.arguments, [FORM_PORT]: { ...form, onlyNew } } };
+  if (form?.block !== 'each' || (form.onlyNew ?? form.lastPrefix) === undefined) return node;
+  const { onlyNew, lastPrefix: _ofOriginal, ...plain } = form;
+  const subject = onlyNew?.prefix.replaceAll(/^seen:|-\w+:$/gu, '') ?? '';
+  const copy = onlyNew
+    ? { ...plain, onlyNew: { ...onlyNew, prefix: newSeenPrefix(subject) } }
+    : plain;
+  return { ...node, arguments: { ...node.arguments, [FORM_PORT]: copy } };
 }

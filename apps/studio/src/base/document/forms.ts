@@ -83,7 +83,14 @@ export type Form =
       readonly list: FormValue;
       /** The path of the field that an item's idempotency keys follow, or `.` for the item itself. */
       readonly keyBy?: string | undefined;
+      /**
+       * The `eachKey` of the function or sub-DAG in the box. The server would fail the whole list for an item
+       * whose id is repeated or unusable, so the first node fails that item alone. Only a stored form has it.
+       */
+      readonly uniqueBy?: string | undefined;
       readonly onlyNew?: OnlyNew | undefined;
+      /** The prefix of `onlyNew` while that is switched off, so that switching it on again forgets nothing. */
+      readonly lastPrefix?: string | undefined;
       /** An item's id for `onlyNew`. */
       readonly by?: FormValue | undefined;
       /** The others go on after a failed item. Only a stored form has it, from the node of the items. */

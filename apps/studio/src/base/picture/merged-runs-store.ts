@@ -11,3 +11,9 @@ export function useMergedRuns(): MergedRuns | undefined {
   const shown = useRun(({ invocation }) => invocation);
   return merged?.runs.some(({ invocation }) => invocation === shown) ? merged : undefined;
 }
+
+/** The node in which both runs have merged, if it is the same one. */
+export function mergingNodeOf(merged: MergedRuns | undefined): string | undefined {
+  const [a, b] = merged?.runs ?? [];
+  return a?.node === b?.node ? a?.node : undefined;
+}

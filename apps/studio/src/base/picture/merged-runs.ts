@@ -20,6 +20,8 @@ export interface MergedCopy {
 export interface MergingRun {
   readonly invocation: InvocationId;
   readonly worker: WorkerId;
+  /** The path of the call that has merged. */
+  readonly node: string | undefined;
   /** The amount added to a counter, or else the JSON text of what was merged. */
   readonly offered: string;
   /** The writer whose share of a counter it has changed. */
@@ -163,6 +165,7 @@ export function mergedRunsOf(
   const runOf = ({ invocation, write }: typeof a, saw: typeof before): MergingRun => ({
     invocation,
     worker: write.worker,
+    node: write.node,
     offered: write.added?.toString() ?? write.preview ?? '',
     writer: Object.keys(write.version)[0] ?? '',
     saw: copyOf(saw),

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { Button } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
+import { useDraftConsent } from './draft-consent.ts';
 import { PlanInputs } from './PlanFields.tsx';
 import { sendTraffic } from './send-traffic.ts';
 import { inputErrors } from './traffic-plan.ts';
@@ -24,10 +25,11 @@ export function StartTraffic({ dag, draft, isPrimary = true }: StartTrafficProps
   const { plan, problem, change } = usePlan(dag, draft !== undefined);
   const [isEditing, setEditing] = useState(false);
   const traffic = useTraffic();
+  const consent = useDraftConsent();
   if (plan === undefined) return <p className={styles['start']}>{problem?.detail}</p>;
-  const start = () => {
+  const start = async () => {
     if (inputErrors(plan).size > 0) setEditing(true);
-    else void sendTraffic(backend, dag, plan, draft);
+    else if (draft === undefined || (await consent())) void sendTraffic(backend, dag, plan, draft);
   };
   return (
     <div className={styles['start']}>
@@ -35,7 +37,7 @@ export function StartTraffic({ dag, draft, isPrimary = true }: StartTrafficProps
         variant={isPrimary ? 'primary' : 'outline'}
         isPending={traffic?.dag === dag && traffic.status === 'sending'}
         data-testid="start-traffic"
-        onPress={start}
+        onPress={() => void start()}
       >
         Send traffic
       </Button>

@@ -12,6 +12,7 @@ import { Button } from '../ui/Button.tsx';
 import { DialogWindow } from '../ui/DialogWindow.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Select } from '../ui/Select.tsx';
+import { useDraftConsent } from './draft-consent.ts';
 import { PlanInputs, PlanSelects } from './PlanFields.tsx';
 import { sendTraffic } from './send-traffic.ts';
 import { inputErrors } from './traffic-plan.ts';
@@ -74,6 +75,7 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
   const isOfDraft = checkDraft !== undefined && target === 'draft';
   const { plan, problem, change } = usePlan(dag, isOfDraft);
   const [isChecked, setChecked] = useState(false);
+  const consent = useDraftConsent();
 
   async function start() {
     if (dag === undefined || plan === undefined) return;
@@ -82,7 +84,7 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
     const checked = isOfDraft ? await checkDraft() : {};
     // The screen behind the dialog says why a draft is refused.
     onClose();
-    if (checked === undefined) return;
+    if (checked === undefined || (checked.draft !== undefined && !(await consent()))) return;
     void sendTraffic(backend, dag, plan, checked.draft);
     onStart?.(dag);
   }

@@ -1,5 +1,6 @@
 /** The one question before an action on many runs. It names those that it takes, and why it leaves others. */
 import type { RunGroup } from '@stormglass/contract';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -68,12 +69,16 @@ export function ConfirmMany({ group, question, onConfirm, onClose }: ConfirmMany
       }
     >
       <div className={page['stack']} style={{ overflowWrap: 'anywhere' }}>
-        <strong>{causeText(group)}</strong>
+        <strong>
+          <Drawn>{causeText(group)}</Drawn>
+        </strong>
         <p className={page['quiet']}>{namesOf(taken)}</p>
-        <p>{effect}</p>
+        <p>
+          <Drawn>{effect}</Drawn>
+        </p>
         {Array.from(byReason, ([reason, left]) => (
           <Notice key={reason} tone="warning">
-            Left out: {namesOf(left)}. {reason}
+            Left out: {namesOf(left)}. <Drawn>{reason ?? ''}</Drawn>
           </Notice>
         ))}
       </div>

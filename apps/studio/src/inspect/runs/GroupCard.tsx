@@ -1,16 +1,11 @@
 /** One group in *To do*: its cause, the buttons for its chosen runs, and its rows. */
-import { getProgram, listInvocations } from '@stormglass/client';
+import { listInvocations } from '@stormglass/client';
 import type { RunGroup } from '@stormglass/contract';
 import { ChevronDown, ChevronRight, RotateCw } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
-import {
-  POLL_INTERVAL_MS,
-  reloadQueries,
-  useRequest,
-  useSnapshot,
-} from '../../base/backend/queries.ts';
+import { POLL_INTERVAL_MS, reloadQueries, useRequest } from '../../base/backend/queries.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { ANSWER_ICONS } from '../../base/run/waits/answer-icons.tsx';
 import { adviceOn } from '../../base/text/concern-texts.ts';
@@ -30,7 +25,8 @@ import {
 } from './to-do-rows.ts';
 import { answerText, causeText, concernOf, kindOf, sharedCauseOf } from './to-do-texts.ts';
 import { FIRST_RUNS, Worklist } from './worklist.ts';
-import { useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
+import { useGroupText } from './use-group-text.ts';
+import { DrawnTextContext, useDrawnText } from '../../base/blocks/drawn-names.ts';
 import { hasBadField } from '../../base/blocks/block-fault.ts';
 import styles from './ToDo.module.css';
 
@@ -44,6 +40,7 @@ const RETRY: Action = { type: 'retry' };
 /** Whether the cause may be gone: the successes that started after the last failure. */
 function Successes({ group, lastMs }: { readonly group: RunGroup; readonly lastMs: number }) {
   const backend = useBackend();
+  const drawn = useDrawnText();
   const { dag, function: name, node } = group;
   const from = new Date(lastMs).toISOString();
   const query = { dag, function: name, node: node?.split('/')[0], from, status: 'succeeded' };
@@ -57,26 +54,20 @@ function Successes({ group, lastMs }: { readonly group: RunGroup; readonly lastM
   return (
     <span data-tone="good">
       Since then {exact ? '' : 'at least '}
-      {countText(runs, 'run')} {query.node !== undefined && `with ${query.node}`}{' '}
+      {countText(runs, 'run')} {query.node !== undefined && `with ${drawn(query.node)}`}{' '}
       {runs === 1 ? 'has' : 'have'} succeeded.
     </span>
   );
 }
 
-/** A text about the run, in which a *For each* has the name that was drawn. */
-function DrawnIn({ invocation, text }: { readonly invocation: string; readonly text: string }) {
-  const backend = useBackend();
-  const { value } = useSnapshot(['program of', invocation], () => getProgram(backend, invocation));
-  return useDrawnTextOf(value?.dag, undefined)(text);
-}
-
 function About({ group, rows }: { readonly group: RunGroup; readonly rows: readonly Row[] }) {
   const now = nowOf(useBackend());
+  const drawn = useDrawnText();
   const open = rows.filter(isOpen);
   if (group.runs === 0) return 'Nothing is left to do here.';
   if (kindOf(group) === 'wait') {
     const where = `${group.runs === 1 ? 'It waits' : 'They wait'} at ${group.node}.`;
-    return [where, ...answersOf(open).map(answerText)].join(' ');
+    return drawn([where, ...answersOf(open).map(answerText)].join(' '));
   }
   if (kindOf(group) === 'concern') {
     const where = group.node === undefined ? '' : `It happened in ${group.node}. `;
@@ -84,8 +75,7 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
     const { message } =
       (group.concern === 'repeated-request' && row && concernOf(row.run, group)) || {};
     const example = message !== undefined && group.runs > 1 ? `For example: ${message}` : message;
-    const text = example ?? where + adviceOn(group.concern);
-    return row === undefined ? text : <DrawnIn invocation={row.run.invocation} text={text} />;
+    return drawn(example ?? where + adviceOn(group.concern));
   }
   const failed = failureTimesOf(group, rows);
   const [first, last] = failed ?? ([group.from, group.to] as const);
@@ -98,7 +88,9 @@ function About({ group, rows }: { readonly group: RunGroup; readonly rows: reado
       {from === to ? `at ${to}.` : `from ${from} to ${to}.`}{' '}
       {reasons.length > 0 && (
         <span data-tone="warning">
-          {isOfAll ? reasons[0] : `Retry leaves out ${countText(reasons.length, 'run')}.`}{' '}
+          {isOfAll
+            ? drawn(reasons[0] ?? '')
+            : `Retry leaves out ${countText(reasons.length, 'run')}.`}{' '}
         </span>
       )}
       {open.length > 0 && failed !== undefined && <Successes group={group} lastMs={failed[1]} />}
@@ -187,105 +179,102 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
     (open.length > 0 ? open : rows).map(({ run }) => run),
   );
   const title = causeText({ ...group, cause });
-  const namedRun = isFailure && group.dag !== undefined ? rows[0]?.run : undefined;
+  const drawn = useGroupText(group, rows[0]?.run.invocation);
   const Chevron = isExpanded ? ChevronDown : ChevronRight;
   return (
-    <section
-      className={styles['group']}
-      aria-labelledby={heading}
-      data-testid={`group-${group.id}`}
-    >
-      <header>
-        <IconButton
-          label="Its runs"
-          aria-expanded={isExpanded}
-          onPress={() => setExpanded(!isExpanded)}
-        >
-          <Chevron size={16} aria-hidden />
-        </IconButton>
-        <b className={styles['count']} data-status={group.runs === 0 ? 'settled' : kindOf(group)}>
-          {group.runs.toLocaleString('en')}
-        </b>
-        <div className={styles['cause']}>
-          <h2 id={heading}>
-            <span>{group.dag ?? `${group.function}()`} ·</span>{' '}
-            {namedRun === undefined ? (
-              title
-            ) : (
-              <DrawnIn invocation={namedRun.invocation} text={title} />
+    <DrawnTextContext value={drawn}>
+      <section
+        className={styles['group']}
+        aria-labelledby={heading}
+        data-testid={`group-${group.id}`}
+      >
+        <header>
+          <IconButton
+            label="Its runs"
+            aria-expanded={isExpanded}
+            onPress={() => setExpanded(!isExpanded)}
+          >
+            <Chevron size={16} aria-hidden />
+          </IconButton>
+          <b className={styles['count']} data-status={group.runs === 0 ? 'settled' : kindOf(group)}>
+            {group.runs.toLocaleString('en')}
+          </b>
+          <div className={styles['cause']}>
+            <h2 id={heading}>
+              <span>{group.dag ?? `${group.function}()`} ·</span> {drawn(title)}
+            </h2>
+            {example !== undefined && <p>For example: {drawn(example)}</p>}
+            <p>
+              <About group={group} rows={rows} />
+            </p>
+          </div>
+          <div className={styles['buttons']}>
+            {isChecking && <span role="status">Checking…</span>}
+            {dismissed.length > 1 && (
+              <Button onPress={() => void act({ type: 'undo' }, dismissed)}>
+                Undo {countText(dismissed.length, 'dismissal')}
+              </Button>
             )}
-          </h2>
-          {example !== undefined && <p>For example: {example}</p>}
-          <p>
-            <About group={group} rows={rows} />
-          </p>
-        </div>
-        <div className={styles['buttons']}>
-          {isChecking && <span role="status">Checking…</span>}
-          {dismissed.length > 1 && (
-            <Button onPress={() => void act({ type: 'undo' }, dismissed)}>
-              Undo {countText(dismissed.length, 'dismissal')}
-            </Button>
-          )}
-          {showsActions &&
-            kindOf(group) !== 'wait' &&
-            open.length > 0 &&
-            many({ type: 'dismiss' }, 'Dismiss', false)}
-          {showsActions &&
-            mayRetry &&
-            many(
-              RETRY,
-              'Retry',
-              !rows.every(({ run }) => hasBadField(run)),
-              <RotateCw size={15} aria-hidden />,
-            )}
-          {showsActions &&
-            answersOf(open).map(({ label }) =>
+            {showsActions &&
+              kindOf(group) !== 'wait' &&
+              open.length > 0 &&
+              many({ type: 'dismiss' }, 'Dismiss', false)}
+            {showsActions &&
+              mayRetry &&
               many(
-                { type: 'answer', label },
-                `${label} to`,
-                label === 'Yes',
-                ANSWER_ICONS.get(label),
-              ),
+                RETRY,
+                'Retry',
+                !rows.every(({ run }) => hasBadField(run)),
+                <RotateCw size={15} aria-hidden />,
+              )}
+            {showsActions &&
+              answersOf(open).map(({ label }) =>
+                many(
+                  { type: 'answer', label },
+                  `${label} to`,
+                  label === 'Yes',
+                  ANSWER_ICONS.get(label),
+                ),
+              )}
+            {!isExpanded && !mayRetry && answersOf(open).length === 0 && group.runs > 0 && (
+              <Button onPress={() => setExpanded(true)}>Look at each</Button>
             )}
-          {!isExpanded && !mayRetry && answersOf(open).length === 0 && group.runs > 0 && (
-            <Button onPress={() => setExpanded(true)}>Look at each</Button>
-          )}
-        </div>
-      </header>
-      {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
-      {isExpanded && rows.length > 0 && (
-        <GroupTable
-          {...{ group, open }}
-          rows={rows.slice(0, visible)}
-          choose={(some, isChosen) => list.choose(some, isChosen)}
-          act={(action, some) => void act(action, some)}
-        />
-      )}
-      {isExpanded && hidden + unloaded > 0 && (
-        <footer>
-          {hidden > 0 && (
-            <Button variant="link" onPress={() => setShown(shown + FIRST_RUNS)}>
-              {hidden.toLocaleString('en')} more
-            </Button>
-          )}
-          {unloaded > 0 && (
-            <Button variant="link" onPress={() => void list.load(MORE_RUNS)}>
-              {unloaded > MORE_RUNS
-                ? `Add ${MORE_RUNS} of the ${countText(unloaded, 'later run')}`
-                : `Add the ${countText(unloaded, 'later run')}`}
-            </Button>
-          )}
-        </footer>
-      )}
-      {question !== undefined && (
-        <ConfirmMany
-          group={{ ...group, cause }}
-          question={question}
-          onConfirm={(taken) => void act(question.action, taken)}
-          onClose={() => setQuestion(undefined)}
-        />
-      )}
-    </section>
+          </div>
+        </header>
+        {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
+        {isExpanded && rows.length > 0 && (
+          <GroupTable
+            {...{ group, open }}
+            rows={rows.slice(0, visible)}
+            choose={(some, isChosen) => list.choose(some, isChosen)}
+            act={(action, some) => void act(action, some)}
+          />
+        )}
+        {isExpanded && hidden + unloaded > 0 && (
+          <footer>
+            {hidden > 0 && (
+              <Button variant="link" onPress={() => setShown(shown + FIRST_RUNS)}>
+                {hidden.toLocaleString('en')} more
+              </Button>
+            )}
+            {unloaded > 0 && (
+              <Button variant="link" onPress={() => void list.load(MORE_RUNS)}>
+                {unloaded > MORE_RUNS
+                  ? `Add ${MORE_RUNS} of the ${countText(unloaded, 'later run')}`
+                  : `Add the ${countText(unloaded, 'later run')}`}
+              </Button>
+            )}
+          </footer>
+        )}
+        {question !== undefined && (
+          <ConfirmMany
+            group={{ ...group, cause }}
+            question={question}
+            onConfirm={(taken) => void act(question.action, taken)}
+            onClose={() => setQuestion(undefined)}
+          />
+        )}
+      </section>
+    </DrawnTextContext>
   );
 }

@@ -9,6 +9,7 @@ import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { shortId } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button } from '../../base/ui/Button.tsx';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { type Action, hasCurrentFacts, isOpen, type Row, whyLeftOut } from './to-do-rows.ts';
 import { committedText, fieldsOf, kindOf, retriesText, sentText } from './to-do-texts.ts';
 import styles from './ToDo.module.css';
@@ -181,7 +182,11 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
                 <Link href={listedRunAddress(run)} title={name}>
                   {name}
                 </Link>
-                {wait !== undefined && wait.node !== group.node && <small>{wait.node}</small>}
+                {wait !== undefined && wait.node !== group.node && (
+                  <small>
+                    <Drawn>{wait.node}</Drawn>
+                  </small>
+                )}
               </td>
               {names.map((field) => (
                 <td key={field} data-label={field} title={fields[at]?.get(field)}>
@@ -192,7 +197,9 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
                 <td key={facts[column]} data-label={facts[column]} data-quiet>
                   {(column === 0 || hasCurrentFacts(row)) && fact}
                   {column === (isWait ? 1 : 2) && note !== undefined && (
-                    <p data-tone={row.outcome === undefined ? 'warning' : 'danger'}>{note}</p>
+                    <p data-tone={row.outcome === undefined ? 'warning' : 'danger'}>
+                      <Drawn>{note}</Drawn>
+                    </p>
                   )}
                 </td>
               ))}

@@ -15,7 +15,11 @@ export const keylessCaseOf = (segment: string): string => tagOfText(segment) + K
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
 /** The wording of 1.3.0, which must not follow later changes of the messages. */
-const ABANDONED_OPENINGS = ['An earlier attempt, try or run has sent', 'An abandoned attempt', 'A fault has interrupted'];
+const ABANDONED_OPENINGS = [
+  'An earlier attempt, try or run has sent',
+  'An abandoned attempt',
+  'A fault has interrupted',
+];
 const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
 
 /**

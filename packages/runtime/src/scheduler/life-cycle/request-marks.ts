@@ -67,7 +67,13 @@ function withAbandoned(
   const key = conflictKeyOf(invocation);
   const isFinal = keyless.length > 0 || judged?.line?.repeatedRequest !== undefined;
   return {
-    mark: { host, node, message: text, cases: [...(judged?.mark.cases ?? []), ...own], isAbandoned: true },
+    mark: {
+      host,
+      node,
+      message: text,
+      cases: [...(judged?.mark.cases ?? []), ...own],
+      isAbandoned: true,
+    },
     line: {
       level: 'warn',
       node,

@@ -34,7 +34,13 @@ export const storedOutcomes: z.ZodType<ReadonlyMap<string, Outcome>> = z.map(
 );
 
 const marks = z.array(
-  z.object({ host: z.string(), node: z.string(), message: z.string(), cases: z.array(z.string()), isAbandoned: z.boolean().optional() }),
+  z.object({
+    host: z.string(),
+    node: z.string(),
+    message: z.string(),
+    cases: z.array(z.string()),
+    isAbandoned: z.boolean().optional(),
+  }),
 );
 
 export const storedAnswer = z.object({

@@ -6,8 +6,8 @@ import type { Card } from '../../../base/blocks/drawing.ts';
 import { type Part, partsText } from '../../../base/blocks/parts.ts';
 import { BlockIcon } from '../../../base/blocks/Sentence.tsx';
 import { withBreaks } from '../../../base/ui/with-breaks.tsx';
-import { openMark } from '../../paths/mark-store.ts';
-import type { CardData } from '../flow-model.ts';
+import { showProblem } from '../../problems/show-problem.ts';
+import { type CardData, warningTitleOf } from '../flow-model.ts';
 import { interact, useInteraction } from '../interaction-store.ts';
 import { isCramped, isFar, isFarther, leastPrintAt } from '../viewport.ts';
 import { CardSentence } from './CardSentence.tsx';
@@ -39,9 +39,9 @@ function fitting(
   );
 }
 
-function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
-  const title = mark?.title.replaceAll('`', '');
-  if (problem !== undefined || mark === undefined) return null;
+function Warning({ warning, problem }: Pick<CardData, 'warning' | 'problem'>) {
+  if (problem !== undefined || warning === undefined) return null;
+  const title = warningTitleOf(warning);
   return (
     <button
       type="button"
@@ -49,10 +49,11 @@ function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
       className={`nodrag ${styles['problem'] ?? ''}`}
       aria-label={title}
       title={title}
+      data-testid={`warns-${warning.kind}`}
       onClick={(event) => {
         // The panel would open, and move the card away.
         event.stopPropagation();
-        openMark(mark);
+        showProblem(warning);
       }}
     >
       <TriangleAlert size={14} aria-hidden />
@@ -60,7 +61,7 @@ function Warning({ mark, problem }: Pick<CardData, 'mark' | 'problem'>) {
   );
 }
 
-interface CardTitleProps extends Pick<CardData, 'mark' | 'problem'> {
+interface CardTitleProps extends Pick<CardData, 'warning' | 'problem'> {
   readonly card: Card;
   readonly geometry: CardGeometry;
   /** A run's rows stand at the card's foot. */
@@ -71,7 +72,7 @@ interface CardTitleProps extends Pick<CardData, 'mark' | 'problem'> {
 export function CardTitle({
   card: { id, kind },
   geometry,
-  mark,
+  warning,
   problem,
   hasRun,
   children,
@@ -136,7 +137,7 @@ export function CardTitle({
           <TriangleAlert size={14} aria-hidden />
         </span>
       )}
-      <Warning mark={mark} problem={problem} />
+      <Warning warning={warning} problem={problem} />
     </div>
   );
 }

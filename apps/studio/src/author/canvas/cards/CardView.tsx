@@ -11,6 +11,7 @@ import { openPanel } from '../../../base/document/panel-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
+import { mergingNodeOf, useMergedRuns } from '../../../base/picture/merged-runs-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import { pointedStore } from '../../example/pointed-store.ts';
 import { readable } from '../../../base/blocks/preview.ts';
@@ -36,6 +37,8 @@ import styles from './Card.module.css';
 const LoopIcon = lookOfKind('each').icon;
 
 const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
+
+const useMergeRows = deferredModule(() => import('../../../base/picture/MergeRows.tsx'));
 
 interface PartProps {
   readonly card: Card;
@@ -93,10 +96,25 @@ function Ran({ card, geometry }: PartProps) {
       ? { bottom: 16, left: 64 }
       : { top: geometry.footTop - (geometry.isWide ? 4 : 0) };
   const width = geometry.isWide ? 0.6 * geometry.width : geometry.width;
+  const merged = useMergedRuns();
+  const rows = useMergeRows();
+  if (merged && kind === 'merge' && mergingNodeOf(merged) === card.id)
+    return (
+      <div className={styles['ran']} style={place}>
+        {rows && <rows.MergeRows merged={merged} place="card" />}
+      </div>
+    );
   return (
     <div className={styles['ran']} style={place} data-rows={geometry.isWide ? 'one' : 'two'}>
       {body && (
-        <body.NodeRunBody node={node} edges={edges} isSink={isSink} width={width} print={print} />
+        <body.NodeRunBody
+          node={node}
+          edges={edges}
+          isSink={isSink}
+          box={kind === 'each' ? card : undefined}
+          width={width}
+          print={print}
+        />
       )}
     </div>
   );
@@ -171,10 +189,10 @@ function useIsLit(id: string): boolean {
 function DrawnCard({
   card,
   geometry,
-  mark,
+  warning,
   problem,
   isSelected,
-}: PartProps & Pick<CardData, 'mark' | 'problem'> & { readonly isSelected: boolean }) {
+}: PartProps & Pick<CardData, 'warning' | 'problem'> & { readonly isSelected: boolean }) {
   const { id, kind, node, box, isReached } = card;
   const { width, height, isWide, loop, ports, exits, facts, factsTop, foot } = geometry;
   const isMocked = useStore(runFormStore, (forms) =>
@@ -185,7 +203,7 @@ function DrawnCard({
     useRun((run) => runOfNode(run, node.id) !== undefined || run.outcome?.retryOf !== undefined) &&
     box === undefined;
   const hasRoom = useHasRoom(id);
-  const isMarked = mark !== undefined && card.nodes.includes(mark.node);
+  const isMarked = warning?.card === id;
   return (
     <div
       className={styles['card']}
@@ -213,7 +231,13 @@ function DrawnCard({
           <div className={styles['held']} style={{ top: loop }} />
         </>
       )}
-      <CardTitle card={card} geometry={geometry} mark={mark} problem={problem} hasRun={hasRun}>
+      <CardTitle
+        card={card}
+        geometry={geometry}
+        warning={warning}
+        problem={problem}
+        hasRun={hasRun}
+      >
         {kind === 'each' && (isRunShown ? <BoxRunCount card={card} /> : <Count card={card} />)}
       </CardTitle>
       {ports.map((port) => (
@@ -252,7 +276,7 @@ export const CardView = memo(
   ({
     data: {
       placed: { card, geometry },
-      mark,
+      warning,
       problem,
     },
     selected,
@@ -262,7 +286,7 @@ export const CardView = memo(
       <DrawnCard
         card={card}
         geometry={geometry}
-        mark={mark}
+        warning={warning}
         problem={problem}
         isSelected={selected}
       />

@@ -1,5 +1,6 @@
 /** The content of the start's card: its triggers, the example's fields, and what the caller gets. */
 import type { TriggerDetail } from '@stormglass/contract';
+import { useRun } from '../../../base/backend/run-store.ts';
 import { START } from '../../../base/blocks/drawing.ts';
 import { code, type Part, verb, words } from '../../../base/blocks/parts.ts';
 import { chipAt } from '../../../base/document/form-values.ts';
@@ -86,6 +87,7 @@ export function useStartRows(): StartRows {
   const http = drawn.find(({ trigger, state }) => trigger.http && state !== 'deleted')?.trigger
     .http;
   const { status, reason } = useCallerGets(http);
+  const isRunShown = useRun(({ invocation }) => invocation !== undefined);
   const fields = all.length > FIELDS_MAX + 1 ? all.slice(0, FIELDS_MAX) : all;
   const repeats = http?.idempotencyKey?.replace(
     /^(?:request\.)?(?:body|params|query|headers)\./u,
@@ -94,7 +96,8 @@ export function useStartRows(): StartRows {
   const further = drawn.length - TRIGGERS_MAX;
   const answer = http !== undefined &&
     status !== undefined && [
-      words('The caller gets '),
+      // The status is that of the example, which is played on the store as the shown run has left it.
+      words(isRunShown ? 'The next caller gets ' : 'The caller gets '),
       verb(`${status}`),
       words(reason.replace('this example', 'it')),
     ];

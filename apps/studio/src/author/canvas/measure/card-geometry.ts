@@ -80,6 +80,7 @@ export interface GeometryInput {
   readonly width: number;
   readonly isStacked: boolean;
   readonly hasRun: boolean;
+  readonly hasRunTwice?: boolean;
   /** The edges into the card's node. */
   readonly edges: readonly DagEdge[];
   /** The ids of its outcomes with a line, in the order in which those lines stand from the left. */
@@ -182,7 +183,7 @@ export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
   const facts = isAside || kind === 'each' ? [] : all;
   const factsTop = top + rows * MEASURES.row;
   const example = isStacked && kind !== 'each' ? MEASURES.row : 0;
-  const ofRun = isWide ? MEASURES.row : MEASURES.foot;
+  const ofRun = isWide ? (input.hasRunTwice === true ? 2 : 1) * MEASURES.row : MEASURES.foot;
   const foot = hasRun && box === undefined && kind !== 'each' ? ofRun : example;
   const isPilled = isBelow && outcomes.some(({ label }) => label !== '');
   const below =

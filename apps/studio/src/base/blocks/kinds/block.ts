@@ -96,6 +96,11 @@ export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kin
   sentence(form: Own, words: FormWords): Wording;
   /** The line below the sentence. By default it shows the result. */
   previewLine?(form: Own, preview: LinePreview): Piece[] | undefined;
+  /**
+   * The words on its card after a run, if its result is no value of the user. Of a result that the trace has
+   * cut, it gets only the members that are whole.
+   */
+  resultText?(form: Own, result: unknown): string | undefined;
   /** Its settings that are no slots, as texts by label. A run's page and *Changes* list them. */
   settings?(form: Own): Readonly<Record<string, string>>;
   /** Its ways out, if they are not the single plain one. `drawn` are those that have a line. */

@@ -15,6 +15,7 @@ import { callWord, failureWord } from '../../text/status-words.ts';
 import { AccessMarks } from './AccessMarks.tsx';
 import { Mark } from '../../ui/Mark.tsx';
 import { accessCountsOf, type ConflictOf, leadingAccessOf } from './node-accesses.ts';
+import type { ResultWords } from './block-result.ts';
 import { conditionFieldsOf, oneValueOf } from './one-value.ts';
 import { shapeOf } from './refusal.ts';
 import { StateMark } from './StateMark.tsx';
@@ -39,6 +40,8 @@ interface NodeRunRowsProps {
   readonly status?: NodeStatus | 'suspended' | undefined;
   /** Replaces the word for the status, where there is no result or error. */
   readonly word?: string | undefined;
+  /** Replaces the result. */
+  readonly words?: ResultWords | undefined;
   /** Replaces the second row. */
   readonly note?: ReactNode;
   readonly timeline?: Timeline | undefined;
@@ -56,6 +59,7 @@ export function NodeRunRows(props: NodeRunRowsProps) {
   const conflict = lead && conflictOf(lead);
   const reason = run.skipped && skipReason(run.skipped, run.triggeredBy);
   const below = note ?? reason;
+  const shape = status === run.status ? shapeOf(props.node, props.edges, run) : status;
   const hasMarks = below === undefined && reads + writes > 0;
   return (
     <div className={styles['rows']} data-state={status}>
@@ -64,9 +68,7 @@ export function NodeRunRows(props: NodeRunRowsProps) {
           {conflict !== undefined && status === 'succeeded' ? (
             <Mark kind={conflict} isSpoken />
           ) : (
-            <StateMark
-              status={status === run.status ? shapeOf(props.node, props.edges, run) : status}
-            />
+            <StateMark status={props.words?.isFailure === true ? 'failed' : shape} />
           )}
           <Outcome {...props} />
         </p>
@@ -102,7 +104,8 @@ const ROOM_FOR_BOTH = 18;
 
 function Outcome(props: NodeRunRowsProps) {
   const { run, status = run.status, word, room } = props;
-  const stack = stackOf(run)?.text;
+  // The words of a box have its counts.
+  const stack = props.words === undefined ? stackOf(run)?.text : undefined;
   const calls = stack !== undefined && (
     <small className={styles['aside']} data-testid={`node-${run.node}-flow`}>
       {stack}
@@ -137,12 +140,13 @@ function Outcome(props: NodeRunRowsProps) {
 }
 
 function Value(props: NodeRunRowsProps & { readonly json: string; readonly aside: ReactNode }) {
-  const { node, edges, json, room, aside, isInTabOrder = true, onValue } = props;
+  const { node, edges, json, room, aside, words, isInTabOrder = true, onValue } = props;
   const [isOpen, setOpen] = useState(false);
-  const { text, more } = useMemo(() => {
+  const value = useMemo(() => {
     const fields = conditionFieldsOf(node, edges);
     return oneValueOf(json, { room, fields, isWait: node.wait !== undefined });
   }, [node, edges, json, room]);
+  const { text, more }: typeof value = words ?? value;
   const open = ({ shiftKey, ctrlKey, metaKey }: MouseEvent) => {
     if (!shiftKey && !ctrlKey && !metaKey) (onValue ?? (() => setOpen(true)))(json);
   };
@@ -154,6 +158,7 @@ function Value(props: NodeRunRowsProps & { readonly json: string; readonly aside
         tabIndex={isInTabOrder ? 0 : -1}
         className={styles['value']}
         data-testid={`value-of-${node.id}`}
+        data-words={words !== undefined || undefined}
         title={`${text}\nShow the whole result`}
         onClick={open}
       >
@@ -190,15 +195,23 @@ interface NodeTagProps {
   readonly isCommitted?: boolean;
   /** The nodes that its error went to. */
   readonly handlers?: string;
+  /** The node's row says how many items have failed. */
+  readonly hasItemWords?: boolean;
 }
 
 /** The unusual about a node's run: `committed`, `2 of 3 tries`, `1 failed`, `handled`, `attempt 2`. */
-export function NodeTag({ node, run, isCommitted = false, handlers = '' }: NodeTagProps) {
+export function NodeTag({
+  node,
+  run,
+  isCommitted = false,
+  handlers = '',
+  hasItemWords = false,
+}: NodeTagProps) {
   const failed = stackOf(run)?.failed ?? 0;
   const texts = [
     isCommitted && 'committed',
     run.retries !== undefined && triesText(run, node.retry),
-    failed > 0 && `${failed} failed`,
+    failed > 0 && !hasItemWords && `${failed} failed`,
     handlers !== '' && 'handled',
     run.attempt > 1 && `attempt ${run.attempt}`,
   ].filter((text) => text !== false);

@@ -1,10 +1,12 @@
 /** A node's part of the shown run, in the foot of its box on the canvas. */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, DagNode } from '@stormglass/core';
+import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useBackend } from '../../backend/backend.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { useRun } from '../../backend/run-store.ts';
+import type { Card } from '../../blocks/drawing.ts';
 import { openPanel } from '../../document/panel-store.ts';
 import { explainAccess } from './explain-access.ts';
 import { useSelectedNode } from '../../document/selection-store.ts';
@@ -17,6 +19,8 @@ import { openWaitsOf } from '../waits/open-waits.ts';
 import { type Access, leadingAccessOf } from './node-accesses.ts';
 import { NodeRunRows, NodeTag, roomIn } from './NodeParts.tsx';
 import { outcomeLookOf } from './outcome-look.ts';
+import { itemWordsOf, resultWordsOf } from './block-result.ts';
+import { useBoxRun } from './use-box-run.ts';
 import { useShownNode } from './use-shown-node.ts';
 import { showResult } from './value-store.ts';
 import { lazyComponent } from '../../ui/lazy-component.ts';
@@ -34,6 +38,8 @@ interface NodeRunBodyProps {
   /** All edges of the DAG as it ran. The editor has its document instead. */
   readonly ranEdges?: readonly DagEdge[];
   readonly isSink: boolean;
+  /** The *For each* whose items the node runs. */
+  readonly box?: Card | undefined;
   /** Canvas pixels. */
   readonly width: number;
   /** The size of its type, in canvas pixels. */
@@ -67,6 +73,15 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const isPassedOver = isDryRun && node.wait !== undefined && run.error?.type === 'timeout';
   const status = wait === undefined && !isPassedOver ? run.status : 'suspended';
   const word = isPassedOver ? 'would wait here' : wait && promptOf(wait);
+  const boxRun = useBoxRun(props.box);
+  const itemWords =
+    boxRun && run.status === 'succeeded'
+      ? itemWordsOf(boxRun.count, boxRun.items.filter(({ outcome }) => outcome === 'failed').length)
+      : undefined;
+  const ownWords = useMemo(
+    () => (run.items === undefined ? resultWordsOf(node, run.result) : undefined),
+    [node, run.items, run.result],
+  );
   const answers = wait && (
     <Suspense>
       <NodeWaits
@@ -100,6 +115,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         room={room}
         status={status}
         word={word}
+        words={itemWords ?? ownWords}
         note={answers ?? cause}
         timeline={timeline}
         conflictOf={conflictOf}
@@ -108,7 +124,13 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
         onAccesses={showAccesses}
       />
       <span className={styles['tag']}>
-        <NodeTag node={node} run={run} isCommitted={isCommitted} handlers={handlers} />
+        <NodeTag
+          node={node}
+          run={run}
+          isCommitted={isCommitted}
+          handlers={handlers}
+          hasItemWords={itemWords !== undefined}
+        />
       </span>
       {isSink && run.result !== undefined && (
         // A screen reader announces the run's result whole.

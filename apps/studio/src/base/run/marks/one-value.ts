@@ -32,7 +32,7 @@ export const conditionFieldsOf = (node: DagNode, edges: readonly DagEdge[]): rea
 const TOKEN = /"(?:[^"\\]|\\.)*"?|[[\]{},]/gu;
 
 /** The parsed value. If the trace has cut its text, the members that are whole. */
-function parsedOf(json: string): { readonly value: unknown; readonly isCut: boolean } {
+export function parsedOf(json: string): { readonly value: unknown; readonly isCut: boolean } {
   try {
     return { value: JSON.parse(json), isCut: false };
   } catch {

@@ -5,31 +5,30 @@ import type { PanelProps } from '../../../../author/block-panels/FormBody.tsx';
 import { Check, Hint, LabelledRow, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
 import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
 import { keysAddress } from '../../../address/addresses.ts';
-import { documentStore } from '../../../document/document-store.ts';
 import { isFieldChip } from '../../../document/form-values.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { memberAt } from '../../preview.ts';
-import { earlierPrefixOf, NEW_ITEMS_DEFAULT, NEW_ITEMS_MAX, withOnlyNew } from './only-new.ts';
+import { hasUnknown } from '../../preview.ts';
+import { NEW_ITEMS_DEFAULT, NEW_ITEMS_MAX, withOnlyNew, withoutOnlyNew } from './only-new.ts';
+import { idAt } from './run.ts';
 
 export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
-  const { onlyNew, by, ...plain } = form;
+  const { onlyNew, by, keyBy } = form;
   const holdsCode = card.row.some((inner) => inner.form === undefined);
-  const path = form.keyBy?.split('.').filter(Boolean);
-  const ids = (preview?.items ?? []).flatMap(({ item, stays }) => {
-    const id = path && stays === true ? memberAt(item, path) : undefined;
-    return typeof id === 'string' || typeof id === 'number' ? String(id) : [];
-  });
-  const repeated = onlyNew === undefined ? ids.find((id, at) => ids.indexOf(id) < at) : undefined;
-  function switchOn() {
-    const { history, saved } = documentStore.getState();
-    edit(withOnlyNew(form, earlierPrefixOf(card.entry, history, saved?.document)));
-  }
+  const ids =
+    keyBy === undefined || onlyNew !== undefined
+      ? []
+      : (preview?.items ?? [])
+          .filter(({ item, stays }) => stays === true && !hasUnknown(item))
+          .map(({ item }) => idAt(item, keyBy));
+  const repeated = ids.find((id, at) => id !== '' && ids.indexOf(id) < at);
+  const unnamed = ids.filter((id) => id === '').length;
+  const switchOn = () => edit(withOnlyNew(form));
   return (
     <>
       <Check
         isOn={onlyNew !== undefined}
         isDisabled={holdsCode && onlyNew === undefined}
-        onChange={(isOn) => (isOn ? switchOn() : edit(plain))}
+        onChange={(isOn) => (isOn ? switchOn() : edit(withoutOnlyNew(form)))}
       >
         Only new items{holdsCode && ' (needs a box of blocks)'}
       </Check>
@@ -42,6 +41,13 @@ export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
           }
         >
           The id <code>{repeated}</code> is in the list more than once. Each of those items runs.
+        </PanelNotice>
+      )}
+      {unnamed > 0 && (
+        <PanelNotice data-testid="unnamed-items">
+          {unnamed === ids.length ? 'No item has an' : `${unnamed} of ${ids.length} items have no`}{' '}
+          id in <code>{keyBy}</code>. Such items are told apart by their order. Check the field
+          under <b>More</b>.
         </PanelNotice>
       )}
       {onlyNew !== undefined && (

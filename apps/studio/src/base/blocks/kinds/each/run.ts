@@ -32,16 +32,18 @@ export interface Filtered {
 export async function playEach(form: FormOf<'each'>, scope: Scope): Promise<Filtered> {
   const list = await listOf(form, scope);
   const [passed, failures]: [KeyedItem[], unknown[]] = [[], []];
+  const ids = new Set<string>();
   for (const item of list) {
     try {
       const own = { ...scope, item };
-      if (await holdAll(form, own)) passed.push({ id: await idOf(form, own), item });
+      if (!(await holdAll(form, own))) continue;
+      checkUnique(form, item, ids);
+      passed.push({ id: await idOf(form, own), item });
     } catch (error) {
       const { message, cause }: { message?: string; cause?: unknown } = Object(error);
       // A cause with a code is a fault of the request, and not of this item.
       if (form.mayFail !== true || 'code' in Object(cause)) throw error;
-      // The list of runs looks for this line.
-      console.warn(`The filter cannot test an item, which has thus failed. ${message}`);
+      console.warn(`An item has failed before it could run. ${message}`);
       failures.push({ item, error: { message } });
     }
   }
@@ -60,6 +62,11 @@ export async function playEach(form: FormOf<'each'>, scope: Scope): Promise<Filt
   }
   if (form.keyBy === undefined)
     return { ...counts, failures, items: passed.map(({ item }) => item) };
+  const unnamed = passed.filter(({ id }) => id === '').length;
+  if (unnamed > 0)
+    console.warn(
+      `${unnamed} of ${passed.length} items have no id in "${form.keyBy}", so their idempotency keys follow their order.`,
+    );
   return { ...counts, isKeyed: true, failures, items: withDistinctIds(passed) };
 }
 
@@ -80,7 +87,22 @@ export async function idOf(
     if (onlyNew.prefix.length + id.length <= 1000) return id;
     throw new RangeError(`The id ${shortText(id)} is too long for a key.`);
   }
-  const id = keyBy && valueAtSteps(scope.item, keyBy.split('.').filter(Boolean));
+  return keyBy === undefined ? '' : idAt(scope.item, keyBy);
+}
+
+// A function gets the bare item, so an item cannot be given another id. The set has the ids so far.
+export function checkUnique({ uniqueBy }: FormOf<'each'>, item: unknown, ids: Set<string>): void {
+  if (uniqueBy === undefined) return;
+  const id = idAt(item, uniqueBy);
+  if (id === '')
+    throw new TypeError(`The item has no id in "${uniqueBy}", which tells the items apart.`);
+  if (ids.has(id)) throw new Error(`An earlier item has the same id, ${shortText(id)}.`);
+  ids.add(id);
+}
+
+// The empty text, unless the server would take the value as an item's name.
+export function idAt(item: unknown, path: string): string {
+  const id = valueAtSteps(item, path.split('.').filter(Boolean));
   const isUsable = typeof id === 'number' || (typeof id === 'string' && id.length <= 1000);
   return isUsable ? String(id).toWellFormed() : '';
 }

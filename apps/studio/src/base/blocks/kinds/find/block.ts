@@ -44,6 +44,12 @@ export const findBlock: Block<'find'> = {
     const more = ownMemberOf(result, 'hasMore') === true ? [words(', and stops there')] : [];
     return [words('finds '), strong(countText(rows.length, 'key')), ...more];
   },
+  resultText(_form, result) {
+    const rows = ownMemberOf(result, 'rows');
+    if (!Array.isArray(rows)) return 'found keys';
+    const verb = ownMemberOf(result, 'hasMore') === true ? 'stopped at' : 'found';
+    return `${verb} ${countText(rows.length, 'key')}`;
+  },
   settings: ({ limit }) => ({ 'At most': limitText(limit, 'key') }),
   effects: () => ({ hasFields: true, fields: ['rows', 'hasMore'] }),
   check: ({ prefix }) =>

@@ -1,4 +1,5 @@
 /** The block *If*. */
+import { ownMemberOf } from '@stormglass/core';
 import { Split } from 'lucide-react';
 import { EMPTY } from '../../../document/form-values.ts';
 import type { Conditions } from '../../../document/forms.ts';
@@ -67,6 +68,7 @@ export const ifBlock: Block<'if'> = {
     [NO.when, 'No'],
     ['else', 'No'],
   ]),
+  resultText: (_form, result) => (ownMemberOf(result, 'ok') === true ? 'Yes' : 'No'),
   effects: () => ({ hasFields: false }),
   check: ({ conditions }) =>
     conditions.length === 0 ? [missingValue('conditions', 'Add a condition.')] : [],

@@ -6,7 +6,7 @@ import { ttlText } from '../../../text/format-amount.ts';
 import { nameAfterKey } from '../../node-names.ts';
 import { code, words } from '../../parts.ts';
 import { strong, valuePieces } from '../../preview-pieces.ts';
-import { isUnknown, readable } from '../../preview.ts';
+import { isUnknown, memberAt, readable } from '../../preview.ts';
 import { saying } from '../../wording.ts';
 import type { Block } from '../block.ts';
 import { playPut } from './run.ts';
@@ -77,6 +77,12 @@ export const putBlock: Block<'put'> = {
       code(' = '),
       ...valuePieces(operation.value, room - key.length - 3, value),
     ];
+  },
+  resultText({ onlyIfNew }, result) {
+    if (onlyIfNew !== true) return undefined;
+    return memberAt(result, ['isNew']) === true
+      ? 'New, so it put the value'
+      : 'Exists, so it put nothing';
   },
   settings: ({ onlyIfNew, ttlMs }) => ({
     ...(onlyIfNew && { 'Only if new': 'yes' }),

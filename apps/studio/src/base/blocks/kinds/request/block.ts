@@ -71,6 +71,14 @@ export const requestBlock: Block<'request'> = {
     const address = code(readable(operation.url).replace(/^\w+:\/\//u, ''));
     return operation.method === 'GET' ? [address, words(' answers '), code('?')] : [address];
   },
+  resultText(form, result) {
+    if (form.pages === undefined) return undefined;
+    const [items, pages, hasMore] = ['items', 'pages', 'hasMore'].map((name) =>
+      memberAt(result, [name]),
+    );
+    if (!Array.isArray(items) || typeof pages !== 'number') return 'read its pages';
+    return `${countText(items.length, 'item')}${hasMore === true ? ', stopped at' : ' on'} ${countText(pages, 'page')}`;
+  },
   settings({ pages }) {
     if (pages === undefined) return {};
     const { by, items, next = [], parameter } = pages;

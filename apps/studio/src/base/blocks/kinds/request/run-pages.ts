@@ -18,7 +18,7 @@ export async function readPages(pages: Pages, firstUrl: string, scope: Scope, se
     if (number > pages.atMost && pages.by !== 'number') break;
     if (urls.has(url)) throw new Error(`Page ${number} has the URL of an earlier page.`);
     urls.add(url);
-    const { body, linkHeader } = await fetchPage(url, number, scope, sendPage);
+    const { body, linkHeader, finalUrl } = await fetchPage(url, number, scope, sendPage);
     const list = itemsOfPage(pages, body, number);
     if (pages.by === 'number' && list.length === 0) {
       url = undefined;
@@ -30,7 +30,7 @@ export async function readPages(pages: Pages, firstUrl: string, scope: Scope, se
     if (number > pages.atMost) break;
     contents.add(content);
     lists.push(list);
-    url = nextUrlOf(pages, url, body, linkHeader);
+    url = nextUrlOf(pages, url, body, linkHeader, finalUrl);
   }
   const hasMore = url !== undefined;
   if (hasMore) failUnlessStopping(pages, 'pages');
@@ -41,14 +41,15 @@ export async function readPages(pages: Pages, firstUrl: string, scope: Scope, se
 async function fetchPage(url: string, number: number, scope: Scope, sendPage: SendPage) {
   const { cloud, sender: send = fetch } = scope;
   const invocation = { ...cloud.invocation, key: `${cloud.invocation.key}-page-${number}` };
-  let linkHeader = '';
+  let [linkHeader, finalUrl] = ['', url];
   const sender: Sender = async (address, request) => {
     const response = await send(address, request);
     linkHeader = response.headers.get('link') ?? '';
+    if (response.redirected) finalUrl = response.url;
     return response;
   };
   const body = await sendPage(url, { ...scope, sender, cloud: { ...cloud, invocation } });
-  return { body, linkHeader };
+  return { body, linkHeader, finalUrl };
 }
 
 export function itemsOfPage({ items }: Pages, body: unknown, number: number): unknown[] {
@@ -63,6 +64,7 @@ function nextUrlOf(
   url: string,
   body: unknown,
   linkHeader: string,
+  finalUrl: string,
 ): string | undefined {
   const { by, next: path = [], parameter = '' } = pages;
   if (by === 'number') {
@@ -76,7 +78,8 @@ function nextUrlOf(
     return withParameter(url, parameter, next);
   if (typeof next !== 'string')
     throw new TypeError(`${path.join('.')} is ${shortText(next)}, which is no ${by}.`);
-  const link = new URL(next, url);
+  // A relative link starts from the address that has answered, which a redirect changes.
+  const link = new URL(next, finalUrl);
   // The request's headers may have a secret, which no other service must get.
   if (link.origin !== new URL(url).origin)
     throw new Error(`The next link leads to another origin, ${link.origin}.`);

@@ -1,0 +1,29 @@
+/** The words for a block's result on its card, in place of the fields that the block's code returns. Pure. */
+import type { DagNode } from '@stormglass/core';
+import { definitionOf } from '../../blocks/kinds/table.ts';
+import { isDrawnForm, storedFormOf } from '../../document/forms.ts';
+import { countText } from '../../text/format-amount.ts';
+import { parsedOf } from './one-value.ts';
+
+export interface ResultWords {
+  readonly text: string;
+  /** The node has succeeded, but nothing that it was to do has. */
+  readonly isFailure?: boolean;
+}
+
+/** `undefined` if the result is the user's own value. */
+export function resultWordsOf(node: DagNode, json: string | undefined): ResultWords | undefined {
+  const form = storedFormOf(node);
+  if (form === undefined || json === undefined || !isDrawnForm(form)) return undefined;
+  const text = definitionOf(form).resultText?.(form, parsedOf(json).value);
+  return text === undefined ? undefined : { text };
+}
+
+/** The outcome of a *For each* that has gone through all of its items. */
+export function itemWordsOf(count: number, failed: number): ResultWords {
+  if (count === 0) return { text: 'no item to run' };
+  if (failed === 0) return { text: countText(count, 'item') };
+  const text =
+    count === 1 ? 'its only item failed' : `${failed} of ${countText(count, 'item')} failed`;
+  return { text, isFailure: failed === count };
+}

@@ -1,0 +1,24 @@
+/** A merge block's part of *Run two at once*, in place of its part of one run. */
+import { Hint, PreviewFoot } from '../../author/panel-parts/parts.tsx';
+import { MergeRows } from '../../base/picture/MergeRows.tsx';
+import type { MergedRuns } from '../../base/picture/merged-runs.ts';
+import styles from './Inspector.module.css';
+
+export function RanTwice({ merged }: { readonly merged: MergedRuns }) {
+  const { isConcurrent, key, joined } = merged;
+  return (
+    <div className={styles['ran']} data-alone={false} data-testid="it-ran">
+      <PreviewFoot
+        title="It ran twice"
+        note={isConcurrent ? 'at the same time' : 'one after the other'}
+      >
+        <MergeRows merged={merged} place="panel" />
+        <Hint>
+          {isConcurrent && 'Neither run saw what the other merged. '}The store has joined both in{' '}
+          <code>{key}</code>
+          {joined.shares !== undefined && `, which is now ${joined.preview}`}.
+        </Hint>
+      </PreviewFoot>
+    </div>
+  );
+}
