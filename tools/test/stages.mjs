@@ -121,13 +121,14 @@ const END_TO_END_OF_A_CHANGE = new Set([
 ]);
 
 /**
- * Searches of lessons and of the Lab, tests of the benches and of the simulator's tools, installs, and
- * random drawings.
+ * Searches of lessons and of the Lab, tests of the benches and of the simulator's tools, installs, the
+ * drawings of a release, and random drawings.
  */
 const VITEST_OF_A_RELEASE = [
   /^(?:packages\/(?:lab|lessons)|tools\/bench)\/.*\.long\.test\.ts$/u,
   /^packages\/simulator\/src\/(?:defects|shrink|run\/swept-).*\.long\.test\.ts$/u,
   /\.install\.test\.ts$/u,
+  /\/released-dags\.long\.test\.ts$/u,
   /\/preview-and-run\.long\.test\.ts$/u,
 ];
 

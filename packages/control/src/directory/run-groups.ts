@@ -184,7 +184,6 @@ export class RunGroups {
       dismissals.ids(),
     ]);
     const totals = { suspended: 0, failed: 0, retried: 0, dismissed: 0, hidden: 0, exact };
-    const hidden = new Set<string>();
     let seen = 0;
     const isSliceOver = (): boolean => (seen += 1) % RUNS_PER_LOOK === 0 && turns.isSliceOver();
     for (const members of asking) {
@@ -206,7 +205,6 @@ export class RunGroups {
             : 'failed';
       totals[state] += 1;
       if (state === 'failed') visit(run);
-      else if (state === 'hidden' && added === 'concerns') hidden.add(run.id);
     }
     const concerned = { succeeded: 0, concerns: 0 };
     for (const members of added === undefined
@@ -223,8 +221,6 @@ export class RunGroups {
       const open = wanted.filter(({ isDismissed }) => isDismissed !== true);
       if (open.length > 0) {
         concerned.concerns += 1;
-        // Its failure needs nobody, but it is listed for its concern.
-        if (hidden.has(first.id)) totals.hidden -= 1;
         concerned.succeeded += Number(hasSucceeded);
       } else if (wanted.length > 0 && hasSucceeded) totals.dismissed += 1;
       for (const member of open)

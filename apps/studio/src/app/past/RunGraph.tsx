@@ -17,6 +17,7 @@ import type { ShownDag } from '../../base/picture/use-drawing.ts';
 import { carriedText } from '../../base/run/marks/carried-versions.ts';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
 import { boxesOf } from '../../base/blocks/drawn-names.ts';
+import { hasOnlyFailedItems } from '../../base/run/marks/block-result.ts';
 import { NodeRunBody } from '../../base/run/marks/NodeRunBody.tsx';
 import { shapeOf } from '../../base/run/marks/refusal.ts';
 import { RunOverlays } from '../../base/run/marks/RunOverlays.tsx';
@@ -87,7 +88,13 @@ export function RunGraph({ dag, time }: RunGraphProps) {
                   'skipped'
                 ) : (
                   <StateMark
-                    status={isWaiting ? 'suspended' : shapeOf(node, edges, run)}
+                    status={
+                      isWaiting
+                        ? 'suspended'
+                        : hasOnlyFailedItems(run)
+                          ? 'failed'
+                          : shapeOf(node, edges, run)
+                    }
                     size={12}
                   />
                 )}

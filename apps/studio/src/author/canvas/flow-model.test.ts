@@ -116,3 +116,14 @@ test('a block wraps before a neighbour, and its line leaves towards its target',
     [NODE_WIDTH, 'right', 'right'],
   ]);
 });
+
+test('a block’s warning is on its card, also in a box', () => {
+  const drawer = new Drawer();
+  drawer.add('find', { block: 'find', prefix: 'cart:', limit: { atMost: 10 } });
+  drawer.add('all', { ...BLANK_FORMS.each, list: { $field: 'find.rows' } }, 'find');
+  drawer.add('drop', { block: 'delete', key: { $item: 'key' } }, { kind: 'box', box: 'all' });
+  const scene = sceneOf({ sketch: drawer.sketch, start: BY_HAND, hasRun: false });
+  expect(dataOf(scene, 'drop').warning?.kind).toBe('racing-delete');
+  expect(dataOf(scene, 'drop').label).toContain('This delete can lose an update.');
+  expect(dataOf(scene, 'find').warning).toBeUndefined();
+});

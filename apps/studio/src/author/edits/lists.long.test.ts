@@ -27,11 +27,12 @@ interface Answer {
   readonly body: unknown;
   readonly status?: number;
   readonly link?: string;
+  readonly location?: string;
 }
 
 let ledger: { id: unknown; key: unknown; status: number }[];
 let pageKeys: unknown[];
-let pageOf: (query: URLSearchParams) => Answer;
+let pageOf: (query: URLSearchParams, path: string) => Answer;
 let statusOf: (id: unknown) => number | Promise<number>;
 
 const service = createServer((request, response) => {
@@ -39,10 +40,9 @@ const service = createServer((request, response) => {
   response.setHeader('content-type', 'application/json');
   if (request.method === 'GET') {
     pageKeys.push(key);
-    const { body, status = 200, link } = pageOf(new URL(request.url, 'http://shop').searchParams);
-    return void response
-      .writeHead(status, link === undefined ? {} : { link })
-      .end(JSON.stringify(body));
+    const { searchParams, pathname } = new URL(request.url, 'http://shop');
+    const { body, status = 200, ...headers } = pageOf(searchParams, pathname);
+    return void response.writeHead(status, headers).end(JSON.stringify(body));
   }
   void json(request).then(async ({ id }) => {
     const entry = { id, key, status: 200 };
@@ -152,6 +152,18 @@ test.each<[string, Pages, (page: number) => Answer]>([
   ['another origin', LINK, () => ({ body: { data: [1], next: `https://${HOST}/feed` } })],
 ])('reading pages fails with “%s”', async (reason, pages, answer) => {
   expect((await readPages(pages, answer)).error?.detail).toContain(reason);
+});
+
+test('a relative next link starts from the address to which the page was redirected', async () => {
+  const answers: Record<string, Answer> = {
+    '/feed': { body: {}, status: 307, location: '/v2/feed' },
+    '/v2/feed': { body: { data: [1], next: 'more' } },
+    '/v2/more': { body: { data: [2] } },
+  };
+  pageOf = (_query, path) => answers[path] ?? { body: {}, status: 404 };
+  const drawer = new Drawer({ nodes: [] });
+  drawer.add('feed', { block: 'request', method: 'GET', url: `http://${HOST}/feed`, pages: LINK });
+  expect((await run(await publish(drawer))).result).toEqual({ items: [1, 2], pages: 2 });
 });
 
 test('pages that stop at their limit say so, also in the list of runs', async () => {

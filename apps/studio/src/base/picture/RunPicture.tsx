@@ -1,4 +1,5 @@
 /** The picture with the lower floors of the shown run, in Edit and on a run's page. */
+import { claimKeysOf } from '@stormglass/contract';
 import { type ReactNode, useMemo } from 'react';
 import { shownStatus, useRun } from '../backend/run-store.ts';
 import { checkpointedNodes } from '../run/marks/committed-nodes.ts';
@@ -29,7 +30,12 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
   const timeline = useRunConflicts((state) => state.timeline);
   const floors = useMemo(() => {
     const saved = checkpointedNodes(records);
-    return floorsOfRun([...nodes.values()], ({ node }) => isCommitted || saved.has(node), timeline);
+    return floorsOfRun(
+      [...nodes.values()],
+      ({ node }) => isCommitted || saved.has(node),
+      timeline,
+      claimKeysOf(records),
+    );
   }, [nodes, records, isCommitted, timeline]);
   const hasKeys = floors.store.length > 0 || floors.caches.some(({ held = [] }) => held.length > 0);
   const merged = useMergedRuns();

@@ -81,11 +81,13 @@ const lastOfKeys = (accesses: readonly Access[]): Access[] =>
 /**
  * @param isCommitted whether the writes of a node are in the store, unless it has dropped them
  * @param timeline with it, each place has its own copy, and not only what the run got or put
+ * @param claims the keys of *Only new items*
  */
 export function floorsOfRun(
   nodes: readonly NodeRun[],
   isCommitted: (node: NodeRun) => boolean,
   timeline?: Timeline,
+  claims: ReadonlySet<string> = new Set(),
 ) {
   const accesses = nodes
     .flatMap(({ reads, writes }) => [...reads, ...writes])
@@ -133,16 +135,22 @@ export function floorsOfRun(
       version: isEmpty(held) ? undefined : { version: held, holder: place, siblings, stored },
     };
   };
+  // The claim of a failed item is deleted again. Its row would suggest that the item is remembered.
+  const isKept = (last: Access) =>
+    last.kind !== 'cache.write' || last.operation !== 'delete' || !claims.has(last.key);
+  const released = new Set(lastOfKeys(accesses).flatMap((last) => (isKept(last) ? [] : last.key)));
+  const rowsOf = (some: readonly Access[]) =>
+    lastOfKeys(some).filter(({ key }) => !released.has(key));
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
     ([worker, own]): CacheCard => ({
       worker,
       href: workerAddress(worker),
       summary: summaryOf(own),
-      held: lastOfKeys(own).map((access) => rowOf(access, worker)),
+      held: rowsOf(own).map((access) => rowOf(access, worker)),
     }),
   );
   const reached = accesses.filter((access) => ['write', 'merge', 'miss'].includes(markOf(access)));
-  const store = lastOfKeys(reached).map((access): StoreTile => ({
+  const store = rowsOf(reached).map((access): StoreTile => ({
     ...rowOf(access, 'store'),
     href: keyAddress(access.key),
   }));

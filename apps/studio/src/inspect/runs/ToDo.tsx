@@ -59,8 +59,10 @@ export function ToDo({
       )}
       {(list.hidden ?? 0) > 0 && (
         <p className={styles['settled']}>
-          {countText(list.hidden ?? 0, 'failed run needs', 'failed runs need')} nobody: a handler
-          has cleaned up, or the platform has refused the call.
+          {countText(list.hidden ?? 0, 'failure is', 'failures are')} not shown: a handler has
+          cleaned up, or the platform has refused the call.
+          {(list.concerns ?? 0) > 0 &&
+            ' Such a run is still listed if it needs a look for another reason.'}
           <Link href={`${path}?view=to-do&hidden=1`}>Show all</Link>
         </p>
       )}

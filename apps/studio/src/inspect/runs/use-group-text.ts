@@ -1,12 +1,14 @@
 /** Names a *For each* as it was drawn, in every text about a group of *To do*. */
-import { getProgram, listRunsOfGroup } from '@stormglass/client';
-import type { RunGroup } from '@stormglass/contract';
+import { type ApiResult, getProgram, listRunsOfGroup } from '@stormglass/client';
+import type { InvocationProgram, RunGroup } from '@stormglass/contract';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useSnapshot } from '../../base/backend/queries.ts';
 import { useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 
 /** The studio ends the names of a box's inner nodes in this way. Other groups need no request. */
 const INNER_NODE = /-(?:list|item)\b/u;
+
+const NO_PROGRAM: ApiResult<Pick<InvocationProgram, 'dag'>> = { ok: true, value: {} };
 
 /**
  * The names come from the DAG as one of the group's runs had it, since it may have been changed or deleted.
@@ -18,7 +20,7 @@ export function useGroupText(group: RunGroup, loaded: string | undefined) {
   const isNeeded =
     dag !== undefined && (loaded !== undefined || INNER_NODE.test(`${node} ${cause}`));
   const { value } = useSnapshot(['DAG of group', id, isNeeded], async () => {
-    if (!isNeeded) return { ok: true, value: null } as const;
+    if (!isNeeded) return NO_PROGRAM;
     if (loaded !== undefined) return getProgram(backend, loaded);
     const page = await listRunsOfGroup(backend, id, {
       limit: 1,
@@ -26,9 +28,7 @@ export function useGroupText(group: RunGroup, loaded: string | undefined) {
     });
     if (!page.ok) return page;
     const [run] = page.value.invocations;
-    return run === undefined
-      ? ({ ok: true, value: null } as const)
-      : getProgram(backend, run.invocation);
+    return run === undefined ? NO_PROGRAM : getProgram(backend, run.invocation);
   });
   return useDrawnTextOf(value?.dag, undefined);
 }

@@ -1,7 +1,9 @@
 /** The words for a block's result on its card, in place of the fields that the block's code returns. Pure. */
+import type { NodeRun } from '@stormglass/contract';
 import type { DagNode } from '@stormglass/core';
 import { definitionOf } from '../../blocks/kinds/table.ts';
 import { isDrawnForm, storedFormOf } from '../../document/forms.ts';
+import { stackOf } from '../../text/flow-texts.ts';
 import { countText } from '../../text/format-amount.ts';
 import { parsedOf } from './one-value.ts';
 
@@ -18,6 +20,9 @@ export function resultWordsOf(node: DagNode, json: string | undefined): ResultWo
   const text = definitionOf(form).resultText?.(form, parsedOf(json).value);
   return text === undefined ? undefined : { text };
 }
+
+export const hasOnlyFailedItems = (run: NodeRun): boolean =>
+  (run.items ?? 0) > 0 && stackOf(run)?.failed === run.items;
 
 /** The outcome of a *For each* that has gone through all of its items. */
 export function itemWordsOf(count: number, failed: number): ResultWords {

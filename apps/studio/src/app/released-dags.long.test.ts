@@ -1,0 +1,106 @@
+/** DAGs that the studio of 1.3.0 has drawn, opened and published again by today's, on a real server. */
+import { getDag, getFunction, invokeDag, unwrap } from '@stormglass/client';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { faultsOf } from '../author/drawing/faults.ts';
+import { getSketch } from '../author/drawing/use-drawing.ts';
+import { changeForm } from '../author/edits/actions.ts';
+import { FUNCTIONS } from '../author/edits/testkit/drawer.ts';
+import drawn from '../author/library/testkit/dags-of-1.3.0.json' with { type: 'json' };
+import released from '../author/library/testkit/released-blocks.json' with { type: 'json' };
+import { hasEditorDraft } from '../author/saving/editor-draft.ts';
+import { publishOpen } from '../author/saving/publish.ts';
+import { questionStore } from '../author/saving/question-store.ts';
+import { fakeBackend } from '../base/backend/testkit/fake-backend.ts';
+import { startRealServer } from '../base/backend/testkit/real-server.ts';
+import { fingerprintOf } from '../base/document/block-versions.ts';
+import { closeDocument, documentStore, setLevel } from '../base/document/document-store.ts';
+import { loadFunctions, loadSource } from '../base/document/function-store.ts';
+import { openDocument } from '../base/document/open-document.ts';
+import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
+
+const { api } = await startRealServer();
+const { client } = api;
+
+const SOURCES = new Map(
+  [...released.map(({ lines }) => lines.join('\n')), ...FUNCTIONS.map(({ source }) => source)].map(
+    (source) => [fingerprintOf(source), source],
+  ),
+);
+const BLOCKS = Object.entries(drawn.fingerprints);
+
+const stopConfirming = questionStore.subscribe((pending) => pending?.choose('confirm'));
+
+beforeAll(async () => {
+  for (const [name, fingerprint] of BLOCKS) await api.putFunction(name, SOURCES.get(fingerprint));
+  await api.putFunction('needs', 'export default (x) => x');
+  for (const [name, body] of Object.entries(drawn.dags))
+    await api.putDag(name, { ...body, consistency: 'causal' });
+  await api.putDag('edited', drawn.dags.filtered);
+  vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
+  vi.stubGlobal('history', { replaceState: () => undefined });
+  vi.stubGlobal('document', { querySelector: () => null, getElementById: () => null });
+});
+afterAll(() => {
+  stopConfirming();
+  closeDocument();
+  vi.unstubAllGlobals();
+});
+
+async function open(name: string) {
+  vi.stubGlobal('location', new URL(`/d/${name}`, api.url));
+  closeDocument();
+  const backend = fakeBackend(client);
+  await loadFunctions(backend);
+  await openDocument(backend, name, () => Promise.reject(new Error('Every node has its place.')));
+  for (const [block] of BLOCKS) await loadSource(backend, block);
+  return backend;
+}
+
+const ORDERS = [
+  { sku: 'a', total: 5 },
+  { sku: 'b', total: 0 },
+  { sku: 'c', total: 200 },
+  { sku: 'd', total: 7 },
+];
+const REPEATED = [ORDERS[0], ORDERS[0]];
+
+const run = (name: string, orders: unknown[]) =>
+  invokeDag(client, name, { arguments: { request: { request: { body: { orders } } } } });
+
+// This comes first, so that the other DAGs run after today's code has been added to the server.
+test('an edited box gets new functions, and those of 1.3.0 stay as they are', async () => {
+  const backend = await open('edited');
+  await changeForm(backend, 'all', { ...getSketch(backend).card('all').form, conditions: [] });
+  await publishOpen(backend);
+  expect(documentStore.getState().saveProblem).toBeUndefined();
+  expect((await unwrap(run('edited', REPEATED))).result).toEqual([5, 5]);
+  for (const [name, fingerprint] of BLOCKS)
+    expect(fingerprintOf((await unwrap(getFunction(client, name))).source)).toBe(fingerprint);
+});
+
+test.each([
+  ['filtered', [5, 7]],
+  ['summed', [5, 5, 205, 212]],
+  ['called', 4],
+])('%s opens without a draft, publishes unchanged, and runs as before', async (name, result) => {
+  const before = await unwrap(getDag(client, name));
+  const backend = await open(name);
+  expect(hasEditorDraft(backend)).toBe(false);
+  expect(faultsOf(getSketch(backend), documentStore.getState().saved.document)).toEqual([]);
+  // Only a draft can be published, so the level changes, and then changes back.
+  for (const level of ['serializable', 'causal'] as const) {
+    setLevel(level);
+    await publishOpen(backend);
+    expect(documentStore.getState().saveProblem).toBeUndefined();
+  }
+  const after = await unwrap(getDag(client, name));
+  expect(after.version).toBe(before.version + 2);
+  for (const part of ['nodes', 'edges', 'layout', 'respondWith', 'consistency', 'edition'])
+    expect(after[part], part).toEqual(before[part]);
+  expect((await unwrap(run(name, ORDERS))).result).toEqual(result);
+});
+
+test.each(['filtered', 'called'])('%s still fails whole on a repeated id', async (name) => {
+  expect((await run(name, REPEATED)).problem.detail).toContain('both have "a" there');
+});
