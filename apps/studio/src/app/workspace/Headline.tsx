@@ -16,7 +16,7 @@ import styles from './Headline.module.css';
 
 const useHeadline = deferredModule(() => import('./RunHeadline.tsx'));
 const useExample = deferredModule(() => import('../../author/example/ExampleHeadline.tsx'));
-const useMarks = deferredModule(() => import('../../author/paths/MarkHeadline.tsx'));
+const useMarks = deferredModule(() => import('../../author/problems/MarkHeadline.tsx'));
 const UpdateBlocks = lazyComponent(
   async () => (await import('../../author/library/UpdateBlocks.tsx')).UpdateBlocks,
 );

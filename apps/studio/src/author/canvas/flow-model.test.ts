@@ -4,10 +4,12 @@ import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/do
 import { BLOCK_WIDTH, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { APPROVAL } from '../library/blocks.ts';
-import { Sketch } from '../drawing/sketch.ts';
+import { BLANK_FORMS } from '../edits/testkit/blank-forms.ts';
+import { Drawer } from '../edits/testkit/drawer.ts';
+import { BY_HAND } from './measure/start-rows.ts';
 import { cardDataOf } from './flow-model.ts';
 import { flowProblemsOf } from './flow-problems.ts';
-import { type Scene, sceneAfter, wireOf, withDragged } from './scene.ts';
+import { type Scene, sceneAfter, sceneOf, wireOf, withDragged } from './scene.ts';
 import { CALLEES, edited } from './testkit/drawing.ts';
 import { added, placeIn, sceneWith } from './testkit/scenes.ts';
 

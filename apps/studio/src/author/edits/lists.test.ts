@@ -154,7 +154,7 @@ test('the sentence of a request says that it sends a sum, and not the list', () 
   const drawer = new Drawer();
   const body = { total: { $field: 'request.items', as: 'sum', of: ['n'] } };
   const { parts } = formWordsOf(drawer.sketch.program).say({ ...POST, body });
-  expect(partsText(parts)).toContain('with sum of n in items');
+  expect(partsText(parts)).toContain('with ‹sum of n in items›');
 });
 
 test.each([

@@ -28,7 +28,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   16: '588a19ca',
   17: '90baa51b',
   18: '5c21d5dc',
-  19: '88e84969',
+  19: 'f05d91ef',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -238,7 +238,7 @@ export function EachPanel(props: PanelProps<'each'>) {
       />
       {untested?.error !== undefined && (
         <PanelNotice>
-          An item that the filter cannot test counts as failed. {readable(untested.error.message)}
+          An item fails before it can run. {readable(untested.error.message)}
         </PanelNotice>
       )}
       {untested === undefined &&

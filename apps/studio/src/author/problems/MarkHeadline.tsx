@@ -4,9 +4,9 @@ import { useRun } from '../../base/backend/run-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { useFaults } from '../drawing/use-faults.ts';
-import { isOpenWarning } from '../problems/find-problems.ts';
-import { showNextWarning } from '../problems/show-problem.ts';
-import { useProblems } from '../problems/use-problems.ts';
+import { isOpenWarning } from './find-problems.ts';
+import { showNextWarning } from './show-problem.ts';
+import { useProblems } from './use-problems.ts';
 import styles from './MarkHeadline.module.css';
 
 export function MarkHeadline({ hasOtherRun }: { readonly hasOtherRun: boolean }) {
