@@ -21,6 +21,10 @@ test('two runs of a Count merge, and its function is in no list', async ({ studi
   );
   const rows = page.getByTestId('stored-votes').getByTestId('counter-shares');
   await expect(rows).toHaveText([/= 1$/u, /= 2$/u, /= 2$/u, /= 3$/u]);
+  await expect(page.getByTestId('merge-rows-card').getByRole('listitem')).toHaveText([
+    /^A added 1, and saw 2/u,
+    /^B added 1, and saw 2/u,
+  ]);
   await expectAccessible(page);
   await expectLegible(page);
   expect((await unwrap(getKey(api.client, 'votes'))).kind).toBe('counter');

@@ -17,6 +17,7 @@ import { useAskedRow } from '../../author/panel-parts/use-asked-row.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
+import { hasEndedAtFilter } from '../../base/blocks/item-runs.ts';
 import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
@@ -51,9 +52,8 @@ function CardPanel({ card }: { readonly card: Card }) {
   const { id, node, kind, form } = card;
   useAskedRow('code', () => setCodeShown(true));
   const box = kind === 'each' ? card : sketch.card(card.box);
-  // If the list or the filter of a box fails, no item runs.
-  const isFilterFailed = useShownNode(card.entry).run?.status === 'failed';
-  const shownNode = (isFilterFailed && nodeIn(document, card.entry)) || node;
+  const showsFilter = hasEndedAtFilter(useShownNode(card.entry).run);
+  const shownNode = (showsFilter && nodeIn(document, card.entry)) || node;
   const { run } = useShownNode(shownNode.id);
   const isWaiting = useRun((state) => openWaitsOf(state, run?.node ?? node.id).length > 0);
   const interaction = useInteraction((state) => state.interaction);

@@ -24,7 +24,7 @@ const DIFFERENCES: Readonly<Partial<Record<BlockCode, string>>> = {
 /** Today's box hands the server each item under the key `id`, and a retry cannot change a list's key. */
 function differenceOf(code: BlockCode, { eachKey = 'id' }: DagNode): string | undefined {
   return code === 'form-row' && eachKey !== 'id'
-    ? `${DIFFERENCES[code]}. A run that has already failed in this box cannot be retried with it, so retry such runs first`
+    ? `${DIFFERENCES[code]}. It may refuse the retry of a run that has already failed in this box, so retry such runs first`
     : DIFFERENCES[code];
 }
 

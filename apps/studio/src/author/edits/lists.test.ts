@@ -207,7 +207,7 @@ test('an edit gives all three nodes of a released box new code, and no other nod
   });
   expect(functionStoreOf(backend).getState().drafts.size).toBe(0);
   expect(differenceLinesOf(program, ({ id }) => id !== 'other')).toEqual([
-    expect.stringContaining('of all also runs an item whose id is repeated'),
+    expect.stringMatching(/of all also runs an item whose id is repeated.* may refuse the retry/u),
   ]);
 });
 

@@ -49,6 +49,10 @@ export function itemOf({ node }: Card, argument: string | undefined, index: numb
   return { item, label: isShort ? `id ${id}` : `item ${index + 1}` };
 }
 
+/** Whether the box has ended at its first node, whose run then has the reason. */
+export const hasEndedAtFilter = (filter: NodeRun | undefined): boolean =>
+  filter?.status === 'failed' || filter?.status === 'skipped';
+
 /** The id of the only card, since there is then no doubt where an item has ended. */
 const onlyOf = ([first, second]: readonly Card[]) => (second === undefined ? first?.id : undefined);
 

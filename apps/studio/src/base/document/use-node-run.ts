@@ -5,7 +5,7 @@ import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
 import { type RunState, useRun } from '../backend/run-store.ts';
-import { skipCause } from '../text/skip-cause.ts';
+import { type OutcomeLabel, skipCause } from '../text/skip-cause.ts';
 import {
   documentOf,
   documentStore,
@@ -61,6 +61,7 @@ export function useHasEdgesOfRun(): boolean {
  */
 export function useSkipCause(
   { skipped }: NodeRun,
+  labelOf: OutcomeLabel,
   ranEdges?: readonly DagEdge[],
 ): string | undefined {
   const open = useOpenDocument((now) => skipped && now);
@@ -71,6 +72,10 @@ export function useSkipCause(
         ? documentOf(open).edges
         : undefined);
     const drawn = ranEdges === undefined ? open && documentOf(open).nodes : undefined;
-    return skipped && edges && skipCause(skipped, edges, (node) => nodes.get(node)?.status, drawn);
+    return (
+      skipped &&
+      edges &&
+      skipCause(skipped, edges, (node) => nodes.get(node)?.status, drawn, labelOf)
+    );
   });
 }

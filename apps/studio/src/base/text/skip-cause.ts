@@ -7,7 +7,7 @@ import { waitOutcomeOf } from './wait-outcomes.ts';
 
 /**
  * @param mayTimeOut the sender has an edge for its time-out, which then takes no other
- * @param answer the one that the edge stands for, if its sender is a wait
+ * @param answer the one that the edge stands for, if its sender is a wait or a block
  */
 function causeOf(
   edge: DagEdge,
@@ -30,6 +30,9 @@ function causeOf(
   return `${shortExpression(when)} was false`;
 }
 
+/** The label of the outcome of a block from which an edge leaves, such as `Yes`. */
+export type OutcomeLabel = (sender: DagNode | undefined, edge: DagEdge) => string | undefined;
+
 /**
  * `total > 500 was false` or `pay had no error`; `undefined` if an edge has no known cause.
  *
@@ -45,6 +48,7 @@ export function skipCause(
   edges: readonly DagEdge[],
   statusOf: (node: NodeId) => string | undefined,
   nodes: readonly DagNode[] = [],
+  labelOf?: OutcomeLabel,
 ): string | undefined {
   if (because === 'not-rerun') return undefined;
   const isLacking = (edge: DagEdge): boolean =>
@@ -56,17 +60,14 @@ export function skipCause(
   if (from !== undefined && lacking.length > 1 && statusOf(from) === 'succeeded') return undefined;
   const causes = lacking.map((edge) => {
     const whens = edges.flatMap((sibling) => (sibling.from === edge.from && sibling.when) || []);
-    const outcome = waitOutcomeOf(
-      nodes.find(({ id }) => id === edge.from),
-      edge.when,
-      whens,
-    );
+    const sender = nodes.find(({ id }) => id === edge.from);
+    const outcome = waitOutcomeOf(sender, edge.when, whens);
     const mayTimeOut = whens.some((when) => outputKindOf({ when }) === 'timeout');
     return causeOf(
       edge,
       statusOf(edge.from),
       mayTimeOut,
-      outcome?.kind === 'no' ? 'No' : outcome?.label,
+      outcome?.kind === 'no' ? 'No' : (outcome?.label ?? labelOf?.(sender, edge)),
     );
   });
   const known = causes.filter((cause) => cause !== undefined);

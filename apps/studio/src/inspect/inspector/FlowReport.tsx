@@ -4,6 +4,8 @@ import type { DagEdge } from '@stormglass/core';
 import { useState } from 'react';
 import stripAnsi from 'strip-ansi';
 import { useRun } from '../../base/backend/run-store.ts';
+import { Drawn } from '../../base/blocks/drawn-names.ts';
+import { blockOutcomeLabel } from '../../base/run/marks/block-result.ts';
 import { useSkipCause } from '../../base/document/use-node-run.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { namesText, skipReason } from '../../base/text/phrases.ts';
@@ -27,15 +29,19 @@ interface FlowReportProps {
   readonly edges: readonly DagEdge[];
 }
 
-export function FlowReport({ run }: Pick<FlowReportProps, 'run'>) {
+/** `name` is that of the *For each* of which the node is a part. */
+export function FlowReport({
+  run,
+  name: node = run.node,
+}: Pick<FlowReportProps, 'run'> & { readonly name?: string | undefined }) {
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
-  const cause = useSkipCause(run);
-  const { node, skipped, retries = [] } = run;
+  const cause = useSkipCause(run, blockOutcomeLabel);
+  const { skipped, retries = [] } = run;
   return (
     <div className={styles['report']} data-testid="flow-report">
       {skipped && (
         <p>
-          {node} was skipped: {cause ?? skipReason(skipped, run.triggeredBy)}.
+          {node} was skipped: <Drawn>{cause ?? skipReason(skipped, run.triggeredBy)}</Drawn>.
         </p>
       )}
       {handlers !== '' && (

@@ -132,8 +132,10 @@ export function ItRan({ node, edges, sentence, box: card, isAlone = false, cause
           </>
         )}
         <Accesses run={run} />
-        <FlowReport run={run} />
-        {skipped && <Edges run={run} edges={edges} />}
+        <FlowReport run={run} name={card?.id} />
+        {skipped && sentence === undefined && card === undefined && (
+          <Edges run={run} edges={edges} />
+        )}
         {logs.length > 0 && <Log logs={logs} />}
         <div>
           {skipped === undefined && !(isAlone && sentence) && (

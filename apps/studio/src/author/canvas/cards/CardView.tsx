@@ -5,6 +5,7 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useRun } from '../../../base/backend/run-store.ts';
 import type { Card } from '../../../base/blocks/drawing.ts';
+import { hasEndedAtFilter } from '../../../base/blocks/item-runs.ts';
 import { documentStore, useDocument } from '../../../base/document/document-store.ts';
 import { nodeIn } from '../../../base/document/outputs.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
@@ -86,9 +87,8 @@ function Ran({ card, geometry }: PartProps) {
   const print = useViewportStore(({ transform }) => printAt(transform[2]));
   const { kind } = card;
   const document = useDocument();
-  // If the list or the filter of a box fails, no item runs.
-  const isFilterFailed = useRun((run) => runOfNode(run, card.entry)?.status === 'failed');
-  const node = (isFilterFailed && nodeIn(document, card.entry)) || card.node;
+  const showsFilter = useRun((run) => hasEndedAtFilter(runOfNode(run, card.entry)));
+  const node = (showsFilter && nodeIn(document, card.entry)) || card.node;
   const edges = document.edges.filter(({ from }) => from === node.id);
   const isSink = edges.every((edge) => isErrorEdge(edge));
   const place =

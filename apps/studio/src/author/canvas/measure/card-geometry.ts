@@ -183,7 +183,7 @@ export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
   const facts = isAside || kind === 'each' ? [] : all;
   const factsTop = top + rows * MEASURES.row;
   const example = isStacked && kind !== 'each' ? MEASURES.row : 0;
-  const ofRun = isWide ? (input.hasRunTwice === true ? 2 : 1) * MEASURES.row : MEASURES.foot;
+  const ofRun = isWide && input.hasRunTwice !== true ? MEASURES.row : MEASURES.foot;
   const foot = hasRun && box === undefined && kind !== 'each' ? ofRun : example;
   const isPilled = isBelow && outcomes.some(({ label }) => label !== '');
   const below =

@@ -19,7 +19,7 @@ import { openWaitsOf } from '../waits/open-waits.ts';
 import { type Access, leadingAccessOf } from './node-accesses.ts';
 import { NodeRunRows, NodeTag, roomIn } from './NodeParts.tsx';
 import { outcomeLookOf } from './outcome-look.ts';
-import { itemWordsOf, resultWordsOf } from './block-result.ts';
+import { blockOutcomeLabel, itemWordsOf, resultWordsOf } from './block-result.ts';
 import { useBoxRun } from './use-box-run.ts';
 import { useShownNode } from './use-shown-node.ts';
 import { showResult } from './value-store.ts';
@@ -62,7 +62,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const [wait] = waits;
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
   const room = roomIn(props.width, props.print);
-  const whole = useSkipCause(run, props.ranEdges) ?? '';
+  const whole = useSkipCause(run, blockOutcomeLabel, props.ranEdges) ?? '';
   // A cause that would be cut gives way to the event's shorter reason. The inspector has it whole.
   const isCut = props.ranEdges !== undefined && whole.length > CAUSE_LENGTH_PER_ROOM * room;
   const cause = whole === '' || isCut ? undefined : whole;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORM_FUNCTIONS } from '../../document/forms.ts';
-import { itemWordsOf, resultWordsOf } from './block-result.ts';
+import { skipCause } from '../../text/skip-cause.ts';
+import { blockOutcomeLabel, itemWordsOf, resultWordsOf } from './block-result.ts';
 
 const FIND = { block: 'find', prefix: 'a:', limit: { atMost: 2 } };
 const PAGED = { block: 'request', method: 'GET', url: 'https://a.example', pages: {} };
@@ -25,4 +26,14 @@ test('a box has no tick if all of its items have failed', () => {
   expect(itemWordsOf(1, 1)).toEqual({ text: 'its only item failed', isFailure: true });
   expect(itemWordsOf(5, 1)).toEqual({ text: '1 of 5 items failed', isFailure: false });
   expect(itemWordsOf(5, 0)).toEqual({ text: '5 items' });
+});
+
+test('a block behind an outcome that was not taken names the outcome, and not its condition', () => {
+  const form = { block: 'put', onlyIfNew: true };
+  const nodes = [{ id: 'claim', function: 'blockPut', arguments: { form } }];
+  const edges = [{ from: 'claim', to: 'find', when: 'result.isNew' }];
+  const skipped = { node: 'find', because: 'no-edge-taken' } as const;
+  expect(skipCause(skipped, edges, () => 'succeeded', nodes, blockOutcomeLabel)).toBe(
+    'claim did not say New',
+  );
 });

@@ -2,6 +2,8 @@
 import type { NodeRun } from '@stormglass/contract';
 import type { DagNode } from '@stormglass/core';
 import { definitionOf } from '../../blocks/kinds/table.ts';
+import { blockOutcomeOf } from '../../blocks/outcomes.ts';
+import type { OutcomeLabel } from '../../text/skip-cause.ts';
 import { isDrawnForm, storedFormOf } from '../../document/forms.ts';
 import { stackOf } from '../../text/flow-texts.ts';
 import { countText } from '../../text/format-amount.ts';
@@ -20,6 +22,9 @@ export function resultWordsOf(node: DagNode, json: string | undefined): ResultWo
   const text = definitionOf(form).resultText?.(form, parsedOf(json).value);
   return text === undefined ? undefined : { text };
 }
+
+export const blockOutcomeLabel: OutcomeLabel = (sender, edge) =>
+  blockOutcomeOf(storedFormOf(sender)?.block, edge);
 
 export const hasOnlyFailedItems = (run: NodeRun): boolean =>
   (run.items ?? 0) > 0 && stackOf(run)?.failed === run.items;
