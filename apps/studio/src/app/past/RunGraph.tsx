@@ -61,7 +61,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
         label="Canvas"
         rowsHeight={56}
         calls={own}
-        mayStack
+        hasWholeSentences
         focus={failed?.id ?? waitsAt?.[0] ?? slowest?.id}
         selected={selected}
         onPress={(id) => selectNode(id)}

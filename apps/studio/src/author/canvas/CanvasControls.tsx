@@ -6,7 +6,8 @@ import { Maximize, Minus, Plus, Scan, Workflow } from 'lucide-react';
 import { motionMs } from '../../base/design/motion.ts';
 import { NativeMenu } from '../../base/ui/NativeMenu.tsx';
 import { MenuCommand } from '../../base/ui/MenuCommand.tsx';
-import { IconButton } from '../../base/ui/Button.tsx';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Tooltip } from '../../base/ui/Tooltip.tsx';
 import { keepFitted, useFit } from './viewport.ts';
 import { useTidy } from './layout/tidy.ts';
 import styles from './Canvas.module.css';
@@ -23,6 +24,12 @@ export function CanvasControls() {
   const tidyAll = useTidy();
   return (
     <Panel position="bottom-right" className={styles['controls'] ?? ''}>
+      <Tooltip text="Lay the cards out, now and after each edit" shortcut="l">
+        <Button data-testid="tidy" onPress={() => void tidyAll()}>
+          <Workflow size={16} aria-hidden />
+          Tidy
+        </Button>
+      </Tooltip>
       <NativeMenu
         label="View"
         className={styles['zoom']}
@@ -36,14 +43,6 @@ export function CanvasControls() {
           Icon={Scan}
           title="Set to 100 %"
           onChoose={() => zoomBy((options) => zoomTo(1, options))}
-        />
-
-        <MenuCommand
-          Icon={Workflow}
-          title="Tidy up"
-          keys="l"
-          testId="tidy"
-          onChoose={() => void tidyAll()}
         />
       </NativeMenu>
       <IconButton label="Fit everything in view" shortcut="1" onPress={() => fit()}>

@@ -9,6 +9,7 @@ import { PickTargetHint } from './interactions/PickTargetHint.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
 import { SelectionBar } from './interactions/SelectionBar.tsx';
 import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
+import { useAutomaticLayout } from './layout/follow-edits.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 
@@ -23,6 +24,7 @@ interface ToolsProps {
 /** The tools inside React Flow's element. */
 export function CanvasTools({ region }: ToolsProps) {
   useSwipeToPan(region);
+  useAutomaticLayout();
   return (
     <>
       <CanvasKeys region={region} />

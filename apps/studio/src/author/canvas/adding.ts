@@ -12,6 +12,8 @@ import { connectCommands, setLoose } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { type Addition, behind, completed, destinationText, whereOf } from './destination.ts';
 import { announce, type Destination, showNote } from './interaction-store.ts';
+import { namedFieldCommands } from './named-field.ts';
+import { getPreview } from '../example/example-store.ts';
 import { nextPlace, onGrid, roomCommands } from './placement.ts';
 import { sceneAfter } from './scene.ts';
 import { sceneNow } from './scene-store.ts';
@@ -38,6 +40,7 @@ async function add(
           ? connectCommands(sketch, { from: id }, link.node, link.parameter)
           : [];
       const own = [...further(sketch, id), ...(typeof onward === 'string' ? [] : onward)];
+      own.push(...namedFieldCommands(sketch.after(own), getPreview(), id));
       if (link?.kind === 'parameter') own.push(setLoose(id, false));
       return [...own, ...roomCommands(before, sceneAfter(before, sketch.after(own)), id, pointed)];
     },
@@ -99,6 +102,7 @@ export function insertCard(backend: Backend, card: Card, line: string, place: No
     if (typeof commands === 'string') return commands;
     return [
       ...commands,
+      ...namedFieldCommands(sketch.after(commands), getPreview(), card.id),
       ...roomCommands(before, sceneAfter(before, sketch.after(commands)), card.id, place),
     ];
   });

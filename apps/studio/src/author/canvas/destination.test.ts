@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { NO } from '../../base/blocks/outcomes.ts';
 import type { FormBlock } from '../../base/document/forms.ts';
-import { INDENT } from '../../base/graph/node-geometry.ts';
 import { APPROVAL } from '../library/blocks.ts';
 import { pasteOf, partOf } from './clipboard.ts';
 import type { Scene } from './scene.ts';
@@ -36,14 +35,14 @@ describe('among blocks', () => {
     ).toContain('put > add');
   });
 
-  test('an If fills Yes and then No, whose branch is indented and stays on its side', () => {
+  test('an If fills Yes and then No, whose branch stands beside the first and stays on its side', () => {
     const both = added(clicked('if', 'put'), { block: 'make' }, {}, 'if');
     expect(linesIn(both)).toEqual(['@start > if', 'if:No > make', 'if:Yes > put']);
     const longer = added(both, { block: 'get' }, {}, 'make');
     const indents = ['put', 'make', 'get'].map(
       (id) => placeIn(longer, id).x - placeIn(longer, 'if').x,
     );
-    expect(indents).toEqual([0, INDENT, INDENT]);
+    expect(indents).toEqual([0, 304, 304]);
   });
 
   test('after a Respond, the open outcome gets the next block, and without one it comes before the Respond', () => {
@@ -107,8 +106,16 @@ describe('among blocks', () => {
 describe('among functions', () => {
   const chain = sceneWith(drawn(canvasWith({ a: 'one', b: 'one' }), 'a -> b'));
 
-  test('a further one hangs on the start, right of all others', () => {
-    const scene = added(chain, { function: 'two' }, {}, 'a');
+  test('a further one follows the selection', () => {
+    const [afterFirst, afterLast] = ['a', 'b'].map((id) =>
+      linesIn(added(chain, { function: 'two' }, {}, id)),
+    );
+    expect(afterFirst).toEqual(['@start > a', 'a > two.x', 'two > b.x']);
+    expect(afterLast).toEqual(['@start > a', 'a > b.x', 'b > two.x']);
+  });
+
+  test('without a selection it hangs on the start, right of all others', () => {
+    const scene = added(chain, { function: 'two' });
     expect(linesIn(scene)).toEqual(['@start > a', '@start > two', 'a > b.x']);
     expect(placeIn(scene, 'two').x).toBeGreaterThan(placeIn(scene, 'b').x);
   });

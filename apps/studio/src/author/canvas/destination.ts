@@ -51,7 +51,10 @@ export function behind(scene: Scene, what: Addition, id: NodeId, chosen?: string
       ? candidate.to === id
       : candidate.from === id && outputId(candidate.output) === outputId(outcome?.output ?? {}),
   );
-  const goesBetween = scene.isStacked && second === undefined && blockOf(what) !== 'respond';
+  const goesBetween =
+    (scene.isStacked || (card !== undefined && isCode(what))) &&
+    second === undefined &&
+    blockOf(what) !== 'respond';
   if (line !== undefined && goesBetween) return { line: line.key };
   return card && !outcome ? {} : { link: { ...outcome?.output, kind: 'result', node: id } };
 }
@@ -86,7 +89,7 @@ function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: stri
 
 /**
  * After the end above the pointer, or else after the selected card or the last one. Among functions, a
- * further one hangs on the start.
+ * further one hangs on the start, unless it follows the selection.
  */
 export function completed(
   scene: Scene,
@@ -96,11 +99,12 @@ export function completed(
 ): Destination {
   if ((to.link ?? to.line ?? to.box) !== undefined) return to;
   const { selectedNode = '', output, nodes, edges } = selection;
-  const { hasBlocks, lines } = scene.input.sketch.drawing;
+  const { lines } = scene.input.sketch.drawing;
   const line =
     nodes.size === 0 && edges.size === 1 ? lines.find(({ key }) => edges.has(key)) : undefined;
   if (line !== undefined && to.place === undefined) return { line: line.key };
-  if (isCode(what) && !hasBlocks && output === undefined) return to;
+  const isFollowing = to.place === undefined && scene.byId.has(selectedNode);
+  if (isCode(what) && !scene.isStacked && output === undefined && !isFollowing) return to;
   const end = to.place && scene.isStacked ? nearestEnd(scene, to.place) : undefined;
   if (end !== undefined) return { ...to, ...behind(scene, what, end.id, end.outcome) };
   const selected = scene.byId.get(selectedNode);

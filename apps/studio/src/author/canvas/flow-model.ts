@@ -12,7 +12,7 @@ import type { Problem } from '../problems/find-problems.ts';
 import { portPartsOf } from './measure/card-words.ts';
 import type { CardGeometry } from './measure/card-geometry.ts';
 import type { FlowProblems } from './flow-problems.ts';
-import type { Route } from './routing/route-wires.ts';
+import type { Route } from '../../base/graph/route-path.ts';
 import { labelOf, nameOf } from './links.ts';
 import type { Placed, Scene, SceneWire } from './scene.ts';
 

@@ -4,12 +4,7 @@ import type { Backend } from '../../base/backend/backend.ts';
 import { START } from '../../base/blocks/drawing.ts';
 import { goesOn, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
-import {
-  amendGesture,
-  documentStore,
-  getDocument,
-  performGesture,
-} from '../../base/document/document-store.ts';
+import { getDocument, performGesture } from '../../base/document/document-store.ts';
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import { clearSelection, selectionStore, selectNode } from '../../base/document/selection-store.ts';
@@ -20,8 +15,8 @@ import { acceptCommands, connectCommands, removeLineCommands } from '../drawing/
 import { getSketch } from '../drawing/use-drawing.ts';
 import { announce, interact, showNote } from './interaction-store.ts';
 import { nameOf, wayOf } from './links.ts';
-import { moveCommand, restackCommands } from './placement.ts';
-import { type Scene, sceneAfter } from './scene.ts';
+import { moveCommand } from './placement.ts';
+import type { Scene } from './scene.ts';
 import { sceneNow } from './scene-store.ts';
 
 /** Draws a line, in place of the one that the drag has moved. That keeps its `required`. */
@@ -48,7 +43,7 @@ export function drawLink(
     const commands = [...cut, ...drawn.map(asBefore)];
     const after = sketch.after(commands);
     if (after.document === sketch.document) return 'That line is there already.';
-    return [...commands, ...(restackCommands(before, sceneAfter(before, after)) ?? [])];
+    return commands;
   });
   if (refusal !== undefined) showNote(refusal);
   else
@@ -113,13 +108,6 @@ export function moveInBox(backend: Backend, id: NodeId, by: number): void {
   });
 }
 
-/** A column that the canvas has stacked closes its gap, as a part of the last step. */
-function closeGaps(backend: Backend, before: Scene): void {
-  const commands = restackCommands(before, sceneNow(backend));
-  const last = documentStore.getState().history.gestures.at(-1);
-  if (commands && last) amendGesture(last.label, ...last.commands, ...commands);
-}
-
 /** The lines around a deleted card are joined. */
 export async function removeSelected(
   backend: Backend,
@@ -139,7 +127,6 @@ export async function removeSelected(
   if (refusal !== undefined) return showNote(refusal);
   if (getDocument() === before.input.sketch.document)
     return showNote('A node without another line hangs on the start.');
-  if (nodes.size > 0) closeGaps(backend, before);
   clearSelection();
   showNote(`${verb === 'Cut' ? 'Cut' : 'Deleted'} ${subject}. Undo brings it back.`);
 }

@@ -1,8 +1,10 @@
 /** The room that notes and frames take on the canvas. Pure. */
 import type { Note } from '@stormglass/core';
 import type { Rect } from '@xyflow/react';
-import { FRAME_INSET } from '../../base/graph/stack-layout.ts';
 import { GRID, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
+
+/** The room around the cards of a frame. Its title stands at the top. */
+export const FRAME_INSET = { top: 56, side: 16, bottom: 24 };
 
 /** In the largest type, which a note has when zoomed out. */
 const LINE = { length: 18, height: 25 };

@@ -1,26 +1,15 @@
 /** Where new cards go, and how the others make room. Pure. */
 import type { NodePlace, Note } from '@stormglass/core';
 import type { Rect } from '@xyflow/react';
-import { START } from '../../base/blocks/drawing.ts';
+import { type Drawing, START } from '../../base/blocks/drawing.ts';
 import type { Command } from '../../base/document/command.ts';
+import type { MoveNodes } from '../../base/document/commands/move-nodes.ts';
 import type { DagDocument } from '../../base/document/document.ts';
-import type { Shape } from '../../base/graph/fit-to-shape.ts';
+import type { Places } from '../../base/graph/card-graph.ts';
 import { BLOCK_WIDTH, GRID, INDENT, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
-import { stackLayout } from '../../base/graph/stack-layout.ts';
-import { keepsFirstWay, MEASURES } from './measure/card-geometry.ts';
-import { startHeightOf } from './measure/start-rows.ts';
+import { MEASURES } from './measure/card-geometry.ts';
 import { frameAround, holds } from './note-geometry.ts';
-import {
-  cardMeasurer,
-  gapBelow,
-  outerCards,
-  type Placed,
-  placeKeyOf,
-  type Scene,
-  sceneAfter,
-} from './scene.ts';
-
-type Places = ReadonlyMap<string, NodePlace>;
+import { gapBelow, outerCards, type Placed, placeKeyOf, type Scene, sceneAfter } from './scene.ts';
 
 export const onGrid = ({ x, y }: NodePlace): NodePlace => ({
   x: Math.round(x / GRID) * GRID,
@@ -49,18 +38,21 @@ export function freeShift(
 /** How far apart the columns of a DAG of functions stand. */
 const COLUMN = NODE_WIDTH + 7 * GRID;
 
-/** Moves cards with all their nodes. Those that the scene has drawn apart keep the places that were seen. */
-export function moveCommand(scene: Scene, places: Places): Command {
-  const { drawing } = scene.input.sketch;
-  const cards = places.size === 0 ? [] : outerCards(scene);
-  return {
-    type: 'move-nodes',
-    places: cards.flatMap(({ id, card, x, y }) =>
-      (card?.nodes ?? [placeKeyOf(drawing, id) ?? '']).map(
-        (node) => [node, places.get(id) ?? { x, y }] as const,
-      ),
+/** Stores the places of cards for all their nodes. */
+export const storeCommand = (drawing: Drawing, places: Places): MoveNodes => ({
+  type: 'move-nodes',
+  places: [...places].flatMap(([id, { x, y }]) =>
+    (drawing.cardById.get(id)?.nodes ?? [placeKeyOf(drawing, id) ?? '']).map(
+      (node) => [node, { x, y }] as const,
     ),
-  };
+  ),
+});
+
+/** Moves cards. The others keep the places at which they were seen, which may differ from the stored ones. */
+export function moveCommand(scene: Scene, places: Places): MoveNodes {
+  const cards = places.size === 0 ? [] : outerCards(scene);
+  const seen = cards.map((card) => [card.id, places.get(card.id) ?? card] as const);
+  return storeCommand(scene.input.sketch.drawing, new Map(seen));
 }
 
 export const framesOf = ({ input }: Scene): Note[] =>
@@ -103,73 +95,6 @@ export function inReadingOrder(cards: readonly Placed[]): Placed[] {
     else columns.push([card]);
   }
   return columns.flatMap((column) => column.toSorted((a, b) => a.y - b.y));
-}
-
-/** @param order by default the layout chooses which branch is indented */
-export function stackedPlaces(
-  scene: Scene,
-  shape: Shape | undefined,
-  order?: readonly string[],
-): Places {
-  const [measureCard, members] = [cardMeasurer(scene.input), membersOf(scene)];
-  const ids = order ?? inReadingOrder(outerCards(scene)).map(({ id }) => id);
-  const cards = [...new Set([START, ...ids])].map((id) => {
-    const card = scene.byId.get(id)?.card;
-    const roomAt = (width: number): number => {
-      const geometry = card && measureCard(card, width).geometry;
-      return (geometry?.height ?? startHeightOf(scene.input.start, width)) + gapBelow(geometry);
-    };
-    return { id, roomAt, frame: members.get(id) };
-  });
-  const { sketch } = scene.input;
-  const lines = sketch.drawing.lines.map((line) => ({
-    ...line,
-    isAside: order !== undefined && keepsFirstWay(sketch.card(line.from)),
-  }));
-  return stackLayout({ cards, lines, shape, isOrdered: order !== undefined });
-}
-
-/** The top left corner of a drawing that is still the one column in which the canvas has stacked it. */
-function stackCornerOf(scene: Scene): NodePlace | undefined {
-  const cards = outerCards(scene);
-  const corner = {
-    x: Math.min(...cards.map(({ x }) => x)),
-    y: Math.min(...cards.map(({ y }) => y)),
-  };
-  const isStack = cards.every(({ x }) => [0, INDENT, 2 * INDENT].includes(x - corner.x));
-  return isStack && framesOf(scene).length === 0 ? corner : undefined;
-}
-
-/**
- * Stacks such a column anew after an edit. `undefined` for a drawing that its author has arranged.
- * @param added a new card, which usually comes right after the card that leads to it
- */
-export function restackCommands(
-  before: Scene,
-  after: Scene,
-  added?: string,
-): Command[] | undefined {
-  const corner = after.isStacked ? stackCornerOf(before) : undefined;
-  if (corner === undefined) return undefined;
-  const { lines } = after.input.sketch.drawing;
-  const yOf = (id: string | undefined) => before.byId.get(id ?? '')?.y;
-  const [source, target] = [
-    lines.find(({ to }) => to === added)?.from,
-    lines.find(({ from }) => from === added)?.to,
-  ];
-  // The way that was kept for it leads past the side branch.
-  const isLast =
-    keepsFirstWay(before.input.sketch.card(source)) &&
-    !keepsFirstWay(after.input.sketch.card(source));
-  const rank = (id: string) =>
-    yOf(id) ?? (yOf(target) ?? (isLast ? Infinity : (yOf(source) ?? Infinity) + 1)) - 0.5;
-  const order = outerCards(after)
-    .map(({ id }) => id)
-    .toSorted((a, b) => rank(a) - rank(b));
-  const places = [...stackedPlaces(after, undefined, order)].map(
-    ([id, { x, y }]) => [id, { x: corner.x + x, y: corner.y + y }] as const,
-  );
-  return [moveCommand(after, new Map(places))];
 }
 
 const overlap = (a: Rect, b: Rect): boolean =>
@@ -216,12 +141,19 @@ function roomInRow(
   ]);
 }
 
-/** Puts a card below `source`, and shifts what stands below it in that column as far as needed. */
+/** Puts a card below `source`, and shifts what stands there as far as needed. A further branch goes beside. */
 function roomInColumn(before: Scene, after: Scene, added: Placed, source: Placed): Places {
   const { lines } = after.input.sketch.drawing;
   const isBranch = lines.some(({ from, to }) => from === source.id && to !== added.id);
-  const x = source.x + (isBranch ? INDENT : 0);
+  const { x } = source;
   const y = source.y + source.height + gapBelow(after.byId.get(source.id)?.geometry);
+  if (isBranch) {
+    const level = outerCards(before).filter(
+      (card) => card.id !== added.id && card.y < y + added.height && card.y + card.height > y,
+    );
+    const free = Math.max(x + INDENT, ...level.map((card) => card.x + card.width + 3 * GRID));
+    return new Map([[added.id, { x: free, y }]]);
+  }
   const below = outerCards(before).filter(
     (card) =>
       card.id !== added.id &&
@@ -240,7 +172,8 @@ function roomInColumn(before: Scene, after: Scene, added: Placed, source: Placed
 }
 
 /**
- * Gives a card that has just been added or inserted its place, and makes room for it.
+ * Gives a card that has just been added or inserted its place, and makes room for it. That place lasts only
+ * in a drawing that somebody has arranged. Any other is then laid out again.
  * @param pointed where the user has put it, if anywhere
  */
 export function roomCommands(
@@ -256,8 +189,6 @@ export function roomCommands(
   const target = before.byId.get(lines.find(({ from }) => from === id)?.to ?? '');
   const isAside =
     pointed !== undefined && Math.abs(pointed.x - (source ?? pointed).x) > BLOCK_WIDTH - INDENT;
-  const stacked = isAside ? undefined : restackCommands(before, after, id);
-  if (stacked !== undefined) return stacked;
   const members = new Map(membersOf(before));
   if (added.box !== undefined) return withFrames(after, new Map(), members);
   if (!after.isStacked) {
@@ -266,7 +197,10 @@ export function roomCommands(
     const place = pointed ?? (target === undefined ? clearPlace(before, beside) : beside);
     const places =
       source && target ? roomInRow(before, id, source, target, place) : new Map([[id, place]]);
-    return [moveCommand(after, places)];
+    // A function that was dropped on the blank canvas stays where it was put.
+    const isByHand =
+      pointed !== undefined && isFree && target === undefined && before.cards.length > 1;
+    return [{ ...moveCommand(after, places), isByHand }];
   }
   if (source === undefined || (pointed !== undefined && target === undefined && isAside))
     return [moveCommand(after, new Map([[id, pointed ?? nextPlace(before)]]))];

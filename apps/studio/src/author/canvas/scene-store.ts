@@ -6,7 +6,7 @@ import { EMPTY_DOCUMENT } from '../../base/document/document.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { BY_HAND } from './measure/start-rows.ts';
-import type { Route } from './routing/route-wires.ts';
+import type { Route } from '../../base/graph/route-path.ts';
 import { type Scene, sceneAfter, sceneOf } from './scene.ts';
 
 interface SceneState {

@@ -138,15 +138,18 @@ export function useCanvasFlow() {
   const data = useMemo(() => cardDataOf(scene, findings), [scene, findings]);
   const missing = useMemo(() => missingLinesOf(scene, findings.flow?.marks), [scene, findings]);
   const { lines } = sketch.drawing;
-  const routes = useRoutes(
+  const found = useRoutes(
     useMemo(
       () => ({
         boxes: obstaclesOf(scene),
-        wires: [...lines, ...missing].flatMap((line) => wireOf(scene, line) ?? []),
+        wires: [...lines, ...missing]
+          .filter(({ key }) => !scene.routes.has(key))
+          .flatMap((line) => wireOf(scene, line) ?? []),
       }),
       [scene, lines, missing],
     ),
   );
+  const routes = useMemo(() => new Map([...found, ...scene.routes]), [found, scene]);
   useLayoutEffect(() => sceneStore.setState({ scene, routes }), [scene, routes]);
   useLayoutEffect(() => () => sceneStore.setState(sceneStore.getInitialState()), []);
 
@@ -166,7 +169,7 @@ export function useCanvasFlow() {
     () =>
       lines.flatMap((line) => {
         const wire = wireOf(shown, line);
-        const route = wire && routeOf(wire, routes.get(line.key));
+        const route = wire && [...wire.stem, ...routeOf(wire, routes.get(line.key))];
         return wire && route
           ? flowEdgeOf(shown, { line, wire, route }, findings.flow, selection.edges.has(line.key))
           : [];

@@ -24,8 +24,8 @@ test('cards that are too high for the least zoom keep clear of the zoom’s cont
   const scene = row(2);
   const { x, width, height } = boundsOf(scene);
   const freeOnTheRight = (canvasHeight: number) => {
-    const size = { width: width + 200, height: canvasHeight };
+    const size = { width: width + 300, height: canvasHeight };
     return size.width - (fittedViewport(scene, size, undefined, 1).x + x + width);
   };
-  expect([freeOnTheRight(height + 200), freeOnTheRight(height)]).toEqual([100, 130]);
+  expect([freeOnTheRight(height + 200), freeOnTheRight(height)]).toEqual([150, 214]);
 });

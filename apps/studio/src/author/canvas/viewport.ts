@@ -16,13 +16,14 @@ import { motionMs } from '../../base/design/motion.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { clearRefusal } from './interaction-store.ts';
 import { noteBoxOf } from './note-geometry.ts';
-import type { Scene } from './scene.ts';
+import { MEASURES, pillWidth } from './measure/card-geometry.ts';
+import type { Placed, Scene } from './scene.ts';
 import { getScene, sceneStore } from './scene-store.ts';
 
 /** Pixels left free around the cards. The lower margin has room for a plus and the zoom's controls. */
 const MARGIN = { x: 24, top: 20, bottom: 56 };
 /** The zoom's controls reach this far into the room, from its right. */
-const CONTROLS_WIDTH = 106;
+const CONTROLS_WIDTH = 190;
 export const MIN_ZOOM = 0.1;
 
 interface Size {
@@ -30,11 +31,21 @@ interface Size {
   readonly height: number;
 }
 
+/** The room of the labels below a card, which may reach beyond all cards. */
+const labelBoxesOf = ({ x, y, geometry }: Placed): Rect[] =>
+  (geometry?.exits ?? [])
+    .filter(({ side, outcome }) => side === 'bottom' && outcome.label !== '')
+    .map((exit) => {
+      const width = pillWidth(exit.outcome);
+      const left = exit.hasLine ? width / 2 : MEASURES.rail;
+      return { x: x + exit.x - left, y: y + exit.y, width, height: MEASURES.pill };
+    });
+
 /** The box around the cards in `only`, or around all cards and notes. */
 export function boundsOf({ cards, input }: Scene, only: ReadonlySet<NodeId> = new Set()): Rect {
   const chosen = cards.filter(({ id }) => only.has(id));
-  const boxes =
-    chosen.length > 0 ? chosen : [...cards, ...(input.sketch.document.notes ?? []).map(noteBoxOf)];
+  const notes = (input.sketch.document.notes ?? []).map(noteBoxOf);
+  const boxes = chosen.length > 0 ? chosen : [...cards, ...cards.flatMap(labelBoxesOf), ...notes];
   const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
   return {
     ...{ x, y, width: Math.max(...boxes.map((box) => box.x + box.width)) - x },

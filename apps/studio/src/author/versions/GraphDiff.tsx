@@ -1,8 +1,9 @@
-/** Two versions of a DAG in one picture, laid out anew: a new node may stand where a removed one stood. */
+/** Two versions of a DAG in one picture. */
 import { useMemo } from 'react';
 import { type Change, type DagChanges, edgeText } from '../../base/diff/dag-changes.ts';
 import { DagGraph } from '../../base/picture/DagGraph.tsx';
 import { isBlockNode } from '../../base/document/block-functions.ts';
+import { shownDagOf } from './shown-changes.ts';
 import styles from '../../base/diff/Diff.module.css';
 
 const LOOKS = {
@@ -18,8 +19,9 @@ const lookOf = (change: Change = 'same') => ({
   ...LOOKS[change],
 });
 
-export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: DagChanges }) {
-  const dag = useMemo(() => ({ nodes: nodes.map(({ node }) => node), edges }), [nodes, edges]);
+export function GraphDiff({ changes }: { readonly changes: DagChanges }) {
+  const { nodes, edges } = changes;
+  const dag = useMemo(() => shownDagOf(changes), [changes]);
   const byId = new Map(nodes.map((node) => [node.node.id, node]));
   return (
     <div className={styles['graph']} style={{ height: Math.min(420, 140 + 30 * nodes.length) }}>

@@ -27,6 +27,8 @@ interface NodeChange {
 export interface DagChanges {
   readonly nodes: readonly NodeChange[];
   readonly edges: readonly (DagEdge & { readonly change: Change })[];
+  /** The places of the later version. */
+  readonly layout: DagDetail['layout'];
 }
 
 export const edgeText = ({ from, to, parameter, when, value, required }: DagEdge): string =>
@@ -58,6 +60,7 @@ export function dagChangesOf(
   const earlierEdges = new Set(before.edges.map(edgeText));
   const laterEdges = new Set(after.edges.map(edgeText));
   return {
+    layout: after.layout,
     nodes: [
       ...before.nodes.map((node): NodeChange => {
         const [next, note] = [later.get(node.id), calleeText(node)];

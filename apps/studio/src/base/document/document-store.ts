@@ -9,6 +9,7 @@ import type { Command } from './command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, fromDagBody, levelOf } from './document.ts';
 import {
   currentDocument,
+  type LayoutFollower,
   perform,
   redo,
   redoLabel,
@@ -87,13 +88,20 @@ function change(step: (history: UndoHistory) => UndoHistory): void {
   persistDocument(documentStore.getState());
 }
 
+let layOut: LayoutFollower | undefined;
+
+/** Sets what lays the cards out after each edit. The canvas does so while it is open. */
+export function setLayoutFollower(follower: LayoutFollower | undefined): void {
+  layOut = follower;
+}
+
 /** One gesture, one entry of the log. `label` reads like a command: "Move 3 nodes". */
 export const performGesture = (label: string, ...commands: readonly Command[]): void =>
-  change((history) => perform(history, { label, commands }));
+  change((history) => perform(history, { label, commands }, layOut));
 
 /** Replaces the last gesture with these commands, so that both make one undo step. */
 export const amendGesture = (label: string, ...commands: readonly Command[]): void =>
-  change((history) => perform(undo(history), { label, commands }));
+  change((history) => perform(undo(history), { label, commands }, layOut));
 
 export function setLevel(consistency: ConsistencyLevel): void {
   if (consistency !== levelOf(getDocument()))

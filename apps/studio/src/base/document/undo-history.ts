@@ -84,14 +84,28 @@ export function withoutTriggerChanges(
   );
 }
 
+/** Returns the commands that give the cards their places after an edit. `commands` are the edit's own. */
+export type LayoutFollower = (
+  before: DagDocument,
+  after: DagDocument,
+  commands: readonly Command[],
+) => readonly Command[];
+
 /** Records a gesture; what was undone is dropped. A gesture that changes nothing is not recorded. */
-export function perform(history: UndoHistory, { label, commands }: Gesture): UndoHistory {
+export function perform(
+  history: UndoHistory,
+  { label, commands }: Gesture,
+  layOut?: LayoutFollower,
+): UndoHistory {
   const before = currentDocument(history);
   const drawn = applyGesture(before, { label, commands });
   if (drawn === before) return history;
   // As commands of the log, so that a log of an earlier release replays as it was.
-  const { commands: following, document: after } = followingOf(before, drawn, commands);
-  const gesture = { label, commands: [...commands, ...following] };
+  const { commands: following, document } = followingOf(before, drawn, commands);
+  const moves = layOut?.(before, document, commands) ?? [];
+  const after = applyGesture(document, { label, commands: moves });
+  const placing = after === document ? [] : moves;
+  const gesture = { label, commands: [...commands, ...following, ...placing] };
   const gestures = [...history.gestures.slice(0, history.done), gesture];
   const documents = [...history.documents.slice(0, history.done + 1), after];
   const surplus = gestures.length - GESTURES_MAX;

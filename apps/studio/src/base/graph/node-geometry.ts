@@ -2,13 +2,14 @@
 
 /** The width of a node among functions, and the least of a block. Places are chosen for it. */
 export const NODE_WIDTH = 208;
-/** The width of a card among blocks, and of one in a side branch. */
+/** The width of a card among blocks, and of the cards of a DAG in which some stand side by side. */
 export const BLOCK_WIDTH = 424;
-export const INDENTED_WIDTH = 344;
-/** How far a side branch stands to the right. */
+export const BRANCH_WIDTH = 280;
+/** A *For each* is this much wider than other cards. */
+export const BOX_EXTRA_WIDTH = 64;
+/** In a drawing of release 1.3.0, how far a side branch stands to the right, and the width of its cards. */
 export const INDENT = 104;
-/** Between two columns of blocks. */
-export const COLUMN_GAP = 64;
+export const INDENTED_WIDTH = 344;
 export const HEADER_HEIGHT = 40;
 const PORT_HEIGHT = 24;
 /** The two rows for a run, which a node has also without one. */

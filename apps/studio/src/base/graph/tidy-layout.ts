@@ -6,10 +6,15 @@ import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import { GRID, NODE_WIDTH } from './node-geometry.ts';
 import { type Corner, fitToShape, NODE_GAP, RANK_GAP, type Shape } from './fit-to-shape.ts';
 
+interface LayoutEdge extends Pick<DagEdge, 'from' | 'to'> {
+  /** The position of its outcome among those of its source. */
+  readonly outcome?: number;
+}
+
 export interface LayoutRequest {
   readonly nodes: readonly { readonly id: NodeId; readonly height: number }[];
   /** The edges into one node are in the order of its ports. */
-  readonly edges: readonly DagEdge[];
+  readonly edges: readonly LayoutEdge[];
   /** The canvas that the layout should fill. */
   readonly shape?: Shape;
 }
@@ -23,7 +28,7 @@ const areApart = (a: Corner, b: Corner): boolean =>
  * Aligns the tops of nodes along a chain, where there is room. Dagre aligns centres, which makes a chain of
  * nodes with different heights zigzag.
  */
-function levelChains(corners: readonly Corner[], edges: readonly DagEdge[]): readonly Corner[] {
+function levelChains(corners: readonly Corner[], edges: readonly LayoutEdge[]): readonly Corner[] {
   const placed = new Map(corners.map((corner) => [corner.id, corner]));
   for (const corner of corners.toSorted((a, b) => a.x - b.x)) {
     const [only, ...more] = edges.filter(({ to }) => to === corner.id);
@@ -37,21 +42,34 @@ function levelChains(corners: readonly Corner[], edges: readonly DagEdge[]): rea
   return [...placed.values()];
 }
 
+type CustomOrder = Required<NonNullable<Parameters<typeof layout>[1]>>['customOrder'];
+
 /**
  * Dagre knows no ports. It does cut every edge into pieces, one in each rank, so the last pieces of a join's
- * edges can be held in the order of the ports. An edge is named by its position in the request.
+ * edges can be held in the order of the ports, and the first pieces of a fork's edges in the order of the
+ * outcomes. An edge is named by its position in the request.
  */
-const orderByPorts: Required<NonNullable<Parameters<typeof layout>[1]>>['customOrder'] = (
-  graph,
-  order,
-) => {
-  const rowOf = (piece: string) => Number(graph.node(piece).edgeObj?.name);
-  const constraints = graph.nodes().flatMap((node) => {
-    const pieces = (graph.predecessors(node) ?? []).toSorted((a, b) => rowOf(a) - rowOf(b));
-    return pieces.slice(1).map((right, at) => ({ left: pieces[at] ?? right, right }));
-  });
-  order(graph, { constraints });
-};
+const orderByPortsAndOutcomes =
+  (edges: readonly LayoutEdge[]): CustomOrder =>
+  (graph, order) => {
+    const rowOf = (piece: string) => Number(graph.node(piece).edgeObj?.name);
+    const outcomeOf = (piece: string) => edges[rowOf(piece)]?.outcome ?? 0;
+    const pairsOf = (pieces: readonly string[], rankOf: (piece: string) => number) =>
+      pieces
+        .toSorted((a, b) => rankOf(a) - rankOf(b))
+        .map((right, at, sorted) => ({ left: sorted[at - 1] ?? right, right }))
+        .filter(({ left, right }) => rankOf(left) < rankOf(right));
+    const nodes = graph.nodes();
+    const constraints = nodes.flatMap((node) => pairsOf(graph.predecessors(node) ?? [], rowOf));
+    for (const pair of nodes.flatMap((node) => pairsOf(graph.successors(node) ?? [], outcomeOf))) {
+      // Dagre loses the nodes of constraints that form a cycle, so the order of the ports takes precedence.
+      const later = new Set([pair.right]);
+      for (const piece of later)
+        for (const { left, right } of constraints) if (left === piece) later.add(right);
+      if (!later.has(pair.left)) constraints.push(pair);
+    }
+    order(graph, { constraints });
+  };
 
 const onGrid = (value: number): number => Math.round(value / GRID) * GRID;
 
@@ -70,7 +88,7 @@ export function tidyLayout({
   for (const { id, height } of nodes) graph.setNode(inner(id), { width: NODE_WIDTH, height });
   for (const [at, { from, to }] of edges.entries())
     graph.setEdge(inner(from), inner(to), {}, String(at));
-  layout(graph, { customOrder: orderByPorts });
+  layout(graph, { customOrder: orderByPortsAndOutcomes(edges) });
   const drawn = nodes.map(({ id, height }) => {
     const middle = graph.node(inner(id));
     return { id, height, x: (middle.x ?? 0) - NODE_WIDTH / 2, y: (middle.y ?? 0) - height / 2 };

@@ -34,7 +34,7 @@ import { wirePathsOf } from './wire-paths.ts';
 import { type WireLook, Wires } from './Wires.tsx';
 import { partsText } from '../blocks/parts.ts';
 import { type BlockSentence, sentenceOf, sentenceOfBox } from '../blocks/sentence.ts';
-import { columnOf } from './column.ts';
+import { downwardArrangementsOf } from './downward.ts';
 import styles from './DagGraph.module.css';
 import { foldedDagOf } from './folded-dag.ts';
 
@@ -53,8 +53,8 @@ interface DagGraphProps {
     NodeId,
     { readonly arguments?: Readonly<Record<string, string>> | undefined; readonly status?: string }
   >;
-  /** Blocks may leave their places for a column, in which their sentences are whole. */
-  readonly mayStack?: boolean;
+  /** In a DAG that runs downward, a block's whole sentence matters more than the rows below it. */
+  readonly hasWholeSentences?: boolean;
   readonly wireLook?: (edge: DagEdge, index: number) => WireLook;
   /** The node that the view goes to, until the reader moves it. */
   readonly focus?: NodeId | undefined;
@@ -114,8 +114,8 @@ export function DagGraph(props: DagGraphProps) {
   const [box, ref] = useBox();
   const floor = use(TopFloor);
   const isPresenting = useAddressQuery()['present'] === '1';
-  const { calls, mayStack = false } = props;
-  const { shown, indexes, boxes } = useMemo(() => foldedDagOf(dag), [dag]);
+  const { calls, hasWholeSentences = false } = props;
+  const { shown, indexes, boxes, downward } = useMemo(() => foldedDagOf(dag), [dag]);
   const sentences = useMemo(
     () =>
       new Map([
@@ -133,30 +133,41 @@ export function DagGraph(props: DagGraphProps) {
     boxOf(id)?.nodes.find(
       (part) => part === props.selected || calls?.get(part)?.status === 'failed',
     ) ?? id;
-  const isStacked = shown !== dag;
-  const drawing = useDrawing(shown, rowsHeight, box.width < NARROW, sentences);
+  const drawing = useDrawing(
+    shown,
+    rowsHeight,
+    box.width < NARROW,
+    sentences,
+    downward !== undefined,
+  );
   const [side, top, bottom] = [box.width < NARROW ? 12 : 24, floor?.inset ?? 20, 20];
   const room = useMemo(
     () => ({ x: side, y: top, width: box.width - 2 * side, height: box.height - top - bottom }),
     [box, side, top, bottom],
   );
-  const column = useMemo(() => {
-    if (!mayStack || drawing === undefined || room.width <= 0) return undefined;
-    const hasRoom = hasRows(arrange(drawing, { width: room.width, height: Infinity }).form);
-    return hasRoom && !isStacked ? undefined : columnOf(drawing, room.width);
-  }, [mayStack, isStacked, drawing, room.width]);
+  const candidates = useMemo(
+    () =>
+      downward && drawing && room.width > 0
+        ? downwardArrangementsOf(drawing, downward, room.width, !hasWholeSentences)
+        : undefined,
+    [downward, drawing, room.width, hasWholeSentences],
+  );
   const askFor = floor?.askFor;
   useLayoutEffect(() => {
-    if (drawing !== undefined && room.width > 0)
-      askFor?.((column?.height ?? heightWanted(drawing, room.width)) + top + bottom);
-  }, [askFor, drawing, column, room.width, top, bottom]);
+    if (drawing === undefined || room.width <= 0) return;
+    const wanted = candidates?.find(({ form }) => !hasRows(form))?.height;
+    askFor?.((wanted ?? heightWanted(drawing, room.width)) + top + bottom);
+  }, [askFor, drawing, candidates, room.width, top, bottom]);
   const arranged = useMemo(() => {
     if (drawing === undefined || room.width <= 0 || room.height <= 0) return undefined;
+    if (candidates !== undefined)
+      return (
+        candidates.find(({ height }) => height <= room.height) ??
+        candidates.find(({ form }) => !hasRows(form))
+      );
     const arrangement = arrange(drawing, room, isPresenting ? 1.6 : room.width > WIDE ? 1.2 : 1);
-    const fits = ({ width, height }: Box) => width <= room.width && height <= room.height;
-    if (column !== undefined && (fits(column) || !fits(arrangement))) return column;
-    return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges, isStacked) };
-  }, [drawing, column, room, isPresenting, isStacked]);
+    return { ...arrangement, wires: wirePathsOf(arrangement.boxes, drawing.edges) };
+  }, [drawing, candidates, room, isPresenting]);
   const byId = useMemo(() => new Map(dag.nodes.map((node) => [node.id, node])), [dag]);
   useBusy(drawing === undefined);
   const isPressable = onPress !== undefined;
@@ -293,10 +304,8 @@ export function DagGraph(props: DagGraphProps) {
               <Wires
                 wires={arranged.wires}
                 boxes={arranged.boxes}
-                labelOf={
-                  hasRows(arranged.form) || arranged.form === 'row' ? drawing?.labelOf : undefined
-                }
-                indexOf={(at) => indexes[at] ?? at}
+                labelOf={hasRows(arranged.form) ? drawing?.labelOf : undefined}
+                indexOf={(at) => (downward ? at : (indexes[at] ?? at))}
                 wireLook={wireLook && ((edge, index) => wireLook(dag.edges[index] ?? edge, index))}
               />
             </EdgeLabelRenderer>

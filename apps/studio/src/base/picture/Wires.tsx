@@ -45,7 +45,8 @@ export function Wires({ wires, boxes, labelOf, indexOf, wireLook }: WiresProps) 
       'data-tone': tone,
       'data-untaken': isUntaken === true || undefined,
     };
-    const text = mark === undefined ? [labelOf?.(edge), label].filter(Boolean).join(' · ') : '';
+    const own = wire.endsDown === true ? undefined : labelOf?.(edge);
+    const text = mark === undefined ? [own, label].filter(Boolean).join(' · ') : '';
     return {
       ...wire,
       index,
@@ -74,6 +75,21 @@ export function Wires({ wires, boxes, labelOf, indexOf, wireLook }: WiresProps) 
         ))}
       </svg>
       <svg className={styles['runs']} data-layer="runs" aria-hidden />
+      {drawn.map(
+        ({ index, state, rule, outcomeLabel }) =>
+          outcomeLabel && (
+            <span
+              key={index}
+              className={styles['label']}
+              style={{ left: outcomeLabel.place.x, top: outcomeLabel.place.y }}
+              title={rule}
+              data-outcome
+              {...state}
+            >
+              {outcomeLabel.text}
+            </span>
+          ),
+      )}
       {drawn.map(
         ({ index, mark, middle }) =>
           mark !== undefined && (

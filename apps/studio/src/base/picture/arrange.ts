@@ -121,7 +121,10 @@ const FORMS = [
 /** A longer name ends in an ellipsis. */
 const NAME_LINES_MAX = 3;
 const NOTE = { width: 184, line: 17, length: 24, padding: 20 };
-export const LABEL_LENGTH_MAX = 18;
+const LABEL_LENGTH_MAX = 18;
+
+export const shortLabel = (text: string): string =>
+  text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;
 
 /** A name breaks between its words, and inside a word that is longer than a line. */
 export function linesOf(name: string, room: number, type: number): number {
@@ -165,6 +168,15 @@ function sizeOf(
     width: Math.min(widthMax, Math.max(widthMin, wanted)),
     height: head + line * (lines - 1) + rowsHeight + (sentence && form === 'stack' ? 4 : 0),
   };
+}
+
+/** Returns the size of a node or a note in one of the forms that have a size of their own. */
+export function sizeIn(form: Exclude<NodeForm, 'row'>, item: Item, rowsHeight: number): Box {
+  const [, measures] = must(
+    FORMS.find(([name]) => name === form),
+    'a form of nodes',
+  );
+  return sizeOf(item, form, measures, hasRows(form) ? rowsHeight : 0);
 }
 
 /** The items that have one coordinate in the editor. They keep sharing their middle. */

@@ -48,7 +48,10 @@ export function labelPlacesOf(
     y: y - BADGE.height,
     ...BADGE,
   }));
-  const covered = [ABOVE, ...boxes, ...arrowheads];
+  const outcomes = wires.flatMap(({ outcomeLabel: label }) =>
+    label ? labelBoxOf(label.text, label.place) : [],
+  );
+  const covered = [ABOVE, ...boxes, ...arrowheads, ...outcomes];
   const places = wires.map(({ middle }) => middle);
   const inTurn = [...wires.entries()].toSorted(([, a], [, b]) => a.points.length - b.points.length);
   for (const [at, wire] of inTurn) {

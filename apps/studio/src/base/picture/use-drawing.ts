@@ -1,12 +1,14 @@
 /** A DAG's nodes and notes with their places: its own, or tidy ones if a node has none. */
 import type { DagEdge, NodePlace, Note } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
+import { drawingOf } from '../blocks/drawing.ts';
+import { rightwardRequestOf } from '../graph/automatic-places.ts';
 import { keepApart } from '../graph/keep-apart.ts';
 import { NODE_WIDTH, nodeHeight } from '../graph/node-geometry.ts';
 import type { tidyLayout } from '../graph/tidy-layout.ts';
 import { outputKindOf, shortExpression } from '../text/conditions.ts';
 import { waitOutcomeOf } from '../text/wait-outcomes.ts';
-import { type Drawing, LABEL_LENGTH_MAX } from './arrange.ts';
+import { type Drawing, shortLabel } from './arrange.ts';
 import { filledText, type Part } from '../blocks/parts.ts';
 import type { BlockSentence, Program } from '../blocks/sentence.ts';
 import { storedFormOf } from '../document/forms.ts';
@@ -28,7 +30,7 @@ function labelOf({ nodes, edges }: ShownDag, edge: DagEdge): string | undefined 
   const answer = waitOutcomeOf(wait, edge.when, whens ?? [])?.label ?? blockOutcomeOf(block, edge);
   const text =
     outputKindOf(edge) === 'error' ? 'on error' : (answer ?? shortExpression(edge.when.trim()));
-  return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX - 1)}…` : text;
+  return shortLabel(text);
 }
 
 /** More nodes are easier to read in straight rows than centred on their neighbours. */
@@ -70,15 +72,20 @@ const measuringTextOf = (parts: readonly Part[]): string =>
     })
     .join('');
 
-/** `undefined` while the layout's code loads, which only a DAG without places needs. */
+/**
+ * `undefined` while the layout's code loads, which only a DAG of functions without places needs.
+ * @param hasRows the DAG runs downward, in rows that need no places
+ */
 export function useDrawing(
   dag: ShownDag,
   rowsHeight: number,
   isNarrow: boolean,
   sentences: ReadonlyMap<string, BlockSentence | undefined>,
+  hasRows: boolean,
 ): Drawing | undefined {
   const { nodes, edges, layout = {}, notes = [] } = dag;
-  const isPlaced = nodes.length === 1 || nodes.every(({ id }) => Object.hasOwn(layout, id));
+  const isPlaced =
+    hasRows || nodes.length === 1 || nodes.every(({ id }) => Object.hasOwn(layout, id));
   const [tidy, setTidy] = useState<typeof tidyLayout>();
   useEffect(() => {
     if (isPlaced) return;
@@ -98,7 +105,9 @@ export function useDrawing(
   const widths = nodes.map(({ id }) => textsOf(id)).join();
   return useMemo(() => {
     const sized = nodes.map(({ id }) => ({ id, height: nodeHeight(1) }));
-    const places = shape ? tidy?.({ nodes: sized, edges, shape }) : Object.entries(layout);
+    const places = shape
+      ? tidy?.({ ...rightwardRequestOf(drawingOf(dag), edges), shape })
+      : Object.entries(layout);
     if (places === undefined) return undefined;
     const byId = shape ? packed(new Map(places), edges) : new Map(places);
     const items = [

@@ -14,6 +14,8 @@ export interface WirePath {
   readonly end: NodePlace;
   /** It arrives from above, and not from the left. */
   readonly endsDown?: boolean;
+  /** In a DAG that runs downward, the label of its outcome. Of lines that share one, the first has it. */
+  readonly outcomeLabel?: { readonly text: string; readonly place: NodePlace } | undefined;
   /** The best place for its label, and places all along it. */
   readonly middle: NodePlace;
   readonly points: readonly NodePlace[];
@@ -141,55 +143,9 @@ function backward(start: NodePlace, end: NodePlace, around: RoutingContext): Way
   };
 }
 
-/** A line to the node below leaves under the icon, and further ones of the same node to its right. */
-const BELOW_ICON = 24;
-const BRANCH_DISTANCE = 44;
-
-/**
- * Between stacked nodes: straight down, or else past the nodes between them on their left.
- * @param branch its place among the lines that leave its source
- */
-function downward(source: Placed, target: Placed, boxes: readonly Placed[], branch: number) {
-  const [top, bottom] = [source.y + source.height, target.y];
-  const right = Math.min(source.x + source.width, target.x + target.width);
-  const first = Math.max(source.x, target.x) + BELOW_ICON;
-  if (bottom <= top || first >= right) return undefined;
-  const between = boxes.filter(
-    (box) =>
-      box.y < bottom && box.y + box.height > top && box.x < right && box.x + box.width > first,
-  );
-  if (between.length === 0) {
-    const x = Math.min(first + branch * BRANCH_DISTANCE, (first + right) / 2);
-    const middle = { x, y: (top + bottom) / 2 };
-    return {
-      path: `M${x} ${top}V${bottom}`,
-      end: { x, y: bottom },
-      endsDown: true,
-      middle,
-      points: [middle],
-    };
-  }
-  const x =
-    Math.min(...[source, target, ...between].map((box) => box.x)) -
-    BEND.min -
-    Math.min(between.length - 1, 2) * LANE_DISTANCE;
-  const [start, end] = [top - source.height / 2, bottom + target.height / 2];
-  return {
-    path: `M${source.x} ${start}Q${x} ${start} ${x} ${start + BEND.min}V${end - BEND.min}Q${x} ${end} ${target.x} ${end}`,
-    end: { x: target.x, y: end },
-    middle: { x, y: top + BEND.min },
-    points: pointsTo({ x, y: top }, { x, y: bottom }),
-  };
-}
-
 const keyOf = ({ from, to, when }: DagEdge): string => `${from} ${to} ${when}`;
 
-/** @param isStacked the DAG runs downward, as one with blocks does */
-export function wirePathsOf(
-  boxes: readonly Placed[],
-  edges: readonly DagEdge[],
-  isStacked = false,
-): WirePath[] {
+export function wirePathsOf(boxes: readonly Placed[], edges: readonly DagEdge[]): WirePath[] {
   const byId = new Map(boxes.map((box) => [box.id, box]));
   const alike = Map.groupBy(edges.entries(), ([, edge]) => keyOf(edge));
   const wires = [...alike.values()]
@@ -229,10 +185,8 @@ export function wirePathsOf(
     .map(({ edge, index, source, target, start, end }) => {
       const isFork = (leaving.get(source)?.length ?? 0) > (arriving.get(target)?.length ?? 0);
       const around = { boxes, taken };
-      const branch = leaving.get(source)?.findIndex((one) => one.index === index) ?? 0;
       const { stretch, ...way }: Way =
-        (isStacked ? downward(source, target, boxes, branch) : undefined) ??
-        (end.x > start.x ? forward(start, end, around, isFork) : backward(start, end, around));
+        end.x > start.x ? forward(start, end, around, isFork) : backward(start, end, around);
       if (stretch !== undefined) taken.push(stretch);
       const group = alike.get(keyOf(edge)) ?? [];
       const isOnlyAfter = group.every(([, { parameter }]) => parameter === undefined);

@@ -160,7 +160,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
   return (
     <div className={styles['nodes']}>
       <DagGraph
-        mayStack
+        hasWholeSentences
         dag={dag}
         label="The nodes at this step"
         rowsHeight={ROWS_HEIGHT}

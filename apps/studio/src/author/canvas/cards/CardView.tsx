@@ -94,8 +94,8 @@ function Ran({ card, geometry }: PartProps) {
   const place =
     kind === 'each'
       ? { bottom: 16, left: 64 }
-      : { top: geometry.footTop - (geometry.isWide ? 4 : 0) };
-  const width = geometry.isWide ? 0.6 * geometry.width : geometry.width;
+      : { top: geometry.footTop - (geometry.isRunInOneRow ? 4 : 0) };
+  const width = geometry.isRunInOneRow ? 0.6 * geometry.width : geometry.width;
   const merged = useMergedRuns();
   const rows = useMergeRows();
   if (merged && kind === 'merge' && mergingNodeOf(merged) === card.id)
@@ -105,7 +105,7 @@ function Ran({ card, geometry }: PartProps) {
       </div>
     );
   return (
-    <div className={styles['ran']} style={place} data-rows={geometry.isWide ? 'one' : 'two'}>
+    <div className={styles['ran']} style={place} data-rows={geometry.isRunInOneRow ? 'one' : 'two'}>
       {body && (
         <body.NodeRunBody
           node={node}
@@ -166,7 +166,7 @@ const useHasRoom = (id: string): boolean =>
     return cards.every(
       (card) =>
         card.y < y + height ||
-        card.y > y + height + 64 ||
+        card.y > y + height + 56 ||
         card.x > x + 160 ||
         card.x + card.width < x,
     );
@@ -245,6 +245,7 @@ function DrawnCard({
           key={port.name}
           card={card}
           port={port}
+          width={width}
           isWide={isWide}
           isShared={exits.some(({ y }) => y === port.y)}
         />
@@ -266,7 +267,7 @@ function DrawnCard({
       {hasRun && <Ran card={card} geometry={geometry} />}
       {isRunShown && box !== undefined && <InnerRun card={card} geometry={geometry} />}
       {!isRunShown && foot > 0 && <Example card={card} geometry={geometry} problem={problem} />}
-      <Exits card={id} geometry={geometry} hasRoom={hasRoom} />
+      <Exits card={card} geometry={geometry} hasRoom={hasRoom} isSelected={isSelected} />
     </div>
   );
 }

@@ -9,19 +9,18 @@ import type { LinkSource } from '../../../base/document/lines.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { outputId } from '../../../base/document/outputs.ts';
 import { selectionStore, selectOutput } from '../../../base/document/selection-store.ts';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import { pathOf } from '../../../base/graph/route-path.ts';
+import { hasCode } from '../../drawing/line-edits.ts';
+import { sceneStore } from '../scene-store.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { acceptOutcome } from '../gestures.ts';
 import type { Destination } from '../interaction-store.ts';
-import { addFrom, usePressLink } from '../interactions/dragged-link.ts';
+import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts';
 import { startPicking } from '../interactions/use-picking-keys.ts';
 import { useIsTaken } from './use-is-taken.ts';
 import { focusNode } from '../focus-node.ts';
-import {
-  type ExitGeometry,
-  type CardGeometry,
-  hasPills,
-  MEASURES,
-} from '../measure/card-geometry.ts';
+import { type ExitGeometry, type CardGeometry, MEASURES } from '../measure/card-geometry.ts';
 import tiny from '../../../base/ui/TinyButtons.module.css';
 import styles from './Card.module.css';
 
@@ -154,22 +153,95 @@ function SideExit({ card, exit }: ExitProps) {
   );
 }
 
-/** @param hasRoom nothing stands right below the card */
-export function Exits({
-  card,
+/** The pluses of a selected function: for a card after it, and for one that runs beside it. */
+function FunctionPluses({
+  card: { id, outcomes },
   geometry,
+}: Pick<ExitsProps, 'card' | 'geometry'>) {
+  const { width, height, exits } = geometry;
+  const into = useDrawing().lines.find(({ to }) => to === id);
+  const [first] = exits;
+  const isRightward = first?.side === 'right';
+  const isAlone = useStore(selectionStore, ({ nodes }) => nodes.size === 1);
+  const hasRoomRight = useStore(sceneStore, ({ scene: { byId, cards } }) => {
+    const { x = 0, y = 0 } = byId.get(id) ?? {};
+    return cards.every(
+      (other) =>
+        other.x <= x ||
+        other.x > x + width + 110 ||
+        other.y > y + height ||
+        other.y + other.height < y,
+    );
+  });
+  if (!isAlone) return null;
+  const rightAt = (y: number) => ({
+    x: width + (hasRoomRight ? 36 : isRightward ? 28 : 12),
+    y: y - MEASURES.pill,
+    stem: 0,
+  });
+  return (
+    <>
+      {isRightward && (
+        <Next
+          to={{ link: { ...outcomes[0]?.output, kind: 'result', node: id } }}
+          label={`Add a node after ${id}`}
+          testId={`next-${id}`}
+          // A line that leaves the port would run through the plus.
+          at={rightAt(first.hasLine ? MEASURES.pill : first.y)}
+        >
+          {hasRoomRight && 'after it'}
+        </Next>
+      )}
+      {into && (
+        <Next
+          to={{ link: startOf(into) }}
+          label={`Add a node beside ${id}`}
+          testId={`beside-${id}`}
+          at={isRightward ? { x: MEASURES.rail, y: height + 10, stem: 0 } : rightAt(MEASURES.rail)}
+        >
+          {(isRightward || hasRoomRight) && 'beside it'}
+        </Next>
+      )}
+    </>
+  );
+}
+
+interface ExitsProps {
+  readonly card: Card;
+  readonly geometry: CardGeometry;
+  /** Nothing stands right below the card. */
+  readonly hasRoom: boolean;
+  readonly isSelected: boolean;
+}
+
+export function Exits({ card, geometry, hasRoom, isSelected }: ExitsProps) {
+  const { exits } = geometry;
+  return (
+    <>
+      {exits[0]?.side === 'right' ? (
+        exits.map((exit) => <SideExit key={exit.outcome.id} card={card.id} exit={exit} />)
+      ) : (
+        <BottomExits card={card.id} exits={exits} hasRoom={hasRoom} />
+      )}
+      {isSelected && hasCode(card) && card.box === undefined && (
+        <FunctionPluses card={card} geometry={geometry} />
+      )}
+    </>
+  );
+}
+
+function BottomExits({
+  card,
+  exits,
   hasRoom,
 }: {
   readonly card: string;
-  readonly geometry: CardGeometry;
+  readonly exits: readonly ExitGeometry[];
   readonly hasRoom: boolean;
 }) {
-  const { exits, height } = geometry;
   const selected = useStore(selectionStore, (now) =>
     now.selectedNode === card ? now.output : undefined,
   );
-  if (exits[0]?.side === 'right')
-    return exits.map((exit) => <SideExit key={exit.outcome.id} card={card} exit={exit} />);
   const isLast = exits.every(({ hasLine, outcome }) => !hasLine || isErrorEdge(outcome.output));
   const offered = exits.filter(
     ({ outcome, hasLine }, at) =>
@@ -180,33 +252,46 @@ export function Exits({
         outcome.isOpen ||
         (isLast && at === 0)),
   );
-  const stem = hasRoom ? (hasPills(geometry) ? 28 : 20) : hasPills(geometry) ? 18 : 4;
+  const plusAt = ({ x, y, outcome }: ExitGeometry) => {
+    const stem = outcome.label === '' ? (hasRoom ? 20 : 4) : 18;
+    return { x, y: y + stem, stem };
+  };
   return (
     <>
-      {offered.map(({ outcome: { id, label, output }, x }) => (
-        <Next
-          key={id}
-          to={{ link: { ...output, kind: 'result', node: card } }}
-          label={`Add a node after ${label && `${label} of `}${card}`}
-          testId={`next-${card}${label && `-${label}`}`}
-          at={{ x, y: height + stem, stem }}
-        />
-      ))}
-      <div className={styles['exits']} style={{ left: exits[0]?.left }}>
-        {exits.map((exit, at) => (
-          <span
-            key={exit.outcome.id}
-            style={{ minWidth: (exits[at + 1]?.left ?? exit.left) - exit.left }}
-            data-output={exit.outcome.id}
+      <svg aria-hidden className={styles['stems']}>
+        {exits.map(
+          ({ outcome, hasLine, stem }) => !hasLine && <path key={outcome.id} d={pathOf(stem)} />,
+        )}
+      </svg>
+      {offered.map((exit) => {
+        const { id, label, output } = exit.outcome;
+        return (
+          <Next
+            key={id}
+            to={{ link: { ...output, kind: 'result', node: card } }}
+            label={`Add a node after ${label && `${label} of `}${card}`}
+            testId={`next-${card}${label && `-${label}`}`}
+            at={plusAt(exit)}
           >
-            {exit.outcome.label === '' ? (
-              <ExitDot source={{ node: card }} name="result" />
-            ) : (
-              <Pill card={card} exit={exit} />
-            )}
-          </span>
-        ))}
-      </div>
+            {exits.length === 1 && label === '' && 'ends'}
+          </Next>
+        );
+      })}
+      {exits.map((exit) => (
+        <span
+          key={exit.outcome.id}
+          className={styles['below']}
+          style={{ left: exit.x, top: exit.y }}
+          data-output={exit.outcome.id}
+          data-ends={!exit.hasLine || undefined}
+        >
+          {exit.outcome.label === '' ? (
+            <ExitDot source={{ node: card }} name="result" />
+          ) : (
+            <Pill card={card} exit={exit} />
+          )}
+        </span>
+      ))}
     </>
   );
 }

@@ -26,12 +26,13 @@ import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 interface PortRowProps {
   readonly card: Card;
   readonly port: PortGeometry;
+  readonly width: number;
   readonly isWide: boolean;
   /** The plain result stands in its row. */
   readonly isShared: boolean;
 }
 
-export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
+export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
   const { name, y, edges, isOpen, isOptional, isGone } = port;
   const [backend, sketch, press] = [useBackend(), useSketch(), usePressLink()];
   const target = { node: card.id, parameter: name };
@@ -49,7 +50,8 @@ export function PortRow({ card, port, isWide, isShared }: PortRowProps) {
   );
   const { print, far } = usePrint();
   // In characters, beside the name, the word "result" and a chip's icon.
-  const letters = (isWide ? 280 : NODE_WIDTH - 24) / (0.58 * Math.max(12.5, print));
+  const letters =
+    (isWide ? Math.min(280, width - 64) : NODE_WIDTH - 24) / (0.58 * Math.max(12.5, print));
   const room = Math.floor(letters - name.length - (isShared && !far ? 7 : 0) - 4);
   const whole = value === undefined ? '?' : briefValue(value, Math.max(13, room));
   const text = whole.length <= room ? whole : '';

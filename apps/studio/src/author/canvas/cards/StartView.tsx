@@ -214,11 +214,9 @@ export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNod
           at={{ x: MEASURES.rail, y: height + 20, stem: 20 }}
         />
       )}
-      <div className={card['exits']} style={{ left: 4 }}>
-        <span>
-          <ExitDot source={{ node: START }} name="result" />
-        </span>
-      </div>
+      <span className={card['below']} style={{ left: MEASURES.rail, top: height }}>
+        <ExitDot source={{ node: START }} name="result" />
+      </span>
     </div>
   );
 });

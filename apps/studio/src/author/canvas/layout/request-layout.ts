@@ -3,39 +3,20 @@
  */
 import type { NodePlace } from '@stormglass/core';
 import { calleeKey } from '../../../base/document/callees.ts';
-import type { Shape } from '../../../base/graph/fit-to-shape.ts';
+import { rightwardRequestOf } from '../../../base/graph/automatic-places.ts';
 import { edgesByPort } from '../../../base/graph/graph-model.ts';
-import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
+import type { Route } from '../../../base/graph/route-path.ts';
 import { beginWork } from '../../../base/ui/busy.ts';
-import { cardMeasurer, type Scene } from '../scene.ts';
-import type { Route, RouteRequest } from '../routing/route-wires.ts';
+import type { Sketch } from '../../drawing/sketch.ts';
+import type { RouteRequest } from '../routing/route-wires.ts';
 import type { LayoutRequest } from '../../../base/graph/tidy-layout.ts';
 
-/**
- * The room for nodes on the canvas, estimated while there is none yet. A layout is saved for all screens,
- * so it is never made for a very small one.
- */
-export function canvasShape(): Shape {
-  const { width, height } = document.querySelector('[data-canvas]')?.getBoundingClientRect() ?? {
-    width: innerWidth * 0.76,
-    height: innerHeight * 0.8,
-  };
-  return { width: Math.max(720, width - 48), height: Math.max(400, height - 76) };
-}
-
-/** For a DAG without blocks. Each function gets room for a run, and the start some above them. */
-export function layoutRequestOf({ input, cards: [start] }: Scene, shape: Shape): LayoutRequest {
-  const { document, drawing, callees } = input.sketch;
-  const measureCard = cardMeasurer({ ...input, hasRun: true });
-  return {
-    nodes: drawing.cards.map((card) => ({
-      id: card.id,
-      height: measureCard(card, NODE_WIDTH).geometry.height,
-    })),
-    edges: edgesByPort(document, (node) => callees?.get(calleeKey(node))?.parameters),
-    shape: { ...shape, height: shape.height - (start?.height ?? 0) / 2 },
-  };
-}
+/** For a DAG of functions. */
+export const layoutRequestOf = ({ document, drawing, callees }: Sketch): LayoutRequest =>
+  rightwardRequestOf(
+    drawing,
+    edgesByPort(document, (node) => callees?.get(calleeKey(node))?.parameters),
+  );
 
 /** Never settles once `signal` has aborted. */
 function ask<Value>(request: LayoutRequest | RouteRequest, signal?: AbortSignal) {

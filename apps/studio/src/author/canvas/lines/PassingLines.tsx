@@ -11,7 +11,8 @@ import { pointedCardStore } from '../cards/CardSentence.tsx';
 import { useInteraction } from '../interaction-store.ts';
 import { linkStore } from '../interactions/dragged-link.ts';
 import { exitOf, type Scene } from '../scene.ts';
-import { pathOf, plainRoute } from '../routing/wires.ts';
+import { plainRoute } from '../routing/wires.ts';
+import { pathOf } from '../../../base/graph/route-path.ts';
 import styles from './LineView.module.css';
 
 export function DraggedLine({ scene }: { readonly scene: Scene }) {

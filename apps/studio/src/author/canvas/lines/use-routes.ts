@@ -3,7 +3,8 @@ import { useEffect, useMemo, useState } from 'react';
 import { useSameJson } from '../../../base/ui/use-same-json.ts';
 import { showNote } from '../interaction-store.ts';
 import { requestRoutes } from '../layout/request-layout.ts';
-import { type Route, type RouteRequest, routeWires } from '../routing/route-wires.ts';
+import type { Route } from '../../../base/graph/route-path.ts';
+import { type RouteRequest, routeWires } from '../routing/route-wires.ts';
 
 /** With more cards or lines, the search would hold up the page, so a Web Worker does it. */
 const AT_ONCE_MAX = 64;

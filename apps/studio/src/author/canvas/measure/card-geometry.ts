@@ -6,7 +6,9 @@ import { endText, type Outcome } from '../../../base/blocks/outcomes.ts';
 import { type Part, verb } from '../../../base/blocks/parts.ts';
 import type { Callee } from '../../../base/document/callees.ts';
 import { offeredPorts } from '../../../base/document/templates.ts';
-import { GRID, INDENT } from '../../../base/graph/node-geometry.ts';
+import type { OutcomeSize } from '../../../base/graph/downward-layout.ts';
+import { BRANCH_WIDTH, GRID } from '../../../base/graph/node-geometry.ts';
+import type { Route } from '../../../base/graph/route-path.ts';
 import { shortExpression } from '../../../base/text/conditions.ts';
 import { countText, ttlText } from '../../../base/text/format-amount.ts';
 import { emsOf, linesOf } from './text-width.ts';
@@ -15,7 +17,7 @@ import { emsOf, linesOf } from './text-width.ts';
 export const MEASURES = { rail: 24, title: 48, row: 24, indent: 46, foot: 56, loop: 40, pill: 12 };
 
 /** A narrower card has its run in two rows, and its outcomes at its side. */
-export const WIDE_MIN = 304;
+export const WIDE_MIN = BRANCH_WIDTH;
 const TITLE_LINES_MAX = 4;
 const ASIDE_LENGTH_MAX = 20;
 
@@ -42,17 +44,18 @@ export interface ExitGeometry {
   readonly outcome: Outcome;
   readonly hasLine: boolean;
   readonly side: 'bottom' | 'right';
-  /** Where its lines begin. */
+  /** At the side, where its lines begin. At the bottom, the middle of its label, which the scene places. */
   readonly x: number;
   readonly y: number;
-  /** At the bottom: the left end of its pill. */
-  readonly left: number;
+  /** At the bottom: the way from the card's border to that point. */
+  readonly stem: Route;
 }
 
 export interface CardGeometry {
   readonly width: number;
   readonly height: number;
   readonly isWide: boolean;
+  readonly isRunInOneRow: boolean;
   /** A card with code of its own has its name here. */
   readonly said: Said;
   readonly isNamed: boolean;
@@ -83,10 +86,8 @@ export interface GeometryInput {
   readonly hasRunTwice?: boolean;
   /** The edges into the card's node. */
   readonly edges: readonly DagEdge[];
-  /** The ids of its outcomes with a line, in the order in which those lines stand from the left. */
+  /** The ids of its outcomes with a line. */
   readonly leaving: readonly string[];
-  /** All of its lines lead to cards that stand further right. */
-  readonly leadsAside: boolean;
 }
 
 export const upToGrid = (value: number): number => Math.ceil(value / GRID) * GRID;
@@ -124,34 +125,22 @@ function factsOf({ retry, timeoutMs, repeat, wait }: DagNode, isNamed: boolean):
   ].filter((text) => text !== false);
 }
 
-const pillWidth = (outcome: Outcome): number =>
+export const pillWidth = (outcome: Outcome): number =>
   20 +
   13 * emsOf(outcome.label) +
   (outcome.end === undefined ? 0 : 5 + 12 * emsOf(endText(outcome)));
 
-/** Its first outcome, such as Yes or Done, has no line yet, and keeps the way straight down. */
-export const keepsFirstWay = (card: Card | undefined): boolean =>
-  card?.outcomes[0]?.end !== undefined;
+/** A label's type grows as the canvas zooms out, so the layout leaves it this much more room. */
+const PILL_GROWTH = 1.25;
 
-/** The first line goes straight down, and each further one where a side branch has its icon. */
-function pillsOf({ card, leaving, leadsAside }: GeometryInput) {
-  const kept = leadsAside ? card.outcomes[0]?.id : undefined;
-  const rank = ({ id, label }: Outcome) =>
-    leaving.includes(id) ? leaving.indexOf(id) : label === '' || id === kept ? -1 : leaving.length;
-  let right = -GRID / 2;
-  const pills = card.outcomes
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((outcome, at) => {
-      const hasLine = leaving.includes(outcome.id);
-      const width = outcome.label === '' ? 2 * MEASURES.rail - GRID : pillWidth(outcome);
-      const wanted = MEASURES.rail + at * INDENT;
-      const left = Math.max(right + GRID, hasLine ? wanted - width / 2 : 0);
-      const x = hasLine || at === 0 ? Math.max(wanted, upToGrid(left + 12)) : upToGrid(left + 16);
-      right = left + width;
-      return { outcome, hasLine, left, x };
-    });
-  return { pills, right };
-}
+/** The exits at a card's bottom, with the room for their labels. */
+export const outcomeSizesOf = ({ exits }: CardGeometry): OutcomeSize[] =>
+  exits
+    .filter(({ side }) => side === 'bottom')
+    .map(({ outcome }) => ({
+      id: outcome.id,
+      labelWidth: outcome.label === '' ? 0 : Math.ceil(PILL_GROWTH * pillWidth(outcome)),
+    }));
 
 /** @param inner the height of what a box holds */
 export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
@@ -172,9 +161,7 @@ export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
   const title = MEASURES.title + (lines - 1) * MEASURES.row;
   const top = loop + title - MEASURES.row / 6;
   const ports = portsOf(input, top);
-  const { pills, right } = pillsOf(input);
-  const isBelow =
-    isStacked && ((isWide && right <= width) || outcomes.every(({ label }) => label === ''));
+  const isBelow = isStacked && (isWide || outcomes.every(({ label }) => label === ''));
   // The plain result shares the first port's row.
   const first = outcomes[0]?.label === '' ? 0 : -1;
   const rowOf = (at: number) =>
@@ -183,23 +170,23 @@ export function geometryOf(input: GeometryInput, inner = 0): CardGeometry {
   const facts = isAside || kind === 'each' ? [] : all;
   const factsTop = top + rows * MEASURES.row;
   const example = isStacked && kind !== 'each' ? MEASURES.row : 0;
-  const ofRun = isWide && input.hasRunTwice !== true ? MEASURES.row : MEASURES.foot;
+  // A wait's question and its buttons need more than one row of a card that stands beside others.
+  const isRunInOneRow = isWide && (kind !== 'wait' || width > BRANCH_WIDTH);
+  const ofRun = isRunInOneRow && input.hasRunTwice !== true ? MEASURES.row : MEASURES.foot;
   const foot = hasRun && box === undefined && kind !== 'each' ? ofRun : example;
-  const isPilled = isBelow && outcomes.some(({ label }) => label !== '');
-  const below =
-    (isPilled && kind !== 'each' ? (hasRun && kind === 'wait' ? 2 : 1) * GRID : 0) +
-    (loop > 0 ? GRID : 0);
+  const below = (isRunInOneRow && hasRun && kind === 'wait' ? GRID : 0) + (loop > 0 ? GRID : 0);
   const height = upToGrid(factsTop + facts.length * MEASURES.row + inner + foot + below + 4);
-  const exits = isBelow
-    ? pills.map((pill): ExitGeometry => ({ ...pill, side: 'bottom', y: height }))
-    : outcomes.map((outcome, at): ExitGeometry => ({
-        ...{ outcome, hasLine: leaving.includes(outcome.id), side: 'right', left: 0 },
-        ...{ x: width, y: top + (rowOf(at) + 0.5) * MEASURES.row },
-      }));
+  const exits = outcomes.map((outcome, at): ExitGeometry => ({
+    ...{ outcome, hasLine: leaving.includes(outcome.id), stem: [] },
+    ...(isBelow
+      ? { side: 'bottom', x: MEASURES.rail, y: height }
+      : { side: 'right', x: width, y: top + (rowOf(at) + 0.5) * MEASURES.row }),
+  }));
   return {
     width,
     height,
     isWide,
+    isRunInOneRow,
     said,
     isNamed,
     loop,

@@ -57,7 +57,7 @@ export function startFrame(ids: ReadonlySet<string>): void {
       ...changed,
       type: 'set-note' as const,
     })),
-    moveCommand(scene, new Map(places.filter((_place, at) => steps[at] !== 0))),
+    moveCommand(scene, new Map(places)),
   );
   clearSelection();
   interact({ kind: 'writing-note', note });

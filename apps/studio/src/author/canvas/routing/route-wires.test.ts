@@ -1,7 +1,8 @@
 import type { Rect } from '@xyflow/react';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { middleOf, routeOf, stretchesOf, wireThrough } from './wires.ts';
+import { middleOf, stretchesOf } from '../../../base/graph/route-path.ts';
+import { routeOf, wireThrough } from './wires.ts';
 import { crosses } from '../testkit/scenes.ts';
 import { routeWires, type Wire } from './route-wires.ts';
 

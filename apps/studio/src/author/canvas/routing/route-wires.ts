@@ -6,6 +6,7 @@ import type { NodePlace } from '@stormglass/core';
 import type { Rect } from '@xyflow/react';
 import TinyQueue from 'tinyqueue';
 import { GRID } from '../../../base/graph/node-geometry.ts';
+import type { Route } from '../../../base/graph/route-path.ts';
 
 /** The direction in which a wire leaves its start, or arrives at its end. */
 export type Heading = 'right' | 'down';
@@ -18,9 +19,6 @@ export interface Wire {
   readonly leaves: Heading;
   readonly arrives: Heading;
 }
-
-/** A wire's start, its corners and its end. Every stretch is level or upright. */
-export type Route = readonly NodePlace[];
 
 export interface RouteRequest {
   readonly boxes: readonly Rect[];

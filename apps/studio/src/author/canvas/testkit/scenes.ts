@@ -9,12 +9,18 @@ import { currentDocument, perform, startHistory } from '../../../base/document/u
 import { addCommands } from '../../drawing/card-edits.ts';
 import { BLANK_FORMS } from '../../edits/testkit/blank-forms.ts';
 import type { FunctionOfBlock } from '../../drawing/form-edits.ts';
+import { connectCommands, type WayOut } from '../../drawing/line-edits.ts';
 import { Sketch } from '../../drawing/sketch.ts';
 import { BY_HAND } from '../measure/start-rows.ts';
 import { type Addition, completed, whereOf } from '../destination.ts';
 import type { Destination } from '../interaction-store.ts';
-import { type Route, routeWires } from '../routing/route-wires.ts';
-import { stretchesOf } from '../routing/wires.ts';
+import { isLaidOutDownward } from '../../../base/graph/card-graph.ts';
+import { type Route, stretchesOf } from '../../../base/graph/route-path.ts';
+import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
+import { layoutFollowerOf } from '../layout/follow-edits.ts';
+import { layoutRequestOf } from '../layout/request-layout.ts';
+import { tidyCommandsOf } from '../layout/tidy.ts';
+import { routeWires } from '../routing/route-wires.ts';
 import { nextPlace, roomCommands } from '../placement.ts';
 import { obstaclesOf, type Scene, sceneAfter, sceneOf, wireOf } from '../scene.ts';
 import { CALLEES } from './drawing.ts';
@@ -25,8 +31,25 @@ export const sceneWith = (document: DagDocument = EMPTY_DOCUMENT, hasRun = false
 /** With the commands that follow from these, as after a gesture. */
 export function after(scene: Scene, commands: readonly Command[]): Scene {
   const { document, callees } = scene.input.sketch;
-  const history = perform(startHistory(document), { label: '', commands });
+  const history = perform(
+    startHistory(document),
+    { label: '', commands },
+    layoutFollowerOf(() => scene.input.sketch),
+  );
   return sceneAfter(scene, new Sketch(currentDocument(history), callees, []));
+}
+
+/** The scene with a further line, unless that is refused. */
+export function connected(scene: Scene, way: WayOut, to: string, port?: string): Scene {
+  const commands = connectCommands(scene.input.sketch, way, to, port);
+  return typeof commands === 'string' ? scene : after(scene, commands);
+}
+
+export function tidied(scene: Scene): Scene {
+  const { sketch } = scene.input;
+  const isDownward = isLaidOutDownward(sketch.drawing);
+  const places = isDownward ? undefined : new Map(tidyLayout(layoutRequestOf(sketch)));
+  return after(scene, tidyCommandsOf(scene, places));
 }
 
 const functionOf: FunctionOfBlock = (block) =>
@@ -91,7 +114,8 @@ export const placeIn = (scene: Scene, id: string): NodePlace => {
 
 export function routesIn(scene: Scene): ReadonlyMap<string, Route> {
   const wires = scene.input.sketch.drawing.lines.flatMap((line) => wireOf(scene, line) ?? []);
-  return new Map(routeWires({ boxes: obstaclesOf(scene), wires }));
+  const open = wires.filter(({ id }) => !scene.routes.has(id));
+  return new Map([...routeWires({ boxes: obstaclesOf(scene), wires: open }), ...scene.routes]);
 }
 
 export const crosses = (route: Route, { x, y, width, height }: Rect): boolean =>

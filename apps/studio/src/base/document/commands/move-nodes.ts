@@ -7,6 +7,8 @@ import type { DagDocument } from '../document.ts';
 export interface MoveNodes {
   readonly type: 'move-nodes';
   readonly places: readonly (readonly [NodeId, NodePlace])[];
+  /** The user has chosen a place as a part of another edit, which the layout must then not follow. */
+  readonly isByHand?: boolean;
 }
 
 export function moveNodes(document: DagDocument, command: MoveNodes): DagDocument {
