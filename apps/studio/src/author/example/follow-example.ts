@@ -1,6 +1,7 @@
 /** Plays the example anew after each edit, and loads the keys that it reads. */
-import { getKey, queryKeys } from '@stormglass/client';
+import { queryKeys } from '@stormglass/client';
 import { type CapsuleKind, KEY_PAGE_SIZE_MAX, parseJsonText } from '@stormglass/core';
+import { findKey } from '../../base/backend/find-key.ts';
 import { type Backend, nowOf } from '../../base/backend/backend.ts';
 import { type RunState, runStoreOf } from '../../base/backend/run-store.ts';
 import { applyGesture } from '../../base/document/command.ts';
@@ -97,10 +98,11 @@ export function followExample(backend: Backend): () => void {
 
   async function loadKey(key: string): Promise<void> {
     fresh.add(key);
-    const response = await getKey(backend, key);
-    if (response.ok) stored.set(key, response.value);
-    else
-      stored.set(key, { value: response.problem.type === 'key-not-found' ? undefined : UNKNOWN });
+    const response = await findKey(backend, key);
+    stored.set(
+      key,
+      response.ok ? (response.value.detail ?? { value: undefined }) : { value: UNKNOWN },
+    );
   }
 
   async function loadPrefix(prefix: string): Promise<void> {

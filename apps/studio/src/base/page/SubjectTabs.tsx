@@ -1,5 +1,5 @@
 /** The tabs of a DAG or a function in the top bar, and the way to the Lab. */
-import { getDag } from '@stormglass/client';
+import { listDags } from '@stormglass/client';
 import { FlaskConical } from 'lucide-react';
 import { Link } from 'wouter';
 import {
@@ -61,8 +61,10 @@ export function SubjectTabs(props: SubjectTabsProps) {
 function TabsOfRuns(props: SubjectTabsProps) {
   const backend = useBackend();
   const { name } = props.subject;
-  const { problem } = useRequest(['dag', name], () => getDag(backend, name));
-  return <Tabs {...props} absence={problem?.status === 404 ? 'unsaved' : undefined} />;
+  // The list tells without a 404, which the browser would log as an error.
+  const { value: dags } = useRequest(['dags'], () => listDags(backend));
+  const isAbsent = dags?.every((dag) => dag.name !== name) === true;
+  return <Tabs {...props} absence={isAbsent ? 'unsaved' : undefined} />;
 }
 
 function Tabs(props: SubjectTabsProps) {

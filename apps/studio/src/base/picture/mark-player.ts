@@ -126,7 +126,8 @@ export class MarkPlayer {
     }
     const frame = this.#picture.getBoundingClientRect();
     const cache = this.#cacheOf(trip)?.getBoundingClientRect();
-    if (cache === undefined) return undefined;
+    // A picture is hidden, and has no size, while the next screen's code loads.
+    if (cache === undefined || frame.width === 0) return undefined;
     const middleOf = ({ left, width }: DOMRect) => Math.round(left + width / 2 - frame.left);
     if (way === 'store') {
       const store = this.#find('[data-deep] > :last-child')?.getBoundingClientRect();
