@@ -6,6 +6,8 @@
 import type { NodeId } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { sceneStore } from './scene-store.ts';
 import { canvasElement, isViewFitted, keepFitted, refitWithRoom } from './viewport.ts';
 
 /** The lowest zoom at which nodes show all their details. */
@@ -13,6 +15,8 @@ const STRIP_ZOOM = 0.72;
 /** Pixels left free at the top. */
 const BAND = 12;
 const MARGIN = 24;
+/** The room at the right for the last node's plus and the canvas's controls. */
+const RIGHT_MARGIN = 320;
 
 export function useStripView(node: NodeId | undefined): void {
   const flow = useReactFlow();
@@ -36,14 +40,21 @@ export function useStripView(node: NodeId | undefined): void {
     const spare = width - all.width * zoom;
     const centred = width / 2 - (shown.position.x + (shown.measured?.width ?? 0) / 2) * zoom;
     const atLeft = MARGIN - all.x * zoom;
-    const atRight = atLeft + spare - 2 * MARGIN;
+    const atRight = atLeft + spare - MARGIN - Math.min(RIGHT_MARGIN, width / 3);
     const x =
-      spare > 2 * MARGIN ? spare / 2 - all.x * zoom : Math.min(atLeft, Math.max(atRight, centred));
+      atRight > atLeft
+        ? Math.min(atRight, spare / 2 - all.x * zoom)
+        : Math.min(atLeft, Math.max(atRight, centred));
     const fits = all.height * zoom < height - BAND;
     const row = fits ? all : { y: shown.position.y, height: shown.measured?.height ?? 0 };
     const top = BAND + Math.max(0, (height - BAND - row.height * zoom) / 2);
     const y = fits ? top - row.y * zoom : Math.min(top - row.y * zoom, BAND - all.y * zoom);
     void flow.setViewport({ x, y, zoom });
+  });
+  // A function that is added while the workbench is open becomes its node, and the layout may move that.
+  const place = useStore(sceneStore, ({ scene }) => {
+    const { x, y } = scene.byId.get(node ?? '') ?? {};
+    return `${x} ${y}`;
   });
   useEffect(() => {
     const canvas = canvasElement();
@@ -51,5 +62,6 @@ export function useStripView(node: NodeId | undefined): void {
     const observer = new ResizeObserver(() => show(canvas.getBoundingClientRect()));
     observer.observe(canvas);
     return () => observer.disconnect();
-  }, []);
+    // oxlint-disable-next-line react/exhaustive-deps -- a new observer reports the size, and so shows the node
+  }, [node, place]);
 }

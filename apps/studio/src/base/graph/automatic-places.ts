@@ -102,6 +102,10 @@ export function rightwardRequestOf(drawing: Drawing, edges: readonly DagEdge[]):
   const stored = new Map(drawing.lines.map(({ key, edges: [edge] }) => [key, edge]));
   const leaving = Map.groupBy(lines, ({ from }) => from);
   const arriving = Map.groupBy(edges, ({ to }) => to);
+  // The cards from which a join can be reached.
+  const sources = Map.groupBy(lines, ({ to }) => to);
+  const joining = new Set([...sources].flatMap(([id, own]) => (own.length > 1 ? id : [])));
+  for (const id of joining) for (const { from } of sources.get(id) ?? []) joining.add(from);
   const outcomesOf = (card: string) => [
     ...new Set(leaving.get(card)?.map(({ outcome }) => outcome)),
   ];
@@ -115,9 +119,11 @@ export function rightwardRequestOf(drawing: Drawing, edges: readonly DagEdge[]):
       height: nodeHeight(portsOf(id).size + labelledOf(id).size),
     })),
     edges: lines
-      .flatMap(({ key, from, to, outcome }) => {
+      .flatMap(({ key, from, to, outcome }, at) => {
         const edge = stored.get(key);
-        const line = { from: nodeOf(from), to, outcome: outcomesOf(from).indexOf(outcome) };
+        // Parallel branches keep the order in which they were added, until a join's ports decide it.
+        const added = joining.has(from) ? 0 : at / lines.length;
+        const line = { from: nodeOf(from), to, rank: outcomesOf(from).indexOf(outcome) + added };
         return edge ? { line, position: positions.get(edge) ?? 0 } : [];
       })
       .toSorted((a, b) => a.position - b.position)

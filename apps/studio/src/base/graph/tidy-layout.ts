@@ -7,8 +7,8 @@ import { GRID, NODE_WIDTH } from './node-geometry.ts';
 import { type Corner, fitToShape, NODE_GAP, RANK_GAP, type Shape } from './fit-to-shape.ts';
 
 interface LayoutEdge extends Pick<DagEdge, 'from' | 'to'> {
-  /** The position of its outcome among those of its source. */
-  readonly outcome?: number;
+  /** Of two edges from one node, that with the lower rank leads to the upper branch. */
+  readonly rank?: number;
 }
 
 export interface LayoutRequest {
@@ -53,7 +53,7 @@ const orderByPortsAndOutcomes =
   (edges: readonly LayoutEdge[]): CustomOrder =>
   (graph, order) => {
     const rowOf = (piece: string) => Number(graph.node(piece).edgeObj?.name);
-    const outcomeOf = (piece: string) => edges[rowOf(piece)]?.outcome ?? 0;
+    const branchOf = (piece: string) => edges[rowOf(piece)]?.rank ?? 0;
     const pairsOf = (pieces: readonly string[], rankOf: (piece: string) => number) =>
       pieces
         .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -61,7 +61,7 @@ const orderByPortsAndOutcomes =
         .filter(({ left, right }) => rankOf(left) < rankOf(right));
     const nodes = graph.nodes();
     const constraints = nodes.flatMap((node) => pairsOf(graph.predecessors(node) ?? [], rowOf));
-    for (const pair of nodes.flatMap((node) => pairsOf(graph.successors(node) ?? [], outcomeOf))) {
+    for (const pair of nodes.flatMap((node) => pairsOf(graph.successors(node) ?? [], branchOf))) {
       // Dagre loses the nodes of constraints that form a cycle, so the order of the ports takes precedence.
       const later = new Set([pair.right]);
       for (const piece of later)

@@ -251,6 +251,7 @@ describe('a DAG of functions', () => {
       { function: 'one' },
       link('one'),
     );
+    expect(placeIn(forked, 'one2').y).toBeLessThan(placeIn(forked, 'one3').y);
     const open = added(forked, { function: 'two' }, {}, 'one2');
     const scene = connected(open, { from: 'one3' }, 'two', 'y');
     const [first, upper, lower, last] = ['one', 'one2', 'one3', 'two'].map((id) =>
