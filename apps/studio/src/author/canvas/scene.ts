@@ -137,19 +137,24 @@ function cardSizer(input: SceneInput, isStacked: boolean) {
 const extraWidthOf = ({ sketch }: SceneInput, id: string): number =>
   sketch.card(id)?.kind === 'each' ? BOX_EXTRA_WIDTH : 0;
 
-/** Whether two cards stand side by side as the layout has put them. Release 1.3.0 left more room. */
-const hasNeighbours = (places: readonly NodePlace[]): boolean =>
-  places.some((a) =>
-    places.some(
-      (b) => a.y === b.y && b.x - a.x > BRANCH_WIDTH && b.x - a.x < BLOCK_WIDTH + SIDE_GAP,
-    ),
+/**
+ * Whether the places were made for narrow cards, so that these keep their width once somebody moves one.
+ * The columns of release 1.3.0 are further apart, and its side branches are closer.
+ */
+function areForNarrowCards({ lines }: Drawing, places: readonly NodePlace[]): boolean {
+  const hasFork = new Set(lines.map(({ from }) => from)).size < lines.length;
+  const limitOf = (a: NodePlace, b: NodePlace) =>
+    a.y === b.y ? BLOCK_WIDTH + SIDE_GAP : hasFork ? INDENTED_WIDTH + SIDE_GAP : 0;
+  return places.some((a) =>
+    places.some((b) => b.x - a.x > BRANCH_WIDTH && b.x - a.x < limitOf(a, b)),
   );
+}
 
 /** Sizes cards at their stored places. Among blocks a card is as wide as its column, up to a neighbour. */
 function sizedCards(input: SceneInput, places: Places, isStacked: boolean): Sized[] {
   const sized = cardSizer(input, isStacked);
   if (!isStacked) return [...places].map(([id, place]) => sized(id, place, NODE_WIDTH));
-  const isBranched = hasNeighbours([...places.values()]);
+  const isBranched = areForNarrowCards(input.sketch.drawing, [...places.values()]);
   const wide = [...places].map(([id, place]) => {
     const isIndented = [...places.values()].some(
       ({ x, y }) => y < place.y && [INDENT, 2 * INDENT].includes(place.x - x),

@@ -23,8 +23,12 @@ export function GraphDiff({ changes }: { readonly changes: DagChanges }) {
   const { nodes, edges } = changes;
   const dag = useMemo(() => shownDagOf(changes), [changes]);
   const byId = new Map(nodes.map((node) => [node.node.id, node]));
+  // A DAG with blocks runs downward, and needs a row for nearly each node.
+  const height = dag.nodes.some(isBlockNode)
+    ? Math.min(680, 100 + 56 * nodes.length)
+    : Math.min(420, 140 + 30 * nodes.length);
   return (
-    <div className={styles['graph']} style={{ height: Math.min(420, 140 + 30 * nodes.length) }}>
+    <div className={styles['graph']} style={{ height }}>
       <DagGraph
         dag={dag}
         label="Changes of the graph"

@@ -20,7 +20,12 @@ import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts'
 import { startPicking } from '../interactions/use-picking-keys.ts';
 import { useIsTaken } from './use-is-taken.ts';
 import { focusNode } from '../focus-node.ts';
-import { type ExitGeometry, type CardGeometry, MEASURES } from '../measure/card-geometry.ts';
+import {
+  type ExitGeometry,
+  type CardGeometry,
+  isBypassed,
+  MEASURES,
+} from '../measure/card-geometry.ts';
 import tiny from '../../../base/ui/TinyButtons.module.css';
 import styles from './Card.module.css';
 
@@ -243,15 +248,17 @@ function BottomExits({
     now.selectedNode === card ? now.output : undefined,
   );
   const isLast = exits.every(({ hasLine, outcome }) => !hasLine || isErrorEdge(outcome.output));
-  const offered = exits.filter(
-    ({ outcome, hasLine }, at) =>
-      !hasLine &&
-      (outcome.id === selected ||
-        (outcome.label === '' && exits.length <= 2) ||
-        outcome.label === ANSWERED ||
-        outcome.isOpen ||
-        (isLast && at === 0)),
-  );
+  const offered = exits
+    .filter((exit) => !isBypassed(exit, exits))
+    .filter(
+      ({ outcome, hasLine }, at) =>
+        !hasLine &&
+        (outcome.id === selected ||
+          (outcome.label === '' && exits.length <= 2) ||
+          outcome.label === ANSWERED ||
+          outcome.isOpen ||
+          (isLast && at === 0)),
+    );
   const plusAt = ({ x, y, outcome }: ExitGeometry) => {
     const stem = outcome.label === '' ? (hasRoom ? 20 : 4) : 18;
     return { x, y: y + stem, stem };

@@ -33,6 +33,8 @@ export function useIsTaken(line: Pick<Line, 'from' | 'output' | 'edges'> | undef
   // A run names edges by their positions, which an edit shifts.
   const isTaken =
     trigger !== undefined &&
-    (!hasEdges || line.edges.some((candidate) => takesEdge(trigger, edges.indexOf(candidate))));
+    (hasEdges
+      ? line.edges.some((candidate) => takesEdge(trigger, edges.indexOf(candidate)))
+      : trigger.taken !== false);
   return { isTaken, trigger };
 }

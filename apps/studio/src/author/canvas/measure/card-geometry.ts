@@ -133,10 +133,19 @@ export const pillWidth = (outcome: Outcome): number =>
 /** A label's type grows as the canvas zooms out, so the layout leaves it this much more room. */
 const PILL_GROWTH = 1.25;
 
+/** Whether an exit is the plain one of a card whose lines leave fields of its result. No branch ends there. */
+export const isBypassed = (
+  { outcome, hasLine }: ExitGeometry,
+  exits: readonly ExitGeometry[],
+): boolean =>
+  outcome.label === '' &&
+  !hasLine &&
+  exits.some((other) => other.hasLine && other.outcome.output.when === undefined);
+
 /** The exits at a card's bottom, with the room for their labels. */
 export const outcomeSizesOf = ({ exits }: CardGeometry): OutcomeSize[] =>
   exits
-    .filter(({ side }) => side === 'bottom')
+    .filter((exit) => exit.side === 'bottom' && !isBypassed(exit, exits))
     .map(({ outcome }) => ({
       id: outcome.id,
       labelWidth: outcome.label === '' ? 0 : Math.ceil(PILL_GROWTH * pillWidth(outcome)),
