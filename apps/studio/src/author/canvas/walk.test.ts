@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DagDocument } from '../../base/document/document.ts';
+import { drawnSteps, PUT } from './testkit/branching.ts';
 import { sceneWith } from './testkit/scenes.ts';
 import { walk } from './walk.ts';
 
@@ -41,4 +42,13 @@ test('an unconnected node is reached by its position', () => {
   expect(walk(sceneWith(more), 'd', 'downstream')).toBe('e');
   expect(walk(sceneWith(more), 'e', 'upstream')).toBe('d');
   expect(walk(sceneWith(more), 'e', 'downstream')).toBeUndefined();
+});
+
+test('branches that stand side by side are reached with left and right, and left again with up', () => {
+  const branches = [{ steps: [PUT] }, { steps: [PUT] }, { steps: [PUT] }];
+  const scene = drawnSteps([{ kind: 'wait', branches }]);
+  expect(walk(scene, 'put', 'downstream')).toBe('put2');
+  expect(walk(scene, 'put2', 'downstream')).toBe('put3');
+  expect(walk(scene, 'put3', 'upstream')).toBe('put2');
+  expect(walk(scene, 'put3', 'above')).toBe('approve');
 });

@@ -29,12 +29,28 @@ export function walk(scene: Scene, id: string, direction: WalkDirection): string
   if (direction === 'above' || direction === 'below') {
     const reach = scene.isStacked ? 2 * INDENT : INDENT;
     const column = byHeight(scene.cards.filter(({ x }) => Math.abs(x - here.x) <= reach + 16));
-    return column[column.indexOf(here) + (direction === 'above' ? -1 : 1)]?.id;
+    const next = column[column.indexOf(here) + (direction === 'above' ? -1 : 1)];
+    if (next !== undefined || !scene.isStacked) return next?.id;
+    // A side branch has no card above its first one, and a column none below its last.
+    const { lines } = scene.input.sketch.drawing;
+    const own = here.box ?? id;
+    return direction === 'above'
+      ? lines.find(({ to }) => to === own)?.from
+      : lines.find(({ from }) => from === own)?.to;
   }
+  // Branches that stand side by side have no line between them.
+  const side = direction === 'downstream' ? 1 : -1;
+  const [neighbour] = scene.cards
+    .filter(
+      ({ x, y, box }) =>
+        scene.isStacked && y === here.y && (x - here.x) * side > 0 && box === undefined,
+    )
+    .toSorted((a, b) => (a.x - b.x) * side);
+  if (neighbour !== undefined) return neighbour.id;
   const [own, other] =
     direction === 'downstream' ? (['from', 'to'] as const) : (['to', 'from'] as const);
   const lines = scene.input.sketch.drawing.lines.filter((line) => line[own] === (here.box ?? id));
   const [next] = byHeight(lines.flatMap((line) => scene.byId.get(line[other]) ?? []));
-  const near = beside(scene, here, direction === 'downstream' ? 1 : -1);
+  const near = beside(scene, here, side);
   return (next === undefined || next.id === START ? (near ?? next) : next)?.id;
 }

@@ -7,7 +7,7 @@ import { GRID, NODE_WIDTH } from './node-geometry.ts';
 import { type Corner, fitToShape, NODE_GAP, RANK_GAP, type Shape } from './fit-to-shape.ts';
 
 interface LayoutEdge extends Pick<DagEdge, 'from' | 'to'> {
-  /** Of two edges from one node, that with the lower rank leads to the upper branch. */
+  /** The position of its branch among those of its source, from the top. */
   readonly rank?: number;
 }
 

@@ -17,7 +17,7 @@ import { shownDagOf } from '../../versions/shown-changes.ts';
 import { pillWidth } from '../measure/card-geometry.ts';
 import { moveCommand } from '../placement.ts';
 import { outerCards, type Scene } from '../scene.ts';
-import { branchingDags, drawnSteps, type Step } from '../testkit/branching.ts';
+import { branchingDags, drawnSteps, PUT, type Step } from '../testkit/branching.ts';
 import {
   added,
   after,
@@ -112,7 +112,6 @@ function approval(): Scene {
   return connected(scene, { from: 'if', output: NO }, 'put');
 }
 
-const PUT: Step = { kind: 'put', branches: [] };
 const ROUND: Step[] = [PUT, PUT, { kind: 'if', branches: [{ steps: [PUT, PUT] }] }, PUT];
 
 describe('in Edit', () => {

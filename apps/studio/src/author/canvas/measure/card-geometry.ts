@@ -133,7 +133,7 @@ export const pillWidth = (outcome: Outcome): number =>
 /** A label's type grows as the canvas zooms out, so the layout leaves it this much more room. */
 const PILL_GROWTH = 1.25;
 
-/** Whether an exit is the plain one of a card whose lines leave fields of its result. No branch ends there. */
+/** Whether an exit is the plain one of a card whose lines leave fields of its result, and so no end. */
 export const isBypassed = (
   { outcome, hasLine }: ExitGeometry,
   exits: readonly ExitGeometry[],

@@ -15,7 +15,7 @@ export interface Step {
   readonly branches: readonly Branch[];
 }
 
-export interface Branch {
+interface Branch {
   readonly steps: readonly Step[];
   /** It does not lead on to the step after its fork. */
   readonly ends?: boolean;
@@ -83,7 +83,7 @@ function stepsAt(depth: number): fc.Arbitrary<Step[]> {
   return fc.array(depth === 0 ? fork : fc.oneof(plain, plain, fork), length);
 }
 
-const PUT: Step = { kind: 'put', branches: [] };
+export const PUT: Step = { kind: 'put', branches: [] };
 
 /** Nested *If*s, waits with three outcomes, error branches, parallel branches, joins, boxes and functions. */
 export const branchingDags = stepsAt(0).map((steps) => drawnSteps([...steps, PUT]));
