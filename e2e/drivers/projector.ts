@@ -36,7 +36,7 @@ async function settled(page: Page): Promise<string | undefined> {
     const dialog = document.querySelector('dialog')?.ariaLabel;
     return [
       location.pathname,
-      ...['item', 'step', 'event'].map((name) => query.get(name)),
+      ...['item', 'step', 'event', 'against'].map((name) => query.get(name)),
       due.textContent,
       dialog,
     ].join(' ');

@@ -42,9 +42,9 @@ coldTest(
           shown.add(`${item}: line ${text}`);
         for (const text of await page.getByTestId('step-verdict').locator('b').allTextContents())
           shown.add(`${item}: ${text}`);
-        const folded = page.locator('[data-compared]').getByTestId('folded-run');
-        if (item === TWO_LEVELS)
-          shown.add((await folded.allInnerTexts()).join().replaceAll(/\s+/gu, ' '));
+        for (const text of await page.getByTestId('picture').locator('del').allTextContents())
+          shown.add(`${item}: was ${text}`);
+        shown.add(`${item}: ${await heading(page).textContent()}`);
       } else if (item === LIVE)
         await expect(page.getByTestId('caches-note')).toContainText(
           /hits spared a trip to the store/u,
@@ -59,12 +59,18 @@ coldTest(
     expect([...shown]).toEqual(
       expect.arrayContaining(['6: Lost update', '8: Concurrent', '9: line 4', '10: line 4']),
     );
-    expect([...shown]).toContain('Ann put where,Ben put here,Ann put where,Ben put here');
+    expect([...shown]).toEqual(
+      expect.arrayContaining([
+        `${TWO_LEVELS}: was nothing`,
+        '4: A cache hit',
+        '4: Ben leaves early',
+      ]),
+    );
 
     await outline.getByRole('button', { name: 'The lost passenger' }).click();
-    await expect(heading(page)).toContainText('One steps in at the front');
+    await expect(heading(page)).toContainText('Two gangways');
     await page.reload();
-    await expect(heading(page)).toContainText('One steps in at the front');
+    await expect(heading(page)).toContainText('Two gangways');
     await page.keyboard.press('u');
     await expect(heading(page)).toHaveText('One key, three places');
     await expectAccessible(page, 'a lesson in a lecture');
@@ -83,7 +89,7 @@ inRoom(
     await playLecture(eva, async (item, due) => {
       if (due === 'Reveal') {
         for (const phone of phones) await phone.getByRole('radio').nth(1).click();
-        await expect(eva.getByLabel('Answers')).toContainText('3 of 3 answers');
+        await expect(eva.getByRole('main')).toContainText(/3 of 3 (?:answers|have voted)/u);
         await expectReadable(eva);
       }
       if (item === QUESTION && due === 'Go on')

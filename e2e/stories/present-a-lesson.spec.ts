@@ -38,17 +38,16 @@ inRoom(
     const tern = await joinClass(await newPhone(), eva);
     const gull = await joinClass(await newPhone(), eva);
     await expect(heading(gull)).toHaveText('Causal closes the door');
-    await press(eva, 'i ArrowRight Space');
-    await expect(tern.locator('tr[aria-current]')).toContainText('Cleo reads audience');
+    await press(eva, 'i Space');
+    await expect(tern.locator('tr[aria-current]')).toContainText('Cleo reads photo');
 
-    await press(eva, 'q');
     await tern.getByRole('radio', { name: 'for family' }).click();
     await eva.reload();
     await expect(footer(eva)).toContainText('1 of 2');
     await press(eva, '6 l w');
     await expect(footer(eva).getByRole('button')).toHaveText(['Close', 'Reveal']);
     await expect(eva.getByRole('row', { name: /Cleo reads photo.*not revealed/u })).toBeVisible();
-    await expect(eva.getByRole('img', { name: 'QR code' })).toBeVisible();
+    await expect(eva.getByTestId('picture')).toContainText(/[A-Z]{4}-\d{4}/u);
     await expect(lastRead(tern)).not.toContainText(/baby|miss/u);
     await expectReadable(eva);
     await gull.getByRole('radio', { name: 'for family' }).click();
@@ -160,7 +159,7 @@ async function countHands(page: Page): Promise<void> {
   await press(page, 'b 6');
   await expect(page.getByRole('row', { name: 'Cleo reads' })).toContainText('11 | 11');
   await expectReadable(page);
-  await press(page, '6 ArrowLeft PageUp');
+  await press(page, '6 Shift+ArrowLeft Shift+ArrowLeft');
   await expect(footer(page)).toContainText('Next: Ben writes aboard');
   await press(page, 'w ArrowDown ArrowDown ArrowRight');
   await expect(page.getByLabel('Solutions').getByRole('button').nth(3)).toHaveAttribute(
@@ -187,8 +186,8 @@ async function useClicker(page: Page): Promise<void> {
     await expect(page).toHaveURL(/step=6/u);
   }
 
-  await page.goto('/learn/a-cache-hit?step=5&present=1');
-  await expect(due).toHaveText('Open the vote');
+  await page.goto('/learn/a-cache-hit?step=4&present=1');
+  await expect(due).toHaveText('Go on');
   for (let repeats = 0; repeats < 3; repeats += 1) await page.keyboard.down('PageDown');
   await press(page, 'b b');
   await expect(due, 'a held key reveals nothing').toHaveText('Reveal');
@@ -200,6 +199,32 @@ test('a lesson is presented without phones', async ({ page }) => {
   await test.step('a clicker or a finger opens the vote, reveals and goes on', () =>
     useClicker(page));
   await test.step('hands are counted, also without the network', () => countHands(page));
+});
+
+test('a press shows the situation and plays its step, and a copy changes when its message arrives', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.setViewportSize(PROJECTOR);
+  await page.clock.install();
+  await page.goto('/learn/the-lost-passenger?step=1&present=1');
+  const [a, b] = [page.getByTestId('cache-A'), page.getByTestId('cache-B')];
+  await expect(a).toContainText('empty');
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const advanceTo = (isReached: () => Promise<boolean>) =>
+    expect.poll(() => page.clock.runFor(100).then(isReached), { intervals: [20] }).toBe(true);
+  await press(page, 'ArrowRight');
+  await advanceTo(() => page.getByText('Both look at the number').isVisible());
+  await expect(a).toContainText('empty');
+  await advanceTo(() => page.locator('[data-to="cache"]').isVisible());
+  await expect(a).toContainText('empty');
+  await advanceTo(async () => (await a.textContent())!.includes('aboard 10'));
+  await expect(b).toContainText('empty');
+  await page.keyboard.press('ArrowRight');
+  await page.clock.resume();
+  await expect(b).toContainText('aboard 10');
+  await expect(page.getByTestId('message')).toHaveText(['10', '10']);
+  await expect(page).toHaveURL(/step=2&present/u);
 });
 
 test('every hand-out is one A4 page', async ({ page }) => {

@@ -140,10 +140,7 @@ test('the start of the Lab and a lesson can be read', async ({ page }) => {
   await inspect(page, 'the start of the Lab');
 
   await page.goto('/learn/an-answer-without-a-question?step=3');
-  const asked = page
-    .getByTestId('picture')
-    .getByText('gets ?')
-    .or(page.getByTestId('picture').getByText('got ?'));
+  const asked = page.getByTestId('picture').getByText('?', { exact: true });
   await expect(asked).toHaveCount(2);
   await inspect(page, 'a question');
   await page.setViewportSize(SIZES[2]!);

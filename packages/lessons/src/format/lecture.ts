@@ -11,6 +11,8 @@ export interface LessonLink {
   readonly steps?: readonly number[];
   /** Its questions are told, without a vote. */
   readonly isTold: boolean;
+  /** The text before the link. It is shown on the resting stage, before the first step. */
+  readonly intro?: Prose;
   readonly level?: ConsistencyLevel;
   /** `against` and `why` hold for the last of the steps, as in the address of that step. */
   readonly against?: ConsistencyLevel;

@@ -70,3 +70,12 @@ test.each([
 ])('a mistake is named at its line: %#', (text, problem) => {
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
 });
+
+test('a sentence introduces a link that asks for it, and is a slide before any other link', () => {
+  const body = 'Ann has read the time.\n\n[Lesson 1](/learn/a-cache-hit?step=4-5)';
+  expect(itemOf(body)).toMatchObject({ links: [], slides: [{ prose: { length: 2 } }] });
+  expect(itemOf(body.replace('4-5', '4-5&intro=1'))).toMatchObject({
+    slides: [],
+    links: [{ steps: [4, 5], intro: [{ children: [{ text: 'Ann has read the time.' }] }] }],
+  });
+});

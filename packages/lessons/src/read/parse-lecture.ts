@@ -9,7 +9,7 @@ import { descendantsOf, type MarkdownNode } from './markdown.ts';
 import { splitHead, widthOf } from './outline.ts';
 import { inFileOrder, LESSON_LENGTH_MAX } from './parse-lesson.ts';
 import { readLectureHead } from './read-head.ts';
-import { isStudioLink, readLectureLink } from './read-lecture-link.ts';
+import { isIntroducedLink, isStudioLink, readLectureLink } from './read-lecture-link.ts';
 import { inlinesIn, readProse, reportUnshown } from './read-prose.ts';
 import { readQuestion } from './read-question.ts';
 
@@ -34,6 +34,12 @@ const isLink = (inline: Inline) => inline.kind === 'link';
 /** A divider directly below a paragraph makes a heading of it in Markdown. Here it still ends a slide. */
 const isUnderlined = ({ type, token }: MarkdownNode): boolean =>
   type === 'heading' && token.markup === '-';
+
+/** Without `intro=1`, a text that is followed by a link is a slide, as it was in 1.3.0. */
+function asksForIntro(node: MarkdownNode): boolean {
+  const [opening] = node.type === 'paragraph' ? inlinesIn(node) : [];
+  return opening?.kind === 'link' && isIntroducedLink(opening.href);
+}
 
 function readSlides(nodes: readonly MarkdownNode[], width: number, report: Report): TextSlide[] {
   const groups: MarkdownNode[][] = [[]];
@@ -61,7 +67,10 @@ function readItem(
   report: Report,
 ): LectureItem {
   const shown = nodes.filter((node) => !isNote(node));
-  const [first, second] = shown;
+  const introduction = shown.slice(0, Math.max(0, shown.findIndex(asksForIntro)));
+  const [first, second] = shown.slice(introduction.length);
+  if (introduction.some(({ type }) => type !== 'paragraph'))
+    report(lineNumber, 'Only paragraphs can introduce a link. Give the rest an item of its own.');
   const [opening, ...inlines] = first?.type === 'paragraph' ? inlinesIn(first) : [];
   const hrefs =
     opening && isLink(opening) && isStudioLink(opening.href)
@@ -78,10 +87,16 @@ function readItem(
     title: title.replace(MINUTES, ''),
     part,
     minutes: Number(MINUTES.exec(title)?.[1]?.replace(',', '.') ?? 0),
-    links: hrefs.flatMap(
-      (href) =>
-        readLectureLink(href, (detail) => report(first?.lineNumber ?? lineNumber, detail)) ?? [],
-    ),
+    links: hrefs
+      .flatMap(
+        (href) =>
+          readLectureLink(href, (detail) => report(first?.lineNumber ?? lineNumber, detail)) ?? [],
+      )
+      .map((link) =>
+        link.kind === 'lesson' && introduction.length > 0
+          ? { ...link, intro: readProse(introduction) }
+          : link,
+      ),
     slides: hrefs.length > 0 ? [] : readSlides(shown, width, report),
     notes: nodes.filter(isNote).flatMap(({ children }) => readProse(children)),
     lineNumber,

@@ -46,6 +46,12 @@ const fieldsOf = (part: string): ReadonlyMap<string, string> =>
 export const isStudioLink = (href: string): boolean =>
   href.startsWith('/') || SCREEN.test(partsOf(href).path);
 
+/** Whether the link is to a lesson, and takes the text before it as its introduction. */
+export function isIntroducedLink(href: string): boolean {
+  const { path, search } = partsOf(href);
+  return SCREEN.exec(path)?.[1] !== undefined && fieldsOf(search).get('intro') === '1';
+}
+
 /** `2,3,5` or `1-6`. */
 function readSteps(list: string, refuse: Refuse): number[] {
   const steps = list.split(',').flatMap((piece) => {

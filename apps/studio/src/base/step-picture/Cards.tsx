@@ -5,7 +5,6 @@ import { Copy, type CopyVersion, Siblings } from '../clock-glyph/Copy.tsx';
 import { type Comparison, joinGroupsOf } from '../clock-glyph/join-groups.tsx';
 import { useColumns } from '../clock-glyph/use-columns.ts';
 import { widthOf } from '../clock-glyph/vector-columns.ts';
-import type { Caption } from '../clock-glyph/vector-order.ts';
 import { versionsIn, VersionTable } from '../clock-glyph/VersionTable.tsx';
 import { Mark } from '../ui/Mark.tsx';
 import type { MarkKind } from '../ui/mark-shapes.ts';
@@ -92,15 +91,6 @@ export function CacheCard({
         </div>
       ))}
     </div>
-  );
-}
-
-/** For a story that shows no versions: what has happened, in words alone. */
-export function Outcome({ caption: { tone, title, text } }: { readonly caption: Caption }) {
-  return (
-    <p className={styles['outcome']} data-tone={tone} data-testid="step-verdict">
-      <b>{title}</b> {text}
-    </p>
   );
 }
 

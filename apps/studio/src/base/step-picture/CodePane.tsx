@@ -161,12 +161,10 @@ interface FoldedRunProps {
   readonly name?: string | undefined;
   readonly detail?: string | undefined;
   readonly onUnfold?: (() => void) | undefined;
-  /** It is as low as a line of text: no card, no marks and no detail. */
-  readonly isBrief?: boolean;
   readonly children: ReactNode;
 }
 
-export function FoldedRun({ badge, name, detail, onUnfold, isBrief, children }: FoldedRunProps) {
+export function FoldedRun({ badge, name, detail, onUnfold, children }: FoldedRunProps) {
   const head = (
     <>
       {badge}{' '}
@@ -175,11 +173,11 @@ export function FoldedRun({ badge, name, detail, onUnfold, isBrief, children }: 
           {name}
         </b>
       )}{' '}
-      {!isBrief && <small>{detail}</small>}
+      <small>{detail}</small>
     </>
   );
   return (
-    <div className={styles['folded']} data-brief={isBrief || undefined} data-testid="folded-run">
+    <div className={styles['folded']} data-testid="folded-run">
       {onUnfold ? (
         <button type="button" title="Show its code" onClick={onUnfold}>
           {head}

@@ -1,5 +1,5 @@
 /**
- * The picture of one step: code over caches over the store. Step, the Lab, the lessons and the wall all draw
+ * The picture of one step: code over caches over the store. Step, the Lab and the round's wall all draw
  * it, so this folder takes plain values and needs no library.
  */
 import type { ReactNode } from 'react';

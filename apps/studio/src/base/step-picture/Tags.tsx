@@ -6,7 +6,7 @@ import styles from './CodePane.module.css';
 
 const LOOKS = 4;
 
-/** A letter or a person's name. Neighbours differ in shape, and not only in colour. */
+/** A letter or a person's name. Neighbours differ in shape, and not only in colour. Index -1 is grey. */
 export const RunBadge = ({ index, name }: { readonly index: number; readonly name: string }) => (
   <span className={styles['badge']} data-look={index % LOOKS} title={name}>
     {name}

@@ -18,7 +18,7 @@ import { isPacked } from '../page-parts.ts';
 import { type InLecture, LectureContext } from '../present/in-lecture.ts';
 import { placeIn } from '../present/presentation.ts';
 import { Presenter } from '../present/Presenter.tsx';
-import { watchVotes } from '../present/votes.ts';
+import { openNewVote, watchVotes } from '../present/votes.ts';
 import { Prose } from '../prose/Prose.tsx';
 import { goTo, placeStore, usePlace } from '../state/place-store.ts';
 import { navigate } from '../state/route.ts';
@@ -50,7 +50,10 @@ function useLeadAt({ lecture: { id }, number: item }: ItemProps, slide?: number)
 function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
   const { lecture, number, around, onLeave } = props;
   const { length } = item.slides;
-  const step = Math.max(1, Math.min(usePlace().step, length));
+  const addressed = usePlace().step;
+  const step = Math.max(1, Math.min(addressed, length));
+  // After a reload the server may know the vote as closed, so only the way forward opens it.
+  const isReachedForward = useRef(addressed === FIRST);
   const { prose = [], answers } = item.slides[step - 1] ?? {};
   useLeadAt(props, step);
   useLayoutEffect(() => goTo({ step }), [step]);
@@ -58,7 +61,13 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
     text: (plainText(prose.filter(({ kind }) => kind !== 'listing')) || item.title).slice(-1_000),
     answers: answers.map(({ text }) => plainText(text).slice(0, 300)),
   };
+  const subject = { lesson: `${lecture.id} ${number}`, step, asked };
+  useLayoutEffect(() => {
+    if (isReachedForward.current && asked) openNewVote(subject);
+    isReachedForward.current = false;
+  });
   const move = (direction: 1 | -1) => {
+    isReachedForward.current = direction > 0;
     const to = placeStore.getState().step + direction;
     if (to >= 1 && to <= length) goTo({ step: to });
     else around.go(direction);
@@ -68,7 +77,7 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
       lecture={around}
       title={item.title}
       language={lecture.language}
-      question={answers && { answers, subject: { lesson: `${lecture.id} ${number}`, step, asked } }}
+      question={answers && { answers, subject }}
       due={step < length ? `Next: slide ${step + 1} of ${length}` : ''}
       onMove={move}
       onLeave={onLeave}
@@ -99,6 +108,8 @@ function LessonItem({ link, ...props }: ItemProps & { readonly link: LessonLink 
 }
 
 function Excerpted({
+  lecture,
+  number,
   link,
   lesson,
   around,
@@ -110,7 +121,11 @@ function Excerpted({
   });
   const go = useCallback((direction: 1 | -1) => latest.current.go(direction), []);
   const steps = useMemo(() => stepsOf(link, lesson), [link, lesson]);
-  const excerpt = useMemo(() => ({ ...link, steps, go }), [link, steps, go]);
+  const title = lecture.items[number - 1]?.title ?? '';
+  const excerpt = useMemo(
+    () => ({ ...link, steps, go, intro: link.intro && { title, prose: link.intro } }),
+    [link, steps, go, title],
+  );
   const { step } = usePlace();
 
   const [isBegun] = useState(step < (steps[0] ?? 1));

@@ -63,7 +63,7 @@ export function OwnSlide(props: OwnSlideProps) {
   useKeys(lecture.notes, press);
   return (
     <div className={frame['presenter']} data-blank={mode === 'blank'}>
-      <Header isQuiet onPress={press}>
+      <Header onPress={press}>
         <b className="ellipsis">{lecture.title}</b>
       </Header>
       <main lang={props.language} aria-busy={props.isBusy}>

@@ -12,23 +12,25 @@ interface BallotProps {
   readonly answers: readonly Answer[];
   readonly vote: Vote;
   readonly isCounting: boolean;
+  /** In the footer the answers have one low row, and the slide shows the turnout. */
+  readonly isInFooter?: boolean;
 }
 
 const talliesOf = (answers: readonly Answer[], vote: Vote) =>
   answers.map((answer, index) => ({ ...answer, ...tallyOf(vote, index), number: numberOf(index) }));
 
-export function Ballot({ answers, vote, isCounting }: BallotProps) {
+export function Ballot({ answers, vote, isCounting, isInFooter }: BallotProps) {
   const isShown = vote.status === 'shown';
   const tallied = talliesOf(answers, vote);
   const total = tallied.reduce((sum, { count }) => sum + count, 0);
   return (
-    <section className={styles['ballot']} aria-label="Answers">
+    <section className={styles['ballot']} aria-label="Answers" data-low={isInFooter}>
       <ol>
         {tallied.map(({ number, text, isRight, count, before }, index) => (
           <li
             key={number}
             data-right={isShown && isRight}
-            style={{ flexGrow: Math.min(plainText(text).length, 40) + 12 }}
+            style={{ flexGrow: Math.min(plainText(text).length, 60) + 8 }}
           >
             <b>
               {isShown && isRight ? <Check role="img" aria-label={`${number}, right`} /> : number}
@@ -49,7 +51,7 @@ export function Ballot({ answers, vote, isCounting }: BallotProps) {
           </li>
         ))}
       </ol>
-      {!isShown && vote.status !== 'ready' && <Turnout vote={vote} />}
+      {!isShown && !isInFooter && vote.status !== 'ready' && <Turnout vote={vote} />}
     </section>
   );
 }

@@ -8,23 +8,25 @@ interface FooterProps {
   readonly sentence: string;
   /** In a lecture, for the notes' window: what the class must not see yet. */
   readonly notes?: ReactNode;
+  /** The answers of a vote. They take the place of the sentence, or of a lecture's rail. */
+  readonly ballot?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function Footer({ sentence, notes, children }: FooterProps) {
+export function Footer({ sentence, notes, ballot, children }: FooterProps) {
   useEffect(() => announce(sentence), [sentence]);
   const lecture = useInLecture();
   if (lecture !== undefined)
     return (
       <footer>
-        {lecture.rail}
+        {ballot ?? lecture.rail}
         {children}
         {lecture.notesWith(sentence, notes)}
       </footer>
     );
   return (
     <footer>
-      <strong>Simulation</strong> <p>{sentence}</p> {children}
+      {ballot} <p className={ballot ? 'visually-hidden' : undefined}>{sentence}</p> {children}
     </footer>
   );
 }

@@ -1,6 +1,6 @@
-/** The projector's first line: what is presented, the presenter's tools, and how many are here. */
+/** The bar that opens under the pointer: what is presented, the presenter's tools, and how many are here. */
 import { ChevronLeft, ChevronRight, Keyboard, NotebookText, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { isInClass, useClass } from '../../../base/class/class-store.ts';
 import { StormGlass } from '../../../base/ui/StormGlass.tsx';
 
@@ -13,20 +13,29 @@ const TOOLS = [
 ] as const;
 
 interface HeaderProps {
-  /** The tools show only under the pointer. */
-  readonly isQuiet: boolean;
-  readonly isSimulation?: boolean;
   readonly onPress: (key: string) => void;
   readonly children: ReactNode;
 }
 
-export function Header({ isQuiet, isSimulation, onPress, children }: HeaderProps) {
+export function Header({ onPress, children }: HeaderProps) {
   const here = useClass((state) => (isInClass(state) ? state.people?.here : undefined));
+  // A pointer that rests where it pressed Present would cover the headline, so only movement opens the bar.
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    const close = () => setOpen(false);
+    addEventListener('keydown', close);
+    return () => removeEventListener('keydown', close);
+  }, []);
   return (
-    <header>
+    <header
+      data-floating
+      data-open={isOpen || undefined}
+      onPointerMove={({ movementX, movementY }) => (movementX || movementY) && setOpen(true)}
+      onPointerLeave={() => setOpen(false)}
+    >
       <StormGlass size={32} />
       {children}
-      <nav aria-label="Presenting" data-quiet={isQuiet}>
+      <nav aria-label="Presenting">
         {TOOLS.map(([key, label, Icon]) => (
           <button
             key={key}
@@ -41,7 +50,6 @@ export function Header({ isQuiet, isSimulation, onPress, children }: HeaderProps
           </button>
         ))}
       </nav>
-      {isSimulation && <small>Simulation</small>}
       {here !== undefined && (
         <span>
           <b>{here}</b> here

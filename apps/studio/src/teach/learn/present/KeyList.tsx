@@ -3,7 +3,7 @@ import { useInLecture } from './in-lecture.ts';
 import styles from './Notes.module.css';
 
 const KEYS = [
-  ['ArrowRight', '→', 'Next event, vote, reveal, next step'],
+  ['ArrowRight', '→', 'Next step, or reveal. With Shift: one event'],
   ['ArrowLeft', '←', 'Back'],
   ['q', 'Q', 'Open or close the question'],
   ['r', 'R', 'Reveal'],

@@ -47,7 +47,11 @@ function useLead(lesson: Lesson, place: Place, script: Script): void {
     against = isMasked ? undefined : script.against,
   } = place;
   const revealed = lesson.steps[step - 1]?.answers === undefined ? undefined : 'reveal';
-  const show = isMasked ? 'question' : place.show === 'cut' ? 'cut' : revealed;
+  const show = isMasked
+    ? 'question'
+    : place.show === 'cut' || place.show === 'caches'
+      ? place.show
+      : revealed;
   useLayoutEffect(() => {
     const digest = digestOfLesson(lesson);
     if (mayLead)
@@ -67,7 +71,8 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
   useLayoutEffect(() => {
     if (isBegun) presentation.begin();
   }, [presentation, isBegun]);
-  const { mode, isBlank } = useStore(presentation.screen);
+  useLayoutEffect(() => () => presentation.end(), [presentation]);
+  const { mode, isBlank, isPlaying } = useStore(presentation.screen);
   const addressed = usePlace();
   const step = stepOf(lesson, addressed);
   const place = { ...addressed, step };
@@ -79,11 +84,11 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
   const isAllowed = useMayPresent();
   const hasServer = useClass(mayPresent);
   const refuse = (refusal: string) => classStore.setState({ refusal });
-  const press = (key: string, isHeld = false) => {
+  const press = (key: string, isHeld = false, isShifted = false) => {
     if (key === 'i' && !hasServer)
       refuse('An invitation needs a server. Start one with npm run class.');
     else if (lecture && (key === 'n' || key === 'u')) lecture.press(key);
-    else if (key !== 'n') presentation.press(key, isHeld);
+    else if (key !== 'n') presentation.press(key, isHeld, isShifted);
     else if (!openNotes())
       refuse('The browser has blocked the notes. Allow pop-up windows for this page.');
   };
@@ -94,11 +99,7 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
   useEffect(() => (isAllowed ? watchVotes() : onLeave()), [isAllowed, onLeave]);
   return (
     <div className={styles['presenter']} data-blank={isBlank}>
-      <Header
-        isQuiet={step > 1 || lecture !== undefined}
-        isSimulation={lecture !== undefined}
-        onPress={press}
-      >
+      <Header onPress={press}>
         {lecture ? (
           <>
             <b>{lecture.title}</b>
@@ -136,6 +137,7 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
           script={script}
           vote={vote}
           isCounting={mode === 'hands'}
+          isPlaying={isPlaying}
           excerpt={excerpt}
           onPress={press}
         />

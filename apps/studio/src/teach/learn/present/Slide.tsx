@@ -1,25 +1,24 @@
 /** One step on the wall, with its question and its footer. */
 import { type Lesson, plainText } from '@stormglass/lessons';
+import { useMemo } from 'react';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
-import { useClass } from '../../../base/class/class-store.ts';
-
+import { isInClass, useClass } from '../../../base/class/class-store.ts';
+import { Invitation } from '../../../base/class/invite/Invitation.tsx';
+import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
-import { questionOf } from '../prose/question-of.ts';
 import type { Script } from '../stage/script.ts';
-import { showsRule, useScene } from '../stage/use-scene.ts';
+import { showsCut, showsRule, useScene } from '../stage/use-scene.ts';
 import type { Place } from '../state/place-store.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 import { Ballot, Explanation } from './Ballot.tsx';
 import { DueButtons, Footer } from './Footer.tsx';
-import { listButtons, nextStepWords, voteButtons, voteWords } from './next-words.ts';
-import { SlidePictures, Words } from './StorySlide.tsx';
+import { listButtons, nextStepWords, turnoutWords, voteButtons, voteWords } from './next-words.ts';
+import { isLongHeadline, longestTextOf, slideWordsOf } from './slide-words.ts';
+import { ChosenDifference, SlidePictures } from './StorySlide.tsx';
 import { type Vote } from './votes.ts';
 import { AnswerNotes } from './Notes.tsx';
-import type { Excerpt } from './presentation.ts';
+import { type Excerpt, INTRO } from './presentation.ts';
 import styles from './Presenter.module.css';
-
-/** A longer question would take a second line from the picture; the text below has it too. */
-const HEADING_LENGTH_MAX = 36;
 
 interface SlideProps {
   readonly lesson: Lesson;
@@ -27,72 +26,93 @@ interface SlideProps {
   readonly script: Script;
   readonly vote: Vote;
   readonly isCounting: boolean;
+  readonly isPlaying: boolean;
   readonly excerpt: Excerpt | undefined;
   readonly onPress: (key: string) => void;
 }
 
-export function Slide({ lesson, place, script, vote, isCounting, excerpt, onPress }: SlideProps) {
+export function Slide(props: SlideProps) {
+  const { lesson, place, script, vote, isCounting, isPlaying, excerpt, onPress } = props;
   const { scene, failure } = useScene(script, place);
   const here = useClass(({ people }) => people?.here ?? 0);
+  const hasClass = useClass(isInClass);
+  const room = useMemo(() => longestTextOf(lesson, excerpt), [lesson, excerpt]);
   const step = lesson.steps[place.step - 1];
   if (step === undefined) return null;
-  const isMasked = script.maskIndex !== undefined;
-  const question = step.answers && questionOf(step);
-  const hasRule = showsRule(script, place);
-  const showsCut = !isMasked && !hasRule && place.show === 'cut';
-  const isCompared = (scene?.stories.length ?? 1) > 1 && !hasRule;
-  // The rule, the cut and another level need the room of the answers, unless that level is the answer.
-  const answers =
-    hasRule || showsCut || (isCompared && script.against === undefined) ? undefined : step.answers;
-  const coming = script.timing ? undefined : scene?.rows[scene.event]?.head;
+  const intro = place.show === INTRO ? excerpt?.intro : undefined;
+  const isTold = excerpt?.isTold === true;
+  const answers = isTold || intro ? undefined : step.answers;
+  const isAsking = answers !== undefined && vote.status !== 'shown';
+  const isOver = scene?.script === script && !isPlaying && scene.event === scene.rows.length;
+  const words = intro
+    ? { headline: intro.title, prose: intro.prose }
+    : slideWordsOf(step, isTold, isOver);
+  const against = scene?.stories[1]?.level;
+  const isLevelChosen =
+    against !== undefined && ![script.against, excerpt?.against].includes(against);
+  const coming = isPlaying || script.timing ? undefined : scene?.rows[scene.event]?.head;
   const lastNumber = numberOf((step.answers?.length ?? 1) - 1);
-  const isAsking = isMasked && (coming === undefined || vote.status !== 'ready');
   const footerWords = () => {
     if (isCounting) return `1 to ${lastNumber} add a hand, Backspace takes one back. Esc ends.`;
     if (isAsking) return voteWords(vote, here);
+    if (intro) return `Next: ${plainText(step.title)}`;
     if (coming !== undefined) return `Next: ${coming.text}`;
+    if (place.isOwnLevelFirst && script.against)
+      return `Next: the same story at ${levelWords(excerpt?.against ?? script.against)}`;
     if (excerpt === undefined) return nextStepWords(lesson, place.step);
     const next = lesson.steps[(excerpt.steps.find((candidate) => candidate > place.step) ?? 0) - 1];
     return next === undefined ? '' : `Next: ${plainText(next.title)}`;
   };
+  const voteAside = () => {
+    if (isCounting || vote.isRepeat || vote.status === 'closed') return <p>{footerWords()}</p>;
+    if (!hasClass || vote.status !== 'open') return undefined;
+    return (
+      <div className={styles['invitation']}>
+        <Invitation size="small" />
+      </div>
+    );
+  };
   return (
     <>
-      <main lang={lesson.language} aria-busy={scene?.script !== script}>
-        <div className={styles['slide']}>
+      <main lang={lesson.language} aria-busy={scene?.script !== script || isPlaying}>
+        <div className={styles['slide']} data-story>
           <div className={styles['head']}>
-            <h1>
-              {question !== undefined && question.length <= HEADING_LENGTH_MAX ? (
-                question
-              ) : (
-                <Phrase prose={step.title} />
-              )}
+            <h1 data-long={isLongHeadline(words.headline) || undefined}>
+              <Phrase prose={words.headline} />
             </h1>
-            {/* The cut has its own sentence. */}
-            {scene && !showsCut && (
-              <div>
-                {answers && vote.status === 'shown' && coming === undefined ? (
-                  <Explanation answers={answers} vote={vote} />
-                ) : (
-                  <Words step={step} scene={scene} />
-                )}
-              </div>
-            )}
+            <small data-testid="turnout">
+              {isAsking ? turnoutWords(vote, here) : 'Simulation'}
+            </small>
+          </div>
+          <div className={styles['words']} data-room={script.timing ? '' : room}>
+            <div>
+              {scene && isLevelChosen ? (
+                <ChosenDifference scene={scene} />
+              ) : answers && !isAsking ? (
+                <Explanation answers={answers} vote={vote} />
+              ) : (
+                <Phrase prose={words.prose} />
+              )}
+            </div>
           </div>
           {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
           {scene === undefined && failure === undefined && <p>Starting the simulator…</p>}
           {scene && (
             <SlidePictures
               scene={scene}
-              showsCut={showsCut}
-              hasRule={hasRule}
+              showsCut={!intro && showsCut(scene.script, place)}
+              hasRule={showsRule(scene.script, place)}
               anomalies={lesson.where.map(({ claim }) => claim)}
+              aside={isAsking ? voteAside() : undefined}
             />
           )}
-          {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
         </div>
       </main>
       <Footer
         sentence={footerWords()}
+        ballot={
+          answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} isInFooter />
+        }
         notes={step.answers && <AnswerNotes answers={step.answers} vote={vote} />}
       >
         <DueButtons buttons={voteButtons[isAsking ? vote.status : 'shown']} onPress={onPress} />

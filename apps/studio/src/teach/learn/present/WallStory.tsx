@@ -2,6 +2,7 @@
 import type { Lesson } from '@stormglass/lessons';
 import { useEffect, useState } from 'react';
 import { Phrase } from '../prose/Prose.tsx';
+import { eventMsOf } from '../stage/playback.ts';
 import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
 import { Remarks } from '../task/Remarks.tsx';
@@ -11,8 +12,6 @@ import { failedRuleOf, ruleWords, searchWords } from '../task/task-words.ts';
 import { SlidePictures } from './StorySlide.tsx';
 import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
-
-const EVENT_MS = 900;
 
 interface WallStoryProps {
   readonly lesson: Lesson;
@@ -66,15 +65,16 @@ function Playing(props: StoryProps) {
   const rows =
     scene?.rows.filter(({ head }) => head.run !== undefined || head.mark !== undefined) ?? [];
   const { length } = rows;
+  const eventMs = scene ? eventMsOf(scene, rows[index]?.number ?? 0) : 0;
   useEffect(() => {
-    const timer = index < length ? setTimeout(() => setIndex(index + 1), EVENT_MS) : undefined;
+    const timer = index < length ? setTimeout(() => setIndex(index + 1), eventMs) : undefined;
     return () => clearTimeout(timer);
-  }, [index, length]);
+  }, [index, length, eventMs]);
   if (scene === undefined) return failure;
   const event = rows[index]?.number ?? scene.event;
   return (
     <>
-      <SlidePictures scene={{ ...scene, event }} isNarrow />
+      <SlidePictures scene={{ ...scene, event }} />
       <button type="button" className={styles['again']} onClick={() => setIndex(0)}>
         Play again
       </button>

@@ -24,6 +24,14 @@ export function voteWords(vote: Vote, here: number): string {
   return `${vote.isRepeat ? 'Talk to your neighbour. ' : ''}${turnout}`;
 }
 
+/** The short form, beside the question. */
+export function turnoutWords(vote: Vote, here: number): string {
+  const { answered, total } = turnoutOf(vote, here);
+  if (total > vote.hands.length) return `${answered} of ${total} have voted`;
+  if (answered > 0) return answered === 1 ? '1 hand' : `${answered} hands`;
+  return 'Simulation';
+}
+
 /** A button of the footer: the key that it stands for, and its label. */
 export type DueButton = readonly [key: string, label: string];
 

@@ -1,23 +1,39 @@
 /** The presenter's keys and their effect on place, vote and screen. */
 import { oneAtATime } from '@stormglass/core';
-import type { Lesson, LessonLink } from '@stormglass/lessons';
+import type { Lesson, LessonLink, Prose } from '@stormglass/lessons';
 import { createStore } from 'zustand';
+import { motionMs } from '../../../base/design/motion.ts';
 import { levels } from '../../../base/text/levels.ts';
-import { scriptOf } from '../stage/script.ts';
-import { playScene, type Scene, showsRule } from '../stage/use-scene.ts';
+import { eventAfter, eventBefore, eventMsOf, restOf, SITUATION_MS } from '../stage/playback.ts';
+import { scriptOf, tellsOwnLevelFirst } from '../stage/script.ts';
+import type { Scene } from '../stage/scene.ts';
+import { playScene, showsCut, showsRule } from '../stage/use-scene.ts';
 import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
 import { BACK_KEYS, NEXT_KEYS } from './use-keys.ts';
-import { countHand, pressVoteKey, type Subject, REVEALED, type Vote, voteAt } from './votes.ts';
+import {
+  countHand,
+  openNewVote,
+  pressVoteKey,
+  type Subject,
+  REVEALED,
+  turnoutOf,
+  type Vote,
+  voteAt,
+} from './votes.ts';
 
 export type Mode = 'slide' | 'hands' | 'wall' | 'invitation' | 'keys';
 
 interface Screen {
   readonly mode: Mode;
   readonly isBlank: boolean;
+  /** The step's events are playing by themselves. */
+  readonly isPlaying: boolean;
 }
 
 /** The part of a lesson that a lecture plays. */
 export interface Excerpt extends Pick<LessonLink, 'isTold' | 'level' | 'against' | 'why'> {
+  /** The sentence that comes before the first step, under the title of the lecture's item. */
+  readonly intro?: { readonly title: string; readonly prose: Prose } | undefined;
   readonly steps: readonly number[];
   /** Leaves it at one of its ends. */
   readonly go: (direction: 1 | -1) => void;
@@ -33,21 +49,19 @@ export const stepOf = (lesson: Lesson, { step }: Place): number =>
 export const hasStory = (lesson: Lesson, step: number): boolean =>
   step <= lesson.steps.length && step !== lesson.task.step;
 
-/** The events at which the step stops. The set-up of a story and the masked events appear together. */
-function stopsOf({ rows, script }: Scene): number[] {
-  if (script.timing !== undefined) return [rows.length];
-  const isSetUp = (count: number) =>
-    rows.slice(0, count).every(({ head }) => head.run === undefined);
-  const stops = rows
-    .slice(0, -1)
-    .filter(({ head }) => head.event !== undefined && head.turnIndex >= script.startIndex)
-    .map(({ number }) => number)
-    .filter((number) => !isSetUp(number + 1));
-  return [...stops, rows.length];
-}
+/** The time between the reveal of an answer and the events that prove it. */
+const REVEAL_MS = 300;
+
+/** The value of a place's `show` while the item's introduction is on the slide. */
+export const INTRO = 'intro';
 
 export class Presentation {
-  readonly screen = createStore<Screen>(() => ({ mode: 'slide', isBlank: false }));
+  readonly screen = createStore<Screen>(() => ({
+    mode: 'slide',
+    isBlank: false,
+    isPlaying: false,
+  }));
+  #timer: ReturnType<typeof setTimeout> | undefined;
   /** Set while the wall is shown: selects the row at this distance. */
   #moveOnWall: ((offset: number) => void) | undefined;
   readonly #lesson: Lesson;
@@ -67,16 +81,30 @@ export class Presentation {
    * Letters are in lower case. Keys take effect in order, also while a story is still being played.
    * @param isHeld the key repeats because it is held down
    */
-  press(key: string, isHeld = false): void {
-    this.#inTurn(() => this.#handle(key, isHeld)).catch(reportError);
+  press(key: string, isHeld = false, isShifted = false): void {
+    this.#inTurn(() => this.#handle(key, isHeld, isShifted)).catch(reportError);
   }
 
-  /** Goes to the first stop of its step, for a lecture that has just come to this lesson. */
+  /** Begins the current step, or the introduction before it, for a lecture that has just come here. */
   begin(): void {
-    this.#inTurn(async () => {
-      const [event] = await this.#stopsAt(placeStore.getState());
-      changePlace({ event });
-    }).catch(reportError);
+    const place = placeStore.getState();
+    // Until the story is played, the slide must not show how the step ends.
+    changePlace({ event: 0, show: this.#excerpt?.intro && INTRO });
+    this.#inTurn(() => (this.#excerpt?.intro ? this.#introduce(place) : this.#enter(place))).catch(
+      reportError,
+    );
+  }
+
+  /** Stops the events that are playing, and leaves the story where it is. */
+  pause(): void {
+    clearTimeout(this.#timer);
+    this.screen.setState({ isPlaying: false });
+  }
+
+  /** Ends the presentation, so that nothing changes the place any more. */
+  end(): void {
+    this.#isLeft = true;
+    this.pause();
   }
 
   #voteAt(step: number): Vote {
@@ -109,7 +137,7 @@ export class Presentation {
   }
 
   get #answerCount(): number {
-    if (this.#excerpt?.isTold) return 0;
+    if (this.#excerpt?.isTold || placeStore.getState().show === INTRO) return 0;
     return this.#lesson.steps[this.#subject.step - 1]?.answers?.length ?? 0;
   }
 
@@ -117,7 +145,7 @@ export class Presentation {
     return this.#answerCount > 0 && voteAt(this.#subject).status !== 'shown';
   }
 
-  async #handle(key: string, isHeld: boolean): Promise<void> {
+  async #handle(key: string, isHeld: boolean, isShifted: boolean): Promise<void> {
     if (this.#isLeft) return;
     const { mode, isBlank } = this.screen.getState();
     if (isBlank) return this.screen.setState({ isBlank: false });
@@ -132,9 +160,11 @@ export class Presentation {
     if (mode === 'wall' && [...NEXT_KEYS, 'ArrowDown'].includes(key)) this.#moveOnWall?.(1);
     if (mode === 'wall' && [...BACK_KEYS, 'ArrowUp'].includes(key)) this.#moveOnWall?.(-1);
     if (mode !== 'slide' && mode !== 'hands') return;
+    if (isShifted && key === 'ArrowRight') return this.#stepEvent(1, isHeld);
+    if (isShifted && key === 'ArrowLeft') return this.#stepEvent(-1, isHeld);
     if (NEXT_KEYS.includes(key)) return this.#next(isHeld);
     if (BACK_KEYS.includes(key)) return this.#back();
-    if (this.#answerCount > 0) this.#ask(key);
+    if (this.#answerCount > 0) await this.#ask(key);
     if (!this.#isLocked) this.#choosePicture(key);
   }
 
@@ -142,65 +172,142 @@ export class Presentation {
     this.screen.setState((screen) => ({ mode: screen.mode === mode ? 'slide' : mode }));
   }
 
-  #ask(key: string): void {
+  #placeOf(step: number): Place {
+    return this.#excerpt ? placeIn(this.#excerpt, step) : { step };
+  }
+
+  async #ask(key: string): Promise<void> {
     if (!['q', 'r', 't', 'h'].includes(key)) return;
     const subject = this.#subject;
+    const place = this.#placeOf(subject.step);
+    const { maskIndex } = scriptOf(this.#lesson, subject.step, true);
+    const revealed = key === 'r' && this.#isLocked ? await this.#sceneAt(place, false) : undefined;
+    this.pause();
     pressVoteKey(subject, key);
     this.#toggle(key === 'h' ? 'hands' : 'slide');
-    goTo(this.#excerpt ? placeIn(this.#excerpt, subject.step) : { step: subject.step });
+    if (revealed === undefined) goTo(place);
+    else this.#play(revealed, { ...place, event: restOf(revealed, maskIndex) }, REVEAL_MS);
   }
 
   /** The digit of a level that is on the screen leaves the first level alone there. */
   #choosePicture(key: string): void {
     const place = placeStore.getState();
+    const script = scriptOf(this.#lesson, place.step, false);
     if (key === 'l')
-      changePlace({ show: place.show === 'cut' ? undefined : 'cut', why: undefined });
-    if (key === 'y')
-      changePlace({ why: !showsRule(scriptOf(this.#lesson, place.step, false), place) });
+      changePlace({ show: showsCut(script, place) ? 'caches' : 'cut', why: undefined });
+    if (key === 'y') changePlace({ why: !showsRule(script, place) });
     const against = levels[Number(key) - 1]?.level;
     if (against === undefined) return;
-    const own = place.level ?? scriptOf(this.#lesson, place.step, false).level;
-    changePlace({ event: undefined, against: place.against === against ? own : against });
+    const own = place.level ?? script.level;
+    this.pause();
+    changePlace({
+      event: undefined,
+      isOwnLevelFirst: false,
+      against: place.against === against ? own : against,
+    });
   }
 
-  /** A story that cannot be played has no stops; the slide says why. */
-  async #stopsAt(place: Place): Promise<number[]> {
-    const { step } = place;
-    if (!hasStory(this.#lesson, step)) return [];
-    const isHidden = this.#voteAt(step).status !== 'shown';
-    return playScene(scriptOf(this.#lesson, step, isHidden), place).then(stopsOf, () => []);
+  /** `undefined` for a step without a story, and for a story that cannot be played: the slide says why. */
+  async #sceneAt(
+    place: Place,
+    isHidden = this.#voteAt(place.step).status !== 'shown',
+  ): Promise<Scene | undefined> {
+    if (!hasStory(this.#lesson, place.step)) return undefined;
+    return playScene(scriptOf(this.#lesson, place.step, isHidden), place).catch(() => undefined);
+  }
+
+  /** Shows the place, and plays the rest of its step after the delay. Reduced motion skips to the end. */
+  #play(scene: Scene | undefined, place: Place, delayMs: number): void {
+    if (this.#isLeft) return;
+    this.pause();
+    const { event: start = Infinity } = place;
+    if (scene === undefined || start >= scene.rows.length || motionMs(1) === 0)
+      return goTo({ ...place, event: undefined });
+    goTo(place);
+    this.screen.setState({ isPlaying: true });
+    const advance = (from: number) => {
+      if (from >= scene.rows.length) return this.#complete();
+      const event = eventAfter(scene, from);
+      changePlace({ event });
+      this.#timer = setTimeout(() => advance(event), eventMsOf(scene, event));
+    };
+    this.#timer = setTimeout(() => advance(start), delayMs);
+  }
+
+  #complete(): void {
+    this.pause();
+    changePlace({ event: undefined });
+  }
+
+  /** Rests the stage before the first step, at the story's own level. */
+  async #introduce({ step, level }: Place): Promise<void> {
+    const own = level ?? scriptOf(this.#lesson, step, false).level;
+    const place = { step, level, against: own, why: false, show: INTRO };
+    const scene = await this.#sceneAt(place);
+    if (!this.#isLeft) goTo({ ...place, event: scene && restOf(scene) });
+  }
+
+  /** A step begins with its text on the resting stage. Its vote opens with it. */
+  async #enter(target: Place): Promise<void> {
+    const script = scriptOf(this.#lesson, target.step, false);
+    const place = tellsOwnLevelFirst(script)
+      ? { ...target, against: target.level ?? script.level, why: false, isOwnLevelFirst: true }
+      : target;
+    const scene = await this.#sceneAt(place);
+    this.#toggle('slide');
+    this.#play(scene, { ...place, event: scene && restOf(scene) }, SITUATION_MS);
+    if (this.#answerCount > 0 && !this.#isLeft) openNewVote(this.#subject);
+  }
+
+  async #stepEvent(direction: 1 | -1, isHeld: boolean): Promise<void> {
+    this.pause();
+    const place = placeStore.getState();
+    const scene = place.show === INTRO ? undefined : await this.#sceneAt(place);
+    if (scene === undefined || scene.script.timing !== undefined)
+      return direction > 0 ? this.#next(isHeld) : this.#back();
+    const event = Math.min(place.event ?? Infinity, scene.rows.length);
+    if (direction < 0) return changePlace({ event: eventBefore(scene, Math.max(1, event)) });
+    if (event < scene.rows.length) return changePlace({ event: eventAfter(scene, event) });
+    // The next step then waits at its beginning, for one event with each press.
+    await this.#next(isHeld);
+    this.pause();
   }
 
   async #next(isHeld: boolean): Promise<void> {
+    if (this.screen.getState().isPlaying) return this.#complete();
     const place = placeStore.getState();
-    const event = (await this.#stopsAt(place)).find((stop) => stop > (place.event ?? Infinity));
-    if (event !== undefined) return changePlace({ event });
+    if (place.show === INTRO) return this.#enter(this.#placeOf(place.step));
+    const scene = await this.#sceneAt(place);
+    if ((place.event ?? Infinity) < (scene?.rows.length ?? 0)) return this.#play(scene, place, 0);
+    if (place.isOwnLevelFirst) {
+      const second = this.#placeOf(place.step);
+      const replay = await this.#sceneAt(second);
+      return this.#play(replay, { ...second, event: replay && restOf(replay) }, SITUATION_MS);
+    }
     if (this.#isLocked) {
       // A held key stops at the question, or it would reveal the answer before anybody has voted.
-      if (!isHeld) this.#ask(voteAt(this.#subject).status === 'ready' ? 'q' : 'r');
+      if (!isHeld) await this.#ask(voteAt(this.#subject).status === 'ready' ? 'q' : 'r');
       return;
     }
     const next = this.#placeBeside(this.#subject.step, 1);
     if (next === undefined) return;
-    const { step } = next;
-    const [first] = await this.#stopsAt(next);
-    const isSameStory = this.#lesson.steps[step - 1]?.story.length === 0;
-    this.#toggle('slide');
-    goTo({
+    const isSameStory = this.#lesson.steps[next.step - 1]?.story.length === 0;
+    await this.#enter({
       ...next,
-      event: first,
-      show: isSameStory ? place.show : undefined,
+      show: isSameStory && place.show === 'cut' ? 'cut' : undefined,
       why: next.why ?? (place.why || undefined),
     });
   }
 
   async #back(): Promise<void> {
     const place = placeStore.getState();
-    const stops = await this.#stopsAt(place);
-    const event = stops.slice(0, -1).findLast((stop) => stop < (place.event ?? Infinity));
-    if (event !== undefined) return changePlace({ event });
     const { step } = this.#subject;
-    if (this.#voteAt(step).status === 'open') return;
+    const vote = this.#voteAt(step);
+    // A vote opens by itself, so it holds the presenter only once somebody has answered.
+    if (vote.status === 'open' && turnoutOf(vote, 0).answered > 0) return;
+    this.pause();
+    if (this.#excerpt?.intro && this.#excerpt.steps[0] === step && place.show !== INTRO)
+      return this.#introduce(place);
     const before = this.#placeBeside(step, -1);
     if (before === undefined) return;
     this.#toggle('slide');

@@ -22,7 +22,7 @@ export const BACK_KEYS = ['ArrowLeft', 'PageUp'];
  */
 export function useKeys(
   notes: Window | undefined,
-  press: (key: string, isHeld: boolean) => void,
+  press: (key: string, isHeld: boolean, isShifted: boolean) => void,
   only?: readonly string[],
 ): void {
   const latest = useRef(press);
@@ -36,7 +36,8 @@ export function useKeys(
         return;
       if (only?.includes(key) === false) return;
       event.preventDefault();
-      if (!event.repeat || /^(?:Arrow|Page)/u.test(key)) latest.current(key, event.repeat);
+      if (!event.repeat || /^(?:Arrow|Page)/u.test(key))
+        latest.current(key, event.repeat, event.shiftKey);
     };
     const listeners = new AbortController();
     for (const each of [window, notes])

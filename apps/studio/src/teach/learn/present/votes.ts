@@ -108,6 +108,11 @@ function setVoteStatus(subject: Subject, status: QuestionStatus): void {
   void synchronise();
 }
 
+/** Opens a vote with its question, unless it has been held before. */
+export function openNewVote(subject: Subject): void {
+  if (voteAt(subject).status === 'ready') setVoteStatus(subject, 'open');
+}
+
 /** `q` opens or closes the vote, `r` reveals, `t` begins a second vote, and `h` opens it for hands. */
 export function pressVoteKey(subject: Subject, key: string): void {
   const { status } = voteAt(subject);

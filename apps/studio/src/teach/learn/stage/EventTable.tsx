@@ -4,7 +4,7 @@ import { Fragment, useEffect, useRef } from 'react';
 import { Mark } from '../../../base/ui/Mark.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { isDifferent, MASKED_VALUE, reasonOf, type Row, valueText } from './rows.ts';
-import type { Scene } from './use-scene.ts';
+import type { Scene } from './scene.ts';
 import styles from './EventTable.module.css';
 
 interface EventTableProps {

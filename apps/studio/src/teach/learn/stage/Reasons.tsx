@@ -4,7 +4,8 @@ import { levelWords } from '../../../base/text/levels.ts';
 import { DecidingLine } from './late-parts.tsx';
 import { isDifferent, reasonOf } from './rows.ts';
 import { factsOf } from './story-events.ts';
-import { type Scene, showsRule, type View } from './use-scene.ts';
+import type { Scene } from './scene.ts';
+import { showsRule, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
 const TERMS = [

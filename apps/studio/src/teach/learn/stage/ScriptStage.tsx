@@ -18,14 +18,15 @@ import { TouchButton } from '../../../base/ui/TouchButton.tsx';
 import { useIsNarrow } from '../use-is-narrow.ts';
 import { EventTable } from './EventTable.tsx';
 import { MeasuredBeside, Timing, TimingDials } from './late-parts.tsx';
-import { isReadLine, type Script } from './script.ts';
+import { eventMsOf } from './playback.ts';
+import { isReadLine, type Script, tellsOwnLevelFirst } from './script.ts';
 import { StoryPicture } from './StoryPicture.tsx';
 import { StoryStrip } from './StoryStrip.tsx';
 import { StoryTracks } from './StoryTracks.tsx';
-import { levelsOf, type Scene, showsRule, useScene, type View } from './use-scene.ts';
+import type { Scene } from './scene.ts';
+import { levelsOf, showsCut, showsRule, useScene, type View } from './use-scene.ts';
 import styles from './Stage.module.css';
 
-const EVENT_MS = 1_200;
 /** Large text on a small phone. Tracks would scroll sideways there, so the table tells the story. */
 const CRAMPED = '(width < 18em)';
 
@@ -54,7 +55,7 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
     (each) => each !== undefined && each !== level,
   );
   const hasRule = showsRule(script, view);
-  const showsCut = view.show === 'cut' && !hasRule;
+  const hasCut = showsCut(script, view);
   return (
     <span className={styles['tools']}>
       <TouchButton
@@ -73,8 +74,8 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
       </TouchButton>
       <TouchButton
         variant="plain"
-        aria-pressed={showsCut}
-        onClick={() => onChange({ show: showsCut ? 'caches' : 'cut', why: false })}
+        aria-pressed={hasCut}
+        onClick={() => onChange({ show: hasCut ? 'caches' : 'cut', why: false })}
       >
         <Spline size={15} aria-hidden />
         Draw the cut
@@ -97,7 +98,9 @@ interface TransportProps {
   readonly onEvent: (event: number) => void;
 }
 
-function Transport({ scene: { event, rows, script }, onEvent }: TransportProps) {
+function Transport({ scene, onEvent }: TransportProps) {
+  const { event, rows, script } = scene;
+  const eventMs = eventMsOf(scene, event);
   const [playing, setPlaying] = useState<Script>();
   const isPlaying = playing === script && event < rows.length;
   useEffect(() => {
@@ -105,9 +108,9 @@ function Transport({ scene: { event, rows, script }, onEvent }: TransportProps) 
     const timer = setTimeout(() => {
       if (event + 1 === rows.length) setPlaying(undefined);
       onEvent(event + 1);
-    }, EVENT_MS);
+    }, eventMs);
     return () => clearTimeout(timer);
-  }, [isPlaying, event, rows.length, onEvent]);
+  }, [isPlaying, event, eventMs, rows.length, onEvent]);
   const go = (to: number, isPlayed = false) => {
     setPlaying(isPlayed ? script : undefined);
     onEvent(Math.max(1, Math.min(rows.length, to)));
@@ -140,7 +143,7 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   const { scene, failure } = useScene(script, view);
   const isNarrow = useIsNarrow();
   const [hasTable, setTable] = useState(() => matchMedia(CRAMPED).matches);
-  const [narrowSide, setNarrowSide] = useState(1);
+  const [chosen, setChosen] = useState<{ readonly script: Script; readonly side: number }>();
   if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
   if (scene === undefined || scene.rows.length === 0) return null;
   const { stories } = scene;
@@ -157,59 +160,56 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   const hasRule = showsRule(scene.script, view);
   // Two levels show the rule of the chosen one.
   const isCompared = stories.length > 1 && !hasRule;
-  const showsCut = !isMasked && !hasRule && view.show === 'cut';
-  const isShown = (side: number) =>
-    hasRule ? side === stories.length - 1 : !isNarrow || !isCompared || side === narrowSide;
+  // A step that adds lines and a second level tells its own level first.
+  const startsAtFirst = view.against === undefined && tellsOwnLevelFirst(scene.script);
+  const comparedSide = chosen?.script === scene.script ? chosen.side : Number(!startsAtFirst);
+  const side = isCompared ? comparedSide : stories.length - 1;
+  const story = stories[side];
   const onEvent = (event: number) => onChange({ event });
   // At two levels the strip changes the second. A click on one of the two leaves that alone.
   const choose = (level: ConsistencyLevel) =>
     onChange({
       event: undefined,
       against: level,
-      ...((!isCompared || stories.some((story) => story.level === level)) && { level }),
+      ...((!isCompared || stories.some((shown) => shown.level === level)) && { level }),
     });
-  const isSmall = isNarrow || isCompared;
-  const room = { panes: isSmall ? 1 : 2, lines: 4, caches: isSmall ? 2 : 3, keys: 3 };
+  const levelSwitch = (
+    <div className={styles['switch']} role="group" aria-label="Shown level">
+      {stories.map(({ level }, at) => (
+        <button
+          key={level}
+          type="button"
+          aria-pressed={at === side}
+          onClick={() => setChosen({ script: scene.script, side: at })}
+        >
+          {levelWords(level)}
+        </button>
+      ))}
+    </div>
+  );
   const Chevron = hasTable ? ChevronDown : ChevronUp;
   return (
-    <div
-      className={styles['stage']}
-      data-cut={showsCut || undefined}
-      data-question={isMasked || undefined}
-    >
-      {!isMasked && (
-        <div>
-          <StoryStrip isOneShown={hasRule} scene={scene} anomalies={anomalies} onChoose={choose} />
-        </div>
-      )}
-      {isNarrow && isCompared && (
-        <div className={styles['switch']} role="group" aria-label="Shown level">
-          {stories.map(({ level }, side) => (
-            <TouchButton
-              key={level}
-              aria-pressed={side === narrowSide}
-              onClick={() => setNarrowSide(side)}
-            >
-              {levelWords(level)}
-            </TouchButton>
-          ))}
-        </div>
-      )}
+    <div className={styles['stage']} data-question={isMasked || undefined}>
+      {/* An open question hides the strip, which keeps its room so that the stage stays in place. */}
+      <div className={styles['strip']}>
+        <StoryStrip
+          isOneShown={hasRule}
+          scene={scene}
+          anomalies={isMasked ? [] : anomalies}
+          onChoose={choose}
+        />
+      </div>
       <div className={styles['pictures']}>
-        {stories.map(
-          (story, side) =>
-            isShown(side) && (
-              <StoryPicture
-                rule={hasRule ? { onClose: () => onChange({ why: false }) } : undefined}
-                key={side}
-                scene={scene}
-                story={story}
-                side={side}
-                anomalies={anomalies}
-                showsCut={showsCut}
-                room={room}
-              />
-            ),
+        {story && (
+          <StoryPicture
+            scene={scene}
+            story={story}
+            side={side}
+            anomalies={anomalies}
+            showsCut={showsCut(scene.script, view)}
+            rule={hasRule ? { onClose: () => onChange({ why: false }) } : undefined}
+            title={isCompared ? levelSwitch : undefined}
+          />
         )}
       </div>
       <div className={styles['foot']}>

@@ -1,6 +1,6 @@
 /** The story of a lesson at one of its steps. */
 import type { ConsistencyLevel } from '@stormglass/core';
-import { fitsTheLab, type Lesson, plainText, type Step } from '@stormglass/lessons';
+import { fitsTheLab, type Lesson } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { goAside } from '../../../base/class/aside.ts';
 import { isPacked } from '../page-parts.ts';
@@ -25,26 +25,15 @@ interface StageProps {
   readonly onPlace: (place: StagePlace) => void;
 }
 
-/** Lessons introduce a term in bold. */
-const introducesCut = ({ prose }: Step): boolean =>
-  prose
-    .flatMap((block) => (block.kind === 'paragraph' ? block.children : []))
-    .some(
-      (part) =>
-        part.kind === 'bold' &&
-        plainText([{ kind: 'paragraph', children: [part] }]) === 'causal cut',
-    );
-
 function useControls({ lesson, place, isAnswerHidden, onPlace }: StageProps): StageControls {
   const { step } = place;
   const script = useMemo(
     () => scriptOf(lesson, step, isAnswerHidden),
     [lesson, step, isAnswerHidden],
   );
-  const show = place.show ?? (lesson.steps.slice(0, step).some(introducesCut) ? 'cut' : undefined);
   return {
     script,
-    view: { ...place, show },
+    view: place,
     onChange: (change) => onPlace({ ...place, ...change }),
   };
 }

@@ -1,6 +1,5 @@
 /** The session's card and the read rule at an event of a story. */
 import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
-import type { ReactNode } from 'react';
 import { decidingLineOf, type RuledRead } from '../../../base/step-picture/read-rule.ts';
 import {
   NeedOrigin,
@@ -13,6 +12,7 @@ import { StateTag } from '../../../base/step-picture/Tags.tsx';
 import { personOf, valueText } from './rows.ts';
 import { factsOf } from './story-events.ts';
 import { sessionAt, versionsOf } from './story-session.ts';
+import styles from './Stage.module.css';
 
 export interface AtEvent {
   readonly story: PlayedStory;
@@ -27,7 +27,7 @@ function viewOf({ story, event }: AtEvent) {
   return { session, facts, of };
 }
 
-export function StorySession(props: AtEvent) {
+function StorySession(props: AtEvent) {
   const { session, of } = viewOf(props);
   return (
     session && (
@@ -43,13 +43,11 @@ export const DecidingLine = ({ read }: { readonly read: RuledRead }) =>
   ` Line ${decidingLineOf(read)} decided.`;
 
 export interface StoryRuleProps extends AtEvent {
-  /** The card of another cache. */
-  readonly caches: ReactNode;
   readonly onClose: (() => void) | undefined;
   readonly isLow: boolean | undefined;
 }
 
-export function StoryRule({ story, event, caches, onClose, isLow }: StoryRuleProps) {
+export function StoryRule({ story, event, onClose, isLow }: StoryRuleProps) {
   const { session, facts, of } = viewOf({ story, event });
   const { key = '', machine: worker = '', copies = [] } = event ?? {};
   const { source, binding = [] } = session ?? {};
@@ -81,35 +79,38 @@ export function StoryRule({ story, event, caches, onClose, isLow }: StoryRulePro
     'An earlier run has passed it on.'
   );
   return (
-    <RuleFloor
-      beside={
-        <>
-          {caches}
-          {binding.length > 0 && <NeedOrigin>{origin}</NeedOrigin>}
-        </>
-      }
-    >
-      <RuleCard
-        level={story.level}
-        read={facts && { ...facts, key, worker }}
-        versions={of(key)}
-        binding={binding}
-        followsRefusal={isRetry}
-        onClose={onClose}
-        isLow={isLow}
-      >
-        {isBehind && (
+    <div className={styles['rule']}>
+      {' '}
+      <RuleFloor
+        beside={
           <>
-            <span>
-              {worker} keeps <b>{valueText(event.value)}</b> for this run. Its own copy is still{' '}
-              <b>{valueText(own)}</b>.
-            </span>
-            {copies.some(
-              (copy) => copy.machine === undefined && copy.key === key && copy.value !== own,
-            ) && <StateTag text="stale" tone="warn" />}
+            <StorySession story={story} event={event} />
+            {binding.length > 0 && <NeedOrigin>{origin}</NeedOrigin>}
           </>
-        )}
-      </RuleCard>
-    </RuleFloor>
+        }
+      >
+        <RuleCard
+          level={story.level}
+          read={facts && { ...facts, key, worker }}
+          versions={of(key)}
+          binding={binding}
+          followsRefusal={isRetry}
+          onClose={onClose}
+          isLow={isLow}
+        >
+          {isBehind && (
+            <>
+              <span>
+                {worker} keeps <b>{valueText(event.value)}</b> for this run. Its own copy is still{' '}
+                <b>{valueText(own)}</b>.
+              </span>
+              {copies.some(
+                (copy) => copy.machine === undefined && copy.key === key && copy.value !== own,
+              ) && <StateTag text="stale" tone="warn" />}
+            </>
+          )}
+        </RuleCard>
+      </RuleFloor>
+    </div>
   );
 }

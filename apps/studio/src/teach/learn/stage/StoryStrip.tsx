@@ -5,7 +5,8 @@ import { useEffect, useState } from 'react';
 import { LevelStrip } from '../../../base/step-picture/LevelStrip.tsx';
 import { outcomesOf } from './outcome.ts';
 import type { Script } from './script.ts';
-import { playScene, type Scene } from './use-scene.ts';
+import type { Scene } from './scene.ts';
+import { playScene } from './use-scene.ts';
 
 interface StoryStripProps {
   readonly scene: Scene;

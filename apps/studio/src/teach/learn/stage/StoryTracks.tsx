@@ -1,11 +1,12 @@
 /** The events of a story on a track for each person. At two levels a track forks at its first difference. */
+import { lookOf } from '../../../base/stage/stage-layout.ts';
 import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { type Track, Tracks, type TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
 import { annotationText, peopleIn } from './people.ts';
 import { isDifferent, personOf, type Row } from './rows.ts';
-import type { Scene } from './use-scene.ts';
+import type { Scene } from './scene.ts';
 import { handOverAfter } from './story-events.ts';
 
 /** Longer stories make dots of the reads that only lead to a write. */
@@ -35,7 +36,12 @@ export function StoryTracks({ scene, onEvent, onSession }: StoryTracksProps) {
   const forkOf = (lane: number) =>
     rows.findIndex((row) => laneOf(row) === lane && isDifferent(row));
   const tracks = lanes.flatMap((lane): (Track & { lane: number })[] => {
-    const label = lane < 0 ? 'cluster' : <RunBadge index={lane} name={people[lane] ?? ''} />;
+    const label =
+      lane < 0 ? (
+        'cluster'
+      ) : (
+        <RunBadge index={lookOf(people[lane] ?? '', people)} name={people[lane] ?? ''} />
+      );
     if (forkOf(lane) === -1) return [{ lane, label }];
     return stories.map(({ level }, side) => ({
       lane,

@@ -43,7 +43,6 @@ const rule = latePart(() => import('./StoryRule.tsx'), 'The read rule');
 const timing = latePart(() => import('./timing-parts.ts'), 'This picture');
 
 export const StoryRule = rule.componentOf((module) => module.StoryRule, true);
-export const StorySession = rule.componentOf((module) => module.StorySession);
 export const DecidingLine = rule.componentOf((module) => module.DecidingLine);
 export const Timing = timing.componentOf((module) => module.Timing, true);
 export const MeasuredBeside = timing.componentOf((module) => module.MeasuredBeside);

@@ -8,7 +8,7 @@ import {
 } from '@stormglass/lessons';
 import type { LevelOutcome } from '../../../base/step-picture/LevelStrip.tsx';
 import { eventsOf, personOf, valueText } from './rows.ts';
-import type { Scene } from './use-scene.ts';
+import type { Scene } from './scene.ts';
 
 /** The reads of the run that read last, in that attempt. */
 export function lastReadsOf(events: readonly StoryEvent[]): ReadEvent[] {

@@ -15,12 +15,12 @@ export interface StoryWriteRow extends NamedVersion {
 
 export interface Race {
   readonly rows: readonly StoryWriteRow[];
-  readonly names: readonly string[];
-  readonly machines: readonly (string | undefined)[];
   /** The later of the two writes. */
   readonly write: StoryEvent;
   /** Absent if one write has seen the other, or if they merge. */
   readonly verdict: Caption | undefined;
+  /** The write that the other one has replaced without having seen it. */
+  readonly lost: StoryEvent | undefined;
 }
 
 const writeOf = (story: PlayedStory, write: StoryEvent, id = write.versions[0]): StoryWriteRow => ({
@@ -83,12 +83,15 @@ export function raceIn(story: PlayedStory, past: readonly StoryEvent[]): Race | 
   const second = writes.findLast(rivalOf);
   const first = second && rivalOf(second);
   if (first === undefined || second === undefined) return undefined;
+  const [a, b] = [writeOf(story, first), writeOf(story, second)];
+  const verdict = verdictOn(story, events, first, second);
+  const lead = (a.version[LWW_WRITER] ?? 0) - (b.version[LWW_WRITER] ?? 0);
+  const hasLoser = verdict !== undefined && isTagged(b.version) && lead !== 0;
   return {
-    rows: [writeOf(story, first), writeOf(story, second)],
-    names: [first, second].map(({ run }) => personOf(story, run)),
-    machines: [first.machine, second.machine],
+    rows: [a, b],
     write: second,
-    verdict: verdictOn(story, events, first, second),
+    verdict,
+    lost: hasLoser ? (lead > 0 ? second : first) : undefined,
   };
 }
 
@@ -110,7 +113,7 @@ export function joinIn(story: PlayedStory, past: readonly StoryEvent[]) {
   return {
     rows,
     reader: personOf(story, read.run),
-    machine: read.machine,
+    last: put ?? read,
     put: put && writeOf(story, put),
   };
 }

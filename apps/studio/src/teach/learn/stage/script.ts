@@ -2,6 +2,8 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import {
   type Lesson,
+  plainText,
+  type Step,
   type StoryLine,
   storiesOf,
   type TimingBlock,
@@ -15,14 +17,22 @@ export interface Script {
   readonly level: ConsistencyLevel;
   /** The level that the step compares with. */
   readonly against?: ConsistencyLevel | undefined;
+  /** All levels at which the lesson shows this story. The stage has room for each of them. */
+  readonly levels: readonly ConsistencyLevel[];
   /** The step adds the lines from `startIndex` up to, but without, `endIndex`. */
   readonly startIndex: number;
   readonly endIndex: number;
+  /** The first line whose messages stay on the stage. */
+  readonly messagesIndex: number;
   /** The first line whose result would answer the step's question. Absent once the answer may be seen. */
   readonly maskIndex?: number | undefined;
   readonly hasQuestion?: boolean;
   /** Whether the next step asks a question. */
   readonly isBeforeQuestion?: boolean;
+  /** A question about what has happened is open or comes next. Siblings or a verdict would answer it. */
+  readonly hidesVerdict?: boolean;
+  /** The lesson has introduced the causal cut, so the step draws it. */
+  readonly opensCut?: boolean;
   readonly versions?: VersionsBlock | undefined;
   readonly opensRule?: boolean | undefined;
   /** The step shows the times of runs in place of the picture. */
@@ -32,7 +42,9 @@ export interface Script {
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
   lines,
   level,
+  levels: [level],
   startIndex: 0,
+  messagesIndex: 0,
   endIndex: lines.length,
 });
 
@@ -41,11 +53,32 @@ const withCaptions = (lines: readonly StoryLine[]): string[] =>
 
 export const isReadLine = (line: string): boolean => /^\S+@\S+ (?:get|all) /u.test(line);
 
+/** The step adds lines and also names a second level. Its text begins with the story's own level. */
+export const tellsOwnLevelFirst = ({
+  against,
+  startIndex,
+  endIndex,
+  hasQuestion,
+}: Script): boolean => against !== undefined && startIndex < endIndex && hasQuestion !== true;
+
 /** A question that begins its own story asks for the last reads; the lines before them are its premise. */
 function lastReadsIndex(lines: readonly string[]): number {
   const untilLastRead = lines.slice(0, lines.findLastIndex(isReadLine) + 1);
   return untilLastRead.findLastIndex((line) => !isReadLine(line) && !line.startsWith('#')) + 1;
 }
+
+/** Lessons introduce a term in bold. */
+const introducesCut = ({ prose }: Step): boolean =>
+  prose
+    .flatMap((block) => (block.kind === 'paragraph' ? block.children : []))
+    .some(
+      (part) =>
+        part.kind === 'bold' &&
+        plainText([{ kind: 'paragraph', children: [part] }]) === 'causal cut',
+    );
+
+const asksAboutPast = (step: Step | undefined): boolean =>
+  step?.answers !== undefined && step.story.length === 0;
 
 /** Returns an empty script for the steps before the first story. */
 export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean): Script {
@@ -53,13 +86,23 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
   if (story === undefined) return wholeScript([], 'lww');
   const before = withCaptions(story.lines.filter((line) => line.step < step));
   const soFar = withCaptions(story.lines.filter((line) => line.step <= step));
-  const others = story.again.find((again) => again.step === step)?.levels ?? [];
+  const againstAt = (number: number) => {
+    const others = story.again.find((again) => again.step === number)?.levels ?? [];
+    return others.includes('causal') ? 'causal' : others[0];
+  };
+  const lastStep = story.lines.findLast((line) => line.step <= step)?.step ?? step;
   const hasQuestion = lesson.steps[step - 1]?.answers !== undefined;
   const askedIndex = before.length > 0 ? before.length : lastReadsIndex(soFar);
   return {
     lines: withCaptions(story.lines),
     level: story.level,
-    against: others.includes('causal') ? 'causal' : others[0],
+    against: againstAt(step),
+    levels: [story.level, ...story.again.flatMap((again) => againstAt(again.step) ?? [])],
+    messagesIndex: withCaptions(story.lines.filter((line) => line.step < lastStep)).length,
+    hidesVerdict:
+      asksAboutPast(lesson.steps[step]) ||
+      (isAnswerHidden && asksAboutPast(lesson.steps[step - 1])),
+    opensCut: lesson.steps.slice(0, step).some(introducesCut),
     startIndex: before.length,
     endIndex: soFar.length,
     hasQuestion,

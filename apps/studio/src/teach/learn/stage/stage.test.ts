@@ -6,6 +6,7 @@ import { lessonText } from '../testkit/lesson-text.ts';
 import { cutOf } from './cut.ts';
 import { eventsOf, isDifferent, rowsOf } from './rows.ts';
 import { scriptOf } from './script.ts';
+import { storyLayoutOf } from './story-layout.ts';
 import { versionsViewOf } from './versions-view.ts';
 
 async function sceneAt(id: string, step: number, isHidden: boolean, level?: ConsistencyLevel) {
@@ -81,7 +82,10 @@ it('shows what each replica has, but not the join that a question asks for', asy
 
 async function versionsAt(id: string, step: number, isHidden: boolean, event?: number) {
   const { script, story, rows } = await sceneAt(id, step, isHidden);
-  return versionsViewOf({ script, stories: [story], rows, event: event ?? rows.length }, 0);
+  return versionsViewOf(
+    { script, stories: [story], rows, layout: storyLayoutOf([story]), event: event ?? rows.length },
+    0,
+  );
 }
 
 it.each([

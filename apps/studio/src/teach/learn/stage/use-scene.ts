@@ -1,9 +1,8 @@
 /** Plays a script at the chosen levels, and selects one of its events. */
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { PlayedStory } from '@stormglass/lessons';
 import { useEffect, useState } from 'react';
 import { play } from '../engine/engine-client.ts';
-import { type Row, rowsOf } from './rows.ts';
+import { type Scene, sceneOf } from './scene.ts';
 import type { Script } from './script.ts';
 
 /** The reader's choices. Without them: the last event, and the levels of the script. */
@@ -15,14 +14,6 @@ export interface View {
   readonly show?: string | undefined;
   /** Whether the session and the read rule are open. Absent: as the script says. */
   readonly why?: boolean | undefined;
-}
-
-export interface Scene {
-  readonly script: Script;
-  readonly stories: readonly PlayedStory[];
-  readonly rows: readonly Row[];
-  /** The number of the selected row. */
-  readonly event: number;
 }
 
 export function levelsOf(script: Script, view: View): [ConsistencyLevel, ConsistencyLevel] {
@@ -38,12 +29,13 @@ export const showsRule = (script: Script, view: View): boolean =>
   script.timing === undefined &&
   (view.why ?? (script.opensRule === true && view.show !== 'cut'));
 
-export async function playScene(script: Script, view: View): Promise<Scene> {
-  const levels = [...new Set(levelsOf(script, view))];
-  const stories = await Promise.all(levels.map((level) => play(script.lines, level)));
-  const rows = rowsOf(stories, script);
-  return { script, stories, rows, event: rows.length };
-}
+export const showsCut = (script: Script, view: View): boolean =>
+  script.maskIndex === undefined &&
+  !showsRule(script, view) &&
+  (view.show === 'cut' || (script.opensCut === true && view.show !== 'caches'));
+
+export const playScene = (script: Script, view: View): Promise<Scene> =>
+  sceneOf(script, levelsOf(script, view), play);
 
 interface Played {
   readonly scene?: Scene;
@@ -67,6 +59,14 @@ export function useScene(script: Script, view: View = {}): Played {
     };
   }, [script, level, against]);
   const { scene } = played;
-  if (scene?.script !== script || view.event === undefined) return played;
-  return { scene: { ...scene, event: Math.min(Math.max(view.event, 1), scene.rows.length) } };
+  // The address already names an event of the next scene, so the last one keeps its own.
+  const [lastEvent, setLastEvent] = useState(0);
+  if (scene === undefined) return played;
+  const isCurrent =
+    scene.script === script &&
+    scene.stories[0]?.level === level &&
+    scene.stories.at(-1)?.level === against;
+  const event = Math.max(0, Math.min(view.event ?? Infinity, scene.rows.length));
+  if (isCurrent && event !== lastEvent) setLastEvent(event);
+  return { scene: { ...scene, event: isCurrent ? event : Math.min(lastEvent, scene.rows.length) } };
 }

@@ -12,7 +12,7 @@ import type { Share } from '../../../base/clock-glyph/counter-shares.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import type { PictureWrite } from '../../../base/clock-glyph/VersionPicture.tsx';
 import { eventsOf, personOf } from './rows.ts';
-import type { Scene } from './use-scene.ts';
+import type { Scene } from './scene.ts';
 
 export interface WritesView {
   readonly kind: 'writes';

@@ -11,6 +11,8 @@ export interface Place {
   readonly level?: ConsistencyLevel | undefined;
   /** The level beside it. Absent: the step's choice. Equal to `level`: none. */
   readonly against?: ConsistencyLevel | undefined;
+  /** The presenter plays the step at its own level, and will replay it at the second one. */
+  readonly isOwnLevelFirst?: boolean | undefined;
   /** The presenter's view, such as `question`. */
   readonly show?: string | undefined;
   /** Whether the session and the read rule are open. Absent: as the step says. */
