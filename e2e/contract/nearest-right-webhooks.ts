@@ -21,7 +21,7 @@ async function serve(api: ApiDriver, name: string, code: string, http: object = 
     http: { method: 'POST', path: `/${name}`, auth: 'none', ...http },
   });
   const { url } = await read(api, `triggers/${name}`);
-  return async (id: string) => {
+  return async (id: string | number) => {
     const headers = { 'content-type': 'application/json' };
     const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify({ id }) });
     const run = response.headers.get('x-invocation-id') ?? '';
@@ -56,6 +56,11 @@ export const WEBHOOK_PROGRAMS: Record<string, (site: Site) => Promise<void>> = {
     expect(await run('retry', '--all', 'bulk')).toMatchObject({ code: 0 });
     expect(await shipped()).toBe(3);
     expect(await findRuns(api, { dag: 'bulk', status: 'failed', retried: 'false' })).toEqual([]);
+  },
+
+  async 'a function gets a long id as a number if that keeps its digits'({ api }) {
+    const deliver = await serve(api, 'long', 'return typeof id');
+    expect((await deliver(17_841_405_822_304_914)).text).toContain('number');
   },
 
   async 'a redelivery runs after a retry that has failed, with keys of its own'({ api, run }) {

@@ -369,6 +369,7 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
       statusText: z.string(),
       url: z.string(),
       isRedirected: z.boolean(),
+      becameGetAt: z.number().optional(),
       headers: z.array(z.tuple([z.string(), z.string()])),
       body: z.string(),
       isBase64Encoded: z.boolean(),

@@ -19,7 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   26: 'a6e880f8',
   27: 'bda55185',
   28: 'b7a89666',
-  29: 'e8b96b67',
+  29: '78a6b691',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

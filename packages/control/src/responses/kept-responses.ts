@@ -77,7 +77,7 @@ function changeTexts(given: ResponseRecord, change: (text: string) => string): R
 
 function publicFormOf(outcome: FetchOutcome): RecordedResponse {
   if (outcome.type === 'error') return { error: { code: outcome.code, message: outcome.message } };
-  const { status, statusText, url, isRedirected, body, isBase64Encoded } = outcome;
+  const { status, statusText, url, isRedirected, becameGetAt, body, isBase64Encoded } = outcome;
   const byName = Map.groupBy(outcome.headers, ([name]) => name.toLowerCase());
   const headers = Array.from(byName, ([name, pairs]) => {
     const values = pairs.map(([, value]) => value);
@@ -87,6 +87,7 @@ function publicFormOf(outcome: FetchOutcome): RecordedResponse {
     status,
     statusText,
     redirectedTo: isRedirected ? url : undefined,
+    becameGetAt,
     headers: Object.fromEntries(headers),
     body,
     isBase64Encoded,

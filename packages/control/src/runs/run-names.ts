@@ -27,9 +27,21 @@ const namePathOf = (
 ): string | undefined =>
   (target.kind === 'dag' ? target.dag : catalog.lookup(drafts).function(target.name))?.runName;
 
+/**
+ * A long id that is still a number was not rounded: the API refuses a number that would lose digits, and an
+ * endpoint passes it as a string. So its shortest digits are those that were sent.
+ */
+function digitsAsSent(value: unknown): unknown {
+  if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
+  const [mantissa = '', exponent] = String(value).split('e+');
+  if (exponent === undefined) return mantissa;
+  const [whole = '', fraction = ''] = mantissa.split('.');
+  return whole + fraction.padEnd(Number(exponent), '0');
+}
+
 function nameAt(path: string, { kind }: InvocationTarget, args: ArgumentMap): string | undefined {
   const found = argumentAt(path, kind, args);
-  if ('value' in found) return runNameOf(found.value);
+  if ('value' in found) return runNameOf(digitsAsSent(found.value));
   return found.isInside ? undefined : runNameOf(found.ref);
 }
 
@@ -46,7 +58,7 @@ export function withRunName<T extends Request>(catalog: Catalog, request: T): T 
   if (name !== undefined) return { ...request, name };
   const warning =
     `This run has no name, since "runName" finds none at ${path}. ` +
-    `A name is a text of up to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`;
+    `A name is a text of up to ${RUN_NAME_LENGTH_MAX} characters, or a number.`;
   return { ...request, warnings: [...warnings, warning] };
 }
 

@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   16: 'bccd839f',
   17: 'fd1a5147',
   18: '53e9ee9d',
-  19: '5afaa4b6',
+  19: '9c1bcdd2',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

@@ -5,7 +5,7 @@
 
 /**
  * - `not-sent`: its lookup, connection or handshake failed, or it was not allowed.
- * - `rejected`: it got a 4xx.
+ * - `rejected`: it got a 4xx, or a 301 at which it was to stop.
  * - `failed`: it got a 5xx.
  * - `unknown`: it was sent, and got no answer.
  * - `acted`: it got anything else. A redirect counts, whatever follows it, except for 307 and 308.
@@ -43,3 +43,7 @@ export function countDeliveries(all: readonly Delivery[]): Record<Delivery, numb
   for (const delivery of all) counts[delivery] += 1;
   return counts;
 }
+
+/** The warning about a POST that a 301 or a 302 has turned into a GET of this URL. */
+export const becameGetText = (status: number, url: string): string =>
+  `A ${status} turned the POST into a GET of ${url}, without its body. Check that the service acted on the POST.`;

@@ -82,6 +82,20 @@ test('a name is resolved once, and only a listed address of it is dialled', asyn
   expect(resolved).toEqual(['api.pay.test']);
 });
 
+test('a POST stops at a 301 on request, and a redirect that makes it a GET is reported', async () => {
+  const [from, to] = [await startRedirector(), await startMockService()];
+  const { send } = makeSender([from.host, to.host]);
+  const moved = (status: number) => `${from.url}/${status}?${to.url}/there`;
+  const stopping = { method: 'POST', body: 'order', stopAt301: true } as const;
+  expect(await send(moved(301), stopping)).toMatchObject({ status: 301, delivery: 'rejected' });
+  expect(to.received).toEqual([]);
+  expect(await send(moved(301), { method: 'POST' })).toMatchObject({ becameGetAt: 301 });
+  expect(await send(moved(302), stopping)).toMatchObject({ status: 200, becameGetAt: 302 });
+  for (const status of [303, 307])
+    expect(await send(moved(status), stopping)).not.toHaveProperty('becameGetAt');
+  expect(await send(moved(301), { stopAt301: true })).toMatchObject({ status: 200 });
+});
+
 test('redirects follow the web’s rules, and each hop must be listed', async () => {
   const [from, to] = [await startRedirector(), await startMockService()];
   const headers = Object.entries({

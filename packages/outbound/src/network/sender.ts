@@ -10,6 +10,7 @@ import { nodeRunningTimers } from '@stormglass/node';
 import {
   type HeaderList,
   isConnectionHeader,
+  isSafeRequest,
   type OutboundLimits,
   type OutboundRequest,
   type OutboundResponse,
@@ -223,21 +224,29 @@ export class Sender {
     const { secrets, progress } = sending;
     let hop = firstHop(request, secrets);
     let isSecretUrl = !URL.canParse(request.url);
+    let becameGetAt: number | undefined;
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
       const isDecided = progress.delivery === 'acted';
       const note = (delivery: Delivery): void => {
         if (!isDecided) progress.delivery = delivery;
       };
       const incoming = await this.#exchange(hop, sending, () => note('unknown'));
-      note(deliveryOfStatus(incoming.status));
+      const hasMoved = request.stopAt301 === true && incoming.status === 301 && !isSafeRequest(hop);
+      note(hasMoved ? 'rejected' : deliveryOfStatus(incoming.status));
       const location = REDIRECT_STATUSES.has(incoming.status)
         ? incoming.headers.find(([name]) => name === 'location')?.[1]
         : undefined;
-      if (location === undefined || request.redirect === 'manual') {
+      if (location === undefined || request.redirect === 'manual' || hasMoved) {
         const response = await receive(incoming, sending);
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;
-        return { ...response, url, isRedirected: redirects > 0, delivery: progress.delivery };
+        return {
+          ...response,
+          url,
+          isRedirected: redirects > 0,
+          ...(becameGetAt !== undefined && { becameGetAt }),
+          delivery: progress.delivery,
+        };
       }
       incoming.discard();
       if (request.redirect === 'error')
@@ -246,7 +255,10 @@ export class Sender {
       // A value in the location becomes its placeholder, so the next host gets it only if it may.
       const hidden = secrets.hideInLocation(location);
       isSecretUrl ||= hidden !== location;
-      hop = nextHop(hop, incoming.status, hidden, secrets);
+      const next = nextHop(hop, incoming.status, hidden, secrets);
+      // Only a 303 says that the service has acted, and that the new address has the result.
+      if (next.method !== hop.method && incoming.status !== 303) becameGetAt = incoming.status;
+      hop = next;
     }
     throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
   }

@@ -19,6 +19,8 @@ export interface OutboundRequest {
    * as it is, the response keeps its compression, and a body of any type may stream.
    */
   readonly isVerbatim?: true | undefined;
+  /** A 301 to an unsafe method is the response, and is not followed. */
+  readonly stopAt301?: true | undefined;
 }
 
 /** The headers describe the body. The values of secrets are replaced by their placeholders everywhere. */
@@ -27,6 +29,8 @@ export interface OutboundResponse {
   readonly statusText: string;
   readonly url: string;
   readonly isRedirected: boolean;
+  /** The status, 301 or 302, of the redirect that turned a POST into a GET without its body. */
+  readonly becameGetAt?: number | undefined;
   /** Absent if a mock has answered. */
   readonly delivery?: Delivery | undefined;
   readonly headers: HeaderList;

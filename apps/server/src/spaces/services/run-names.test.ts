@@ -73,7 +73,7 @@ test('a name labels a run and finds it, while it waits and when it has ended', a
   expect([await named('7'), await named(odd)]).toEqual([[again, seven], [other]]);
 });
 
-test.each([[undefined], [''], [{ a: 1 }], ['x'.repeat(201)], [2 ** 53]])(
+test.each([[undefined], [''], [{ a: 1 }], ['x'.repeat(201)]])(
   'a run with the wrong value %# has no name, and its log says so',
   async (id) => {
     const { order, find, send } = await start();
@@ -84,6 +84,14 @@ test.each([[undefined], [''], [{ a: 1 }], ['x'.repeat(201)], [2 ** 53]])(
     );
   },
 );
+
+test.each([
+  [17_841_405_822_304_914, '17841405822304914'],
+  [-1.23e24, '-1230000000000000000000000'],
+])('the long id %d names its run by its digits', async (id, name) => {
+  const { order, find } = await start();
+  expect(await find(await order(id))).toMatchObject({ name });
+});
 
 test('a function names its calls too, and a path has to begin with a port', async () => {
   const { define, send, find } = await start();

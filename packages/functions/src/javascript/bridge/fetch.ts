@@ -16,13 +16,17 @@ import { takeLine } from './lines.ts';
 
 let lastId = 0;
 
-function textsOf(request: Request, content: Content | undefined): readonly (string | undefined)[] {
+function textsOf(
+  request: Request,
+  content: Content | undefined,
+  stopAt301: boolean,
+): readonly (string | undefined)[] {
   const isBytes = typeof content === 'object';
   const { method, url, redirect, headers } = request;
   return [
     method,
     url.split('#')[0],
-    redirect,
+    stopAt301 && redirect === 'follow' ? 'stop-at-301' : redirect,
     ['', ...[...headers].flat()].join('\n'),
     isBytes ? toBase64(content) : content,
     isBytes ? 'base64' : 'text',
@@ -44,6 +48,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
   return new Promise((resolve, reject) => {
     const request = requestOf(...input);
     const { signal, method } = request;
+    const stopAt301 = input[1]?.['stopAt301'] === true;
     if (signal.aborted) throw signal.reason;
     const slot = currentSlot();
     lastId += 1;
@@ -63,7 +68,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
         : sendRequest(
             slot,
             'fetch',
-            [id, ...textsOf(request, content), hasReadKey[slot] && 'key'],
+            [id, ...textsOf(request, content, stopAt301), hasReadKey[slot] && 'key'],
             (tag, texts) => {
               const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
               const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;

@@ -69,6 +69,7 @@ function parseFetch([
     body: body === undefined ? undefined : asText(body),
     isBase64Encoded: encoding === 'base64',
     redirect: redirect === 'manual' || redirect === 'error' ? redirect : 'follow',
+    ...(redirect === 'stop-at-301' && { stopAt301: true }),
   };
 }
 

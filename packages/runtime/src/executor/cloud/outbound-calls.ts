@@ -5,6 +5,7 @@
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
   copyOfText,
+  becameGetText,
   type Delivery,
   deliveryOf,
   type Failure,
@@ -27,6 +28,7 @@ import {
   type HmacRequest,
   isSafeRequest,
   type OutboundAsk,
+  previewOf,
   tracedPartsOf,
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
@@ -424,6 +426,8 @@ export class OutboundCalls {
     fetch: Fetch,
     { outcome, ordinal, isReplayed, notSent, sendAs }: Fetched,
   ): void {
+    if (outcome.type === 'response' && outcome.becameGetAt !== undefined)
+      call.traceBudget?.log('warn', becameGetText(outcome.becameGetAt, previewOf(outcome.url)));
     this.#emit(call, fetch, {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }

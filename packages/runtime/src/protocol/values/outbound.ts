@@ -23,6 +23,8 @@ const fetchRequest = z.object({
   redirect: z.enum(['follow', 'manual', 'error']),
   /** As in `OutboundRequest`. */
   isVerbatim: z.literal(true).optional(),
+  /** As in `OutboundRequest`. */
+  stopAt301: z.literal(true).optional(),
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
@@ -35,6 +37,8 @@ const fetchResponse = z.object({
   statusText: z.string(),
   url: z.string(),
   isRedirected: z.boolean(),
+  /** As in `OutboundResponse`. */
+  becameGetAt: z.number().optional(),
   headers,
   body: z.string(),
   isBase64Encoded: z.boolean(),
