@@ -1,8 +1,9 @@
 /** Gives the example a service's answer: a pasted one, or that of the request itself. */
-import { invokeFunction } from '@stormglass/client';
+import { getTrace, invokeFunction } from '@stormglass/client';
+import { becameGetText } from '@stormglass/core';
 import { useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { type Chip, isFieldChip } from '../../base/document/form-values.ts';
+import { type Chip, isFieldChip, type Reading } from '../../base/document/form-values.ts';
 import {
   chipsInForm,
   FORM_FUNCTIONS,
@@ -11,6 +12,8 @@ import {
   ITEM_PORT,
   mapFormChips,
 } from '../../base/document/forms.ts';
+import { useNodeRun } from '../../base/document/use-node-run.ts';
+import { type RecordedFetch, useRecordedResponse } from '../../base/run/requests/Wire.tsx';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -32,12 +35,17 @@ type Request = FormOf<'request'>;
 const ORIGINS = { mock: 'Mocked: ', pasted: '', tried: '', run: 'In the last run: ' };
 const ANSWER_LENGTH_MAX = 32;
 
+function readingOf({ as, of, else: standIn, leaveOut, isList, mayBeEmpty }: Reading): Reading {
+  return { as, of, else: standIn, leaveOut, isList, mayBeEmpty };
+}
+
 /** Runs the block's code on the server, with the example's values as the fields of an item. */
 async function send(
   backend: Backend,
   card: string,
   form: Request,
   valueOf: (chip: Chip) => unknown,
+  onSent: (request: RecordedFetch | undefined) => void,
 ): Promise<string | undefined> {
   const item: Record<string, unknown> = {};
   // The example needs only the first page.
@@ -45,9 +53,7 @@ async function send(
     const name = `field${Object.keys(item).length}`;
     if (!isFieldChip(chip) && !('$run' in chip && chip.$run !== 'key')) return chip;
     item[name] = valueOf(chip);
-    return isFieldChip(chip)
-      ? { $item: name, as: chip.as, of: chip.of, else: chip.else, leaveOut: chip.leaveOut }
-      : { $item: name };
+    return isFieldChip(chip) ? { ...readingOf(chip), $item: name } : { $item: name };
   });
   const { sourceOfCode } = await import('../library/block-sources.ts');
   const name = FORM_FUNCTIONS.request;
@@ -57,6 +63,10 @@ async function send(
   });
   if (!response.ok) return response.problem.detail;
   setAnswer(card, response.value.result ?? null);
+  const trace = await getTrace(backend, response.value.invocation);
+  onSent(
+    trace.ok ? trace.value.events.find((event) => event.kind === 'fetch.finished') : undefined,
+  );
   return undefined;
 }
 
@@ -72,10 +82,12 @@ function whyNot(form: Request, sent: SentRequest | undefined): string | undefine
 function PasteAnswer({
   card,
   known,
+  onKept,
   onClose,
 }: {
   readonly card: string;
   readonly known: unknown;
+  readonly onKept: () => void;
   readonly onClose: () => void;
 }) {
   const [text, setText] = useState(JSON.stringify(known, undefined, 2) ?? '');
@@ -85,6 +97,7 @@ function PasteAnswer({
     if (typed.kind === 'text' && /^\s*[[{]/u.test(text))
       return 'It begins like JSON, but is none. Look for a missing quote, comma or bracket.';
     setAnswer(card, typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text);
+    onKept();
     return undefined;
   }
   return (
@@ -103,6 +116,18 @@ function PasteAnswer({
   );
 }
 
+/** Without this note, the answer of the GET would pass for that of the POST. */
+function RedirectNote({ request }: { readonly request: RecordedFetch }) {
+  const response = useRecordedResponse(request);
+  const { becameGetAt, redirectedTo = '' } = (typeof response === 'object' && response) || {};
+  if (becameGetAt === undefined) return null;
+  return (
+    <p role="alert" className={styles['lacking']}>
+      {becameGetText(becameGetAt, redirectedTo)}
+    </p>
+  );
+}
+
 interface AnswerRowProps {
   readonly card: string;
   readonly form: Request;
@@ -117,9 +142,11 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
     readonly form: Request;
     readonly text: string | undefined;
   }>();
+  const [tried, setTried] = useState<RecordedFetch>();
+  const ofLastRun = useNodeRun(card)?.requests.at(-1);
   const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
-  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value));
+  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value, setTried));
   function press() {
     const text = whyNot(form, sent);
     setRefusal({ form, text });
@@ -128,6 +155,8 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
     else setDialog('send');
   }
   const origin = preview?.origin;
+  const answered =
+    origin === 'run' ? ofLastRun : origin === 'pasted' || origin === 'tried' ? tried : undefined;
   const reason = refusal?.form === form ? refusal.text : undefined;
   return (
     <div className={styles['answer']}>
@@ -150,10 +179,12 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
       </span>
       <Button onPress={() => setDialog('paste')}>Paste an answer</Button>
       <Button onPress={press}>{isSafe ? 'Send it' : 'Send it…'}</Button>
+      {answered !== undefined && <RedirectNote request={answered} />}
       {dialog === 'paste' && (
         <PasteAnswer
           card={card}
           known={form.pages === undefined ? origin && preview?.result : preview?.firstPage}
+          onKept={() => setTried(undefined)}
           onClose={() => setDialog(undefined)}
         />
       )}

@@ -19,7 +19,7 @@ import { useSketch } from '../drawing/use-drawing.ts';
 import { usePreview } from '../example/example-store.ts';
 import type { TestedCondition } from '../../base/blocks/preview.ts';
 import { readingText } from '../../base/blocks/reading-text.ts';
-import { fitted, readAsNumbers } from './condition-edits.ts';
+import { fitted, readAsLists, readAsNumbers } from './condition-edits.ts';
 import styles from './BlockPanels.module.css';
 
 export const TESTS: Readonly<Record<Test, { readonly label: string; readonly sign: string }>> = {
@@ -87,6 +87,7 @@ export function ConditionRows({
   const change = (next: readonly Condition[], how?: How) =>
     onEdit({ match, conditions: next }, how);
   const lenient = readAsNumbers(sketch, conditions, tested);
+  const asLists = readAsLists(conditions, tested);
   function add() {
     setAdded(conditions.length);
     change([...conditions, { left: EMPTY, test: 'is', right: EMPTY }]);
@@ -172,6 +173,14 @@ export function ConditionRows({
           </div>
         );
       })}
+      {asLists !== undefined && (
+        <Hint>
+          A single value in place of the list would be searched as text.{' '}
+          <Button variant="link" size="small" onPress={() => change(asLists)}>
+            Always read it as a list
+          </Button>
+        </Hint>
+      )}
       {lenient !== undefined && (
         <Hint>
           A number that comes as a text, such as <code>{'"7"'}</code>, fails here.{' '}

@@ -47,6 +47,24 @@ export function fitted(
 }
 
 /**
+ * The conditions, with each searched field that is a list in the example marked as one. An edit does that by
+ * itself, so this finds fields whose example came later. `undefined` if there is no such field.
+ */
+export function readAsLists(
+  conditions: readonly Condition[],
+  tested: readonly TestedCondition[],
+): Condition[] | undefined {
+  const next = conditions.map((condition, at) => {
+    const { left, test } = condition;
+    const isList = test === 'contains' && Array.isArray(tested[at]?.left);
+    return isList && isChip(left) && isFieldChip(left) && left.isList === undefined
+      ? { ...condition, left: { ...left, isList } }
+      : condition;
+  });
+  return next.some((condition, at) => condition !== conditions[at]) ? next : undefined;
+}
+
+/**
  * The conditions, with each field that is a number in the example read as one, since a run may get it as a
  * text. `undefined` if they have no such field.
  */

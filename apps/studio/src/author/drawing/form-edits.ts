@@ -58,7 +58,9 @@ function storeForm(sketch: Sketch, id: NodeId, form: StoredForm): Edit {
   const node = nodeIn(sketch.document, id);
   if (sourcesOf(form).length > FROM_PORTS.length)
     return `A block takes fields from at most ${FROM_PORTS.length} nodes. Gather some of them with Make a value.`;
-  return node === undefined ? [] : [formCommand(node, { ...form, from: storedFormOf(node)?.from })];
+  const { from, catchesFields } = storedFormOf(node) ?? {};
+  const kept = { from, ...(catchesFields && { catchesFields }) };
+  return node === undefined ? [] : [formCommand(node, { ...form, ...kept })];
 }
 
 export const rowCommands = (sketch: Sketch, box: Card, row: readonly RowForm[]): Edit =>
@@ -101,7 +103,9 @@ function moveReleased(
   const after = orderingEdgesOf(sketch, id);
   if (after === undefined)
     return `${id} comes from an earlier release, and would run in other cases after this edit. Take a new block from the library.`;
-  const options = { ...optionsOf(node), arguments: { [FORM_PORT]: form } };
+  const hasErrorLine = sketch.document.edges.some((edge) => edge.from === id && isErrorEdge(edge));
+  const stored: StoredForm = hasErrorLine ? { ...form, catchesFields: true } : form;
+  const options = { ...optionsOf(node), arguments: { [FORM_PORT]: stored } };
   return [
     removeEdges(sketch.drawing.precedence.linesInto(id)),
     { type: 'set-options', id, options, function: functionOf(form.block) },

@@ -35,6 +35,7 @@ import {
   updateCodeCommands,
 } from '../drawing/code-updates.ts';
 import { eachKeyOf, firstFormOf } from './first-forms.ts';
+import { withListsMarked } from '../example/list-fields.ts';
 import {
   formCommands,
   type FunctionOfBlock,
@@ -138,7 +139,8 @@ function withGuessedKey(sketch: Sketch, card: Card | undefined, form: Form): For
 
 function withGuesses(sketch: Sketch, id: NodeId, form: Form, functionOf: FunctionOfBlock): Edit {
   const card = sketch.card(id);
-  const commands = formCommands(sketch, id, withGuessedKey(sketch, card, form), functionOf);
+  const guessed = withListsMarked(sketch, getPreview(), id, withGuessedKey(sketch, card, form));
+  const commands = formCommands(sketch, id, guessed, functionOf);
   if (typeof commands === 'string' || form.block !== 'request' || form.pages === undefined)
     return commands;
   // One call reads all pages, so the time limit of a single request would be too short.
@@ -218,7 +220,11 @@ export function changeForm(
     edit(
       backend,
       `Change ${id}`,
-      (now) => withCurrentCode(now, withGuesses(now, id, form, functionOf), functionOf),
+      // Typing that ends where it began changes nothing, so an older block keeps its code.
+      (now) =>
+        JSON.stringify(now.card(id)?.form) === JSON.stringify(form)
+          ? []
+          : withCurrentCode(now, withGuesses(now, id, form, functionOf), functionOf),
       key,
     ),
   );

@@ -206,8 +206,11 @@ test('an edit gives all three nodes of a released box new code, and no other nod
     node: { eachKey: 'id' },
   });
   expect(functionStoreOf(backend).getState().drafts.size).toBe(0);
-  expect(differenceLinesOf(program, ({ id }) => id !== 'other')).toEqual([
-    expect.stringMatching(/of all also runs an item whose id is repeated.* may refuse the retry/u),
+  expect(differenceLinesOf(program, (own) => (own.id === 'other' ? undefined : own))).toEqual([
+    expect.stringContaining('of all also runs an item whose id is repeated'),
+    expect.stringContaining('of all fails if an unsafe request gets 301'),
+    expect.stringContaining('of all reads every integer beyond 2^53 as text'),
+    expect.stringContaining('of all may refuse the retry'),
   ]);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { FAILED } from '../../base/blocks/outcomes.ts';
 import { dataValue } from '../../base/document/form-values.ts';
+import { ORDERED_FORMS } from '../../base/blocks/code/order.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { readable, TIMED_OUT } from '../../base/blocks/preview.ts';
@@ -74,14 +75,63 @@ test.each([
   [field('gone', { leaveOut: true }), 'is not', 1, true],
   [field('gone', { leaveOut: true }), 'is', field('none', { leaveOut: true }), false],
   [field('gone', { leaveOut: true }), '<', 1, false],
-  ['x', '>', 1, '"x" cannot be compared with 1.'],
-  [field('text'), '>', 1, 'The field text is "abc", which cannot be compared with 1.'],
-  [field('n'), '>', field('text'), 'The field text is "abc", which cannot be compared with 5.'],
+  ['x', '>', 1, `"x" cannot be compared with 1. ${ORDERED_FORMS}.`],
+  [
+    field('text'),
+    '>',
+    1,
+    `The field text is "abc", which cannot be compared with 1. ${ORDERED_FORMS}.`,
+  ],
+  [
+    field('n'),
+    '>',
+    field('text'),
+    `The field text is "abc", which cannot be compared with 5. ${ORDERED_FORMS}.`,
+  ],
 ])('with a side from the URL, If %j %s %j', async (left, name, right, expected) => {
   const conditions = [{ left, test: name, right, isUntyped: true }];
   expect(await played({ block: 'if', match: 'all', conditions })).toEqual(
     typeof expected === 'string' ? expected : { ok: expected },
   );
+});
+
+const NOON = '2027-01-04T12:00:00.000Z';
+
+test.each([
+  ['2027-01-04T15:00:00+09:00', '>', NOON, false],
+  ['2027-01-04T09:31:00-05:00', '>', NOON, true],
+  ['2027-01-04 15:31:07Z', '>', NOON, true],
+  ['2027-01-04t13:00:00+01:00', '>=', NOON, true],
+  ['2027-01-04 13:00:00+01', '>', NOON, false],
+  ['2027-01-04T12:00:00.000000001Z', '>', NOON, true],
+  ['2027-01-04', '<=', '2027-01-04', true],
+  ['2026-12-31', '<', '2027-01-04', true],
+  ['2027-01-04 23:00:00', '<', NOON, ORDERED_FORMS],
+  ['2027-02-30', '<', '2027-03-05', ORDERED_FORMS],
+  ['31.12.2020', '<', '2027-01-04', ORDERED_FORMS],
+  ['Mon, 01 Jan 2001 00:00:00 GMT', '<', NOON, ORDERED_FORMS],
+  ['9,50', '>', '10,00', ORDERED_FORMS],
+  ['20.00', '>', '1,000', ORDERED_FORMS],
+  ['b', '>', 'a', ORDERED_FORMS],
+  [NOON, '<=', { $run: 'day' }, 'Use start time in place of start day'],
+  [{ $run: 'time' }, '<=', '2027-01-04', 'Use start day in place of start time'],
+  ['17841405822304914', 'is', 17_841_405_822_304_914, true],
+  [field('text', { isList: true }), 'contains', 'bc', false],
+  [field('text', { isList: true }), 'contains', 'abc', true],
+])('If %j %s %j gives %j', async (left, name, right, expected) => {
+  const conditions = [{ left, test: name, right }];
+  expect(await played({ block: 'if', match: 'all', conditions })).toEqual(
+    typeof expected === 'string' ? expect.stringContaining(expected) : { ok: expected },
+  );
+});
+
+test.each([
+  [{}, 'The field blank is empty, which counts as missing in a URL.'],
+  [{ else: 'none' }, expect.objectContaining({ url: 'https://crm.example/?email=none' })],
+  [{ mayBeEmpty: true }, expect.objectContaining({ url: 'https://crm.example/?email=' })],
+])('an empty field in a URL, with the choices %j', async (choices, expected) => {
+  const url = { $text: ['https://crm.example/?email=', field('blank', choices)] };
+  expect(await played({ block: 'request', method: 'GET', url })).toEqual(expected);
 });
 
 test('conditions are tested in order, so an earlier one guards a later one', async () => {
@@ -174,7 +224,7 @@ test('the example takes its way, and a card that it passes by still shows what i
     'This example is refused, and nothing runs. The field total is missing.',
   );
   expect(await sentence(drawer, { total: true })).toBe(
-    'This example fails at big. The field total is true, which cannot be compared with 500.',
+    `This example fails at big. The field total is true, which cannot be compared with 500. ${ORDERED_FORMS}.`,
   );
   const late = { known: (card: string) => (card === 'ask' ? { result: TIMED_OUT } : undefined) };
   expect(await sentence(drawer, { total: 640 }, late)).toBe(

@@ -57,6 +57,12 @@ async function called(cards: readonly object[], body: object) {
 test.each([
   ['a key', [PUT], {}, lacks('id')],
   ['a key, with null', [PUT], { id: null }, lacks('id')],
+  [
+    'a URL, with an empty string',
+    [{ ...send('GET'), url: { $text: [`http://${host}/?id=`, id] } }],
+    { id: '' },
+    lacks('id'),
+  ],
   ['a key, with a list', [PUT], { id: [1] }, unfit('id')],
   ['a key, after a put', [{ ...PUT, key: 'k' }, PUT], { id: null }, lacks('id')],
   ['a key, after a GET', [send('GET'), PUT], { id: null }, lacks('id')],

@@ -5,10 +5,14 @@ import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { isBlockNode, stemOf } from '../../base/document/block-functions.ts';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { loadSource, useFunctions } from '../../base/document/function-store.ts';
+import { nodeIn } from '../../base/document/outputs.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { repointCommands } from '../drawing/code-updates.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { markListsCommands } from '../example/list-fields.ts';
+import { getPreview } from '../example/example-store.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { type BlockUpdate, blockUpdateOf, differenceLinesOf } from '../drawing/block-updates.ts';
 import styles from './UpdateBlocks.module.css';
@@ -27,12 +31,20 @@ async function update(
     if (typeof found === 'string') return found;
     successors.set(name, found.function);
   }
+  const sketch = getSketch(backend);
+  const marks = markListsCommands(sketch, getPreview());
   performGesture(
     'Update the blocks',
     ...(respondWith === undefined ? [] : [{ type: 'configure', respondWith } as const]),
-    ...repointCommands(getSketch(backend), (node) => successors.get(node.function)),
+    ...marks,
+    ...repointCommands(sketch.after(marks), (node) => successors.get(node.function)),
   );
   return undefined;
+}
+
+function updateLinesOf(sketch: Sketch): string[] {
+  const { document } = sketch.after(markListsCommands(sketch, getPreview()));
+  return differenceLinesOf(sketch.program, ({ id }) => nodeIn(document, id));
 }
 
 export function UpdateBlocks() {
@@ -75,7 +87,7 @@ export function UpdateBlocks() {
                   `An endpoint responds with the result of ${namesText(shown.respondWith)}.`}
               </li>
             )}
-            {differenceLinesOf(getSketch(backend).program, () => true).map((line) => (
+            {updateLinesOf(getSketch(backend)).map((line) => (
               <li key={line}>{line}</li>
             ))}
           </ul>

@@ -136,7 +136,7 @@ describe.each(['released', 'form'] as const)('a %s block', (kind) => {
     [IN_PATH, null, 'no text or number'],
     [IN_PATH, { a: 1 }, 'no text or number'],
     [IN_PATH, '..', 'cannot stand in a path'],
-    [IN_PATH, '', 'cannot stand in a path'],
+    [IN_PATH, '', 'The field id is '],
     [{ url: { text: [`http://${host}`, field('id')] } }, '/', 'part of the host'],
     [{ headers: { members: [['X-Id', { text: [field('id')] }]] } }, '1\r\nX-Other: 2', 'line end'],
     [{ body: { members: [['id', { text: [field('id')] }]] } }, undefined, 'is missing'],
@@ -193,7 +193,7 @@ const BODIES: readonly (readonly [type: string, bytes: Buffer, result: unknown])
     latin('{"id":7615917337495251231,"n":[1.5,-3]}'),
     { id: '7615917337495251231', n: [1.5, -3] },
   ],
-  [JSON_TYPE, latin('[1e21,10000000000000000000]'), [1e21, 1e19]],
+  [JSON_TYPE, latin('[1e21,9007199254740991]'), [1e21, 9_007_199_254_740_991]],
   [JSON_TYPE, Buffer.from('\uFEFF{"a":"é"}'), { a: 'é' }],
   [`${JSON_TYPE}; charset=ISO-8859-15`, latin('"K\u00F6ln \u00A4"'), 'Köln €'],
   [`${JSON_TYPE}; charset=ISO-8859-1`, Buffer.from('"Köln"'), 'Köln'],
@@ -221,6 +221,12 @@ test.each([
 ] as const)('a response of %s with %j loses nothing', async (type, bytes, result) => {
   expect(await resultOf('request', type, bytes)).toEqual(result);
   expect(await resultOf('plain', type, bytes)).toEqual(result);
+});
+
+test('a response has a long id as a string, even if a number would print the same digits', async () => {
+  expect(await resultOf('request', JSON_TYPE, latin('[17841405822304914]'))).toEqual([
+    '17841405822304914',
+  ]);
 });
 
 test('an endpoint reads those bodies alike', async () => {

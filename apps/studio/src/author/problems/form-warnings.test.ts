@@ -4,9 +4,12 @@ import { toDagBody } from '../../base/document/document.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { Drawer } from '../edits/testkit/drawer.ts';
 import { findProblems } from './find-problems.ts';
+import { textWarningsOf } from './text-warnings.ts';
 
 const ID = { $field: 'request.id' };
 const KEY = { $run: 'key' } as const;
+
+const FORM = { 'Content-Type': 'application/x-www-form-urlencoded' };
 
 type Part = Partial<FormOf<'request'>>;
 
@@ -24,6 +27,16 @@ test.each<[Part, RegExp]>([
   [{ body: { $text: ['{"id": ', ID, '}'] } }, /inside typed JSON/u],
   [{ body: { messages: { $text: ['[{"content": "', ID, '"}]'] } } }, /inside typed JSON/u],
   [{ body: [{ $text: ['[1, ', ID, ']'] }] }, /inside typed JSON/u],
+  [{ body: '{"a": 1,}' }, /not valid, so it is kept as one text\. It does not parse as JSON/u],
+  [{ body: { a: "{'a': 1}" } }, /not valid/u],
+  [{ body: '{“a”: 1}' }, /not valid/u],
+  [{ body: '{ // note\n"a": 1}' }, /not valid/u],
+  [{ body: '[1, 2,]' }, /not valid/u],
+  [{ body: ' {"a": 1}' }, /looks like JSON, but it is kept as one text/u],
+  [{ headers: FORM, body: { payload: { $text: ['{"text":"', ID, '"}'] } } }, /cannot be escaped/u],
+  [{ body: { a: '“paid”' } }, /^The quotes are part of “paid”/u],
+  [{ body: { a: 'Since {start day}' } }, /^\{start day\} is only text/u],
+  [{ body: { a: 'id\u200B' } }, /invisible character/u],
   [{ url: 'https://pay.example/{{ id }}' }, /^\{\{ id \}\} is only text/u],
   [{ headers: { 'PayPal-Request-Id': '1' } }, /^PayPal-Request-Id is the same in all runs/u],
   [{ headers: { 'PayPal-Request-Id': { $secret: 'A' } } }, /same in all runs/u],
@@ -36,10 +49,32 @@ test.each<[Part]>([
   [{ url: { $text: ['https://pay.example/', ID] } }],
   [{ url: { $text: ['https://pay.example?id=', ID] } }],
   [{ body: { $text: ['[urgent] ', ID] } }],
+  [{ body: { $text: ['[', ID, ']'] } }],
+  [{ headers: FORM, body: { payload: '{"text":"Hello"}' } }],
+  [{ body: { a: '“Yes” or “No”', b: 'Dear Ann, ' } }],
   [{ headers: { 'PayPal-Request-Id': { $text: ['order-', ID] } } }],
   [{ body: { idempotency_key: KEY, other: { idempotency_key: null } } }],
 ])('%j is fine', (part) => {
   expect(textsOf(part)).toEqual([]);
+});
+
+const compared = (test_: string, right: unknown) => ({
+  block: 'if',
+  match: 'all',
+  conditions: [{ left: ID, test: test_, right }],
+});
+
+test.each([
+  [compared('is not', 'refunded '), ['outer-space']],
+  [compared('is not', "'refunded'"), ['quotes']],
+  [{ block: 'get', key: { $text: ['order:', ID, ' '] } }, ['outer-space']],
+  [{ block: 'get', key: '\u00A0order' }, ['outer-space']],
+  [compared('>', '1,000'), ['unordered']],
+  [compared('<=', '31.12.2020'), ['unordered']],
+  [compared('<=', '2020-12-31'), []],
+  [compared('contains', ' '), []],
+])('the warnings about the texts of %j are %j', (form, kinds) => {
+  expect(textWarningsOf(form).map(({ kind }) => kind)).toEqual(kinds);
 });
 
 test('a dismissed warning stays dismissed after its block is renamed and the DAG is saved', () => {

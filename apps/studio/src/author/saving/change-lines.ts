@@ -1,10 +1,11 @@
 /** Says in a few lines how a draft differs from the published DAG. Pure. */
 import type { DagDetail } from '@stormglass/contract';
 import { canonicalJson, settingLinesOf } from '@stormglass/core';
-import { drawingOf } from '../../base/blocks/drawing.ts';
+import { drawingOf, START } from '../../base/blocks/drawing.ts';
 import { boxesOf } from '../../base/blocks/drawn-names.ts';
 import { type Change, dagChangesOf } from '../../base/diff/dag-changes.ts';
 import { levelOf } from '../../base/document/document.ts';
+import { storedFormOf } from '../../base/document/forms.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { capital, namesText } from '../../base/text/phrases.ts';
@@ -18,6 +19,19 @@ function settingLines(before: DagDetail, after: DagDetail): string[] {
   // A line is a label, and then a value as JSON or as one word.
   const labels = new Set(changed.map((line) => line.replace(/ (?:[{["].*|\S+)$/u, '')));
   return labels.size === 0 ? [] : [`Settings: ${[...labels].join(', ')}`];
+}
+
+/** For each pair of cards with a line, the outcomes from which their lines leave. */
+function drawnLinesOf(dag: DagDetail): Map<string, string> {
+  const { lines, start } = drawingOf(dag);
+  const nameOf = (id: string) => (id === START ? (start.receiver?.id ?? id) : id);
+  const byPair = Map.groupBy(lines, ({ from, to }) => `${nameOf(from)} → ${to}`);
+  return new Map(
+    Array.from(byPair, ([name, group]) => [
+      name,
+      canonicalJson([...new Set(group.map(({ output }) => output.when ?? ''))].toSorted()),
+    ]),
+  );
 }
 
 /** @param before `undefined` if the DAG is new */
@@ -35,6 +49,15 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
   const drawnEdges = edges
     .map((edge) => ({ ...edge, from: drawnId(edge.from), to: drawnId(edge.to) }))
     .filter(({ from, to }) => from !== to);
+  // The edges behind a line change when a chip does, but the line is drawn as before.
+  const [oldLines, newLines] = [before, after].map(drawnLinesOf);
+  const isRedrawn = (name: string) => oldLines?.get(name) !== newLines?.get(name);
+  const blocks = new Set(
+    after.nodes.flatMap((node) => (storedFormOf(node) ? drawnId(node.id) : [])),
+  );
+  const isOfBlock = new Set(
+    drawnEdges.flatMap(({ from, to }) => (blocks.has(to) ? `${from} → ${to}` : [])),
+  );
   const line = (change: Change, noun: string, names: readonly string[]) =>
     names.length === 0
       ? []
@@ -53,7 +76,9 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
     ...(['added', 'removed'] as const).map((change) =>
       line(change, 'line', [
         ...new Set(
-          drawnEdges.flatMap((edge) => (edge.change === change ? `${edge.from} → ${edge.to}` : [])),
+          drawnEdges
+            .flatMap((edge) => (edge.change === change ? `${edge.from} → ${edge.to}` : []))
+            .filter((name) => isRedrawn(name) || !isOfBlock.has(name)),
         ),
       ]),
     ),

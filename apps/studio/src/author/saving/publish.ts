@@ -204,7 +204,7 @@ async function confirmAndSend(
       ...changeLinesOf(before, after),
       ...(before
         ? differenceLinesOf({ ...before, functions }, (node) =>
-            after.nodes.some(({ id, function: name }) => id === node.id && name !== node.function),
+            after.nodes.find(({ id, function: name }) => id === node.id && name !== node.function),
           )
         : []),
     ],

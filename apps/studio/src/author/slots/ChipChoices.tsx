@@ -13,7 +13,7 @@ import {
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { LiveField } from '../panel-parts/LiveField.tsx';
-import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
+import { Check, Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { useCardFields } from './card-fields.ts';
 import { ChipView } from './ChipView.tsx';
 import { ifMissingOf, shortText } from './field-texts.ts';
@@ -25,6 +25,7 @@ interface Choosing<Kind extends Chip> {
   readonly chip: Kind;
   readonly onChange: (chip: Chip, isTyped: boolean) => void;
   readonly onClose: () => void;
+  readonly isUrl: boolean;
   /** The chip, after those for which it stands in. */
   readonly holders: readonly Chip[];
   /** Draws the slot of a stand-in, whose chips have choices again. */
@@ -42,7 +43,7 @@ const IF_MISSING = [
   { id: 'leave', label: 'Leave out' },
 ] as const;
 
-function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<FieldChip>) {
+function FieldChoices({ card, chip, holders, isUrl, onChange, slotFor }: Choosing<FieldChip>) {
   const { else: standIn, leaveOut, onlyIf, orFail, ...bare } = chip;
   const { groups, about, offer } = useCardFields(card);
   const isUndecided = orFail !== true && about(chip).mayBeMissing;
@@ -82,6 +83,20 @@ function FieldChoices({ card, chip, holders, onChange, slotFor }: Choosing<Field
               <Button>A field</Button>
             </Menu>
           </div>
+        )}
+        {isUrl && (
+          <>
+            <Check
+              isOn={chip.mayBeEmpty === true}
+              onChange={(isOn) => onChange({ ...chip, mayBeEmpty: isOn || undefined }, false)}
+            >
+              Send it even if it is empty
+            </Check>
+            <Hint>
+              Otherwise empty text counts as missing. A service may ignore an empty filter, and list
+              everything.
+            </Hint>
+          </>
         )}
       </Section>
       <ReadingChoices

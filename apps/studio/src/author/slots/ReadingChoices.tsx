@@ -3,7 +3,7 @@ import { readAs } from '../../base/blocks/code/read-as.ts';
 import { hasUnknown } from '../../base/blocks/preview.ts';
 import type { FieldChip, Reading } from '../../base/document/form-values.ts';
 import { Select } from '../../base/ui/Select.tsx';
-import { Hint, Section, Segments } from '../panel-parts/parts.tsx';
+import { Check, Hint, Section, Segments } from '../panel-parts/parts.tsx';
 import { shortText } from './field-texts.ts';
 import { amountPathOf, itemPathsOf } from '../example/item-paths.ts';
 
@@ -85,6 +85,11 @@ export function ReadingChoices({ chip, value, onChange }: ReadingChoicesProps) {
         />
       )}
       {as !== undefined && <Hint>{HINTS[as] + exampleText(value, chip)}</Hint>}
+      {(chip.isList !== undefined || Array.isArray(value)) && (
+        <Check isOn={chip.isList === true} onChange={(isList) => onChange({ ...chip, isList })}>
+          Read a single value as a list of one
+        </Check>
+      )}
     </Section>
   );
 }

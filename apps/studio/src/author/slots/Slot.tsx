@@ -1,14 +1,7 @@
 /** A place in a form that takes typed text and chips. */
-import {
-  type ClipboardEvent,
-  type FocusEvent,
-  type KeyboardEvent,
-  useEffect,
-  useId,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type FocusEvent, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { redoGesture, undoGesture } from '../../base/document/document-store.ts';
 import {
   type Chip,
   type FormValue,
@@ -16,6 +9,7 @@ import {
   shapeOf,
 } from '../../base/document/form-values.ts';
 import { endTyping } from '../../base/document/typed-gesture.ts';
+import { historyCommandOf } from '../../base/ui/commands.ts';
 import { useAskedRow } from '../panel-parts/use-asked-row.ts';
 import { setTargetSlot, takeClickedFields } from './target-slot.ts';
 import { useCardFields } from './card-fields.ts';
@@ -24,7 +18,8 @@ import { type Point, useFieldDrop } from '../example/field-drag.ts';
 import { FieldSearch } from './FieldSearch.tsx';
 import { isEmpty, layoutOf } from '../drawing/row-edits.ts';
 import { forgetSample, isSample, noteSamples } from '../pasting/samples.ts';
-import { caretPlace, readSlot, select, selectionIn, spanAt } from './slot-dom.ts';
+import { copySpan, pasteInto } from './slot-clipboard.ts';
+import type { SlotInput } from './slot-editor.ts';
 import {
   CHIP,
   chipsBefore,
@@ -42,7 +37,6 @@ import {
 } from './slot-text.ts';
 import { ExampleValue, TypeSwitch } from './SlotAside.tsx';
 import { SlotChips } from './SlotChips.tsx';
-import { useDocumentUndo } from './use-document-undo.ts';
 import { useFieldSearch } from './use-field-search.ts';
 import { useSlotText } from './use-slot-text.ts';
 import styles from './Slot.module.css';
@@ -60,6 +54,8 @@ export interface SlotProps {
   readonly isOptional?: boolean | undefined;
   /** Its chips give their field as it is, with no stand-in and no other reading. */
   readonly isBare?: boolean | undefined;
+  /** An empty field counts as missing here, unless its chip allows it. */
+  readonly isUrl?: boolean | undefined;
   /** The chips for which its value stands in. */
   readonly holders?: readonly Chip[] | undefined;
   /** It is too narrow to show the example's value beside its chip. */
@@ -85,7 +81,7 @@ export function Slot(props: SlotProps) {
   const { offer, about } = useCardFields(card);
   const frame = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLDivElement>(null);
-  const { slot, hosts, show, settle, setComposing } = useSlotText(box, value, mode);
+  const { slot, editor, show, settle } = useSlotText(box, value, mode);
   const { text, chips } = slot;
   const [whole, end]: [Span, Span] = [
     [0, text.length],
@@ -96,9 +92,8 @@ export function Slot(props: SlotProps) {
   /** The selection as it was when the focus left. */
   const left = useRef<Span>(undefined);
   const isPressed = useRef(false);
-  const isReplacingAll = useRef(false);
   const id = useId();
-  const selection = (): Span => (box.current && selectionIn(box.current)) ?? end;
+  const nameOf = (chip: Chip): string => about(chip).name;
 
   function change(next: SlotText, caret: number | undefined, isTyped: boolean) {
     const made = show(next, caret);
@@ -148,7 +143,7 @@ export function Slot(props: SlotProps) {
     spanForField(slot, mode, targetSpan, chip, typeof value === 'string' && isSample(value));
 
   function spanUnder(chip: Chip, point: Point): Span {
-    const hit = box.current ? spanAt(box.current, point) : end;
+    const hit = editor.spanAt(point);
     const offset = endOfWord(text, hit[0]);
     return spanFor(chip, hit[0] === hit[1] ? [offset, offset] : hit);
   }
@@ -158,8 +153,8 @@ export function Slot(props: SlotProps) {
     onDrop: (chip, point) => take(chip, spanUnder(chip, point)),
     onOver(chip, point) {
       const span = point && spanUnder(chip, point);
-      if (isSame(span, landing?.span) || !box.current || !frame.current) return;
-      setLanding(span && { span, caret: caretPlace(box.current, span[0], frame.current) });
+      if (isSame(span, landing?.span) || !frame.current) return;
+      setLanding(span && { span, caret: editor.caretPlace(span[0], frame.current) });
       onTry?.(span && (props.rowsWith?.(chip) ?? valueOfText(spliced(slot, span, chip), mode)));
     },
   });
@@ -167,53 +162,49 @@ export function Slot(props: SlotProps) {
     if (frame.current === null) return;
     drop.ref(frame.current);
     takeClickedFields(frame.current, (chip) => {
-      const targetSpan =
-        (document.activeElement === box.current ? selection() : left.current) ?? end;
+      const isFocused = editor.isField(document.activeElement);
+      const targetSpan = (isFocused ? editor.selection() : left.current) ?? end;
       if (takes?.(chip) !== false)
         take(chip, spanFor(chip, targetSpan[1] > text.length ? end : targetSpan));
     });
   });
-  useDocumentUndo(box);
-  useAskedRow(props.row, () => box.current?.focus());
+  useAskedRow(props.row, () => editor.focus());
   useEffect(() => {
-    if (props.autoFocus === true && text === '') box.current?.focus();
+    if (props.autoFocus === true && text === '') editor.focus();
     // eslint-disable-next-line react/exhaustive-deps -- only the first focus
   }, []);
 
-  function readInput(typed: string | null) {
-    if (box.current === null) return;
-    const [read, [caret]] = [readSlot(box.current), selection()];
-    search.follow(read.text, caret, typed === '{');
-    const isQuoted = slot.isQuoted && read.text !== '' && !isReplacingAll.current;
-    isReplacingAll.current = false;
-    change({ ...read, isQuoted }, undefined, true);
+  function readInput({ content, caret, inserted, isReplacingAll }: SlotInput) {
+    search.follow(content.text, caret, inserted === '{');
+    const isQuoted = slot.isQuoted && content.text !== '' && !isReplacingAll;
+    change({ ...content, isQuoted }, undefined, true);
   }
 
-  function paste(event: ClipboardEvent) {
-    if (event.defaultPrevented) return;
-    event.preventDefault();
-    const copied = event.clipboardData.getData('text/plain').replaceAll(/\r(?=\n)|\uFDD0/gu, '');
-    const made = valueOfText(spliced(slot, selection(), copied.trim()), mode);
-    const isLine = mode !== 'value' && props.isMultiline !== true;
-    if (!hasRows(made))
-      return insert(
-        (isLine ? copied.replaceAll(/\s*\n\s*/gu, ' ') : copied).trim(),
-        selection(),
-        false,
-      );
+  function copy(clipboard: DataTransfer, isCut: boolean) {
+    const span = editor.selection();
+    if (span[0] === span[1]) return;
+    copySpan(clipboard, slot, span, nameOf);
+    if (isCut) insert('', span, false);
+  }
+
+  function paste(clipboard: DataTransfer) {
+    const pasted = pasteInto(clipboard, slot, editor.selection(), { ...props, nameOf });
+    const made = valueOfText(pasted.slot, mode);
+    search.close();
+    if (!hasRows(made)) return change(pasted.slot, pasted.caret, false);
     noteSamples(made);
     onChange(made, false);
   }
 
-  function enter({ target, currentTarget }: FocusEvent<HTMLElement>) {
+  function enter({ target }: FocusEvent) {
     setTargetSlot(frame.current);
-    if (target === currentTarget && !isPressed.current)
-      select(currentTarget, text === CHIP || isOneValue(text) ? whole : end);
+    if (editor.isField(target) && !isPressed.current)
+      editor.select(text === CHIP || isOneValue(text) ? whole : end);
   }
 
   function leave() {
     const made = valueOfText(slot, mode);
-    left.current = isSame(textOfValue(made, mode), slot) ? selection() : undefined;
+    left.current = isSame(textOfValue(made, mode), slot) ? editor.selection() : undefined;
     isPressed.current = false;
     search.close();
     if (hasRows(made) && !isSame(made, value)) onChange(made, false);
@@ -223,29 +214,54 @@ export function Slot(props: SlotProps) {
 
   function pressEnter(withShift: boolean) {
     if (props.isMultiline === true || (withShift && mode === 'value'))
-      insert('\n', selection(), true);
+      insert('\n', editor.selection(), true);
     else if (props.onEnter !== undefined) props.onEnter();
     else if (text === CHIP) setChosen(0);
     else leave();
   }
 
-  /** Returns whether the browser is to leave the key alone. Beside a chip, its own caret would stumble. */
-  function press(
-    { key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent,
-    element: HTMLElement,
-  ): boolean {
-    const [from, to] = selection();
-    const [before, after] = [text[from - 1], text[from]];
+  /** Undo in a slot is the document's, so that typing and all other edits share one history. */
+  function pressHistoryKey(event: KeyboardEvent): boolean {
+    const command = historyCommandOf(event);
+    if (command === undefined) return false;
+    search.close();
+    (command === 'undo' ? undoGesture : redoGesture)();
+    return true;
+  }
+
+  /** Returns whether the key was handled, so that neither the editor nor the page gets it. */
+  function press(event: KeyboardEvent): boolean {
+    const { key, shiftKey, ctrlKey, metaKey, isComposing } = event;
+    if (isComposing) return false;
+    if (pressHistoryKey(event) || search.press(key)) return true;
     if (key === 'Enter' && !ctrlKey && !metaKey) pressEnter(shiftKey);
-    else if (from !== to || shiftKey || ctrlKey || metaKey || altKey) return false;
-    else if (key === 'Backspace' && (text === '' || before === CHIP || before === '\n'))
-      insert('', [Math.max(0, from - 1), from], true);
-    else if (key === 'Delete' && after === CHIP) insert('', [from, from + 1], true);
-    else if (key === 'ArrowLeft' && before === CHIP) select(element, [from - 1, from - 1]);
-    else if (key === 'ArrowRight' && after === CHIP) select(element, [from + 1, from + 1]);
+    // In an empty text, this removes the quotes.
+    else if (key === 'Backspace' && text === '') insert('', whole, true);
     else return false;
     return true;
   }
+
+  useLayoutEffect(() => {
+    editor.setAttributes({
+      role: search.isOpen ? 'combobox' : 'textbox',
+      'aria-label': label,
+      'aria-multiline': `${props.isMultiline === true}`,
+      ...(props.isAtFault !== undefined && { 'aria-invalid': `${props.isAtFault}` }),
+      ...(search.isOpen && { 'aria-expanded': 'true', 'aria-controls': id }),
+      ...(search.active >= 0 && { 'aria-activedescendant': `${id}-${search.active}` }),
+    });
+    editor.listen({
+      // Without the flush, the next keystroke could build on the text before this one.
+      onInput: (input) => flushSync(() => readInput(input)),
+      onKeyDown(event) {
+        const isHandled = press(event);
+        if (isHandled) event.stopPropagation();
+        return isHandled;
+      },
+      onCopy: copy,
+      onPaste: paste,
+    });
+  });
 
   const holders = [...(props.holders ?? []), ...chips.filter((_, at) => at === chosen)];
   const standInSlot = (standIn: FormValue, onStandIn: SlotProps['onChange']) => (
@@ -255,6 +271,7 @@ export function Slot(props: SlotProps) {
       mode="value"
       placeholder="A value"
       holders={holders}
+      isUrl={props.isUrl}
       autoFocus
       value={standIn}
       onChange={onStandIn}
@@ -282,48 +299,32 @@ export function Slot(props: SlotProps) {
         if (!(event.target instanceof Element && event.target.matches('[data-slot] > small')))
           return;
         event.preventDefault();
-        box.current?.focus();
+        editor.focus();
       }}
     >
       <div
         ref={box}
-        role={search.isOpen ? 'combobox' : 'textbox'}
-        contentEditable
-        tabIndex={0}
-        spellCheck={false}
-        autoCapitalize="off"
-        aria-label={label}
-        aria-invalid={props.isAtFault}
-        {...(search.isOpen && { 'aria-expanded': true, 'aria-controls': id })}
-        {...(search.active >= 0 && { 'aria-activedescendant': `${id}-${search.active}` })}
         className={styles['text']}
         data-placeholder={
           props.placeholder ?? (mode === 'field' ? 'A field' : 'A value or a field')
         }
+        data-blank={text === ''}
         data-leads={text.startsWith(CHIP) && !isText}
         data-quoted={isText && (slot.isQuoted || !text.startsWith('"'))}
         onPointerDown={() => (isPressed.current = true)}
         onFocus={enter}
         onBlur={leave}
-        onBeforeInput={() => (isReplacingAll.current = text !== '' && isSame(selection(), whole))}
-        onInput={({ nativeEvent }) => readInput(nativeEvent.data)}
-        onCompositionStart={() => setComposing(true)}
-        onCompositionEnd={({ data }) => {
-          setComposing(false);
-          readInput(data);
-        }}
-        onKeyDown={(event) => {
-          if (event.target !== event.currentTarget || event.nativeEvent.isComposing) return;
-          if (!search.press(event.key) && !press(event, event.currentTarget)) return;
-          event.preventDefault();
-          event.stopPropagation();
-        }}
-        onPaste={paste}
-        onDrop={(event) => event.preventDefault()}
       />
-      <span style={{ display: 'contents' }} onFocus={() => setTargetSlot(frame.current)}>
+      <span
+        style={{ display: 'contents' }}
+        onFocus={() => setTargetSlot(frame.current)}
+        onKeyDown={(event) => {
+          if (pressHistoryKey(event.nativeEvent)) event.preventDefault();
+        }}
+      >
         <SlotChips
-          {...{ card, chips, hosts }}
+          {...{ card, chips }}
+          hostOf={(index) => editor.hostOf(index)}
           replaced={
             landing && !isInserted && isJoined !== true
               ? chipsBefore(text, landing.span[0])
@@ -363,6 +364,7 @@ export function Slot(props: SlotProps) {
           chip={open}
           anchor={frame}
           isBare={isBare}
+          isUrl={props.isUrl === true}
           onChange={(chip, isTyped) =>
             change({ ...slot, chips: chips.with(chosen, chip) }, undefined, isTyped)
           }

@@ -9,14 +9,14 @@ import styles from './Slot.module.css';
 interface SlotChipsProps {
   readonly card: string;
   readonly chips: readonly Chip[];
-  readonly hosts: readonly HTMLElement[];
+  readonly hostOf: (index: number) => HTMLElement;
   /** The chip that a drop would replace. */
   readonly replaced: number | undefined;
   readonly onOpen: (at: number) => void;
   readonly onRemove: (at: number) => void;
 }
 
-export function SlotChips({ card, chips, hosts, replaced, onOpen, onRemove }: SlotChipsProps) {
+export function SlotChips({ card, chips, hostOf, replaced, onOpen, onRemove }: SlotChipsProps) {
   function press(event: KeyboardEvent, at: number) {
     if (event.key === 'Enter' || event.key === ' ') onOpen(at);
     else if (event.key === 'Backspace' || event.key === 'Delete') onRemove(at);
@@ -25,7 +25,6 @@ export function SlotChips({ card, chips, hosts, replaced, onOpen, onRemove }: Sl
     event.stopPropagation();
   }
   return chips.map((chip, at) => {
-    const host = hosts[at];
     const button = (
       <span
         role="button"
@@ -41,6 +40,6 @@ export function SlotChips({ card, chips, hosts, replaced, onOpen, onRemove }: Sl
         <OrElse card={card} chip={chip} />
       </span>
     );
-    return host && createPortal(button, host, at);
+    return createPortal(button, hostOf(at), at);
   });
 }

@@ -10,6 +10,7 @@ import {
 import { START } from '../../base/blocks/drawing.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Field, FieldGroup } from '../example/fields.ts';
+import { CHIP } from './slot-text.ts';
 
 export interface Found {
   readonly chip: Chip;
@@ -20,7 +21,8 @@ export interface Found {
 const FOUND_MAX = 50;
 
 /** Anything else after a brace is JSON, or plain text. */
-export const isQuery = (text: string): boolean => /^(?! )[^"'{}:,\n\uFDD0]*$/u.test(text);
+export const isQuery = (text: string): boolean =>
+  /^(?! )[^"'{}:,\n]*$/u.test(text) && !text.includes(CHIP);
 
 /** `lines[0].sku` and `lines.0.sku` are one path. */
 const namesIn = (query: string): string[] =>

@@ -22,7 +22,9 @@ test.each<[string, FormValue]>([
   ['', EMPTY],
   ['007', '007'],
   ['12345678901234567890', '12345678901234567890'],
+  ['17841405822304914', '17841405822304914'],
   ['{"a": [1]}', { a: [1] }],
+  ['{"id": 7615917337495251231, "n": 1e20}', { id: '7615917337495251231', n: 1e20 }],
 ])('typing %s makes %j', (text, value) => {
   expect(valueOfText({ ...NO_TEXT, text }, 'value')).toEqual(value);
 });
@@ -66,6 +68,11 @@ test('a dropped field replaces a pasted sample, and joins a typed text', () => {
   expect(dropped('Sum: ', 'value')).toEqual({ $text: ['Sum: ', TOTAL] });
   expect(dropped('5 ', 'value')).toEqual({ $text: ['5 ', TOTAL] });
   expect(dropped('order:', 'text')).toEqual({ $text: ['order:', TOTAL] });
+});
+
+test.each([true, false])('a field goes to the caret inside JSON text (sample: %s)', (isSample) => {
+  const slot = textOfValue('{"text":""}', 'text');
+  expect(spanForField(slot, 'text', [9, 9], TOTAL, isSample)).toEqual([9, 9]);
 });
 
 test('a text of digits stays a text while it is edited, until all of it is replaced', () => {

@@ -1,5 +1,6 @@
 /** The text that a slot shows for its value while it is edited, and the way back. Pure. */
 import { parseJsonText } from '@stormglass/core';
+import { parseWithLongIds } from '../../base/blocks/code/long-ids.ts';
 import {
   type Chip,
   dataValue,
@@ -9,12 +10,16 @@ import {
   type TextPart,
   textValue,
 } from '../../base/document/form-values.ts';
+import { looksLikeJson } from '../drawing/typed-text.ts';
 
 /** In a `value`, 900 is a number. In a `text` it is a text. A `field` holds one chip and nothing else. */
 export type SlotMode = 'text' | 'value' | 'field';
 
-/** Stands in the text for each chip. Unicode reserves this sign, so no typed text has it. */
-export const CHIP = '\uFDD0';
+/**
+ * The character that represents a chip in the text. Unicode reserves it, so no typed text has it. U+FDD0 is
+ * reserved too, but CodeMirror takes that for Arabic, and would reverse the arrow keys beside a chip.
+ */
+export const CHIP = '\uFFFE';
 
 export interface SlotText {
   readonly text: string;
@@ -55,8 +60,9 @@ export function valueOfText(slot: SlotText, mode: SlotMode): FormValue {
   const parsed = mode === 'value' && text.trim() === text ? parseJsonText(text) : undefined;
   if (parsed?.ok === true && typeof parsed.value === 'string')
     return textValue(partsOf({ text: parsed.value, chips }));
-  return parsed?.ok === true && chips.length === 0
-    ? dataValue(parsed.value)
+  const isJson = parsed !== undefined && (parsed.ok || parsed.cause === 'number');
+  return isJson && chips.length === 0
+    ? dataValue(parseWithLongIds(text))
     : textValue(partsOf(slot));
 }
 
@@ -86,9 +92,8 @@ export function spliced(slot: SlotText, [start, end]: Span, ...parts: TextPart[]
 /** A field behind a number would make a text of both: 900 and 40 would be sent as "90040". */
 export function isOneValue(text: string): boolean {
   const parsed = parseJsonText(text.replace(/^"(.*)"$/su, '$1'));
-  return (
-    text.trim() === text && (parsed.ok ? typeof parsed.value !== 'string' : /^\d+$/u.test(text))
-  );
+  if (text.trim() !== text || looksLikeJson(text)) return false;
+  return parsed.ok ? typeof parsed.value !== 'string' : /^\d+$/u.test(text);
 }
 
 /**
@@ -103,7 +108,11 @@ export function spanForField(
   chip: Chip,
   isSample: boolean,
 ): Span {
-  if (mode === 'field' || text === CHIP || isSample || isOneValue(text)) return [0, text.length];
+  // A place inside a sample counts if the user has selected it, or if the sample is JSON.
+  const isInside =
+    targetSpan[0] < targetSpan[1] || (looksLikeJson(text) && targetSpan[1] < text.length);
+  if (mode === 'field' || text === CHIP || (isSample && !isInside) || isOneValue(text))
+    return [0, text.length];
   const secret = chips.findIndex((candidate) => '$token' in candidate);
   if (!('$secret' in chip) || secret === -1 || targetSpan[0] !== targetSpan[1]) return targetSpan;
   return spanOfChip(text, secret);

@@ -108,7 +108,7 @@ function plainCard(node: DagNode, drawn: Drawn): Bare {
     return { ...card, kind: node.dag === undefined ? 'wait' : 'dag', form: undefined };
   const [stored, block] = [storedFormOf(node), blockOf(node)];
   if (stored !== undefined && stored.block !== 'each') {
-    const { from: _from, ofCaller: _ofCaller, ...form } = stored;
+    const { from: _from, ofCaller: _ofCaller, catchesFields: _catches, ...form } = stored;
     if (form.block !== 'row' && form.block !== 'count' && form.block !== 'parts')
       return { ...card, kind: form.block, form };
   }

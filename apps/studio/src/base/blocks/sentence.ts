@@ -118,6 +118,9 @@ export const gotIn =
     const port =
       node === undefined ? ITEM_PORT : FROM_PORTS[from.indexOf(sourceName(node, isError))];
     const got = gotOf(values?.[port ?? ''], names);
+    // A single value would read as a string that was searched for a part, so the chip keeps its name.
+    if (chip.isList === true && typeof got === 'object' && !Array.isArray(got.value))
+      return undefined;
     return got === 'missing' && (chip.else !== undefined || chip.leaveOut) ? undefined : got;
   };
 

@@ -51,7 +51,11 @@ function fieldCommands(document: DagDocument): Command[] {
   return [
     { type: 'remove', nodes: [], edges: stale.map(edgeKey) },
     ...derived.map(({ node, form, from }) =>
-      formCommand(node, { ...form, from, ofCaller: ofRequest.filter((id) => from.includes(id)) }),
+      formCommand(node, {
+        ...form,
+        from,
+        ofCaller: form.catchesFields ? [] : ofRequest.filter((id) => from.includes(id)),
+      }),
     ),
     ...drawCommands(wanted),
   ];

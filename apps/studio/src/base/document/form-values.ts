@@ -17,6 +17,10 @@ export interface Reading {
   readonly leaveOut?: true | undefined;
   /** Its author has chosen that the block fails without the field, so the editor asks no more. */
   readonly orFail?: true | undefined;
+  /** A single value is read as a list of one. `false` is its author's choice, which the editor keeps. */
+  readonly isList?: boolean | undefined;
+  /** In a URL, an empty string is sent as it is. By default it counts as missing there. */
+  readonly mayBeEmpty?: true | undefined;
   /** Limits `else` and `leaveOut` to one kind of absence, as a released block does. */
   readonly onlyIf?: 'missing' | 'null' | undefined;
 }

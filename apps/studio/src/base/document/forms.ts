@@ -142,6 +142,8 @@ export type StoredForm = (
   readonly from?: readonly (string | null)[] | undefined;
   /** Those of them that give the request. Its caller gets 400 for a field that cannot be used. */
   readonly ofCaller?: readonly string[] | undefined;
+  /** The block was drawn before 1.3.0 with an error line, and still takes that line for such a field. */
+  readonly catchesFields?: true | undefined;
 };
 
 export type StoredBlock = StoredForm['block'];

@@ -2,7 +2,7 @@
 import { isFieldChip } from './form-values.ts';
 import { chipsInForm, type StoredBlock, type StoredForm } from './forms.ts';
 
-const COMMON_MEMBERS = ['block', 'from', 'ofCaller', 'id', 'firstId'];
+const COMMON_MEMBERS = ['block', 'from', 'ofCaller', 'catchesFields', 'id', 'firstId'];
 
 /** This describes released code, so a new setting is never added here. */
 const RELEASED_MEMBERS: Readonly<Partial<Record<StoredBlock, readonly string[]>>> = {
@@ -35,8 +35,9 @@ function newerMembersOf(form: StoredForm): string[] {
 export function newerSettingsOf(form: StoredForm): string[] {
   const readings = chipsInForm(form)
     .filter(isFieldChip)
-    .flatMap(({ as, of }) =>
-      as !== undefined && !RELEASED_READINGS.has(as) ? as : of ? 'of' : [],
-    );
+    .flatMap(({ as, of, isList }) => {
+      if (as !== undefined && !RELEASED_READINGS.has(as)) return as;
+      return of ? 'of' : isList === true ? 'isList' : [];
+    });
   return [...new Set([...newerMembersOf(form), ...readings])];
 }

@@ -50,7 +50,7 @@ function neededIn(value: FormValue | undefined, refusesNull = false): Need[] {
 }
 
 function neededBy(form: StoredForm | undefined): Need[] {
-  if (form === undefined) return [];
+  if (form === undefined || form.catchesFields) return [];
   if (form.block === 'row') {
     const last = form.row.findIndex(({ block }) => block === 'if');
     return form.row.slice(0, last === -1 ? undefined : last + 1).flatMap((one) => neededBy(one));

@@ -220,6 +220,21 @@ export const goesByCode = ({ key, code }: KeyboardEvent): boolean =>
   code.startsWith('Digit') ||
   (code.startsWith('Key') ? !/^\p{sc=Latin}$/u.test(key) : /[^\p{ASCII}\p{sc=Latin}]/u.test(key));
 
+/** The letter that is pressed with Ctrl or Cmd, by the same rule as for commands. */
+export function shortcutLetterOf(event: KeyboardEvent): string | undefined {
+  const { key, code, ctrlKey, metaKey, altKey } = event;
+  // AltGr reports Ctrl and Alt, and types a letter such as the Polish ż.
+  if (!(ctrlKey || metaKey) || altKey) return undefined;
+  return (goesByCode(event) ? code.replace(/^Key/u, '') : key).toLowerCase();
+}
+
+/** The history command of a key, for a text field that uses the document's history in place of its own. */
+export function historyCommandOf(event: KeyboardEvent): 'undo' | 'redo' | undefined {
+  const letter = shortcutLetterOf(event);
+  if (letter === 'z') return event.shiftKey ? 'redo' : 'undo';
+  return letter === 'y' ? 'redo' : undefined;
+}
+
 function bindingsOf(runs: () => CommandRuns, within: Within) {
   const bindings: Record<string, (event: KeyboardEvent) => void> = {};
   for (const id of commandIds) {

@@ -1,9 +1,12 @@
 /** The node `request`, with which a drawn endpoint begins. That of earlier releases is `receive.ts`. */
+import { runNameOf } from '@stormglass/core';
 import type { RequestNeeds } from '../../document/request-needs.ts';
 import { fieldError } from './field-error.ts';
+import { parseWithLongIds } from './long-ids.ts';
 
 interface Received {
   readonly body?: unknown;
+  readonly text?: unknown;
   readonly query?: object;
   readonly params?: object;
   readonly headers?: object;
@@ -13,14 +16,15 @@ interface Received {
 // It fails if the request lacks a field that its form names, so no block runs.
 export default (request: Received, form: unknown = {}): unknown => {
   const { needs = [], needsValues = [], needsParts = [], runName }: RequestNeeds = Object(form);
-  const { body, query, params } = request;
+  const { query, params } = request;
+  const body = bodyWithLongIds(request);
   const given = body ?? query ?? {};
   const isObject = Object.getPrototypeOf(given) === Object.prototype;
   const fields = isObject ? { ...given, ...params } : given;
   const headers = Object.fromEntries(
     Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]),
   );
-  const whole = { ...request, headers };
+  const whole = { ...request, body, headers };
   for (const names of needs) if (valueAt(fields, names) === undefined) throw refusalOf(names);
   for (const names of needsValues) if (valueAt(fields, names) === null) throw refusalOf(names);
   for (const names of needsParts) if (valueAt(whole, names) === undefined) throw refusalOf(names);
@@ -28,9 +32,21 @@ export default (request: Received, form: unknown = {}): unknown => {
   const name = valueAt(whole, runName) ?? '';
   const shown = runName.slice(runName.length > 1 && runName[0] === 'body' ? 1 : 0);
   if (name === '') throw refusalOf(shown);
-  if (typeof name === 'number' || (typeof name === 'string' && name.length <= 200)) return fields;
+  if (runNameOf(name) !== undefined) return fields;
   throw refusalOf(shown, 'cannot be the name of a run', 'unfit-in-request');
 };
+
+// The server keeps a long id as a number if that happens to print the same digits. Here all are strings.
+function bodyWithLongIds({ body, text }: Received): unknown {
+  if (!hasLongNumber(body)) return body;
+  return parseWithLongIds(typeof text === 'string' ? text.trim() : JSON.stringify(body));
+}
+
+function hasLongNumber(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  const isNested = typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
+  return isNested && Object.values(value).some(hasLongNumber);
+}
 
 function valueAt(whole: unknown, names: readonly string[]): unknown {
   return names.reduce(

@@ -1,6 +1,7 @@
 /** The conditions of *If*, and of the filter of *For each*. */
 import type { Condition, Conditions } from '../../document/forms.ts';
 import { blamed, fill, valueError } from './fill.ts';
+import { ORDERED_FORMS, orderedOf, orderOf } from './order.ts';
 import { numberOf, shortText } from './read-as.ts';
 import type { Scope, Sources } from './scope.ts';
 
@@ -25,7 +26,10 @@ export async function sidesOf(
 export function holds(condition: Condition, sides: [unknown, unknown], scope: Sources): boolean {
   const { test, isUntyped } = condition;
   if (test.endsWith('empty')) return isEmpty(sides[0]) === (test === 'is empty');
-  const [left, right] = isUntyped ? inOneType(test, ...sides) : sides;
+  const given = /^[<>]/u.test(test)
+    ? sides
+    : ([idAsString(sides[0]), idAsString(sides[1])] as const);
+  const [left, right] = isUntyped ? inOneType(test, given[0], given[1]) : given;
   // A field that is left out equals nothing.
   if (left === undefined || right === undefined) return test === 'is not';
   const refuse = (advice = ''): never => {
@@ -38,19 +42,38 @@ export function holds(condition: Condition, sides: [unknown, unknown], scope: So
         ? left.includes(right)
         : refuse();
     if (isUntyped) return left.some((one) => areEqual(...inOneType('is', one, right)));
-    if (left.length > 0 && left.every((one) => typeof one !== typeof right)) refuse();
+    if (left.length > 0 && left.every((one) => typeof idAsString(one) !== typeof right)) refuse();
     return left.some((one) => areEqual(one, right));
   }
   const areNumbers = numberOf(left) !== undefined && numberOf(right) !== undefined;
   const advice = areNumbers ? '. Read a text as a number, or compare it with a text in quotes' : '';
-  if (typeof left !== typeof right) refuse(advice);
-  if (test.startsWith('is')) return areEqual(left, right) === (test === 'is');
-  // As texts, "9" would be above "10".
-  if (typeof left === 'string' ? areNumbers : typeof left !== 'number')
-    refuse(areNumbers ? '. Read both as numbers' : '');
-  if (test === '>' || test === '<=') return left > right === (test === '>');
-  return left < right === (test === '<');
+  if (test.startsWith('is'))
+    return typeof left === typeof right
+      ? areEqual(left, right) === (test === 'is')
+      : refuse(advice);
+  const order = orderOf(left, right);
+  if (order === undefined && !areNumbers) return refuse(`. ${orderAdviceOf(condition, sides)}`);
+  if (order === undefined)
+    return refuse(typeof left === typeof right ? '. Read both as numbers' : advice);
+  if (test === '>' || test === '<=') return order > 0 === (test === '>');
+  return order < 0 === (test === '<');
 }
+
+function orderAdviceOf({ left, right }: Condition, sides: [unknown, unknown]): string {
+  const kinds = sides.map((side) => orderedOf(side)?.kind);
+  if (!kinds.includes('day') || !kinds.includes('time')) return ORDERED_FORMS;
+  const start: unknown = Object(left).$run ?? Object(right).$run;
+  const other = start === 'day' ? 'start time' : 'start day';
+  const advice =
+    start === undefined
+      ? 'Compare two days, or two times'
+      : `Use ${other} in place of start ${String(start)}`;
+  return `The day of a time depends on the time zone. ${advice}`;
+}
+
+// A long id is a string, but a function or a stored value may still have it as a number.
+const idAsString = (value: unknown): unknown =>
+  Number.isInteger(value) && !Number.isSafeInteger(value) ? String(value) : value;
 
 // A URL has only texts, so its "1" is the number 1, and its "true" is true.
 function inOneType(test: Condition['test'], left: unknown, right: unknown): [unknown, unknown] {
@@ -87,7 +110,13 @@ function refusalOf(
       ? 'has no value to compare'
       : `${isField(slot) ? `is ${shortText(value)}, which ` : ''}cannot be compared with ${shortText(rival)}${advice}`;
   const error = valueError(slot, value, fault);
-  const isSure = value === null || !isField(other) || (isOrder && typeof rival === 'number');
+  // A typed limit that has no order is the author's fault, and so is start day beside a time.
+  const isRivalSound =
+    !isOrder ||
+    ((orderedOf(rival) ?? numberOf(rival)) !== undefined &&
+      (typeof rival === 'number' || !('$run' in Object(other) && orderedOf(value))));
+  const isSure =
+    value === null || (!isField(other) && isRivalSound) || (isOrder && typeof rival === 'number');
   return isSure ? blamed(error, slot, scope) : error;
 }
 
@@ -101,7 +130,7 @@ const isEmpty = (value: unknown): boolean =>
 
 function areEqual(one: unknown, other: unknown): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
-    return one === other;
+    return idAsString(one) === idAsString(other);
   const [rows, others] = [Object.entries(one), new Map(Object.entries(other))];
   return (
     Array.isArray(one) === Array.isArray(other) &&

@@ -21,7 +21,7 @@ interface Marks {
 }
 
 type Marked = Marks &
-  Pick<FieldChip, 'as' | 'of' | 'else' | 'leaveOut' | 'onlyIf'> &
+  Pick<FieldChip, 'as' | 'of' | 'else' | 'leaveOut' | 'onlyIf' | 'isList' | 'mayBeEmpty'> &
   Omit<RunChip, '$run'>;
 
 // A form is the JSON that it makes, with an object such as {"$field": "request.id"} for each chip.
@@ -91,21 +91,32 @@ async function readChip(chip: Marked, scope: Scope): Promise<unknown> {
   if ($run === 'key') return cloud.invocation.key;
   if ($run !== undefined) return startOf({ ...chip, $run }, Date.parse(cloud.invocation.startedAt));
   const { source, names = [], name = '' } = fieldOf(chip) ?? {};
-  const value = memberAt(source === undefined ? item : results.get(source), names);
+  const given = memberAt(source === undefined ? item : results.get(source), names);
+  const value = chip.isList === true ? asList(given) : given;
+  // Many services ignore an empty filter, and would answer with somebody else's records.
+  const isEmptyInUrl = scope.isInUrl === true && value === '' && chip.mayBeEmpty !== true;
   const isExtreme = chip.as === 'smallest' || chip.as === 'largest';
   const hasNoExtreme = isExtreme && Array.isArray(value) && value.length === 0;
   const isAbsent =
     hasNoExtreme ||
+    isEmptyInUrl ||
     (value === undefined ? chip.onlyIf !== 'null' : value === null && chip.onlyIf !== 'missing');
   if (isAbsent && chip.leaveOut) return undefined;
   if (isAbsent && chip.else !== undefined) return fill(chip.else, scope);
   try {
     if (value === undefined) throw fieldError(name, 'is missing');
+    if (isEmptyInUrl) throw fieldError(name, 'is empty, which counts as missing in a URL');
     if (hasNoExtreme) throw fieldError(name, `is an empty list, which has no ${chip.as}`);
     return readAs(value, chip, name);
   } catch (error) {
     throw blamed(error, Object(chip), scope);
   }
+}
+
+// A form or a query sends a list of one value as that value alone.
+function asList(value: unknown): unknown {
+  if (value === undefined || typeof value === 'object') return value;
+  return value === '' ? [] : [value];
 }
 
 async function joined(

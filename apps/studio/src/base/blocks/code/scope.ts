@@ -50,6 +50,8 @@ export interface Scope {
   /** By the names in a form's `from`. */
   readonly results: Map<string | null, unknown>;
   readonly ofCaller?: StoredForm['ofCaller'];
+  /** An empty string counts as missing, unless its chip allows it. */
+  readonly isInUrl?: boolean;
 }
 
 export type Sources = Pick<Scope, 'results' | 'ofCaller'>;

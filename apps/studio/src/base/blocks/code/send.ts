@@ -1,10 +1,11 @@
 /** Sends a request whose fields are filled in, and reads its response. */
-import { parseExactJson, textOfBody } from '@stormglass/core';
+import { textOfBody } from '@stormglass/core';
 import type { Cloud } from './block-cloud.ts';
+import { parseWithLongIds } from './long-ids.ts';
 
 export type Sender = (
   url: string,
-  request: { method: string; headers: Headers; body: BodyInit | null },
+  request: { method: string; headers: Headers; body: BodyInit | null; stopAt301: boolean },
 ) => Promise<Response>;
 
 export async function send(
@@ -18,22 +19,32 @@ export async function send(
   // A repeated call has the same key, so that a service can act only once.
   if (!headers.has('idempotency-key')) headers.set('idempotency-key', cloud.invocation.key);
   const body = value === undefined ? null : bodyOf(value, headers);
-  const response = await sender(url, { method, headers, body });
+  // After a 301, fetch would repeat a POST as a GET. That would succeed, although nothing was created.
+  const stopAt301 = !/^(?:GET|HEAD|OPTIONS)$/iu.test(method);
+  const response = await sender(url, { method, headers, body, stopAt301 });
   const type = response.headers.get('content-type') ?? '';
   const bytes = new Uint8Array(await response.arrayBuffer());
   const text = textOfBody(bytes, type, TextDecoder)?.replace(/^\uFEFF/u, '');
   if (!response.ok) {
     const cause = new Error((text ?? new TextDecoder().decode(bytes)).slice(0, 500));
-    const error = new Error(`The service answered ${response.status}.`, { cause });
+    const address = response.status === 301 ? newAddressOf(response) : undefined;
+    const moved = address ? `: it has moved to ${address}. Send the ${method} to that URL` : '';
+    const error = new Error(`The service answered ${response.status}${moved}.`, { cause });
     throw Object.assign(error, { code: response.status });
   }
   // The service has acted, so a body that cannot be read is kept as it came.
   if (text === undefined) return bytes;
   try {
-    return /json/iu.test(type) ? parseExactJson(text) : text;
+    return /json/iu.test(type) ? parseWithLongIds(text) : text;
   } catch {
     return text;
   }
+}
+
+function newAddressOf({ headers, url }: Response): string | undefined {
+  const location = headers.get('location');
+  if (location === null) return undefined;
+  return URL.canParse(location, url) ? new URL(location, url).href : location;
 }
 
 /** Encodes the value as the header Content-Type says, which is JSON by default. */

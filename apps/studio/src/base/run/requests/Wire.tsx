@@ -34,7 +34,10 @@ export function useRecordedRequest(fetch: Fetch): RecordedRequest | string | und
   return value ?? (problem && whyAbsent(problem));
 }
 
-export function useRecordedResponse({ invocation, segment, request }: Fetch) {
+/** The fields of a request by which the history finds its response. */
+export type RecordedFetch = Pick<Fetch, 'invocation' | 'segment' | 'request'>;
+
+export function useRecordedResponse({ invocation, segment, request }: RecordedFetch) {
   const backend = useBackend();
   const { value, problem } = useSnapshot<RecordedResponse | null>(
     ['response', invocation, segment, request],

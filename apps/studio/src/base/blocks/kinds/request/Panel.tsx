@@ -14,6 +14,7 @@ import type { FormOf } from '../../../document/forms.ts';
 import { useNodeRun } from '../../../document/use-node-run.ts';
 import { countText } from '../../../text/format-amount.ts';
 import { Button, IconButton } from '../../../ui/Button.tsx';
+import { shortcutLetterOf } from '../../../ui/commands.ts';
 import { Select } from '../../../ui/Select.tsx';
 import { getSketch } from '../../../../author/drawing/use-drawing.ts';
 import { AllowHost } from '../../../../author/block-panels/AllowHost.tsx';
@@ -171,8 +172,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
         onBlurCapture={settle}
         onKeyDownCapture={(event) => {
           // These keys may run or publish the draft. In the search of a field, Enter takes that.
-          const isEnd =
-            event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey));
+          const isEnd = event.key === 'Enter' || shortcutLetterOf(event.nativeEvent) === 's';
           if (isEnd && event.currentTarget.querySelector('[role="combobox"]') === null)
             settle(event);
         }}
@@ -191,6 +191,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
           <FormSlot
             at={['url']}
             label="URL"
+            isUrl
             mode="text"
             placeholder="A URL, or paste a curl command"
             value={form.url}

@@ -9,7 +9,7 @@ import { readPages } from './run-pages.ts';
 
 // Fills the fields into the request, and sends it. The result is the body of the response.
 export async function playRequest(form: FormOf<'request'>, scope: Scope): Promise<unknown> {
-  const url = String(await fillNeeded(form.url, scope, inUrl));
+  const url = String(await fillNeeded(form.url, { ...scope, isInUrl: true }, inUrl));
   if (form.pages === undefined) return sendForm(url, form, scope);
   return readPages(form.pages, url, scope, (pageUrl, own) => sendForm(pageUrl, form, own));
 }
