@@ -70,6 +70,9 @@ for (const text of lessonTexts)
         expectSame(`the place of ${name} in the story of step ${story + 1}`, box, before);
         if (person) expectSame(`the colour of ${person}`, colour, before);
       }
+      // A vote's counts and the reason of a wrong answer need room too.
+      if (before.endsWith('Reveal'))
+        for (const key of ['h', '1', '2', 'Escape']) await page.keyboard.press(key);
       await page.keyboard.press('ArrowRight');
     }
     expect(shown.size, 'each step, and what to remember').toBe(steps.length + 1);

@@ -61,11 +61,11 @@ export function messagesOf(story: PlayedStory, event: StoryEvent): StoryMessage[
     const old = before.find((candidate) => isSamePlace(candidate, copy));
     const isChanged = old?.value !== value || identityOf(old.version) !== identityOf(version);
     // The run's own write, or another cache, may have changed the copy without the store.
+    const ownOutcome = isSamePlace(copy, event) ? outcome : undefined;
     const isFetched =
-      outcome !== undefined && isSamePlace(copy, event)
-        ? outcome === 'miss'
-        : isChanged && writes.every((write) => write.key !== key);
-    const fetched = outcome !== undefined && isSamePlace(copy, event) ? event.value : value;
+      ownOutcome === 'miss' ||
+      (isChanged && ownOutcome !== 'upstream' && writes.every((write) => write.key !== key));
+    const fetched = ownOutcome === 'miss' ? event.value : value;
     if (!isFetched) return [];
     return {
       worker,
