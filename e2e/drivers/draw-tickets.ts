@@ -22,8 +22,9 @@ export async function drawTickets(studio: StudioDriver): Promise<void> {
     await studio.newFunction(name);
     await studio.press('ControlOrMeta+a');
     await page.keyboard.insertText(source);
+    // The next function would otherwise follow this one.
+    await page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
   }
-  await page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
   await expect(at('library-item-mail')).toContainText('payment');
   await link('basket-result', 'port-pay-order', 1);
   await link('holdSeat-result', 'port-pay-held', 2);

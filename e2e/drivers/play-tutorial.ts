@@ -86,7 +86,9 @@ async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promi
 async function connect(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { typed } = read('Connect them');
   await studio.page.locator('.react-flow__pane').click({ position: { x: 8, y: 8 } });
-  await studio.link('count', 'greet', typed('visits'));
+  await expect(studio.page.getByRole('group', { name: /^greet/u })).toHaveAccessibleName(
+    new RegExp(`${typed('visits')} from count`, 'u'),
+  );
   await studio.setArgument('count', 'page', typed('home'));
   await studio.setArgument('greet', 'name', typed('Ada'));
   await onPicture('connect');
