@@ -18,9 +18,11 @@ import {
   type Places,
 } from '../../../base/graph/card-graph.ts';
 import { rowsOf } from '../../../base/graph/rows.ts';
-import { tidyLayout } from '../../../base/graph/tidy-layout.ts';
+import type { tidyLayout } from '../../../base/graph/tidy-layout.ts';
+import { whileBusy } from '../../../base/ui/busy.ts';
 import { Sketch } from '../../drawing/sketch.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
+import { showNote } from '../interaction-store.ts';
 import { storeCommand } from '../placement.ts';
 import { layoutRequestOf } from './request-layout.ts';
 
@@ -29,33 +31,35 @@ const FUNCTIONS_MAX = 60;
 
 let last: { readonly request: string; readonly places: Map<string, NodePlace> } | undefined;
 
-/** Most edits leave the lines as they are, so the last result is kept. */
-function rightwardPlacesOf(sketch: Sketch): Places {
+/** Dagre's layout, which is `undefined` while its code loads. */
+type LayOutFunctions = typeof tidyLayout | undefined;
+
+/** Returns the places of a DAG of functions. Most edits leave the lines as they are, so the last are kept. */
+function rightwardPlacesOf(sketch: Sketch, layOut: LayOutFunctions): Places | undefined {
+  if (layOut === undefined || sketch.drawing.cards.length > FUNCTIONS_MAX) return undefined;
   const request = layoutRequestOf(sketch);
   const text = JSON.stringify(request);
-  if (last?.request !== text) last = { request: text, places: new Map(tidyLayout(request)) };
+  if (last?.request !== text) last = { request: text, places: new Map(layOut(request)) };
   const start = last.places.get(sketch.drawing.start.receiver?.id ?? START);
   return start ? new Map(last.places).set(START, start) : last.places;
 }
 
-const isTooLarge = ({ drawing }: Sketch): boolean =>
-  !isLaidOutDownward(drawing) && drawing.cards.length > FUNCTIONS_MAX;
-
 /** Returns how the drawing is laid out, or `undefined` if somebody has arranged it. */
-function automaticLayoutOf(sketch: Sketch): { readonly isCut: boolean } | undefined {
+function automaticLayoutOf(sketch: Sketch, layOut: LayOutFunctions) {
   const { drawing, document } = sketch;
   // A frame holds its cards by their places, so they must not move from under it.
-  const hasFrames = document.notes?.some(({ corner }) => corner !== undefined) === true;
-  if (hasFrames || isTooLarge(sketch)) return undefined;
+  if (document.notes?.some(({ corner }) => corner !== undefined) === true) return undefined;
   const stored = cardPlacesOf(drawing, document.places);
-  if (!isLaidOutDownward(drawing))
-    return isPlacedAt(stored, rightwardPlacesOf(sketch)) ? { isCut: false } : undefined;
+  if (!isLaidOutDownward(drawing)) {
+    const wanted = rightwardPlacesOf(sketch, layOut);
+    return wanted && isPlacedAt(stored, wanted) ? { isCut: false } : undefined;
+  }
   const rows = automaticRowsOf(cardGraphOf(drawing), stored);
   return rows && { isCut: rows.cuts.length > 0 };
 }
 
-function placesOf(sketch: Sketch, isCut: boolean): Places {
-  if (!isLaidOutDownward(sketch.drawing)) return rightwardPlacesOf(sketch);
+function placesOf(sketch: Sketch, isCut: boolean, layOut: LayOutFunctions): Places | undefined {
+  if (!isLaidOutDownward(sketch.drawing)) return rightwardPlacesOf(sketch, layOut);
   const graph = cardGraphOf(sketch.drawing);
   const rows = rowsOf(graph);
   return downwardPlacesOf(graph, isCut ? cutIntoColumns(graph, rows) : rows);
@@ -63,7 +67,7 @@ function placesOf(sketch: Sketch, isCut: boolean): Places {
 
 /** @param getContext returns a sketch with the current functions */
 export const layoutFollowerOf =
-  (getContext: () => Sketch): LayoutFollower =>
+  (getContext: () => Sketch, layOut: LayOutFunctions): LayoutFollower =>
   (before, after, commands) => {
     const isRedrawn = (['nodes', 'edges', 'outputs', 'loose'] as const).some(
       (part) => before[part] !== after[part],
@@ -73,16 +77,29 @@ export const layoutFollowerOf =
     );
     if (!isRedrawn || isByHand) return [];
     const { callees, program } = getContext();
-    const layout = automaticLayoutOf(new Sketch(before, callees, program.functions));
-    const edited = layout && new Sketch(after, callees, program.functions);
-    if (layout === undefined || edited === undefined || isTooLarge(edited)) return [];
-    return [storeCommand(edited.drawing, placesOf(edited, layout.isCut))];
+    const layout = automaticLayoutOf(new Sketch(before, callees, program.functions), layOut);
+    if (layout === undefined) return [];
+    const edited = new Sketch(after, callees, program.functions);
+    const places = placesOf(edited, layout.isCut, layOut);
+    return places ? [storeCommand(edited.drawing, places)] : [];
   };
 
 export function useAutomaticLayout(): void {
   const backend = useBackend();
   useEffect(() => {
-    setLayoutFollower(layoutFollowerOf(() => getSketch(backend)));
-    return () => setLayoutFollower(undefined);
+    let isMounted = true;
+    const follow = (layOut: LayOutFunctions) => {
+      if (isMounted) setLayoutFollower(layoutFollowerOf(() => getSketch(backend), layOut));
+    };
+    follow(undefined);
+    // Screens that only show a DAG share this file's chunk, and must not load Dagre with it.
+    whileBusy(import('../../../base/graph/tidy-layout.ts')).then(
+      (module) => follow(module.tidyLayout),
+      () => showNote('The layout could not be loaded, so new functions are not arranged.'),
+    );
+    return () => {
+      isMounted = false;
+      setLayoutFollower(undefined);
+    };
   }, [backend]);
 }

@@ -34,7 +34,7 @@ export function after(scene: Scene, commands: readonly Command[]): Scene {
   const history = perform(
     startHistory(document),
     { label: '', commands },
-    layoutFollowerOf(() => scene.input.sketch),
+    layoutFollowerOf(() => scene.input.sketch, tidyLayout),
   );
   return sceneAfter(scene, new Sketch(currentDocument(history), callees, []));
 }

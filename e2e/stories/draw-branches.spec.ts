@@ -1,0 +1,57 @@
+/** Story: branches stand side by side, and the editor lays them out until a card is moved. */
+import type { Page } from '@playwright/test';
+import { must } from '@stormglass/core';
+import { BlockDriver } from '../drivers/block-driver.ts';
+import { idle } from '../drivers/idle.ts';
+import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+
+const boxOf = async (page: Page, testId: string) =>
+  must(await page.getByTestId(testId).boundingBox(), `a box of ${testId}`);
+
+test('each outcome of a wait stands above its own card, again after a move and Tidy', async ({
+  studio,
+  page,
+}) => {
+  const block = new BlockDriver(page);
+  await studio.open();
+  await studio.startEmpty();
+  await block.add('Wait');
+  const cards = { Yes: 'put', No: 'put2', 'Timed out': 'put3' };
+  for (const outcome of Object.keys(cards)) {
+    await page.getByTestId(`output-approve-${outcome}`).click();
+    await block.add('Put a key');
+  }
+  async function expectSideBySide(): Promise<void> {
+    await block.fit();
+    const { y } = await boxOf(page, 'node-put');
+    for (const [outcome, id] of Object.entries(cards)) {
+      const label = await boxOf(page, `output-approve-${outcome}`);
+      const card = await boxOf(page, `node-${id}`);
+      expect(card.y).toBe(y);
+      expect(label.x + label.width / 2).toBeGreaterThan(card.x);
+      expect(label.x + label.width / 2).toBeLessThan(card.x + card.width);
+    }
+  }
+  await expectSideBySide();
+  await studio.selectNode('put3');
+  await studio.press('Alt+ArrowDown');
+  await idle(page);
+  expect((await boxOf(page, 'node-put3')).y).toBeGreaterThan((await boxOf(page, 'node-put')).y);
+  await page.getByRole('button', { name: 'Tidy' }).click();
+  await expectSideBySide();
+});
+
+test('New DAG leaves the console empty while the replay moves', async ({ studio, page }) => {
+  const logged: string[] = [];
+  page.on('console', (message) => logged.push(message.text()));
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await studio.open();
+  const picture = page.locator('[data-floors]');
+  await picture.locator('[data-way="cache"]').first().waitFor({ state: 'attached' });
+  // React hides the start page in this way while the editor's code loads.
+  await picture.evaluate((element) => element.setAttribute('style', 'display: none'));
+  const run = await picture.locator('[data-way="line"]').last().getAttribute('data-run');
+  await picture.locator(`[data-run="${run}"]`).first().waitFor({ state: 'detached' });
+  await studio.startEmpty();
+  expect(logged).toEqual([]);
+});
