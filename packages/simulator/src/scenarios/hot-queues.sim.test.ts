@@ -127,12 +127,12 @@ test.each(CROSSED)(
   '[VAL16] the %s waits until the value of its %s is durable',
   async (exit, read) => {
     const [type, leave] = exits[exit];
-    function* mixed(kind) {
+    function* mixed(_key, kind) {
       return yield* kind === 'exit' ? leave(yield* reads[read]()) : increment();
     }
     const clients = crowd('mixed', 'lww').slice(0, 6);
     clients[5][2] = {
-      ...calling('mixed', 'exit', 'lww', ['exit']),
+      ...calling('mixed', 'exit', 'lww', ['n', 'exit']),
       ...(exit === 'chunk' && { streams: true }),
     };
     const [saved, left] = [new Set(), []];
@@ -201,13 +201,14 @@ test('[VAL17] two hot keys of one function are told apart by its arguments', asy
 });
 
 test('[VAL17] a run that needs another key leaves a queue that stands still', async () => {
-  function* slowCount(key, workMs) {
-    yield* increment(key);
-    if (workMs !== null) yield* work(workMs);
+  // No argument names the other key, so the prediction for its run is wrong.
+  function* slowCount(_key, kind) {
+    yield* increment(kind === 'other' ? 'm' : 'n');
+    if (kind === 'holder') yield* work(4_000);
   }
   const clients = crowd('slowCount', 'lww');
-  clients[0][2] = calling('slowCount', 'holder', 'lww', ['n', 4_000]);
-  clients[9][2] = calling('slowCount', 'other', 'lww', ['m']);
+  clients[0][2] = calling('slowCount', 'holder', 'lww', ['n', 'holder']);
+  clients[9][2] = calling('slowCount', 'other', 'lww', ['n', 'other']);
   const { answers, failures } = await play({ clients, scripts: { slowCount } });
   const [holder, other] = ['holder', 'other'].map((name) =>
     answers.find(({ invocation }) => invocation === name),
@@ -221,13 +222,13 @@ test.each([
   ['only works', false, 2_000],
   ['sends a request', true, 500],
 ])('[VAL17] a long run that %s gives up the locks that it does not need', async (_, posts, ms) => {
-  function* mixed(kind) {
+  function* mixed(_key, kind) {
     if (kind !== 'long') return yield* increment();
     if (posts) yield* fetchUrl(0, 'POST', 'https://example.com/');
     return yield* work(4_000);
   }
   const clients = crowd('mixed', 'lww');
-  clients[0] = [...clients[0].slice(0, 2), calling('mixed', 'long', 'lww', ['long'])];
+  clients[0] = [...clients[0].slice(0, 2), calling('mixed', 'long', 'lww', ['n', 'long'])];
   const { answers, failures } = await play({ clients, scripts: { mixed } });
   expect([failures, answers.at(-1).invocation]).toEqual([[], 'long']);
   expect(answers.at(-2).atUs - answers[0].atUs).toBeLessThan(1_000 * ms);

@@ -1,7 +1,10 @@
 /**
  * Predicts the locks of new runs, for a function or DAG whose runs keep losing on the same keys
- * (docs/internals/commits.md#hot-keys). Such a run queues at once, since its first attempt would lose too.
- * A wrong prediction costs a wait, and never changes an outcome.
+ * (docs/internals/commits.md#predicted-locks). Such a run queues immediately, since its first attempt would
+ * lose too. A wrong prediction costs a wait, and never changes an outcome.
+ *
+ * `LossStreak` says which keys a run will need. This class decides whether those keys are busy enough to
+ * queue for, and limits how long a run that may not need its locks can wait for them or hold them.
  */
 import {
   type Dependencies,
@@ -10,160 +13,241 @@ import {
   type Key,
   lockOf,
 } from '@stormglass/core';
-import { LOCK_STALL_MS, PREDICTED_RUNS_MAX, PREDICTION_LOSSES_MIN } from '../../limits.ts';
+import { LOCK_STALL_MS, PREDICTED_HOLD_MS_MIN, PREDICTED_RUNS_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { FunctionQueue } from '../queue/function-queue.ts';
 import { isDecided } from '../state/attempt.ts';
 import type { LostValidations } from '../state/contention.ts';
 import type { Invocation } from '../state/invocation.ts';
+import { type ArgumentWords, argumentWordsOf } from './key-patterns.ts';
+import { LossStreak, type PredictedLocks } from './loss-streak.ts';
 
-/** A prediction ends after so many runs in a row that had no need of it. */
-const UNNEEDED_RUNS_MAX = 8;
-/** For each function queue, the losses of so many different arguments are counted. */
+/** A function's losses are kept this long, since bursts have pauses, as between the questions of a quiz. */
+const CONTENTION_TTL_MS = 60_000;
+/** A key stays hot until this many runs in a row have come to it alone. */
+const LONE_RUNS_MAX = 8;
+/** For each function queue, this many hot keys are remembered. */
+const HOT_KEYS_MAX = 1_024;
+/** For each function queue, the losses of this many different arguments are counted. */
 const ARGUMENT_SETS_MAX = 64;
 /** Longer arguments seldom repeat. */
 const ARGUMENTS_LENGTH_MAX = 512;
+/** A predicted run may hold its locks this many times as long as recent runs that needed them. */
+const HOLD_FACTOR = 4;
+/** The longest recent hold shrinks by this factor with each run. */
+const HOLD_DECAY = 0.99;
 
-/** The recent losses of a function queue's runs, or of those with the same arguments. */
-interface Streak {
-  /** The locks that all these runs have needed. */
-  lost: LostValidations;
-  losses: number;
-  /** From so many losses on it predicts. Each wrong prediction doubles that. */
-  lossesMin: number;
-  unneededRuns: number;
-  /** Its predicted runs that have not ended. */
-  underWay: number;
-}
-
+/** What is known about the conflicts of one function queue. */
 interface Contended {
-  ofAll: Streak | undefined;
-  /** The one that has lost longest ago comes first. */
-  readonly byArguments: Map<string, Streak>;
-  /** When a run of the function queue has last lost, and when one has last got its locks. */
-  lostUs: number;
-  lockedUs: number;
+  readonly ofAll: LossStreak;
+  /** The streak that has lost longest ago comes first. */
+  readonly byArguments: Map<string, LossStreak>;
+  /** For each hot key, how many more runs may come alone before it is cold. The oldest comes first. */
+  readonly hotKeys: Map<Key, number>;
+  /** The runs in progress that a streak expects at each key. */
+  readonly queues: Map<Key, KeyQueue>;
+  /** When each run has received its locks. */
+  readonly lockedUs: WeakMap<Invocation, number>;
+  /** The longest recent time from receiving locks to a result that needed them. */
+  holdMs: number | undefined;
+  /** When a run last lost or received locks. */
+  activeUs: number;
 }
 
-interface Predicted {
-  readonly streak: Streak;
-  /** No other run of the streak was under way when it came. */
-  readonly wasAlone: boolean;
-  cancelTimeout: Cancel;
+interface KeyQueue {
+  readonly runs: Set<Expected>;
+  /** When a run of the function last received this lock. */
+  movedUs: number;
+}
+
+/** A run that a streak expects at a key. It takes the predicted locks unless it came alone to a cold key. */
+interface Expected {
+  readonly invocation: Invocation;
+  readonly contended: Contended;
+  readonly streak: LossStreak;
+  readonly locks: PredictedLocks;
+  readonly queue: KeyQueue;
+  cancelTimeout: Cancel | undefined;
 }
 
 interface LockPredictionsOptions {
   readonly ports: Pick<Ports, 'clock' | 'timers'>;
   readonly functionQueueOf: (invocation: Invocation) => FunctionQueue;
-  /**
-   * Has the run go on without its predicted locks. It may not need them, and then must neither wait for them
-   * nor hold them for long.
-   */
+  /** Makes the run continue without its predicted locks. */
   readonly drop: (invocation: Invocation) => void;
 }
 
 export class LockPredictions {
   readonly #options: LockPredictionsOptions;
   readonly #byFunctionQueue = new WeakMap<FunctionQueue, Contended>();
-  readonly #predicted = new InFlightMap<InvocationId, Predicted>();
+  readonly #expected = new InFlightMap<InvocationId, Expected>();
 
   constructor(options: LockPredictionsOptions) {
     this.#options = options;
   }
 
   close(): void {
-    for (const { cancelTimeout } of this.#predicted.values()) cancelTimeout();
+    for (const { cancelTimeout } of this.#expected.values()) cancelTimeout?.();
   }
 
-  /** Whether the run should take locks before its attempt. */
-  has(invocation: Invocation): boolean {
-    return this.#streakFor(invocation) !== undefined;
+  /** Whether the run has to wait because too many runs already queue for its predicted locks. */
+  isQueueFull(invocation: Invocation): boolean {
+    const prediction = this.#predict(invocation);
+    const queue = prediction?.contended.queues.get(prediction.locks.mainKey);
+    return queue !== undefined && queue.runs.size >= PREDICTED_RUNS_MAX;
   }
 
-  /** Returns the locks that the run takes first, or `undefined` if too many runs wait for them already. */
+  /** Returns the locks that the run takes before its attempt. `undefined` if none, or if their queue is full. */
   enter(invocation: Invocation): LostValidations | undefined {
-    const streak = this.#streakFor(invocation);
-    if (streak === undefined || streak.underWay >= PREDICTED_RUNS_MAX) return undefined;
-    const cancelTimeout = this.#startStallTimeout(invocation);
-    this.#predicted.set(invocation.id, { streak, wasAlone: streak.underWay === 0, cancelTimeout });
-    streak.underWay += 1;
-    return { ...streak.lost, count: 0, isPredicted: true };
+    const prediction = this.#predict(invocation);
+    if (prediction === undefined) return undefined;
+    const { queues, hotKeys } = prediction.contended;
+    const { mainKey, keys } = prediction.locks;
+    const queue = queues.get(mainKey) ?? { runs: new Set(), movedUs: this.#nowUs() };
+    if (queue.runs.size >= PREDICTED_RUNS_MAX) return undefined;
+    const loneRunsLeft = queue.runs.size > 0 ? LONE_RUNS_MAX : (hotKeys.get(mainKey) ?? 0) - 1;
+    const expected: Expected = { ...prediction, invocation, queue, cancelTimeout: undefined };
+    queues.set(mainKey, queue);
+    queue.runs.add(expected);
+    this.#expected.set(invocation.id, expected);
+    if (loneRunsLeft < 0) {
+      hotKeys.delete(mainKey);
+      return undefined;
+    }
+    setNewest(hotKeys, mainKey, loneRunsLeft, HOT_KEYS_MAX);
+    this.#watchWait(expected);
+    return { count: 0, hasHeldRequest: false, key: mainKey, keys, isPredicted: true };
   }
 
   /** Call when the run has ended. */
-  leave({ id }: Invocation): void {
-    const predicted = this.#predicted.size === 0 ? undefined : this.#predicted.get(id);
-    if (predicted === undefined) return;
-    this.#predicted.delete(id);
-    predicted.cancelTimeout();
-    predicted.streak.underWay -= 1;
+  leave(invocation: Invocation): void {
+    const expected = this.#expectedOf(invocation);
+    if (expected === undefined) return;
+    this.#expected.delete(invocation.id);
+    expected.cancelTimeout?.();
+    const { contended, queue, locks } = expected;
+    queue.runs.delete(expected);
+    if (queue.runs.size === 0) contended.queues.delete(locks.mainKey);
   }
 
-  onLocked(invocation: Invocation): void {
-    const predicted = this.#predicted.get(invocation.id);
-    predicted?.cancelTimeout();
-    if (predicted !== undefined)
-      predicted.cancelTimeout = this.#options.ports.timers.after(LOCK_STALL_MS, () =>
-        this.giveUp(invocation),
-      );
-    const contended = this.#byFunctionQueue.get(this.#options.functionQueueOf(invocation));
-    if (contended !== undefined) contended.lockedUs = this.#options.ports.clock.nowUs();
+  onLocked(invocation: Invocation, keys: ReadonlySet<Key>): void {
+    const expected = this.#expectedOf(invocation);
+    const contended = expected?.contended ?? this.#contendedOf(invocation);
+    if (contended === undefined) return;
+    const nowUs = this.#nowUs();
+    contended.activeUs = nowUs;
+    contended.lockedUs.set(invocation, nowUs);
+    for (const key of keys) {
+      const queue = contended.queues.get(key);
+      if (queue !== undefined) queue.movedUs = nowUs;
+    }
+    if (expected !== undefined && hasPredictedLocks(invocation))
+      this.#after(expected, holdLimitMsOf(contended), () => this.giveUp(invocation));
   }
 
   /** Ends the run's prediction as a wrong one, unless the run has come to need its locks. */
   giveUp(invocation: Invocation): void {
-    const streak = this.#predicted.get(invocation.id)?.streak;
-    if (streak === undefined || invocation.contention.lost?.isPredicted !== true) return;
-    if (isDecided(invocation.attempt)) return;
-    noteWrong(streak);
+    const expected = this.#expectedOf(invocation);
+    if (expected === undefined || !hasPredictedLocks(invocation)) return;
+    expected.streak.endAsWrong();
+    this.#releaseQueue(expected);
     this.#options.drop(invocation);
   }
 
   onLost(invocation: Invocation, lost: LostValidations): void {
-    const { ports, functionQueueOf } = this.#options;
-    const nowUs = ports.clock.nowUs();
-    const contended = this.#contendedOf(invocation) ?? {
-      ofAll: undefined,
-      byArguments: new Map<string, Streak>(),
-      lostUs: nowUs,
-      lockedUs: nowUs,
-    };
-    this.#byFunctionQueue.set(functionQueueOf(invocation), contended);
-    contended.lostUs = nowUs;
-    contended.ofAll = withLoss(contended.ofAll, lost);
-    const { byArguments } = contended;
+    const contended = this.#contendedOf(invocation) ?? newContended();
+    this.#byFunctionQueue.set(this.#options.functionQueueOf(invocation), contended);
+    contended.activeUs = this.#nowUs();
+    setNewest(contended.hotKeys, lost.key, LONE_RUNS_MAX, HOT_KEYS_MAX);
+    const words = argumentWordsOf(invocation);
+    contended.ofAll.onLost(lost, words);
     const text = argumentsTextOf(invocation);
     if (text === undefined) return;
-    const streak = withLoss(byArguments.get(text), lost);
-    byArguments.delete(text);
-    byArguments.set(text, streak);
-    const [oldest = text] = byArguments.keys();
-    if (byArguments.size > ARGUMENT_SETS_MAX) byArguments.delete(oldest);
+    const streak = contended.byArguments.get(text) ?? new LossStreak();
+    streak.onLost(lost, words);
+    setNewest(contended.byArguments, text, streak, ARGUMENT_SETS_MAX);
   }
 
   /**
-   * Checks the predictions against an attempt whose functions have ended.
-   * @param validatedOf the versions that it has to validate
-   * @param written absent if it has failed
+   * Checks the predictions against an attempt whose functions have ended. An attempt that has not needed its
+   * predicted locks gives them up here, so that nobody waits for its commit.
+   * @param validatedOf the versions that the attempt has to validate
+   * @param written absent if the attempt has failed
    */
   onResult(
     invocation: Invocation,
     validatedOf: () => Dependencies | undefined,
     written?: ReadonlyMap<Key, unknown>,
   ): void {
-    const contended = this.#contendedOf(invocation);
+    const expected = this.#expectedOf(invocation);
+    const contended = expected?.contended ?? this.#contendedOf(invocation);
     if (contended === undefined) return;
-    const locks = new Set(validatedOf()?.keys().map(lockOf));
-    const wasAlone = this.#predicted.get(invocation.id)?.wasAlone === true;
-    for (const streak of [contended.ofAll, ofArguments(contended, invocation)]) {
-      if (streak === undefined) continue;
-      const { keys } = streak.lost;
-      if (!keys.isSubsetOf(locks)) noteWrong(streak);
-      else if (!wasAlone && keys.values().some((key) => written?.has(key) === true))
-        streak.unneededRuns = 0;
-      else noteUnneeded(streak);
+    const needed = new Set(validatedOf()?.keys().map(lockOf));
+    const words = argumentWordsOf(invocation);
+    const wasPredicting = expected?.streak.predicts === true;
+    for (const streak of streaksOf(contended, invocation)) streak.onResult(needed, words);
+    const locks = invocation.contention.lost?.keys;
+    if (locks === undefined) return;
+    const hasNeededLocks = !locks.isDisjointFrom(needed);
+    if (hasNeededLocks) this.#recordHold(contended, invocation);
+    if (expected === undefined || !hasPredictedLocks(invocation)) return;
+    if (hasNeededLocks) {
+      expected.streak.onHit(locks.values().some((key) => written?.has(key) === true));
+      return;
     }
+    if (wasPredicting && !expected.streak.predicts) this.#releaseQueue(expected);
+    this.#options.drop(invocation);
+  }
+
+  #predict(invocation: Invocation): Pick<Expected, 'contended' | 'streak' | 'locks'> | undefined {
+    const contended = this.#contendedOf(invocation);
+    if (contended === undefined || !mayBePredicted(invocation)) return undefined;
+    if (this.#expected.has(invocation.id)) return undefined;
+    let words: ArgumentWords | undefined;
+    for (const streak of streaksOf(contended, invocation)) {
+      if (!streak.predicts) continue;
+      const locks = streak.locksFor((words ??= argumentWordsOf(invocation)));
+      if (locks !== undefined) return { contended, streak, locks };
+    }
+    return undefined;
+  }
+
+  /** Lets the runs behind a wrong prediction continue without locks, since each might hold them in vain. */
+  #releaseQueue({ queue, invocation: first }: Expected): void {
+    for (const expected of queue.runs) {
+      const { invocation } = expected;
+      if (invocation === first || !hasPredictedLocks(invocation)) continue;
+      // A timer does it, because dropping a run dispatches others, and the caller is in the middle of a run.
+      this.#after(expected, 0, () => {
+        if (hasPredictedLocks(invocation)) this.#options.drop(invocation);
+      });
+    }
+  }
+
+  /** Keeps the run waiting for as long as the queue of its key moves. */
+  #watchWait(expected: Expected): void {
+    this.#after(expected, LOCK_STALL_MS, () => {
+      const stillMs = (this.#nowUs() - expected.queue.movedUs) / 1_000;
+      if (stillMs >= LOCK_STALL_MS) this.giveUp(expected.invocation);
+      else this.#watchWait(expected);
+    });
+  }
+
+  #recordHold(contended: Contended, invocation: Invocation): void {
+    const lockedUs = contended.lockedUs.get(invocation);
+    if (lockedUs === undefined) return;
+    const heldMs = (this.#nowUs() - lockedUs) / 1_000;
+    contended.holdMs = Math.max(heldMs, (contended.holdMs ?? 0) * HOLD_DECAY);
+  }
+
+  #after(expected: Expected, delayMs: number, then: () => void): void {
+    expected.cancelTimeout?.();
+    expected.cancelTimeout = this.#options.ports.timers.after(delayMs, then);
+  }
+
+  #expectedOf({ id }: Invocation): Expected | undefined {
+    return this.#expected.size === 0 ? undefined : this.#expected.get(id);
   }
 
   /** A function queue is forgotten once its runs have neither lost nor queued for a while. */
@@ -171,35 +255,25 @@ export class LockPredictions {
     const functionQueue = this.#options.functionQueueOf(invocation);
     const contended = this.#byFunctionQueue.get(functionQueue);
     if (contended === undefined) return undefined;
-    if (!this.#isLongAgo(Math.max(contended.lostUs, contended.lockedUs))) return contended;
+    if (this.#nowUs() - contended.activeUs < CONTENTION_TTL_MS * 1_000) return contended;
     this.#byFunctionQueue.delete(functionQueue);
     return undefined;
   }
 
-  #isLongAgo(timeUs: number): boolean {
-    return this.#options.ports.clock.nowUs() - timeUs >= LOCK_STALL_MS * 1_000;
-  }
-
-  #streakFor(invocation: Invocation): Streak | undefined {
-    const contended = this.#contendedOf(invocation);
-    if (contended === undefined || !mayBePredicted(invocation)) return undefined;
-    if (this.#predicted.has(invocation.id)) return undefined;
-    return [contended.ofAll, ofArguments(contended, invocation)].find(
-      (streak) => streak !== undefined && predicts(streak),
-    );
-  }
-
-  /** The run waits for as long as other runs of its function get their locks. */
-  #startStallTimeout(invocation: Invocation): Cancel {
-    return this.#options.ports.timers.after(LOCK_STALL_MS, () => {
-      const predicted = this.#predicted.get(invocation.id);
-      if (predicted === undefined) return;
-      if (this.#isLongAgo(this.#contendedOf(invocation)?.lockedUs ?? -Infinity))
-        this.giveUp(invocation);
-      else predicted.cancelTimeout = this.#startStallTimeout(invocation);
-    });
+  #nowUs(): number {
+    return this.#options.ports.clock.nowUs();
   }
 }
+
+const newContended = (): Contended => ({
+  ofAll: new LossStreak(),
+  byArguments: new Map(),
+  hotKeys: new Map(),
+  queues: new Map(),
+  lockedUs: new WeakMap(),
+  holdMs: undefined,
+  activeUs: 0,
+});
 
 /** A dry run must hold up no other run, and the others wait for their neighbours in another way. */
 const mayBePredicted = ({ contention, request, plan }: Invocation): boolean =>
@@ -208,37 +282,25 @@ const mayBePredicted = ({ contention, request, plan }: Invocation): boolean =>
   request.startedWith === undefined &&
   !plan.limits.isSerial;
 
-const predicts = ({ losses, lossesMin }: Streak): boolean => losses >= lossesMin;
+/** Whether the run holds or waits for locks that nothing has shown it to need. */
+const hasPredictedLocks = ({ contention, attempt }: Invocation): boolean =>
+  contention.lost?.isPredicted === true && !isDecided(attempt);
 
-function withLoss(before: Streak | undefined, lost: LostValidations): Streak {
-  const streak = before ?? {
-    lost,
-    losses: 0,
-    lossesMin: PREDICTION_LOSSES_MIN,
-    unneededRuns: 0,
-    underWay: 0,
-  };
-  const keys = streak.lost.keys.intersection(lost.keys);
-  const goesOn = streak.losses > 0 && keys.has(lost.key);
-  streak.lost = goesOn ? { ...lost, keys } : lost;
-  streak.losses = goesOn ? streak.losses + 1 : 1;
-  streak.unneededRuns = 0;
-  return streak;
+const holdLimitMsOf = ({ holdMs = Infinity }: Contended): number =>
+  Math.min(LOCK_STALL_MS, Math.max(PREDICTED_HOLD_MS_MIN, HOLD_FACTOR * holdMs));
+
+/** Sets an entry as the newest of the map, and evicts the oldest if the map has grown too large. */
+function setNewest<Value>(map: Map<string, Value>, key: string, value: Value, sizeMax: number) {
+  map.delete(key);
+  map.set(key, value);
+  const [oldest = key] = map.keys();
+  if (map.size > sizeMax) map.delete(oldest);
 }
 
-function noteWrong(streak: Streak): void {
-  if (predicts(streak)) streak.lossesMin *= 2;
-  streak.losses = 0;
-}
-
-function noteUnneeded(streak: Streak): void {
-  streak.unneededRuns += 1;
-  if (streak.unneededRuns >= UNNEEDED_RUNS_MAX) streak.losses = 0;
-}
-
-function ofArguments({ byArguments }: Contended, invocation: Invocation): Streak | undefined {
+function streaksOf({ ofAll, byArguments }: Contended, invocation: Invocation): LossStreak[] {
   const text = byArguments.size === 0 ? undefined : argumentsTextOf(invocation);
-  return text === undefined ? undefined : byArguments.get(text);
+  const ofArguments = text === undefined ? undefined : byArguments.get(text);
+  return ofArguments === undefined ? [ofAll] : [ofAll, ofArguments];
 }
 
 function argumentsTextOf({ request }: Invocation): string | undefined {

@@ -319,7 +319,7 @@ export class Invocations {
     const { plan, attempt, contention } = invocation;
     const nowMs = this.#ports.clock.nowUs() / 1_000;
     if (functionQueue.isHeldByStorage(nowMs)) return undefined;
-    if (this.#parts.predictions.has(invocation)) {
+    if (this.#parts.predictions.isQueueFull(invocation)) {
       functionQueue.noteHeldByLocks(nowMs);
       return undefined;
     }
@@ -770,7 +770,7 @@ export class Invocations {
   ): void {
     const { early, predictions, watch } = this.#parts;
     const nowUs = this.#ports.clock.nowUs();
-    predictions.onLocked(invocation);
+    predictions.onLocked(invocation, lost.keys);
     this.#require(invocation, versions);
     if (early.isAhead(invocation)) {
       if (!invocation.attempt.results.hasAllSinks) watch.begin(invocation, LOCK_PROBE_MS);
