@@ -70,6 +70,19 @@ const needleOf = (text: string): string =>
     '',
   );
 
+/** JSON can escape these characters only as `\u00…`. */
+const PLAIN_HEAD = /^[\w.,:;=+%~@-]+$/u;
+const UNICODE_ESCAPE = String.raw`\u00`;
+
+/**
+ * The text's whole head, if only {@link UNICODE_ESCAPE} can change it. That tells a cookie such as
+ * `player=ann.1f…` from a key such as `seat:ann`, which {@link needleOf} alone cannot.
+ */
+function plainNeedleOf(text: string): string {
+  const head = text.slice(0, HEAD_LENGTH);
+  return PLAIN_HEAD.test(head) ? head : needleOf(text);
+}
+
 /** The index after the string that begins at `start`, or -1 if the text ends first. */
 function endOfString(json: string, start: number): number {
   for (let at = json.indexOf('"', start + 1); at !== -1; at = json.indexOf('"', at + 1)) {
@@ -102,6 +115,7 @@ export class Mask {
   readonly #distinct: ReadonlySet<Masked>;
   readonly #needles: readonly string[];
   readonly #pattern: RegExp | undefined;
+  #plainNeedles: readonly string[] | undefined;
 
   constructor(masked: readonly Masked[]) {
     this.#masked = masked.filter(([text]) => text !== '');
@@ -118,7 +132,10 @@ export class Mask {
 
   /** A quick test, which holds however often the text is escaped as JSON. */
   mayBeIn(text: string): boolean {
-    return this.#pattern?.test(text) ?? this.#needles.some((needle) => text.includes(needle));
+    const has = (needle: string): boolean => text.includes(needle);
+    if (!(this.#pattern?.test(text) ?? this.#needles.some(has))) return false;
+    this.#plainNeedles ??= [...new Set(this.#masked.map(([value]) => plainNeedleOf(value)))];
+    return this.#plainNeedles.some(has) || has(UNICODE_ESCAPE);
   }
 
   /** @param mayBeCut whether the text may end in the middle of a value */

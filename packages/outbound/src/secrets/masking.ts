@@ -201,10 +201,14 @@ export class Masking implements RunMasking {
       (kind === RUN_LINE || kind.startsWith('function.') || kind === 'invocation.finished');
     if (masks.length === 0 && !bodies) return entry;
     const entries = entriesOf(entry);
-    const texts = entries.map((part) =>
-      JSON.stringify(maskFields(part.event(), '', masks, bodies)),
-    );
-    if (entries.every((part, index) => part.text() === texts[index])) return entry;
+    const changed = entries.map((part) => {
+      // Parsing is the main cost, and few events of a run line hold a credential.
+      if (!bodies && !masks.some((mask) => mask.mayBeIn(part.rawText()))) return undefined;
+      const partText = JSON.stringify(maskFields(part.event(), '', masks, bodies));
+      return partText === part.text() ? undefined : partText;
+    });
+    if (changed.every((partText) => partText === undefined)) return entry;
+    const texts = entries.map((part, index) => changed[index] ?? part.text());
     const text = joinedText(entry, entries, texts);
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
     const masked = encodedEntry({ ...head, text }, worker ?? '');
