@@ -91,6 +91,8 @@ export function mockOutbound(
       return outcomeOf(() => ask(request)).finally(end);
     },
     hmac: (space, request) =>
-      outcomeOf(() => hmacOf(request, valueOf, (name) => unsignedPlaceholderOf(space, name))),
+      outcomeOf(() => ({
+        hex: hmacOf(request, valueOf, (name) => unsignedPlaceholderOf(space, name)),
+      })),
   };
 }

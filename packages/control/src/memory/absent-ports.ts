@@ -20,6 +20,7 @@ export const NO_SECRETS: RunMasking = {
   isReady: true,
   whenReady: async () => undefined,
   readable: undefined,
+  secretsStamp: undefined,
   withPlaceholders: same,
   beginRun: nothing,
   endRun: nothing,

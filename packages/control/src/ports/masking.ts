@@ -19,6 +19,8 @@ export interface RunMasking {
   readonly whenReady: () => Promise<Failure | undefined>;
   /** The values that functions get. `undefined` if there are none. */
   readonly readable: ReadableSecrets | undefined;
+  /** Differs for each state of each space's secrets. `undefined` if there are none. */
+  readonly secretsStamp: string | undefined;
   /** The arguments with placeholders for the values of secrets that functions may not read. */
   readonly withPlaceholders: (args: ArgumentMap) => ArgumentMap;
   /** Holds from now until a while after `endRun`. */

@@ -50,6 +50,7 @@ export interface BoundRequest extends Omit<
   | 'sharesKey'
   | 'savesCheckpoint'
   | 'secrets'
+  | 'secretsStamp'
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
@@ -250,6 +251,7 @@ export function requestOf(
     target: nameOf(request.target),
     sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),
     secrets: masking.readable,
+    secretsStamp: masking.secretsStamp,
   };
 }
 

@@ -32,7 +32,7 @@ import {
   maskKeyedRequests,
   type ReadableSecrets,
 } from '@stormglass/runtime';
-import type { OpenSecret, Secrets } from './secrets.ts';
+import { type OpenSecret, type Secrets, stampOf } from './secrets.ts';
 
 type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
 
@@ -150,6 +150,11 @@ export class Masking implements RunMasking {
   /** The values that functions get. `undefined` if there are none. */
   get readable(): ReadableSecrets | undefined {
     return this.#current().readable;
+  }
+
+  get secretsStamp(): string | undefined {
+    const { secrets } = this.#current();
+    return secrets.length === 0 ? undefined : stampOf(secrets);
   }
 
   /** The arguments with placeholders for the values of secrets that functions may not read. */

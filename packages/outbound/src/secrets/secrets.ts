@@ -2,6 +2,7 @@
  * The secrets of a space. Their values are encrypted in the store and in the tables' copies. Of all
  * workers' calls only those of the space get any, and only the readable ones.
  */
+import { randomUUID } from 'node:crypto';
 import type { SecretDetail } from '@stormglass/contract';
 import {
   boundReached,
@@ -50,6 +51,15 @@ export function valueOfSecret(secrets: readonly OpenSecret[], name: string): str
     'fetch-failed',
     `The secret ${name} cannot be used. ${value.failure.detail}`,
   );
+}
+
+const stamps = new WeakMap<readonly OpenSecret[], string>();
+
+/** A random label for one result of {@link Secrets.opened}, under which workers remember signatures. */
+export function stampOf(secrets: readonly OpenSecret[]): string {
+  let stamp = stamps.get(secrets);
+  if (stamp === undefined) stamps.set(secrets, (stamp = randomUUID()));
+  return stamp;
 }
 
 const detailOf = (name: string, { hosts, readable }: SecretRecord): SecretDetail => ({

@@ -127,7 +127,7 @@ export function connectOutbound(
     hmac: async (space, request) => {
       const result = await outbound.hmac(space, request);
       return result.ok
-        ? { type: 'hmac', hex: result.value }
+        ? { type: 'hmac', ...result.value }
         : { type: 'error', code: result.code, message: result.message };
     },
   });

@@ -9,7 +9,7 @@ import { hmacOf } from '../secrets/hmac.ts';
 import { isHarmlessAmong } from '../base/host-pattern.ts';
 import type { OutboundHosts } from './outbound-hosts.ts';
 import type { ProxySettings } from '../network/proxies.ts';
-import { type Secrets, valueOfSecret } from '../secrets/secrets.ts';
+import { type Secrets, stampOf, valueOfSecret } from '../secrets/secrets.ts';
 import type { Sender } from '../network/sender.ts';
 
 export interface OutboundSettings {
@@ -71,7 +71,8 @@ export class ServerOutbound implements Outbound {
     this.#withSettings(space, async ({ secrets }) => {
       const opened = secrets.opened(true);
       const valueOf = (name: string): string => valueOfSecret(opened, name);
-      return { ok: true, value: hmacOf(request, valueOf, secrets.placeholderOf) };
+      const hex = hmacOf(request, valueOf, secrets.placeholderOf);
+      return { ok: true, value: { hex, secretsStamp: stampOf(opened) } };
     });
 
   async close(): Promise<void> {

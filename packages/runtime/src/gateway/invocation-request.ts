@@ -23,6 +23,7 @@ export type RunOptions = Omit<
   | 'sharesKey'
   | 'savesCheckpoint'
   | 'secrets'
+  | 'secretsStamp'
   | 'program'
   | 'isAccepted'
   | 'earlier'

@@ -82,5 +82,11 @@ export interface Outbound {
   /** Whether the owner has listed this host of a URL, with its port if it has one, as harmless. */
   readonly isHarmless?: ((space: SpaceId, host: string) => boolean) | undefined;
   /** An HMAC with the secret's value as the key, encoded as the request's options say. */
-  readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<OutboundResult<string>>;
+  readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<OutboundResult<Signature>>;
+}
+
+interface Signature {
+  readonly hex: string;
+  /** The state of the secrets with which it was made. Without it, no worker remembers the signature. */
+  readonly secretsStamp?: string;
 }

@@ -94,6 +94,8 @@ const executorStart = z.object({
   /** `Clock.controllerAheadMs` of the scheduler, as the attempt begins. */
   controllerAheadMs: z.number().optional(),
   secrets: readableSecrets.optional(),
+  /** As in `scheduler.invoke`. */
+  secretsStamp: z.string().optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
   /** As in `scheduler.invoke`. */

@@ -480,6 +480,8 @@ const schedulerInvoke = z.object({
   /** The runs that have started together with this one. It commits only when they have done their work. */
   startedWith: z.array(z.string()).readonly().optional(),
   secrets: readableSecrets.optional(),
+  /** The state of the space's secrets as the run began. The run finds only signatures made with it. */
+  secretsStamp: z.string().optional(),
   /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   /** Likewise for a status of 400 to 499, after which the run succeeds either way. */

@@ -35,6 +35,7 @@ import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
 import { keyOfRequest } from '../attempt/request-keys.ts';
 import { noteItemsReported, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
+import { SignatureCache } from './signature-cache.ts';
 
 type Answer = MessageOf<
   | 'executor.fetched'
@@ -93,6 +94,8 @@ const INTERRUPTED = {
   replayed: false,
 } as const;
 
+/** A call that has run for longer gets no remembered signature, so that it notices a rotation. */
+const STAMP_TRUSTED_MS = 1_000;
 const MEGABYTE = 1024 * 1024;
 /** More than HTTP servers commonly take. */
 const HEAD_LENGTH_MAX = 128 * 1024;
@@ -134,11 +137,13 @@ export class OutboundCalls {
   readonly #fetches = new Map<Call, Fetches>();
   /** The numbers of each call's unanswered requests other than `fetch`. */
   readonly #asks = new Map<Call, Set<number>>();
+  readonly #signatures: SignatureCache;
 
   constructor(ports: Ports, from: Address, incarnation: number) {
     this.#ports = ports;
     this.#from = from;
     this.#requests = new Requests(ports, incarnation);
+    this.#signatures = new SignatureCache(ports.timers);
   }
 
   fetch(
@@ -234,9 +239,27 @@ export class OutboundCalls {
 
   /** `then` does not run once the call has ended. */
   hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
+    const { secretsStamp } = call.local.start;
+    const isFresh = this.#ports.clock.nowUs() - call.startedUs < STAMP_TRUSTED_MS * 1_000;
+    const known =
+      secretsStamp !== undefined && isFresh
+        ? this.#signatures.get(secretsStamp, request)
+        : undefined;
+    if (known !== undefined) {
+      then({ type: 'hmac', hex: known });
+      return;
+    }
     this.#ask(call, { ...request, type: 'hmac' }, (answer) => {
-      if (answer.type === 'executor.signed') then(answer.outcome);
+      if (answer.type !== 'executor.signed') return;
+      const { outcome } = answer;
+      if (outcome.type === 'hmac' && outcome.secretsStamp !== undefined)
+        this.#signatures.set(outcome.secretsStamp, request, outcome.hex);
+      then(outcome);
     });
+  }
+
+  close(): void {
+    this.#signatures.clear();
   }
 
   /** @param node a wait of the DAG that the call stands in */

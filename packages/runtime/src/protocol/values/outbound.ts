@@ -62,8 +62,13 @@ export const fetchOutcome = z.discriminatedUnion('type', [fetchResponse, outboun
 export type FetchOutcome = z.infer<typeof fetchOutcome>;
 
 export const hmacOutcome = z.discriminatedUnion('type', [
-  /** `hex` is in base64 if the request's options say so. */
-  z.object({ type: z.literal('hmac'), hex: z.string() }),
+  z.object({
+    type: z.literal('hmac'),
+    /** In base64 if the request's options say so. */
+    hex: z.string(),
+    /** The state of the space's secrets with which it was signed. Without it, no worker remembers it. */
+    secretsStamp: z.string().optional(),
+  }),
   outboundError,
 ]);
 export type HmacOutcome = z.infer<typeof hmacOutcome>;

@@ -141,6 +141,7 @@ export class Dispatcher {
         arrivedUs: plan.hasTimedNodes ? invocation.time.startedUs : undefined,
         ...(controllerAheadMs !== undefined && { controllerAheadMs }),
         secrets: request.secrets,
+        ...(request.secretsStamp !== undefined && { secretsStamp: request.secretsStamp }),
         store: request.store,
         isDryRun: request.isDryRun,
         ...(request.hold && { holds: request.hold.send === undefined ? 'all' : 'all-but-one' }),
