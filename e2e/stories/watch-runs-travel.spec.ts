@@ -21,13 +21,9 @@ async function recordMarks(page: Page): Promise<string[]> {
   const marks: string[] = [];
   await page.exposeFunction('onMark', (mark: string) => marks.push(mark));
   await page.getByTestId('picture').evaluate((picture) => {
-    new MutationObserver((changes) => {
-      for (const added of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
-        const { run, seq, mark, way } =
-          added instanceof SVGElement ? added.dataset : ({} as DOMStringMap);
-        if (mark !== undefined) Reflect.get(window, 'onMark')(`${run} ${seq} ${mark} ${way}`);
-      }
-    }).observe(picture, { childList: true, subtree: true });
+    picture.addEventListener('mark-started', ({ detail: { run, seq, mark, way } }) =>
+      Reflect.get(window, 'onMark')(`${run} ${seq} ${mark} ${way}`),
+    );
   });
   return marks;
 }
@@ -124,7 +120,14 @@ test('the marks that move in Live are those of the traces, and Pause stops them'
   await test.step('a tab that is hidden takes its moving marks away', async () => {
     // A headless browser hides no tab. The marks are counted in the page, where no trip can end in between.
     const left = page.evaluate(async () => {
-      const moving = () => document.querySelectorAll('[data-mark][data-way]').length;
+      /** Counts the canvases that have any painted pixel. */
+      const moving = () =>
+        [...document.querySelectorAll('canvas[data-mark]')].filter((canvas) =>
+          canvas
+            .getContext('2d')
+            .getImageData(0, 0, canvas.width, canvas.height)
+            .data.some(Boolean),
+        ).length;
       while (moving() === 0) await new Promise(requestAnimationFrame);
       Object.defineProperties(document, {
         hidden: { value: true },

@@ -28,11 +28,20 @@ export function useMayMove(): boolean {
 
 const LEGEND = ['hit', 'miss', 'write', 'lost'] as const;
 
-export function Motion({ sample }: { readonly sample: Sample | undefined }) {
+/** A recording plays for as long as its page is open, so it paints fewer frames than the display could. */
+const REPLAY_FRAMES_PER_SECOND = 30;
+
+interface MotionProps {
+  readonly sample: Sample | undefined;
+  readonly isReplay?: boolean;
+}
+
+export function Motion({ sample, isReplay = false }: MotionProps) {
   const [player, setPlayer] = useState<MarkPlayer>();
   const [attach] = useState(() => (legend: HTMLElement | null) => {
     const picture = legend?.closest('[data-floors]');
-    setPlayer(picture ? new MarkPlayer(picture) : undefined);
+    const rate = isReplay ? REPLAY_FRAMES_PER_SECOND : undefined;
+    setPlayer(picture ? new MarkPlayer(picture, rate) : undefined);
   });
   const mayMove = useMayMove();
   const { isPaused } = useStore(pauseStore);

@@ -1,51 +1,18 @@
 /**
- * Moves the marks of sampled runs through a picture. Script runs only when a trip begins or ends: in between
- * the browser animates. The ways are read from the page, so they hold for every form of the floors.
+ * Decides when and where the marks of sampled runs move through a picture. `MarkCanvas` paints them. The
+ * routes are read from the page, so they hold for every form of the floors.
  */
 import type { SampledRun } from '@stormglass/contract';
-import { markShapes } from '../ui/mark-shapes.ts';
+import { colourOfMark, MarkCanvas, type MarkName } from './mark-canvas.ts';
+import { pointsOfPath } from './route-points.ts';
 import { MARKS_MAX, type Sample, spacingMsOf, type Trip, tripsOf } from './trips.ts';
 import { type Sides, wayDown } from './way-down.ts';
-import styles from './Motion.module.css';
 
-const EASING = 'cubic-bezier(0.35, 0.15, 0.5, 0.9)';
-/** The lengths in pixels of the strokes that make a mark's fading trail. */
-const TRAILS = [84, 52, 24];
-/** A mark stays this many pixels from the ends of its way, where a node or a card would cover it. */
-const INSET = 9;
 const FLASH_MS = { plain: 300, lost: 1_200 };
+/** Each step of a flash repaints its card, so it fades in steps of this length and not in every frame. */
+const FLASH_STEP_MS = 100;
 /** Frames come about once a second. */
 const JITTER_MS = 250;
-
-type MarkName = Trip['mark'] | 'lost';
-
-function drawn<Tag extends keyof SVGElementTagNameMap>(
-  tag: Tag,
-  parent: Element,
-  attributes: Record<string, string | number | undefined>,
-) {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
-  for (const [name, value] of Object.entries(attributes))
-    if (value !== undefined) element.setAttribute(name, String(value));
-  parent.append(element);
-  return element;
-}
-
-const colourOf = (mark: MarkName): string =>
-  mark === 'run' ? 'var(--mark-run)' : markShapes[mark].colour;
-
-function drawMark(group: SVGGElement, mark: MarkName): SVGGElement {
-  const mover = drawn('g', group, { class: styles['mover'] });
-  drawn('circle', mover, { r: mark === 'lost' ? 22 : 14, class: styles['halo'] });
-  if (mark === 'run') drawn('circle', mover, { r: 7, class: styles['dot'] });
-  else {
-    if (mark === 'lost') drawn('circle', mover, { r: 10, fill: 'var(--surface-page)' });
-    const { path, drawn: style } = markShapes[mark];
-    const transform = `scale(${mark === 'lost' ? 2.2 : 1.65}) translate(-6 -6)`;
-    drawn('path', mover, { d: path, transform, class: styles[style] });
-  }
-  return mover;
-}
 
 const named = (attribute: string, value = ''): string =>
   `[data-${attribute}="${CSS.escape(value)}"]`;
@@ -57,15 +24,19 @@ export class MarkPlayer {
   /** The runs that are on their way, as the newest sample that had them tells them. */
   readonly #moving = new Map<string, SampledRun>();
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
-  readonly #marks = new Set<Element>();
+  readonly #framesPerSecond: number | undefined;
+  #canvas: MarkCanvas | undefined;
   #freeAtMs = 0;
 
-  constructor(picture: Element) {
+  /** @param framesPerSecond limits the frames that are painted; by default all of the display's are */
+  constructor(picture: Element, framesPerSecond?: number) {
     this.#picture = picture;
+    this.#framesPerSecond = framesPerSecond;
   }
 
   /** Starts the new runs of the newest second that has any, spread over one second. */
   play(sample: Sample): void {
+    this.#canvas?.forgetColours();
     const known = this.#runs;
     this.#runs = new Map(sample.flatMap(({ runs }) => runs.map((run) => [run.invocation, run])));
     for (const [id, run] of this.#runs) if (this.#moving.has(id)) this.#moving.set(id, run);
@@ -78,8 +49,9 @@ export class MarkPlayer {
   /** Takes all marks away. The runs that it has seen are not played again. */
   stop(): void {
     for (const timer of this.#timers) clearTimeout(timer);
-    for (const mark of this.#marks) mark.remove();
-    for (const all of [this.#timers, this.#marks, this.#moving]) all.clear();
+    this.#canvas?.remove();
+    this.#canvas = undefined;
+    for (const all of [this.#timers, this.#moving]) all.clear();
   }
 
   #after(delayMs: number, act: () => void): void {
@@ -154,55 +126,41 @@ export class MarkPlayer {
 
   #travel(invocation: string, trip: Trip): void {
     const { event, way, isBack = false } = trip;
-    const layer = this.#find(named('layer', way === 'line' ? 'runs' : 'trips'));
-    const path = this.#marks.size < MARKS_MAX ? this.#pathOf(trip) : undefined;
-    if (layer === null || path === undefined) return;
+    const trips = this.#find(named('layer', 'trips'));
+    const layer = way === 'line' ? this.#find(named('layer', 'runs')) : trips;
+    const path = (this.#canvas?.size ?? 0) < MARKS_MAX ? this.#pathOf(trip) : undefined;
+    if (trips === null || !(layer instanceof SVGGraphicsElement) || path === undefined) return;
     const judged = this.#moving.get(invocation)?.events.find(({ seq }) => seq === event.seq);
     const mark = judged?.kind === 'storage.merged' && judged.lost === true ? 'lost' : trip.mark;
-    const group = drawn('g', layer, {
-      'data-mark': mark,
-      'data-way': way,
-      'data-run': invocation,
-      'data-seq': event.seq,
+    const durationMs = mark === 'lost' ? 2 * trip.ms : trip.ms;
+    // Among many nodes, strong routes would hide the DAG's own lines.
+    const routeOpacity = this.#picture.matches('[data-floors="strips"]') ? 0.15 : 0.4;
+    this.#canvas ??= new MarkCanvas(trips, this.#framesPerSecond);
+    const hide = this.#canvas.add({
+      mark,
+      route: pointsOfPath(path),
+      pannedLayer: way === 'line' ? layer : undefined,
+      routeOpacity: way === 'line' ? 0 : routeOpacity,
+      isBack,
+      startMs: performance.now(),
+      durationMs,
     });
-    group.style.color = colourOf(mark);
-    const duration = mark === 'lost' ? 2 * trip.ms : trip.ms;
-    const timing = {
-      duration,
-      direction: isBack ? 'reverse' : 'normal',
-      easing: EASING,
-      fill: 'both',
-    } as const;
-    const length = drawn('path', group, {
-      d: path,
-      class: way === 'line' ? undefined : styles['way'],
-    }).getTotalLength();
-    const inset = Math.min(INSET, length / 4);
-    const ends = [inset, length - inset];
-    for (const trail of TRAILS) {
-      const behind = isBack ? 0 : trail;
-      drawn('path', group, {
-        d: path,
-        class: styles['trail'],
-        'stroke-dasharray': `${trail} ${length + trail}`,
-      }).animate({ strokeDashoffset: ends.map((at) => behind - at) }, timing);
-    }
-    const mover = drawMark(group, mark);
-    mover.style.offsetPath = `path('${path}')`;
-    mover.animate({ offsetDistance: ends.map((at) => `${at}px`) }, timing);
-    this.#marks.add(group);
-    this.#after(duration, () => {
-      group.remove();
-      this.#marks.delete(group);
+    // Tests cannot read the canvas. An element for each mark would make the browser match its styles again.
+    const detail = { mark, way, run: invocation, seq: event.seq };
+    this.#picture.dispatchEvent(new CustomEvent('mark-started', { detail }));
+    this.#after(durationMs, () => {
+      hide();
       if (!isBack && 'key' in event) this.#flash(trip, event.key, mark);
     });
   }
 
   #flash(trip: Trip, key: string, mark: MarkName): void {
     const floor = trip.way === 'store' ? this.#find('[data-deep]') : this.#cacheOf(trip);
-    const backgroundColor = `color-mix(in srgb, ${colourOf(mark)} 18%, transparent)`;
+    const backgroundColor = `color-mix(in srgb, ${colourOfMark(mark)} 18%, transparent)`;
+    const duration = FLASH_MS[mark === 'lost' ? 'lost' : 'plain'];
+    const easing = `steps(${duration / FLASH_STEP_MS})`;
     floor
       ?.querySelector(named('key', key))
-      ?.animate([{ offset: 0, backgroundColor }], FLASH_MS[mark === 'lost' ? 'lost' : 'plain']);
+      ?.animate([{ offset: 0, backgroundColor }], { duration, easing });
   }
 }

@@ -147,7 +147,7 @@ export function TrafficPicture(props: TrafficPictureProps) {
         }
         cachesNote={traffic && sparedText(traffic.spared, isSampled(traffic))}
         noKeys={traffic && 'The most read keys show here.'}
-        corner={<Motion sample={traffic?.sample} />}
+        corner={<Motion sample={traffic?.sample} isReplay={isReplay} />}
       >
         <DagGraph
           dag={dag}
