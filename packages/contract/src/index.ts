@@ -403,6 +403,7 @@ export {
   type TrafficOverview,
   type TrafficRow,
 } from './http/traffic-overview.ts';
+export { functionUsage, type FunctionUsage, type FunctionUsageRow } from './http/function-usage.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {

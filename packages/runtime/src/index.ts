@@ -381,3 +381,4 @@ export { droppedExpiryWarning, expiryText, unstatedExpiry } from './executor/clo
 export { type Addition, speaks } from './protocol/additions.ts';
 export { hostOfUrl } from './protocol/values/outbound.ts';
 export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';
+export { functionUse, type FunctionUse } from './protocol/values/function-use.ts';

@@ -152,6 +152,8 @@ const environment = z.object({
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
+  /** `failures` writes the failures of functions to that log, and `all` their lines too. Default `off`. */
+  FUNCTION_LOG: z.enum(['off', 'failures', 'all']).default('off'),
   /** `yes` puts every space on hold at the start, so that restored data sends nothing. Default `no`. */
   HOLD: z.enum(['yes', 'no']).default('no'),
   /** `yes` starts even if a data file is missing or damaged, and gives up its contents. Default `no`. */
@@ -269,6 +271,7 @@ export interface Config {
   readonly startsOnHold: boolean;
   readonly studioUrl: string;
   readonly logLevel: string | undefined;
+  readonly functionLog: 'failures' | 'all' | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
   readonly isJailRequired: boolean;
@@ -412,6 +415,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     studioUrl: values.STUDIO_URL ?? `http://localhost:${values.PORT}`,
     startsOnHold: values.HOLD === 'yes',
     logLevel: values.LOG_LEVEL,
+    functionLog: values.FUNCTION_LOG === 'off' ? undefined : values.FUNCTION_LOG,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',
     isJailRequired: values.JAIL === 'required',

@@ -43,6 +43,7 @@ import type { EndpointsAccess } from './endpoints-access.ts';
 import { Forgetter } from './forgetting/forgetter.ts';
 import { forgettingMaintenance } from './forgetting/maintenance.ts';
 import type { LoadBuilder } from '../adapters/functions/load-builder.ts';
+import type { FunctionLog } from './function-log.ts';
 
 type ControlServices = Omit<
   SpaceControl,
@@ -83,6 +84,8 @@ export interface ServicesDependencies {
   readonly cipher: Cipher;
   readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
+  /** Only `main` uses it. */
+  readonly functionLog?: FunctionLog | undefined;
   readonly scaling: Pick<MachineScaling, 'admit' | 'admitUnread'>;
   readonly nowMs: () => number;
   /** Wakes the schedules and the paused runs; by default Node's timers. */
@@ -150,6 +153,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
   const { cluster, metrics, nowMs } = deps;
   const { startedAtMs: epochMs, whenLogged, log, space, valueChanges } = cluster;
   const isMain = space === MAIN_SPACE;
+  const functionLog = isMain ? deps.functionLog : undefined;
   const history: RunHistory = new RunHistory({
     epochMs,
     driftMs: cluster.driftMs,
@@ -175,20 +179,30 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
       repeatPauseMs: START_LIMITS.repeatPauseMs,
       onLoop: (detail) => cluster.conditions.set('trigger-loop', detail),
     },
-    onRefused: (name, draft, failure): void => {
-      const dag = control.catalog.dags.find(name);
-      if (dag === undefined) return;
+    onRefused: (target, draft, failure): void => {
+      const { dags, functions } = control.catalog;
+      const refused = 'dag' in target ? dags.find(target.dag) : functions.find(target.function);
+      if (refused === undefined) return;
       const { type, status } = problemOf(failure);
-      const calls = callsNameOf(idOf(dag), draft && draftIdOf(draft));
+      const calls = callsNameOf(
+        'dag' in target ? 'dag' : 'function',
+        idOf(refused),
+        draft && draftIdOf(draft),
+      );
       cluster.refusedRequests.add(cluster.space, calls, { type, status }, nowMs());
     },
     onRefusedByHold: () => metrics.countRefusalByHold(),
-    onSettled: (record, isAccepted) => metrics.countInvocation(record, isMain, isAccepted),
+    onSettled: (record, isAccepted) => {
+      metrics.countInvocation(record, isMain, isAccepted);
+      functionLog?.onSettled(record);
+    },
   });
-  // Without a history, traces come from the log. Other machines do not know this one's credentials.
+  // Without a history, traces come from the log, and the function log always reads it. Other machines do not
+  // know this one's credentials.
   const needsEvents = ({ batches }: ClosedGroup): boolean =>
     isMain &&
     (!history.isRecording ||
+      functionLog !== undefined ||
       (masking.hasRuns() &&
         batches.some(
           ({ machine, closed }) => closed.hasGuests && machine !== cluster.machines.self,
@@ -197,6 +211,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     valueChanges?.on(`replaced in ${space}`, history.addReplaced);
     const stopListening = log.onAppend((entry) => {
       onEvent(entry);
+      functionLog?.onEvent(entry);
       history.addEvent(log.newest, entry);
     });
     const stopTakingClosed = log.onClosed((group) => history.addClosedEvents(log.newest, group));

@@ -95,6 +95,8 @@ import { signInRoutes } from '../api/routes/sign-in.ts';
 import { exportSpaces } from '../api/routes/spaces-export.ts';
 import { spaceRoutes } from '../api/routes/spaces.ts';
 import { tokenRoutes } from '../api/routes/tokens.ts';
+import { functionUsageRoute } from '../api/routes/function-usage.ts';
+import { FunctionLog, type FunctionLogSetting } from '../spaces/function-log.ts';
 import { trafficOverviewRoute, trafficRoute } from '../api/routes/traffic.ts';
 import { triggerRoutes } from '../api/routes/triggers.ts';
 import { usageRoute } from '../api/routes/usage.ts';
@@ -144,6 +146,8 @@ export interface AppDependencies {
   readonly endpoints?: EndpointsAccess | undefined;
   /** If absent, no spans are exported. */
   readonly telemetry?: TelemetrySettings | undefined;
+  /** If absent, the lines and failures of functions stay out of the server's log. */
+  readonly functionLog?: FunctionLogSetting | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
   /** Whether the controller's store keeps the history, because the next controller lacks this one's files. */
@@ -233,6 +237,7 @@ function makeContext(
       endpoints,
       cipher,
       metrics,
+      functionLog: dependencies.functionLog && new FunctionLog(logger, dependencies.functionLog),
       scaling,
       logger,
       nowMs,
@@ -294,7 +299,9 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...blobRoutes(context),
   ...dagRoutes(context),
-  trafficRoute(context),
+  trafficRoute(context, 'dag'),
+  trafficRoute(context, 'function'),
+  functionUsageRoute(context),
   trafficOverviewRoute(context),
   deletedRoute(context),
   ...bundleRoutes(context),

@@ -213,6 +213,7 @@ export function appSettingsOf(
     secretsKey: config.secretsKey,
     proxies: config.proxies,
     telemetry: config.telemetry,
+    functionLog: config.functionLog,
     history: config.historyMb === 0 ? undefined : history,
     studioFolder: STUDIO_FOLDER,
     logger,

@@ -29,6 +29,7 @@ import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 import { warmUp } from '../adapters/worker/warm-up.ts';
+import { UseTotals } from '@stormglass/node';
 
 // As a real worker does. Otherwise a process's first call compiles the host within its own time limit, which
 // in a space is two seconds.
@@ -103,6 +104,8 @@ export const supervisorOf = (
   spares: () => [],
   failedStarts: () => undefined,
   coldStarts: () => 0,
+  use: new UseTotals(),
+  residentBytes: () => [],
   pythonBytes: () => 0,
   refresh: async () => undefined,
   addWorker: workers.add,

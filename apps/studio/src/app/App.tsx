@@ -69,6 +69,9 @@ const ReadOnlyScreen = lazyComponent(
 const StepScreen = lazyComponent(
   async () => (await import('../inspect/step/StepScreen.tsx')).StepScreen,
 );
+const FunctionLiveScreen = lazyComponent(
+  async () => (await import('../inspect/live/FunctionLiveScreen.tsx')).FunctionLiveScreen,
+);
 const LiveScreen = lazyComponent(
   async () => (await import('../inspect/live/LiveScreen.tsx')).LiveScreen,
 );
@@ -177,6 +180,9 @@ function ServerScreens() {
         </Route>
         <Route path="/cluster/workers/:id">{({ id }) => <WorkerScreen id={id} />}</Route>
         <Route path="/d/:name/live">{({ name }) => <LiveScreen key={name} name={name} />}</Route>
+        <Route path="/f/:name/live">
+          {({ name }) => <FunctionLiveScreen key={name} name={name} />}
+        </Route>
         <Route path="/d/:name/versions">
           {({ name }) => <VersionsScreen kind="dag" name={name} />}
         </Route>

@@ -138,7 +138,7 @@ export class LiveStream {
     if (this.#socket?.readyState === SOCKET_OPEN) this.#socket.send(JSON.stringify(message));
   };
 
-  /** Calls the listener with a DAG's traffic once a second, until the returned function is called. */
+  /** Calls the listener with a DAG's or function's traffic each second, until the returned function is called. */
   readonly watchTraffic = this.#traffic.add;
 
   /**

@@ -14,6 +14,7 @@ type TrafficListener = (
 ) => void;
 
 interface Watch extends TrafficSelection {
+  readonly kind?: 'function' | undefined;
   readonly dag: string;
   readonly seconds: number;
   readonly listener: TrafficListener;
@@ -29,11 +30,16 @@ export class TrafficWatches {
 
   /** Returns a function that ends the watch. */
   readonly add = (
-    wanted: TrafficSelection & { readonly dag: string; readonly seconds?: number },
+    wanted: TrafficSelection & {
+      /** Says that `dag` names a function. */
+      readonly kind?: 'function';
+      readonly dag: string;
+      readonly seconds?: number;
+    },
     listener: TrafficListener,
   ): (() => void) => {
-    const { dag, seconds = TRAFFIC_SECONDS_DEFAULT, draft, newest, lastTraffic } = wanted;
-    const watch = { dag, seconds, draft, newest, lastTraffic, listener };
+    const { kind, dag, seconds = TRAFFIC_SECONDS_DEFAULT, draft, newest, lastTraffic } = wanted;
+    const watch = { kind, dag, seconds, draft, newest, lastTraffic, listener };
     this.#watches.add(watch);
     this.#sendList();
     return () => {

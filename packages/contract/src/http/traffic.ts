@@ -33,11 +33,18 @@ export const trafficSelection = z.object({
 });
 export type TrafficSelection = z.infer<typeof trafficSelection>;
 
+/** In a watch, its frames and its figures. It says that `dag` names a function, and not a DAG. */
+export const trafficKind = z.literal('function').optional();
+
 /** Equal for two watches, or a watch and its frame, that count the same runs. */
 export const trafficWatchName = (
-  watch: TrafficSelection & { readonly dag: string; readonly seconds: number },
+  watch: TrafficSelection & {
+    readonly kind?: 'function' | undefined;
+    readonly dag: string;
+    readonly seconds: number;
+  },
 ): string =>
-  `${watch.seconds} ${watch.draft ?? watch.newest === true} ${watch.lastTraffic === true} ${watch.dag}`;
+  `${watch.seconds} ${watch.draft ?? watch.newest === true} ${watch.lastTraffic === true} ${watch.kind ?? 'dag'} ${watch.dag}`;
 
 /** The three kinds of read exclude each other. A read from another cache is a miss. */
 const reads = {
@@ -220,6 +227,7 @@ const sampledSecond = z.object({
 
 export const dagTraffic = z.object({
   dag: z.string(),
+  kind: trafficKind,
   seconds: z.number(),
   runs: z.number(),
   failed: z.number(),

@@ -94,6 +94,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     An endpoint may say `stableKeys`, a failed run `supersededBy` and `mayBeSuperseded`, and a retry
  *     `unlessSuperseded`.
  *     A key of `traffic` has a `join`, and its copies have `siblings` and `shares`.
+ *     A watch of traffic may have the `kind` "function".
  *     The summary of a run may have `items` and `stoppedAt`.
  */
 export const CONTRACT_VERSION = 24;

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { classDownFrames } from '../class/class-frames.ts';
 import { eventRecord } from '../events/runtime-event.ts';
 import { problem } from '../http/problem.ts';
-import { dagTraffic, trafficSelection } from '../http/traffic.ts';
+import { dagTraffic, trafficKind, trafficSelection } from '../http/traffic.ts';
 import { clusterView } from '../views/cluster-view.ts';
 
 const hello = z.object({
@@ -47,6 +47,7 @@ const pong = z.object({
 const traffic = z.object({
   type: z.literal('traffic'),
   dag: z.string(),
+  kind: trafficKind,
   seconds: z.number(),
   ...trafficSelection.shape,
   traffic: dagTraffic.optional(),

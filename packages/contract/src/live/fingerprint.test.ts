@@ -33,8 +33,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   20: '19d27894',
   21: '10439fdc',
   22: '959b8887',
-  23: 'b9d37236',
-  24: 'b9d37236',
+  23: 'a8a3908c',
+  24: 'a8a3908c',
 };
 
 /** FNV-1a over UTF-16 code units. */

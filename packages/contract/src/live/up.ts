@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { classUpFrames } from '../class/class-frames.ts';
 import { eventKinds } from '../events/runtime-event.ts';
-import { TRAFFIC_SECONDS_MAX, trafficSelection } from '../http/traffic.ts';
+import { TRAFFIC_SECONDS_MAX, trafficKind, trafficSelection } from '../http/traffic.ts';
 import { CONTRACT_VERSION_MIN } from './contract-version.ts';
 
 const subscribe = z.strictObject({
@@ -39,6 +39,7 @@ const watchTraffic = z.strictObject({
     .array(
       z.strictObject({
         dag: z.string(),
+        kind: trafficKind,
         seconds: z.number().int().min(1).max(TRAFFIC_SECONDS_MAX).optional(),
         ...trafficSelection.shape,
       }),

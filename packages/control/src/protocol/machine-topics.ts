@@ -2,6 +2,7 @@
  * The calls about a machine itself: its status, its workers, its process and its ports.
  */
 import { clusterStatus, refusals } from '@stormglass/contract';
+import { functionUse } from '@stormglass/runtime';
 import * as z from 'zod';
 import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
 
@@ -39,6 +40,13 @@ export const machineTopics = {
     name: 'machine.refused',
     request: z.object({ space: z.string(), fromMs: z.number(), calls: z.string().optional() }),
     answer: z.array(refusals.extend({ trigger: z.string(), second: z.number().optional() })),
+    timeoutMs: STATUS_TIMEOUT_MS,
+  }),
+  /** Names a space. Answered with what its functions have used on the machine's workers since `sinceMs`. */
+  use: topic({
+    name: 'machine.use',
+    request: z.string(),
+    answer: z.object({ sinceMs: z.number(), functions: z.array(functionUse) }),
     timeoutMs: STATUS_TIMEOUT_MS,
   }),
   addWorker: topic({

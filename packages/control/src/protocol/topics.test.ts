@@ -19,7 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   26: 'a6e880f8',
   27: 'bda55185',
   28: 'b7a89666',
-  29: '78a6b691',
+  29: '5baa27a2',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -65,7 +65,7 @@ test('no two topics have one name, and none that a release asks is gone', () => 
     'limits: left placed',
     'log: closed flush offer open',
     'machine-changes: all put',
-    'machine: add-worker end end-worker longest-attempt ping prepare-compaction probe refused status workers',
+    'machine: add-worker end end-worker longest-attempt ping prepare-compaction probe refused status use workers',
     'outage-reports: all put',
     'responses: archive archive-request load save save-intent',
     'results: load',

@@ -79,7 +79,11 @@ export type TakenKey =
 export type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
 /** @param draft the JSON text of the draft that the call brought */
-export type OnRefused = (dag: string, draft: string | undefined, failure: Failure) => void;
+export type OnRefused = (
+  target: InvocationRequest['target'],
+  draft: string | undefined,
+  failure: Failure,
+) => void;
 
 interface ServiceDependencies extends AcceptedRunsDependencies {
   /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
@@ -88,7 +92,7 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly refusalBySla?: RefusalOf | undefined;
   /** The refusal of a call while the event loop lags, or its line is full. Only `main` has so many calls. */
   readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
-  /** Told of each call of a DAG that found no room, or that a limit refused. */
+  /** Told of each call that found no room, or that a limit refused. */
   readonly onRefused?: OnRefused | undefined;
   readonly onRefusedByHold?: (() => void) | undefined;
 }
@@ -214,8 +218,7 @@ export class InvocationService {
    */
   checkBeforeReading(target: InvocationRequest['target'], joinsLine: boolean): Failure | undefined {
     const failure = this.#deps.checkBeforeReading?.(target, joinsLine);
-    if (failure !== undefined && 'dag' in target)
-      this.#deps.onRefused?.(target.dag, undefined, failure);
+    if (failure !== undefined) this.#deps.onRefused?.(target, undefined, failure);
     return failure;
   }
 
@@ -435,10 +438,9 @@ export class InvocationService {
     { savedWith }: SubmitOptions,
     refused: Result<Submission>,
   ): Result<Submission> {
-    if (refused.ok || target.kind !== 'dag' || isDryRun === true || savedWith !== undefined)
-      return refused;
+    if (refused.ok || isDryRun === true || savedWith !== undefined) return refused;
     if (FOR_LACK_OF_ROOM.has(refused.failure.type))
-      this.#deps.onRefused?.(target.dag.name, draft?.sent, refused.failure);
+      this.#deps.onRefused?.(nameOf(target), draft?.sent, refused.failure);
     return refused;
   }
 

@@ -16,6 +16,8 @@ import type { Timers } from '@stormglass/runtime';
 const AFTER_SECOND_MS = 20;
 
 export interface TrafficWatch extends TrafficSelection {
+  /** Says that `dag` names a function. */
+  readonly kind?: 'function' | undefined;
   readonly dag: string;
   readonly seconds: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Puts a DAG's traffic together: the history's figures, the places of its hottest keys, and the machines
- * that are silent. Also asks the history for the overview of a space.
+ * Puts the traffic of a DAG or a function together: the history's figures, the places of its hottest keys,
+ * and the machines that are silent. Also asks the history for the overview of a space.
  */
 import {
   type DagTraffic,
@@ -9,7 +9,14 @@ import {
   type TrafficOverview,
 } from '@stormglass/contract';
 import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
-import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import {
+  type Dag,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { RunHistory } from '../service/history.ts';
 import type { TrafficGraph, WithFailedRuns } from '../traffic/traffic-figures.ts';
@@ -39,6 +46,15 @@ interface TrafficDependencies {
   readonly countHeld: (dagId: string) => number;
 }
 
+/** A direct call of a function runs as a DAG whose only node has the function's name. */
+const dagOfFunction = ({ id, name, version }: FunctionDefinition): Dag => ({
+  ...(id !== undefined && { id }),
+  name,
+  version,
+  nodes: [{ id: name, function: name }],
+  edges: [],
+});
+
 function graphOf({ nodes, edges }: Dag): TrafficGraph {
   // Two nodes have an edge for each parameter, and one trigger for all of them.
   const pairs = Map.groupBy(edges.entries(), ([, edge]) => edgeName(edge));
@@ -66,10 +82,11 @@ export class TrafficReader {
    *   second; that of a `watch` ends with the last whole one
    */
   async read(watch: TrafficWatch, requester: Requester): Promise<Result<DagTraffic>> {
-    const name = watch.dag;
-    const { dags } = this.#deps.catalog;
-    const dag = dags.find(name);
-    if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
+    const { kind = 'dag', dag: name } = watch;
+    const definitions = this.#deps.catalog.of(kind);
+    const found = definitions.find(name);
+    if (found === undefined) return fail(definitions.damageOf(name) ?? notFound(kind, name));
+    const dag = 'nodes' in found ? found : dagOfFunction(found);
     try {
       return await this.#read(dag, watch, requester);
     } catch (error) {
@@ -141,13 +158,13 @@ export class TrafficReader {
   }
 
   async #read(dag: Dag, watch: TrafficWatch, requester: Requester): Promise<Result<DagTraffic>> {
-    const { seconds, draft, newest, lastTraffic } = watch;
+    const { kind, seconds, draft, newest, lastTraffic } = watch;
     const backSeconds = lastTraffic === true ? TRAFFIC_SECONDS_MAX : seconds;
     const { catalog, cluster, history } = this.#deps;
     const [{ workers, silentMachines }, refusedIn] = await Promise.all([
       this.#catchUp(requester),
       cluster.countRefusedCalls(
-        { dag: idOf(dag), draft },
+        { kind: kind ?? 'dag', dag: idOf(dag), draft },
         history.nowMs() - (backSeconds + 1) * 1_000,
       ),
     ]);
@@ -155,8 +172,10 @@ export class TrafficReader {
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
     const last = Math.floor(nowMs / 1_000) - (requester === 'watch' ? 1 : 0);
-    const program = catalog.programOf({ kind: 'dag', dag }).text;
-    const selected = { dag: idOf(dag), program, draft, newest, lastTraffic };
+    const program = catalog.programOf(
+      kind === undefined ? { kind: 'dag', dag } : { kind, name: dag.name },
+    ).text;
+    const selected = { kind, dag: idOf(dag), program, draft, newest, lastTraffic };
     const lastRefused = Math.max(0, ...refusedIn.keys());
     const query = {
       ...selected,
@@ -181,6 +200,7 @@ export class TrafficReader {
     const refused = series.reduce((sum, one) => sum + (one.refused ?? 0), 0);
     return succeed({
       dag: dag.name,
+      ...(kind !== undefined && { kind }),
       ...figures,
       ...(held > 0 && { held }),
       nodes: await Promise.all(figures.nodes.map((node) => this.#withSuspended(dag, node))),

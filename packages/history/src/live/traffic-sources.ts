@@ -15,9 +15,13 @@ export interface TrafficSources {
   }>;
   /** The requests that HTTP endpoints have refused since then, by the name of their trigger. */
   readonly listRefusals: (fromMs: number) => Promise<(trigger: string) => Refusals[]>;
-  /** The refused calls of a DAG or of one of its drafts, by the second since 1970. */
+  /** The refused calls of a DAG or function, or of one of its drafts, by the second since 1970. */
   readonly countRefusedCalls: (
-    subject: { readonly dag: string; readonly draft?: string | undefined },
+    subject: {
+      readonly kind: 'dag' | 'function';
+      readonly dag: string;
+      readonly draft?: string | undefined;
+    },
     fromMs: number,
   ) => Promise<ReadonlyMap<number, number>>;
 }

@@ -1,12 +1,15 @@
 /**
- * The runs of a DAG that its traffic counts: the published ones, those of the newest versions, or a draft's.
+ * The runs that the traffic of a DAG or a function counts: the published ones, those of the newest versions,
+ * or a draft's.
  */
 import type { TrafficSelection } from '@stormglass/contract';
 import type { RunCode } from '../marks/run-code.ts';
 import { JUDGED_PER_SECOND_MAX } from './traffic-second.ts';
 
 export interface SelectedRuns extends TrafficSelection {
-  /** The DAG's id. */
+  /** Absent for a DAG. A function's runs are its direct ones, without its calls in DAGs. */
+  readonly kind?: 'function' | undefined;
+  /** The id of the DAG or function. */
   readonly dag: string;
   /** The text of the program that a run would get now. */
   readonly program: string;
@@ -22,5 +25,5 @@ export const sampleSizeOf = ({ draft }: TrafficSelection): number =>
 export const isSelected = (code: RunCode, { program, draft, newest }: SelectedRuns): boolean =>
   code.draft === draft && (draft !== undefined || newest !== true || code.program === program);
 
-export const selectionName = ({ dag, program, draft, newest }: SelectedRuns): string =>
-  `${dag} ${draft ?? (newest === true ? program : '')}`;
+export const selectionName = ({ kind, dag, program, draft, newest }: SelectedRuns): string =>
+  `${kind ?? 'dag'} ${dag} ${draft ?? (newest === true ? program : '')}`;

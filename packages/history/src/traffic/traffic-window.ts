@@ -68,7 +68,7 @@ export const blocksClosedIn = (store: BlockStore, second: number): readonly numb
     .map(({ id }) => Number(id));
 
 const isCounted = ({ run }: EndedRun, selected: SelectedRuns): boolean =>
-  run.program.kind === 'dag' &&
+  run.program.kind === (selected.kind ?? 'dag') &&
   run.program.id === selected.dag &&
   run.isDryRun !== true &&
   isSelected(codeOf(run), selected);

@@ -32,7 +32,7 @@ import type { WorkerStart } from './worker-start.ts';
 
 export interface HostedRoles {
   readonly all: readonly Role[];
-  readonly stats: () => Pick<WorkerStats, 'executors' | 'cache' | 'coldStarts'>;
+  readonly stats: () => Pick<WorkerStats, 'executors' | 'cache' | 'coldStarts' | 'used'>;
 }
 
 export interface WorkerOptions {
@@ -289,8 +289,10 @@ class WelcomedWorker {
   }
 
   #stats(): WorkerStats {
+    const { user, system } = process.cpuUsage();
     return {
       ...this.#roles.stats(),
+      cpuUs: user + system,
       rssBytes: process.memoryUsage.rss(),
       dropped: this.#transport.dropped,
     };

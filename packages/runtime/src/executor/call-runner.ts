@@ -57,6 +57,7 @@ import type { Messenger } from './cloud/messenger.ts';
 import type { OutboundCalls } from './cloud/outbound-calls.ts';
 import { stallsIn, type TimeOuts } from './attempt/time-outs.ts';
 import { TraceBudget } from './attempt/trace-budget.ts';
+import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
 import { otherKeyPathOf } from './attempt/call-keys.ts';
 
@@ -142,6 +143,7 @@ interface CallInput {
 const UNSENT: ReadonlySet<Failure['type']> = new Set(['request-held', 'retry-does-not-fit']);
 
 export class CallRunner {
+  readonly meter = new UseMeter();
   readonly #options: CallRunnerOptions;
   readonly #cloud: CloudApi;
   readonly #runs = new InFlightMap<Call, Run>();
@@ -431,6 +433,7 @@ export class CallRunner {
     const { path, name } = next.id;
     const { invocation, attempt } = local.start.session;
     if (run.untraced === undefined) emitFinished(ports, call, { status: 'returned', value }, false);
+    this.meter.add(run.spec.definition, call, true);
     const id = callAddress({ executor, invocation, attempt, node: path, name });
     Object.assign(call, { path, name, id, nesting, startedUs: ports.clock.nowUs() });
     call.traceBudget = nesting.isTraced ? new TraceBudget(ports.events, originOf(call)) : undefined;
@@ -626,7 +629,9 @@ export class CallRunner {
     if (traced.status !== 'returned' && call.stream?.bytes !== undefined)
       call.traceBudget?.log('warn', `The response broke off after ${call.stream.bytes} bytes.`);
     call.traceBudget?.close();
-    const { untraced, cancelSettling } = this.#runs.get(call) ?? {};
+    const { untraced, cancelSettling, spec } = this.#runs.get(call) ?? {};
+    const isComplete = traced.status !== 'cancelled' && !isLost(traced);
+    if (spec !== undefined) this.meter.add(spec.definition, call, isComplete);
     cancelSettling?.();
     if (untraced !== undefined && traced.status === 'failed' && call.nesting !== undefined) {
       call.nesting.tally.omitted -= 1;

@@ -3,6 +3,7 @@
  * against these schemas on arrival. The protocol version is checked in `ready` and `hello`.
  */
 import * as z from 'zod';
+import { functionUse } from './values/function-use.ts';
 import { compiledOnUse } from '@stormglass/contract';
 import { allLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
@@ -55,6 +56,10 @@ export const workerStats = z.object({
   executors: z.array(executorStats),
   cache: cacheStats,
   rssBytes: z.number(),
+  /** The CPU time of the process, since its start. */
+  cpuUs: z.number().optional(),
+  /** The usage of each function since the previous `pong`. */
+  used: z.array(functionUse).optional(),
   /** Instances that were opened for a call, since the start. */
   coldStarts: z.number().optional(),
   /** Messages that had no recipient, since the start. */

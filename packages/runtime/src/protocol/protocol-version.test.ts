@@ -28,7 +28,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   26: '5891e878',
   27: '3a4bf92e',
   28: '78e596eb',
-  29: '400a6030',
+  29: '5b9eb1dc',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

@@ -96,6 +96,8 @@ const executorStart = z.object({
   secrets: readableSecrets.optional(),
   /** As in `scheduler.invoke`. */
   secretsStamp: z.string().optional(),
+  /** An earlier attempt has made all these calls, so they count only as attempts of their functions. */
+  repeatsCalls: z.literal(true).optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
   /** As in `scheduler.invoke`. */

@@ -57,6 +57,8 @@ export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'com
     | 'spares'
     | 'failedStarts'
     | 'coldStarts'
+    | 'use'
+    | 'residentBytes'
     | 'pythonBytes'
     | 'refresh'
     | 'addWorker'

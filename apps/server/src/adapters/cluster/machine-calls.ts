@@ -128,6 +128,11 @@ export const LIST_REFUSED = machineCall(
       : refusedRequests.bySecond(space, calls, fromMs),
 );
 
+export const LIST_USE = machineCall(machineTopics.use, async ({ supervisor }, space) => {
+  await supervisor.refresh();
+  return { sinceMs: performance.timeOrigin, functions: supervisor.use.functionsOf(space) };
+});
+
 export const ADD_WORKER = machineCall(machineTopics.addWorker, ({ supervisor }) =>
   supervisor.addWorker().then(
     (id) => ({ id }),
@@ -177,6 +182,7 @@ export function serveMachineCalls(cluster: Cluster): void {
   serve(GET_STATUS);
   serve(LIST_WORKERS);
   serve(LIST_REFUSED);
+  serve(LIST_USE);
   serve(ADD_WORKER);
   serve(END_WORKER);
   serve(END_MACHINE);

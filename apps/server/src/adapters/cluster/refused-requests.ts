@@ -23,7 +23,8 @@ const nameOf = ({ type, status, parameter = '' }: RefusalReason): string =>
   `${type} ${status} ${parameter}`;
 
 /** The name under which the calls of a DAG or its draft are counted. No trigger has a space in its name. */
-export const callsNameOf = (dagId: string, draftId = ''): string => `${dagId} ${draftId}`;
+export const callsNameOf = (kind: 'dag' | 'function', id: string, draftId = ''): string =>
+  kind === 'dag' ? `${id} ${draftId}` : `${id} ${draftId} ${kind}`;
 
 export class RefusedRequests {
   readonly #counted = new Map<string, Counted>();

@@ -24,8 +24,8 @@ export const trafficSourcesOf = (cluster: Cluster): TrafficSources => ({
     const all = [...answers.values()].flat();
     return (trigger) => refusalsOf(trigger, all);
   },
-  async countRefusedCalls({ dag, draft }, fromMs) {
-    const request = { space: cluster.space, fromMs, calls: callsNameOf(dag, draft) };
+  async countRefusedCalls({ kind, dag, draft }, fromMs) {
+    const request = { space: cluster.space, fromMs, calls: callsNameOf(kind, dag, draft) };
     const answers = await askAllMachines(cluster, LIST_REFUSED, request);
     const counts = new Map<number, number>();
     for (const refused of [...answers.values()].flat()) {

@@ -21,6 +21,7 @@ import { counter, Counts, Durations, gauge, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 import { scalingMetrics } from './scaling-metrics.ts';
+import { useMetrics } from './use-metrics.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -198,6 +199,7 @@ export class Metrics {
         'Open connections that watch keys.',
         this.#watches.size,
       ),
+      useMetrics(supervisor, NAMES_MAX),
       this.#answers.read(),
       clusterMetrics(status, runs.queued),
       budgetMetrics(status),

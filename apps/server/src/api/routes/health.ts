@@ -17,6 +17,7 @@ import { contractHeader, withReadableConditions } from '../../http/released-clie
 import { METRICS_TYPE } from '../../adapters/metrics/metrics.ts';
 import type { ServerContext } from './server-context.ts';
 import { MAIN_SPACE } from '@stormglass/core';
+import { AttentionMetrics } from '../../adapters/metrics/attention-metrics.ts';
 
 const tag = 'Health';
 const OWN_REPORT = { on: 'any', needsLease: false } as const;
@@ -26,8 +27,13 @@ export function healthRoutes({
   invocations,
   cluster,
   metrics,
+  runs,
   signIns,
 }: ServerContext): readonly Endpoint[] {
+  const attention = new AttentionMetrics({
+    ...cluster.ports,
+    listRuns: () => (invocations.accepted.isLeading ? runs.groups.members() : undefined),
+  });
   return [
     endpoint({
       method: 'GET',
@@ -95,7 +101,12 @@ export function healthRoutes({
           invocations.load,
           cluster,
         );
-        return { kind: 'text', status: 200, text, type: METRICS_TYPE };
+        return {
+          kind: 'text',
+          status: 200,
+          text: text + (await attention.read()),
+          type: METRICS_TYPE,
+        };
       },
     }),
   ];

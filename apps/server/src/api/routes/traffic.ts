@@ -1,5 +1,5 @@
 /**
- * `GET /api/v1/dags/{name}/traffic` and `GET /api/v1/traffic`: the figures of recent runs.
+ * The figures of recent runs: `GET /api/v1/traffic`, and the `traffic` of one DAG or function.
  */
 import {
   dagTraffic,
@@ -35,22 +35,34 @@ const dagTrafficQuery = trafficQuery.extend({
     .describe(trafficSelection.shape.lastTraffic.description ?? ''),
 });
 
-export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
-  queryEndpoint({
-    method: 'GET',
-    tokenNeeds: 'read',
+const ROUTES = {
+  dag: {
     path: '/api/v1/dags/{name}/traffic',
     tag: 'DAGs',
     summary: 'Count the recent runs of a DAG, by second, node, edge and key',
+  },
+  function: {
+    path: '/api/v1/functions/{name}/traffic',
+    tag: 'Functions',
+    summary: 'Count the recent direct runs of a function, as those of a DAG with one node',
+  },
+} as const;
+
+export const trafficRoute = ({ traffic }: ServerContext, kind: 'dag' | 'function'): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    tokenNeeds: 'read',
+    ...ROUTES[kind],
     description:
       '`runs`, `failed` and `p95Ms` count every run. The other figures need traces, and above 200 runs ' +
       'a second they are estimated from the `judged` runs.',
     query: dagTrafficQuery,
     isCompressed: true,
     answers: { 200: { description: 'The figures.', schema: dagTraffic } },
-    problems: ['dag-not-found', 'unavailable'],
+    problems: [`${kind}-not-found`, 'unavailable'],
     handle: async ({ param }, query) => {
-      const read = await traffic.read({ ...query, dag: param('name') }, 'request');
+      const watch = { ...query, ...(kind === 'function' && { kind }), dag: param('name') };
+      const read = await traffic.read(watch, 'request');
       return read.ok ? json(200, read.value) : refuseFailure(read.failure);
     },
   });

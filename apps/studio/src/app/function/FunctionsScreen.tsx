@@ -12,6 +12,7 @@ import { FunctionTable } from '../../inspect/health/FunctionTable.tsx';
 import { HealthNotice } from '../../inspect/health/HealthNotice.tsx';
 import { Panel, PanelNote } from '../../inspect/health/Panel.tsx';
 import { useDefinitions } from '../../inspect/health/use-definitions.ts';
+import { useUsage } from '../../inspect/health/use-usage.ts';
 import { useHealth } from '../../base/backend/use-health.ts';
 import { NewFunctionButton } from './NewFunctionButton.tsx';
 import { blockOfSource } from '../../base/document/block-versions.ts';
@@ -19,6 +20,7 @@ import page from '../../base/page/Page.module.css';
 
 export function FunctionsScreen() {
   const [definitions, health] = [useDefinitions(), useHealth()];
+  const usage = useUsage();
   const mayChange = useMayChange();
   const { find = '' } = useAddressQuery();
   const found = definitions.functions?.filter(({ name }) =>
@@ -59,7 +61,15 @@ export function FunctionsScreen() {
             </PanelNote>
           ))}
           {found.length > 0 ? (
-            <FunctionTable functions={found} definitions={definitions} health={health} />
+            <>
+              <FunctionTable
+                functions={found}
+                definitions={definitions}
+                health={health}
+                usage={usage}
+              />
+              {usage.note !== undefined && <PanelNote>{usage.note}</PanelNote>}
+            </>
           ) : (
             <PanelNote>
               {find === ''

@@ -5,10 +5,10 @@ import { Link } from 'wouter';
 import {
   editAddress,
   functionAddress,
-  liveAddress,
   racesAddress,
   runLabAddress,
   type Subject,
+  subjectAddress,
   subjectRunsAddress,
   triggersAddress,
   versionsAddress,
@@ -40,7 +40,7 @@ function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
     ...(dag !== undefined && {
       Edit: (absence !== 'deleted' || kind !== 'dag') && editAddress(dag, invocation),
     }),
-    ...(kind === 'dag' && { Live: !absence && liveAddress(name) }),
+    Live: !absence && `${subjectAddress(subject)}/live`,
     Runs: subjectRunsAddress(subject),
     Triggers: !absence && triggersAddress(subject, { dag: editedIn }),
     Changes: (!absence || current === 'Changes') && versionsAddress(kind, name),

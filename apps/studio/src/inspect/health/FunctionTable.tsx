@@ -1,4 +1,4 @@
-/** Functions with their users and their health, the worst first. */
+/** Functions with their users, their health and their usage. The worst comes first, unless one sorts. */
 import type { FunctionSummary } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { functionAddress } from '../../base/address/addresses.ts';
@@ -13,6 +13,8 @@ import { DraftBadge, Marks, RunBars } from './HealthCells.tsx';
 import { type Definitions, type Users, usersOf } from './use-definitions.ts';
 import type { Health } from '../../base/backend/use-health.ts';
 import styles from './Health.module.css';
+import { UsageCells, UsageHeads } from './UsageColumns.tsx';
+import type { Usage } from './use-usage.ts';
 
 function usersText({ dags, triggers }: Users): string {
   const endpoints = triggers.filter(({ http }) => http !== undefined).length;
@@ -31,19 +33,33 @@ interface FunctionTableProps {
   readonly health: Health;
   /** Shows only this many rows, without the heads of the columns. */
   readonly rowsMax?: number;
+  /** Adds the columns of what each function has used. */
+  readonly usage?: Usage | undefined;
 }
 
-export function FunctionTable({ functions, definitions, health, rowsMax }: FunctionTableProps) {
+export function FunctionTable({
+  functions,
+  definitions,
+  health,
+  rowsMax,
+  usage,
+}: FunctionTableProps) {
   const drafts = useFunctions((state) => state.drafts);
   const isWhole = rowsMax === undefined;
   const sorted = functions.toSorted(
     (a, b) =>
+      (usage?.compare(a.name, b.name) ?? 0) ||
       worstFirst(health.functions.get(a.name), health.functions.get(b.name)) ||
       Number(a.example !== undefined) - Number(b.example !== undefined) ||
       a.name.localeCompare(b.name),
   );
   return (
-    <table className={styles['table']} aria-label="Functions" data-headless={!isWhole}>
+    <table
+      className={styles['table']}
+      aria-label="Functions"
+      data-headless={!isWhole}
+      data-usage={usage && true}
+    >
       <thead>
         <tr>
           <th>Name</th>
@@ -51,6 +67,7 @@ export function FunctionTable({ functions, definitions, health, rowsMax }: Funct
           <th data-column="users">Used by</th>
           <th data-column="bars">Calls, {HEALTH_SPAN}</th>
           {isWhole && <th data-column="number">Calls</th>}
+          {usage && <UsageHeads usage={usage} />}
           <th data-column="marks">Marks</th>
         </tr>
       </thead>
@@ -83,6 +100,7 @@ export function FunctionTable({ functions, definitions, health, rowsMax }: Funct
                     {row && callsOf(row).toLocaleString('en')}
                   </td>
                 )}
+                {usage && <UsageCells row={usage.rows?.get(name)} />}
                 <td data-column="marks">
                   <Marks row={row} runs={{ function: name, from: health.overview?.from }} />
                 </td>

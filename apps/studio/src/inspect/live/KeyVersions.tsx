@@ -18,12 +18,13 @@ import styles from './Live.module.css';
 const CHANGE_INTERVAL_MS = 4_000;
 
 /** Step with the runs of the two siblings, and the run that read both. */
-function stepAddressOf({ dag }: DagTraffic, { key, join }: TrafficKey): string | undefined {
+function stepAddressOf({ kind, dag }: DagTraffic, { key, join }: TrafficKey): string | undefined {
   const [first, second, ...more] = join ? siblingsOf(join) : [];
   if (first?.invocation === undefined || second?.invocation === undefined || more.length > 0)
     return undefined;
+  const subject = kind === 'function' ? { function: dag } : { dag };
   const query = { t: 'live', key, with: first.invocation, reader: join?.put.invocation };
-  return listedRunAddress({ dag, invocation: second.invocation }, query);
+  return listedRunAddress({ ...subject, invocation: second.invocation }, query);
 }
 
 /** @param children the links, which stay in view if the panel has no room for its legend */

@@ -35,7 +35,7 @@ function StoppedAt({ at }: { readonly at: string }) {
 
 export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps) {
   const { tone, figure, subject, ending, why, note } = headlineOf(traffic, about);
-  const mayChange = useMayChange();
+  const isRepairOffered = useMayChange() && traffic.kind === undefined;
   const [lossBefore, setLoss] = useState<NewestLoss>();
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
@@ -49,7 +49,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
         : `Earlier, at least ${countText(lostBefore, 'update was', 'updates were')} lost.`),
     note,
     held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
-    !mayChange && isAboutKey && tone === 'danger' && lostUpdateRemedy,
+    !isRepairOffered && isAboutKey && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);
   const [totals, basis] = [totalsOf(traffic, !isAboutKey), basisText(traffic)];
   const warning = interruption ?? silenceText(traffic);

@@ -1,13 +1,12 @@
 /** The Live view: the picture of all runs of a DAG in the last minutes. */
-import { getDag, isCurrent } from '@stormglass/client';
+import { getDag } from '@stormglass/client';
 import type { DagDetail } from '@stormglass/contract';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Link, Redirect } from 'wouter';
-import { useStore } from 'zustand';
 import { draftForRun } from '../../author/saving/editor-draft.ts';
 import { Questions } from '../../author/saving/Questions.tsx';
 import { editAddress, liveAddress, runsAddress } from '../../base/address/addresses.ts';
-import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
+import { changeQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
@@ -26,15 +25,13 @@ import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import { StartTraffic } from '../../base/traffic/StartTraffic.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { Select } from '../../base/ui/Select.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
-import { spanText } from './figures.ts';
-import { defaultKeyOf } from './key-versions.ts';
+import { followedKeyOf } from './key-versions.ts';
 import { KeyVersions } from './KeyVersions.tsx';
-import { LiveHeadline } from './LiveHeadline.tsx';
+import { LiveSummary } from './LiveSummary.tsx';
+import { SpanSelect, useSpan } from './SpanSelect.tsx';
 import { TrafficPicture } from './TrafficPicture.tsx';
-import { Trends } from './Trends.tsx';
 import { keptOf } from './updates.ts';
 import { type LiveDraft, useDraft } from './use-draft.ts';
 import { type Figures, useFigures } from './use-figures.ts';
@@ -45,11 +42,6 @@ import styles from './Live.module.css';
 const RepairPanel = lazyComponent(
   async () => (await import('./repair/RepairPanel.tsx')).RepairPanel,
 );
-
-const SPANS = [60, 300, 1_800].map((seconds) => ({
-  id: String(seconds),
-  label: `Last ${spanText(seconds)}`,
-}));
 
 function NoTraffic({ dag, draft }: { readonly dag: string; readonly draft: LiveDraft }) {
   const mayChange = useMayChange();
@@ -87,10 +79,7 @@ function Panels({ dag, draft, figures }: PanelsProps) {
   const shown = useMemo(() => ({ ...dag, notes: undefined, functions }), [dag, functions]);
   const kept = traffic && keptOf(traffic, lostKey);
   const keys = traffic?.keys ?? [];
-  const followed =
-    [chosen, kept?.key ?? lostKey].flatMap(
-      (name) => keys.find(({ key }) => key === name) ?? [],
-    )[0] ?? defaultKeyOf(keys);
+  const followed = followedKeyOf(keys, [chosen, kept?.key ?? lostKey]);
   const isRepaired = traffic?.of === 'draft' && kept !== undefined && kept.doubt === undefined;
   return (
     <>
@@ -150,15 +139,7 @@ function LiveActions({
           <LongLabel>Send traffic</LongLabel>
         </SendTraffic>
       )}
-      {span !== undefined && (
-        <Select
-          label="Time shown"
-          isLabelHidden
-          choices={SPANS}
-          value={span}
-          onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
-        />
-      )}
+      {span !== undefined && <SpanSelect span={span} />}
       {draft.isOpen && <DagLevel dag={name} level={level} />}
     </>
   );
@@ -166,13 +147,11 @@ function LiveActions({
 
 export function LiveScreen({ name }: { readonly name: string }) {
   const backend = useBackend();
-  const chosen = useAddressQuery()['seconds'];
-  const span = SPANS.find(({ id }) => id === chosen)?.id ?? '60';
+  const span = useSpan();
   const { value: dag, problem } = useRequest(['live DAG', name], () => getDag(backend, name));
   const draft = useDraft(name, dag?.name === name ? dag.etag : undefined);
-  const figures = useFigures(name, Number(span), draft);
-  const { traffic, lostKey, trial, problem: trafficProblem } = figures;
-  const isConnected = useStore(backend.connection, isCurrent);
+  const figures = useFigures({ kind: 'dag', name }, Number(span), draft);
+  const { trial } = figures;
   const main = useRef<HTMLElement>(null);
   const sent = useTraffic();
   const sentAtMs = sent?.status === 'sending' ? sent.startedAtMs : undefined;
@@ -198,9 +177,6 @@ export function LiveScreen({ name }: { readonly name: string }) {
   }
   if (dag !== undefined && dag.name !== name)
     return <Redirect replace to={liveAddress(dag.name)} />;
-  const interruption = isConnected
-    ? trafficProblem?.detail
-    : 'Not connected: these figures are old.';
   return (
     <SubjectScreen
       subject={{ kind: 'dag', name }}
@@ -215,14 +191,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
       actions={<LiveActions name={name} draft={draft} span={trial ? undefined : span} />}
     >
       <main ref={main} className={styles['main']} data-trial={trial && true}>
-        <div className={styles['headline']} data-region>
-          {traffic === undefined ? (
-            <p role="status">{trafficProblem?.detail ?? 'Counting runs…'}</p>
-          ) : (
-            <LiveHeadline traffic={traffic} about={lostKey} interruption={interruption} />
-          )}
-        </div>
-        {traffic !== undefined && <Trends traffic={traffic} />}
+        <LiveSummary figures={figures} />
         {dag !== undefined && <Panels dag={dag} draft={draft} figures={figures} />}
       </main>
       <Questions />

@@ -43,9 +43,9 @@ export const atLevelsText = ({ levels = [] }: Pick<DagTraffic, 'levels'>): strin
 export const isSampled = ({ runs, judged, untraced, isBehind }: Counted): boolean =>
   judged > 0 && (judged < runs - untraced || isBehind === true);
 
-/** The Runs page with the DAG's runs since the traffic's first second, or since the first of a selection. */
-export const runsOf = ({ dag, series, of, since }: Counted, filters: Query = {}): string =>
-  runsAddress({ dag, from: (of && since) ?? series[0]?.at, ...filters });
+/** The Runs page with the counted runs since the traffic's first second, or since a selection's first. */
+export const runsOf = ({ kind, dag, series, of, since }: Counted, filters: Query = {}): string =>
+  runsAddress({ [kind ?? 'dag']: dag, from: (of && since) ?? series[0]?.at, ...filters });
 
 /** An estimate keeps two digits: more would be noise. */
 const rounded = (value: number): number => Number(value.toPrecision(2));

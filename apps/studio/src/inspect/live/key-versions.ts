@@ -49,3 +49,10 @@ export function storeText({ store, silentStore }: TrafficKey): string | undefine
 /** The hottest key that runs update or count in, because a key that is only read has no versions to watch. */
 export const defaultKeyOf = (keys: readonly TrafficKey[]): TrafficKey | undefined =>
   keys.find(({ updates, store }) => updates > 0 || store?.shares !== undefined) ?? keys[0];
+
+/** The first of the wanted keys that is listed, or else the default. */
+export const followedKeyOf = (
+  keys: readonly TrafficKey[],
+  wanted: readonly (string | undefined)[],
+): TrafficKey | undefined =>
+  wanted.flatMap((name) => keys.find(({ key }) => key === name) ?? [])[0] ?? defaultKeyOf(keys);

@@ -1,5 +1,5 @@
-/** Follows a DAG's traffic while the page is visible, so that a hidden page costs the server nothing. */
-import type { DagTraffic, Problem, TrafficSelection } from '@stormglass/contract';
+/** Follows the traffic of a DAG or function while the page is visible. A hidden page costs nothing. */
+import type { DagTraffic, Problem } from '@stormglass/contract';
 import type { Backend } from '../../base/backend/backend.ts';
 
 /** The last figures stay while there is a problem. */
@@ -13,7 +13,7 @@ type Page = Pick<Document, 'hidden' | 'addEventListener' | 'removeEventListener'
 /** Single events pause too: a page cannot follow those of thousands of calls a second. */
 export function watchWhileVisible(
   { watchTraffic, pauseEvents }: Pick<Backend, 'watchTraffic' | 'pauseEvents'>,
-  subject: TrafficSelection & { readonly dag: string; readonly seconds: number },
+  subject: Parameters<Backend['watchTraffic']>[0],
   page: Page,
   listener: (change: Watched) => void,
 ): () => void {

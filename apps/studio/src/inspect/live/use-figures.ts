@@ -1,6 +1,7 @@
 /** The figures that the Live view shows: of all published runs, of the newest versions, or of the draft. */
 import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficSelection } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
+import type { Subject } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
@@ -16,7 +17,7 @@ const LONGEST = { seconds: TRAFFIC_SECONDS_MAX };
 const NEWEST = { ...LONGEST, newest: true };
 
 function useWatched(
-  dag: string,
+  { kind, name: dag }: Subject,
   watch: (TrafficSelection & { seconds: number }) | false,
 ): Remembered {
   const backend = useBackend();
@@ -26,7 +27,7 @@ function useWatched(
     if (seconds === undefined) return undefined;
     const stop = watchWhileVisible(
       backend,
-      { dag, seconds, draft, newest, lastTraffic: true },
+      { ...(kind === 'function' && { kind }), dag, seconds, draft, newest, lastTraffic: true },
       document,
       (change) =>
         setWatched((before) => rememberedAfter(rememberedOf(before, { dag, draft }), change)),
@@ -35,7 +36,7 @@ function useWatched(
       stop();
       if (newest === true) setWatched(undefined);
     };
-  }, [backend, dag, seconds, draft, newest]);
+  }, [backend, kind, dag, seconds, draft, newest]);
   return rememberedOf(seconds === undefined ? undefined : watched, { dag, draft });
 }
 
@@ -62,14 +63,18 @@ export interface Figures extends Watched {
   readonly trial?: Readonly<Record<'published' | 'draft', DagTraffic | undefined>> | undefined;
 }
 
-export function useFigures(dag: string, seconds: number, { isDraft, checked }: LiveDraft): Figures {
+export function useFigures(
+  subject: Subject,
+  seconds: number,
+  { isDraft, checked }: LiveDraft,
+): Figures {
   const draftId = checked?.id;
   const backend = useBackend();
-  const all = useWatched(dag, { seconds });
+  const all = useWatched(subject, { seconds });
   const lossOfAll = worstLossOf(all.traffic);
   const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
-  const { traffic: newest } = useWatched(dag, (isDraft || mayBeRepaired) && NEWEST);
-  const drafted = useWatched(dag, draftId !== undefined && { ...LONGEST, draft: draftId });
+  const { traffic: newest } = useWatched(subject, (isDraft || mayBeRepaired) && NEWEST);
+  const drafted = useWatched(subject, draftId !== undefined && { ...LONGEST, draft: draftId });
   const shape = (all.traffic ?? all.problem) && shapeOf(all);
   // Events are paused, so the figures are the only sign that the DAG has changed.
   useEffect(() => {

@@ -6,6 +6,7 @@ import type { FunctionDefinition } from '@stormglass/core';
 import { WAIT_STALL_MS } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { CloudRequest } from '../../ports/function-host.ts';
+import type { FunctionUse } from '../../protocol/values/function-use.ts';
 import type { NodeTimes } from '../../protocol/values/node-times.ts';
 import { joinPaths, type PathTime } from '../../protocol/values/path-time.ts';
 import type { Trigger } from './trigger-inbox.ts';
@@ -36,6 +37,10 @@ export class CallTimer {
   /** When the node could have begun; `undefined` unless the run's nodes are timed. */
   readonly #readyUs: number | undefined;
   readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
+  /** The parts of the times that belong to nested calls, or that {@link addOwnTimesTo} has given away. */
+  #countedComputingMs = 0;
+  #countedStorageUs = 0;
+  #countedOutsideUs = 0;
   #awaited = 0;
   #awaitedOutside = 0;
   #longestStallUs = 0;
@@ -79,9 +84,31 @@ export class CallTimer {
    */
   absorb(inner: CallTimer, width: number): void {
     this.computedMs += inner.computedMs;
+    this.#countedComputingMs += inner.computedMs;
     this.#ownStallsUs += inner.stallsUs() / width;
-    for (const wait of ['reading', 'storing', 'outside'] as const)
-      this.#waitedUs[wait] += Math.round(inner.#waitedUs[wait] / width);
+    for (const wait of ['reading', 'storing', 'outside'] as const) {
+      const waitedUs = Math.round(inner.#waitedUs[wait] / width);
+      this.#waitedUs[wait] += waitedUs;
+      if (wait === 'outside') this.#countedOutsideUs += waitedUs;
+      else this.#countedStorageUs += waitedUs;
+    }
+  }
+
+  /**
+   * Adds the times of the function itself since the last such call. A wait that has not ended counts up to
+   * now, since a call that times out never gets its answer.
+   */
+  addOwnTimesTo(use: FunctionUse): void {
+    const { reading, storing, outside } = this.#waitedUs;
+    const openUs = this.#awaited === 0 ? 0 : this.#clock.nowUs() - this.#sinceUs;
+    const storageUs = reading + storing + (this.waitsOutside ? 0 : openUs);
+    const outsideUs = outside + (this.waitsOutside ? openUs : 0);
+    use.computingUs += Math.round((this.computedMs - this.#countedComputingMs) * 1_000);
+    use.storageUs += Math.max(0, storageUs - this.#countedStorageUs);
+    use.outsideUs += Math.max(0, outsideUs - this.#countedOutsideUs);
+    this.#countedComputingMs = this.computedMs;
+    this.#countedStorageUs = storageUs;
+    this.#countedOutsideUs = outsideUs;
   }
 
   setWaitsForInstance(waits: boolean): void {

@@ -38,7 +38,7 @@ const HOLD_FACTOR = 4;
 /** The longest recent hold shrinks by this factor with each run. */
 const HOLD_DECAY = 0.99;
 
-/** What is known about the conflicts of one function queue. */
+/** The recent conflicts of one function queue. */
 interface Contended {
   readonly ofAll: LossStreak;
   /** The streak that has lost longest ago comes first. */

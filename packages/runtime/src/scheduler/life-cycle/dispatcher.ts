@@ -142,6 +142,7 @@ export class Dispatcher {
         ...(controllerAheadMs !== undefined && { controllerAheadMs }),
         secrets: request.secrets,
         ...(request.secretsStamp !== undefined && { secretsStamp: request.secretsStamp }),
+        ...(invocation.hasMadeCalls && { repeatsCalls: true }),
         store: request.store,
         isDryRun: request.isDryRun,
         ...(request.hold && { holds: request.hold.send === undefined ? 'all' : 'all-but-one' }),

@@ -599,6 +599,7 @@ export class Invocations {
   #commit(invocation: Owned, placement: Placement, merged: MergedSessions): void {
     const { session } = merged;
     if (session.watched !== undefined) invocation.attempt.watched = session.watched;
+    invocation.hasMadeCalls = true;
     const verdict = verdictOf(invocation, merged);
     if (verdict.type !== 'commit') {
       this.#reject(invocation, verdict, session);
@@ -1001,6 +1002,7 @@ export class Invocations {
     if (invocation === undefined) return;
     if (this.#defersResult(invocation, () => this.onFailed(message))) return;
     this.#parts.predictions.onResult(invocation, () => message.validated);
+    invocation.hasMadeCalls ||= invocation.plan.order.length === 1;
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined)

@@ -45,6 +45,8 @@ export interface Invocation extends InvocationTerms {
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
   readonly minimumVersions: Dependencies;
+  /** An attempt has made all the run's calls, so a later one only repeats them. */
+  readonly hasMadeCalls: boolean;
 }
 
 const NO_WORKERS: readonly WorkerId[] = [];
@@ -70,6 +72,7 @@ export const openInvocation = (
   workers: NO_WORKERS,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
+  hasMadeCalls: false,
 });
 
 /** The validations that an accepted run has lost in all its tries, once it has sent an unsafe request. */

@@ -1,0 +1,20 @@
+/**
+ * The usage of one function, as an executor reports it (docs/operating/monitoring.md).
+ */
+import * as z from 'zod';
+
+export const functionUse = z.object({
+  /** Absent for `main`. */
+  space: z.string().optional(),
+  name: z.string(),
+  /** The calls that returned or failed, without repeats after a conflict and the retries of a node. */
+  calls: z.number(),
+  /** How often the code began, for any reason. */
+  attempts: z.number(),
+  computingUs: z.number(),
+  /** Waiting for reads and writes of keys. */
+  storageUs: z.number(),
+  /** Sleeping, and waiting for a response or a message. */
+  outsideUs: z.number(),
+});
+export type FunctionUse = z.infer<typeof functionUse>;
