@@ -6,6 +6,7 @@ import { elasticity } from './elasticity.ts';
 import { locality } from './locality.ts';
 import { overload } from './overload.ts';
 import { prediction } from './prediction.ts';
+import { quiz } from './quiz.ts';
 import { dependentReads } from './reads.ts';
 import { retwis } from './retwis.ts';
 import { throughput } from './throughput.ts';
@@ -24,4 +25,5 @@ export const evaluations: readonly Evaluation[] = [
   elasticity,
   workflows,
   overload,
+  quiz,
 ];

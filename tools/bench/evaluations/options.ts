@@ -19,7 +19,7 @@ export interface Options {
 export const usageOf = (evaluations: readonly Evaluation[]): string => `\
 npm run evaluate -- [NAME …] [--quick] [--out FILE] [--from FILE] [--resume] [--docs]
 
-Runs the evaluations of Cloudburst and Anna, and three of our own, beside other systems, and writes
+Runs the evaluations of Cloudburst and Anna, and four of our own, beside other systems, and writes
 evaluation.html and evaluation.json. Missing contestants are installed into .cache/contestants.
 Without a name, all run:
 

@@ -103,7 +103,7 @@ export async function renderPage(report: Report): Promise<string> {
 <style>${style}</style>
 <main>
 <h1>Stormglass: evaluation</h1>
-<p>The evaluations of Cloudburst and Anna, and three of our own, run on Stormglass and on other systems by
+<p>The evaluations of Cloudburst and Anna, and four of our own, run on Stormglass and on other systems by
 <code>npm run evaluate</code>. Clients and servers share one machine. Contestants take turns after a warm-up,
 and their answers are checked. The published figures come from far larger machines and clusters, so compare
 only their ratios with these.</p>

@@ -57,6 +57,7 @@ test.for([
   'apps/cli/kit-tests/requests.test.mjs',
   'examples/order-approval/test/shop.test.mjs',
   'examples/chat-agent/test/chat.test.mjs',
+  'examples/quiz/test/quiz.test.mjs',
 ])('%s passes on the Node that ran npm test, which may be Node 20', (file) => {
   const node = process.env['npm_node_execpath'] ?? process.execPath;
   const args = ['--conditions=stormglass-fresh', '--test', '--test-reporter=tap', join(ROOT, file)];
