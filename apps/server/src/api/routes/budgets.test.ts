@@ -112,6 +112,8 @@ test('the age of the oldest suspended run costs a scrape one entry, and is never
   await advance(1_000);
   expect(await minutesOf()).toBe(20);
   expect(await api('GET', '/readyz')).toEqual({ status: 'ok' });
+  // The first scrape loads the indexes of To do, which then stay in memory.
+  await scrape();
   const reads = [cluster.ownStore, cluster.nodeStore].flatMap((store) =>
     ['load', 'scan', 'count'].map((method) => vi.spyOn(store, method)),
   );
