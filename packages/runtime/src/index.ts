@@ -382,3 +382,4 @@ export { type Addition, speaks } from './protocol/additions.ts';
 export { hostOfUrl } from './protocol/values/outbound.ts';
 export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';
 export { functionUse, type FunctionUse } from './protocol/values/function-use.ts';
+export { ENDED_BEFORE_INTENT } from './ports/fetch-service.ts';

@@ -185,6 +185,11 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     return this.#keys.has(id);
   }
 
+  /** Whether the records of this run are saved, which ends with the run. */
+  takes(id: InvocationId): boolean {
+    return this.#deps.isDurable(id);
+  }
+
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
     const { onBug } = this.#deps;
     return this.read(id).catch((error: unknown) => {

@@ -3,6 +3,7 @@
  */
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
+  ENDED_BEFORE_INTENT,
   type FetchOutcome,
   type FetchRequest,
   type LoadedParts,
@@ -42,7 +43,8 @@ export function serveResponses(
   calls.serve(SAVE_RESPONSE, ({ id, record }) => kept.save(id, record).then(() => null), signal);
   calls.serve(
     SAVE_INTENT,
-    async ({ id, record }) => (await kept.saveIntent(id, record)) ?? null,
+    async ({ id, record }) =>
+      kept.takes(id) ? ((await kept.saveIntent(id, record)) ?? null) : ENDED_BEFORE_INTENT,
     signal,
   );
   calls.serve(
@@ -112,9 +114,9 @@ export class RemoteResponses implements ResponseKeeper {
 
   /** Unlike a response, an intent waits for a controller. */
   async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
-    return this.#assigned.has(id)
-      ? ((await this.#ask(id, SAVE_INTENT, { id, record })) ?? undefined)
-      : undefined;
+    if (!this.#assigned.has(id)) return undefined;
+    const refusal = await this.#ask(id, SAVE_INTENT, { id, record }, ENDED_BEFORE_INTENT);
+    return refusal ?? undefined;
   }
 
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
@@ -135,14 +137,18 @@ export class RemoteResponses implements ResponseKeeper {
       this.#machines.calls.notify(controller, ARCHIVE_REQUEST, { id, name, text });
   }
 
-  /** Waits for a controller as long as the invocation runs here. */
+  /**
+   * Waits for a controller as long as the invocation runs here.
+   * @param ifEnded the answer once it runs here no more
+   */
   #ask<Request, Answer>(
     id: InvocationId,
     topic: Topic<Request, Answer>,
     request: Request,
+    ifEnded: NoInfer<Answer> | null = null,
   ): Promise<Answer | null | undefined> {
     return repeat(this.#scope, async () => {
-      if (!this.#assigned.has(id)) return null;
+      if (!this.#assigned.has(id)) return ifEnded;
       const controller = this.#machines.controller();
       if (controller === undefined) return undefined;
       return this.#machines.calls.call(controller, topic, request).catch((error: unknown) => {

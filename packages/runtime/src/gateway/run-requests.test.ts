@@ -2,7 +2,12 @@
 import type { Failure } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runLimitsOf } from '../limits.ts';
-import type { FetchService, ResponseKeeper, ResponseRecord } from '../ports/fetch-service.ts';
+import {
+  ENDED_BEFORE_INTENT,
+  type FetchService,
+  type ResponseKeeper,
+  type ResponseRecord,
+} from '../ports/fetch-service.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RunRequests } from './run-requests.ts';
@@ -155,4 +160,28 @@ test('[LEAVE4] a request that waits for its intent is withdrawn, and the next tr
     { isReplayed: true },
     1,
   ]);
+});
+
+test.each([
+  ['leaves after a success', {}, 1],
+  ['does not leave after a failure that may be retried', { wantsSent: true }, 0],
+])('a request whose run ends before any controller saves its intent %s', async (_, end, count) => {
+  const saving = Promise.withResolvers();
+  let sent = 0;
+  const send = () => ({ outcome: Promise.resolve(fetchFailed(`No. ${(sent += 1)}`)) });
+  const run = new RunRequests({
+    ...{ space: 'main', invocation: 'run', trace: false, limits: runLimitsOf(undefined) },
+    service: { digest: () => 'digest', send },
+    keeper: { load: async () => [], save: async () => undefined, saveIntent: () => saving.promise },
+    tellOfSave: () => undefined,
+    onRefused: () => undefined,
+  });
+  const fetch = { method: 'POST', url: 'a', headers: [], redirect: 'follow' };
+  const asked = { request: 1, attempt: 1, node: 'first', before: [] };
+  const answered = run.fetch(asked, { type: 'fetch', fetch, timeoutMs: 1 });
+  await settled();
+  run.end({ isCutShort: false, ...end });
+  saving.resolve(ENDED_BEFORE_INTENT);
+  await answered;
+  expect(sent).toBe(count);
 });

@@ -8,14 +8,15 @@
  */
 import { deliveryOf, type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
-import type {
-  FetchOrigin,
-  FetchService,
-  Intent,
-  OpenResponse,
-  ResponseKeeper,
-  ResponseRecord,
-  SentRequest,
+import {
+  ENDED_BEFORE_INTENT,
+  type FetchOrigin,
+  type FetchService,
+  type Intent,
+  type OpenResponse,
+  type ResponseKeeper,
+  type ResponseRecord,
+  type SentRequest,
 } from '../ports/fetch-service.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -159,6 +160,8 @@ export class RunRequests {
   #hasEnded = false;
   #isCutShort = false;
   #isPaused = false;
+  /** The run has ended, and no retry will have to know which requests it has sent. */
+  #isFinal = false;
   /** An unsafe request has left, or may have. */
   #hasSent = false;
 
@@ -447,10 +450,12 @@ export class RunRequests {
   end({
     isCutShort,
     isPaused = false,
-  }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused'>): void {
+    wantsSent = false,
+  }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused' | 'wantsSent'>): void {
     this.#hasEnded = true;
     this.#isCutShort = isCutShort;
     this.#isPaused = isPaused;
+    this.#isFinal = !wantsSent;
     this.#judge?.lookAgain();
     for (const { abort, opened, isRead } of this.#entries.values()) {
       if (isCutShort || isRead === true) abort?.();
@@ -704,7 +709,8 @@ export class RunRequests {
   #saveFirst(record: ResponseRecord, forget?: () => void): Promise<boolean> | undefined {
     const { keeper, invocation, onRefused } = this.#options;
     return keeper?.saveIntent(invocation, record).then((refusal) => {
-      if (refusal === undefined) return true;
+      // A request that the function has not awaited may leave after the run's end, unless a retry follows.
+      if (refusal === undefined || (refusal === ENDED_BEFORE_INTENT && this.#isFinal)) return true;
       forget?.();
       if (!this.#hasEnded) onRefused(refusal);
       return false;
