@@ -12,7 +12,7 @@ import type { GiftService } from './quiz-service.ts';
 
 export const PLAYERS = 25;
 export const QUESTIONS = 6;
-/** Each player joins, watches, answers each question and pings twice. The host asks, finishes and approves. */
+/** Each player joins, watches, answers and pings twice. The host asks, finishes and approves. */
 export const REQUESTS_PER_GAME = PLAYERS * (2 + QUESTIONS + 2) + QUESTIONS + 2;
 
 const PAGE_WAIT_MS = 90_000;

@@ -15,6 +15,6 @@ export default async function cleanUp(cloud: Cloud) {
         await cloud.delete(name);
   }
   // A further run takes the next rooms, so that no commit grows too large.
-  if (rows.length === ROOMS_PER_RUN) await cloud.start('cleanUp', {});
+  if (rows.length === ROOMS_PER_RUN) await cloud.start('clean-up', {});
   return rows.length;
 }
