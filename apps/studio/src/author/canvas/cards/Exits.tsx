@@ -35,10 +35,13 @@ interface NextProps {
   readonly testId: string;
   /** The top of its button, and the length of the line above that. */
   readonly at: { readonly x: number; readonly y: number; readonly stem: number };
+  /** Words in the button, which `label` must contain. */
   readonly children?: ReactNode;
+  /** Words beside the button. */
+  readonly caption?: string | false;
 }
 
-export function Next({ to, label, testId, at, children }: NextProps) {
+export function Next({ to, label, testId, at, children, caption }: NextProps) {
   const press = usePressLink();
   const { link } = to;
   const style: CSSProperties & Record<'--stem', string> = {
@@ -65,6 +68,7 @@ export function Next({ to, label, testId, at, children }: NextProps) {
         <Plus size={14} aria-hidden />
         {Boolean(children) && <span>{children}</span>}
       </button>
+      {Boolean(caption) && <span aria-hidden>{caption}</span>}
     </span>
   );
 }
@@ -193,9 +197,8 @@ function FunctionPluses({
           testId={`next-${id}`}
           // A line that leaves the port would run through the plus.
           at={rightAt(first.hasLine ? MEASURES.pill : first.y)}
-        >
-          {hasRoomRight && 'after it'}
-        </Next>
+          caption={hasRoomRight && 'after it'}
+        />
       )}
       {into && (
         <Next
@@ -203,9 +206,8 @@ function FunctionPluses({
           label={`Add a node beside ${id}`}
           testId={`beside-${id}`}
           at={isRightward ? { x: MEASURES.rail, y: height + 10, stem: 0 } : rightAt(MEASURES.rail)}
-        >
-          {(isRightward || hasRoomRight) && 'beside it'}
-        </Next>
+          caption={(isRightward || hasRoomRight) && 'beside it'}
+        />
       )}
     </>
   );
@@ -279,9 +281,8 @@ function BottomExits({
             label={`Add a node after ${label && `${label} of `}${card}`}
             testId={`next-${card}${label && `-${label}`}`}
             at={plusAt(exit)}
-          >
-            {exits.length === 1 && label === '' && 'ends'}
-          </Next>
+            caption={exits.length === 1 && label === '' && 'ends'}
+          />
         );
       })}
       {exits.map((exit) => (
