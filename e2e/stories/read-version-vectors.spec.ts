@@ -157,8 +157,16 @@ test('each verdict in the Lab stands between the vectors that it compares', asyn
 
 test('lesson 5 shows the comparison, the join and the put that covers both', async ({ page }) => {
   const rows = ['{A: 1}', '{B: 1}', '{A: 1, B: 1}', '{A: 1, B: 1, C: 1}'].map(parseLabel);
+  await page.goto('/learn/two-signs-at-once?step=3');
+  for (const worker of ['A', 'B'])
+    await expect(page.getByTestId(`cache-${worker}`).getByTestId('version')).toHaveAttribute(
+      'aria-label',
+      `{${worker}: 1}`,
+    );
+  await expect(page.locator('[data-comparison]'), 'the open question hides it').toBeHidden();
+  await page.getByRole('radio').first().click();
+  await expect(page.locator('[data-comparison]').getByTestId('version')).toHaveCount(2);
   for (const [step, count] of [
-    [2, 2],
     [4, 3],
     [6, 4],
   ]) {

@@ -96,27 +96,25 @@ export function CacheCard({
 
 interface ComparisonCardProps {
   readonly comparison: Comparison;
-  /** The rows are shown without arrows and words, which would answer a question. */
-  readonly isUndecided?: boolean | undefined;
   /** With a heading, the card also explains its columns. */
   readonly heading?: ReactNode;
   readonly anchor?: string | undefined;
 }
 
-export function ComparisonCard({ comparison, isUndecided, heading, anchor }: ComparisonCardProps) {
-  const groups = isUndecided ? [{ rows: comparison.rows }] : joinGroupsOf(comparison);
+export function ComparisonCard({ comparison, heading, anchor }: ComparisonCardProps) {
+  const groups = joinGroupsOf(comparison);
   const versions = groups.flatMap(versionsIn);
   const cellsEm = widthOf(useColumns(versions));
   return (
     <div
       className={styles['comparison']}
       style={{
-        flexBasis: `calc(${cellsEm} * var(--large-vector-text, 24px) + var(--comparison-text, ${isUndecided ? 14 : 34}em))`,
+        flexBasis: `calc(${cellsEm} * var(--large-vector-text, 24px) + var(--comparison-text, 34em))`,
       }}
       data-comparison
       data-anchor={anchor}
       data-current={anchor !== undefined || undefined}
-      data-testid={isUndecided ? undefined : 'step-verdict'}
+      data-testid="step-verdict"
     >
       {heading !== undefined && (
         <header>
