@@ -383,3 +383,4 @@ export { hostOfUrl } from './protocol/values/outbound.ts';
 export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';
 export { functionUse, type FunctionUse } from './protocol/values/function-use.ts';
 export { ENDED_BEFORE_INTENT } from './ports/fetch-service.ts';
+export { isUnknownOutcome } from './messaging/repeated-write.ts';

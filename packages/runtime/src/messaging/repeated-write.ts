@@ -13,3 +13,7 @@ const UNKNOWN_OUTCOME: Failure = {
 
 export const failureOfRepeatedWrite = (failure: Failure): Failure =>
   failure.type === 'storage-full' ? UNKNOWN_OUTCOME : failure;
+
+/** Whether this is the failure of {@link failureOfRepeatedWrite}. A copy from another machine counts too. */
+export const isUnknownOutcome = ({ type, detail }: Failure): boolean =>
+  type === UNKNOWN_OUTCOME.type && detail === UNKNOWN_OUTCOME.detail;

@@ -94,7 +94,10 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
           (committing.has(entry.key) || billing.has(entry.key))
         )
           return hang(entry, faults);
-        return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
+        return [
+          ...hang(withoutTimeInQueue(entry, history, scenario), faults),
+          ...unexcusedFailure(entry, faults),
+        ];
       case 'machine-end': {
         if (isShortlyAfter(entry.atUs, faults)) return [];
         const when = `at ${seconds(entry.atUs)}, when no fault was near`;
@@ -111,6 +114,26 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         return [];
     }
   });
+}
+
+/**
+ * The request from the moment at which its run left the queue, if other runs wanted all of the scenario's
+ * few places (SIM38). A request that is answered before its run begins keeps its whole time.
+ */
+function withoutTimeInQueue(
+  request: WaitedEntry,
+  history: SimHistory,
+  { budgets }: Scenario,
+): WaitedEntry {
+  const { atUs, sinceUs, waiting = 0 } = request;
+  if (waiting < (budgets?.capacity ?? Infinity)) return request;
+  const { run } =
+    history
+      .filter((entry) => entry.kind === 'requested')
+      .find((entry) => entry.sinceUs === sinceUs && entry.atUs === atUs) ?? {};
+  const began = history.find((entry) => entry.kind === 'service-call' && entry.run === run);
+  const isInTime = began !== undefined && began.atUs > sinceUs && began.atUs <= atUs;
+  return isInTime ? { ...request, sinceUs: began.atUs } : request;
 }
 
 /** The request was open for longer than a recovery takes, while no fault lasted. */

@@ -1,5 +1,6 @@
 // Each exception of the simulator's checks: the history that it accepts, and the nearest one that is refused.
 import { expect, test } from 'vitest';
+import { FAULT_FREE_SCENARIO } from '../schedule/scenario.ts';
 import { effectKeysOf } from '../schedule/service-steps.ts';
 import {
   acknowledged,
@@ -25,6 +26,7 @@ import {
 } from '../testkit/small-history.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
+import { checkLiveness } from './check-liveness.ts';
 
 const atUs = 0;
 const [valueOne, valueTwo] = [stamped('"one"', 1), stamped('"two"', 2)];
@@ -342,4 +344,28 @@ test('[STO50] a repeat gets the first answer, or a fact if the budget is small, 
   expect(alarmsIn([repeat({}), fact], { answerBudgets })).toEqual([]);
   expect(alarmsIn([fact])).toEqual(['repeat']);
   expect(alarmsIn([repeat({ answeredAs: 'i~9' })], { answerBudgets })).toEqual(['repeat']);
+});
+
+test('[SIM37] a run whose 503 calls its outcome unknown may have committed, and no other failed run', () => {
+  const scenario = { clients: [[invoke('i')]] };
+  const refused = commits('i', valueOne, 'unavailable');
+  const unknown = [...refused.slice(0, -1), { ...refused.at(-1), isOutcomeUnknown: true }];
+  for (const rest of [valueOne, 'absent'])
+    expect(alarmsIn([unknown, rests(rest)], scenario)).toEqual([]);
+  expect(alarmsIn([refused, rests(valueOne)], scenario)).toEqual(['resurrected']);
+});
+
+test('[SIM38] a caller may wait for the turn of its run in a full queue, but not for a 202', () => {
+  const span = { sinceUs: 0, atUs: 10_000_000 };
+  const waited = (waiting, beginsAtUs) => [
+    { kind: 'waited', ...span, client: 0, key: 'call', isAnswered: true, waiting },
+    { kind: 'requested', ...span, what: 'limited', name: 'call', outcome: 'ok', run: 'r' },
+    { kind: 'service-call', atUs: beginsAtUs, run: 'r', name: 'first' },
+  ];
+  const scenario = { ...FAULT_FREE_SCENARIO, budgets: { capacity: 2 } };
+  const hangs = (history) => checkLiveness(history, scenario).length;
+  expect(hangs(waited(21, 9_900_000))).toBe(0);
+  expect([waited(1, 9_900_000), waited(21, 10_100_000), waited(21, 1_000)].map(hangs)).toEqual([
+    1, 1, 1,
+  ]);
 });

@@ -68,7 +68,8 @@ interface EndOfTry {
 function endsOfTries(entry: HistoryEntry): readonly EndOfTry[] {
   if (!('invocation' in entry) || entry.invocation === undefined) return [];
   const { invocation } = entry;
-  if (entry.kind === 'answer') return [{ invocation, isAnswered: true, failure: entry.failure }];
+  if (entry.kind === 'answer')
+    return [{ invocation, isAnswered: entry.isOutcomeUnknown !== true, failure: entry.failure }];
   if (entry.kind === 'unanswered') return [{ invocation, isAnswered: false }];
   if (entry.kind !== 'waited' || !isSpaceRun(invocation)) return [];
   return [{ invocation, isAnswered: entry.isAnswered, failure: entry.failure?.type }];

@@ -14,6 +14,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   const starts = new Map<InvocationId, AttemptEntry[]>();
   const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
   const answeredAtUs = new Map<InvocationId, number>();
+  const undecided = new Set<InvocationId>();
   for (const entry of history) {
     if (entry.kind === 'attempt') {
       const known = starts.get(entry.invocation);
@@ -21,6 +22,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
       else known.push(entry);
     } else if (entry.kind === 'answer') {
       const { invocation, attempts: attempt, results, failure } = entry;
+      if (entry.isOutcomeUnknown === true) undecided.add(invocation);
       const status = failure === undefined ? ('ok' as const) : ('failed' as const);
       const thrownBy = throwerOf(history, entry);
       const answer = { status, attempt, results: JSON.stringify([results, failure]), thrownBy };
@@ -55,13 +57,14 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
       for (const id of ids) {
         const received = answers.get(id) ?? [];
         const hasLost = done !== undefined && done !== id;
+        const decisive = undecided.has(id) ? undefined : received[0];
         invocations.set(id, {
           id,
           level: step.level,
           continues,
           edges: pairsOf(dagEdges(scenario, step.dag)),
           // One try takes effect, and the answer names it.
-          attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0], lost),
+          attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : decisive, lost),
           // A client that timed out or lost the server is owed no answer.
           asked: received.length === 0 && (isAnswered || excused.has(id)) ? 0 : 1,
           answers: received,

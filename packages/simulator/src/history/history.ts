@@ -118,6 +118,8 @@ export interface AnswerEntry {
   readonly results: readonly (readonly [NodeId, string | undefined])[];
   /** The problem's slug. */
   readonly failure?: string | undefined;
+  /** The failure says that the commit may or may not have taken effect (SIM37). */
+  readonly isOutcomeUnknown?: true;
 }
 
 /** A client sends a get, a scan, a put or a delete. */

@@ -10,7 +10,12 @@ import {
   machineOfWorker,
   must,
 } from '@stormglass/core';
-import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
+import {
+  CONTROLLER,
+  type Gateway,
+  type InvocationAnswer,
+  isUnknownOutcome,
+} from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { HistoryEntry } from '../history/history.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
@@ -155,7 +160,9 @@ export class MachineClients implements ClientCluster {
     const { queue, record } = this.#options;
     const { invocation, attempts, results, failure } = answer;
     const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
-    if (invocation === own) record({ ...entry, results: [...results], failure: failure?.type });
+    const unknown = failure && isUnknownOutcome(failure) && ({ isOutcomeUnknown: true } as const);
+    if (invocation === own)
+      record({ ...entry, results: [...results], failure: failure?.type, ...unknown });
     return answer;
   }
 
