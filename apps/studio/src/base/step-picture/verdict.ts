@@ -9,7 +9,7 @@ import {
 } from '../clock-glyph/vector-order.ts';
 import { isTagged } from '../clock-glyph/version-graph.ts';
 
-export const staleWords = (behind: string, ahead: string): Caption => ({
+const staleWords = (behind: string, ahead: string): Caption => ({
   tone: 'warn',
   title: 'Stale',
   text: `${subjectOf(ahead)} has a newer version. ${subjectOf(behind)} has not seen it.`,

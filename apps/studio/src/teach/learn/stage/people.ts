@@ -7,18 +7,13 @@ export const peopleIn = ({ runs }: PlayedStory): string[] => [
   ...new Set(runs.map(({ person }) => person)),
 ];
 
-/** `gets baby`, and `got baby` once it is past. */
+/** The words of an event on its track, such as `gets baby`. */
 export function annotationText(
   { lines }: PlayedStory,
   { event, value, lineIndex, mark }: Cell,
-  isPast = false,
 ): string {
-  if (event?.kind === 'flush') return isPast ? 'flushed' : 'flushes';
+  if (event?.kind === 'flush') return 'flushes';
   if (event !== undefined && event.kind !== 'read' && event.kind !== 'write') return value;
-  const verbs = isReadLine(lines[lineIndex] ?? '')
-    ? ['gets', 'got']
-    : mark === 'merge'
-      ? ['adds', 'added']
-      : ['puts', 'put'];
-  return value === '' ? '…' : `${verbs[Number(isPast)]} ${value}`;
+  const verb = isReadLine(lines[lineIndex] ?? '') ? 'gets' : mark === 'merge' ? 'adds' : 'puts';
+  return value === '' ? '…' : `${verb} ${value}`;
 }
