@@ -19,23 +19,18 @@ export interface LineAnnotation {
   readonly title?: string | undefined;
   /** `next`: it is still to come. `differs`: the other level has something else here. */
   readonly tone?: 'next' | 'differs' | undefined;
-  /** The value that a discarded attempt had in its place. */
-  readonly was?: string | undefined;
 }
 
-export const AnnotationTag = ({ text, mark, title, tone, was }: LineAnnotation) => (
-  <>
-    {was !== undefined && <del className={styles['was']}>{was}</del>}
-    <span className={styles['annotation']} title={title} data-tone={tone}>
-      {mark !== undefined && <Mark kind={mark} size={14} />}
-      {text}
-      {tone === 'differs' && (
-        <b role="img" aria-label="differs">
-          ≠
-        </b>
-      )}
-    </span>
-  </>
+export const AnnotationTag = ({ text, mark, title, tone }: LineAnnotation) => (
+  <span className={styles['annotation']} title={title} data-tone={tone}>
+    {mark !== undefined && <Mark kind={mark} size={14} />}
+    {text}
+    {tone === 'differs' && (
+      <b role="img" aria-label="differs">
+        ≠
+      </b>
+    )}
+  </span>
 );
 
 export interface State {
