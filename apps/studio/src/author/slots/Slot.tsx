@@ -279,7 +279,8 @@ export function Slot(props: SlotProps) {
     />
   );
 
-  const made = valueOfText(slot, mode);
+  // A stored number beyond 2^53 stays a number until it is edited, although typing it makes a string.
+  const made = isSame(textOfValue(value, mode), slot) ? value : valueOfText(slot, mode);
   const isText = mode === 'value' && (typeof made === 'string' || shapeOf(made).kind === 'text');
   const [only, open] = [text === CHIP && !isText ? chips[0] : undefined, chips[chosen ?? -1]];
   const isJoined = drop.isOver && drop.dragged && props.rowsWith?.(drop.dragged) !== undefined;

@@ -39,13 +39,31 @@ export default (request: Received, form: unknown = {}): unknown => {
 // The server keeps a long id as a number if that happens to print the same digits. Here all are strings.
 function bodyWithLongIds({ body, text }: Received): unknown {
   if (!hasLongNumber(body)) return body;
-  return parseWithLongIds(typeof text === 'string' ? text.trim() : JSON.stringify(body));
+  try {
+    // Only the text shows whether a number had an exponent. A retry may have changed the body alone.
+    const sent = String(text).trim();
+    if (JSON.stringify(JSON.parse(sent)) === JSON.stringify(body)) return parseWithLongIds(sent);
+  } catch {
+    // A call through the API has no text.
+  }
+  return withLongIds(body);
 }
+
+const isNested = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
 
 function hasLongNumber(value: unknown): boolean {
   if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER;
-  const isNested = typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
-  return isNested && Object.values(value).some(hasLongNumber);
+  return isNested(value) && Object.values(value).some(hasLongNumber);
+}
+
+function withLongIds(value: unknown): unknown {
+  if (typeof value === 'number') return parseWithLongIds(String(value));
+  if (Array.isArray(value)) return value.map(withLongIds);
+  if (!isNested(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [name, withLongIds(member)]),
+  );
 }
 
 function valueAt(whole: unknown, names: readonly string[]): unknown {
