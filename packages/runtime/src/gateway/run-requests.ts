@@ -450,12 +450,12 @@ export class RunRequests {
   end({
     isCutShort,
     isPaused = false,
-    wantsSent = false,
+    wantsSent,
   }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused' | 'wantsSent'>): void {
     this.#hasEnded = true;
     this.#isCutShort = isCutShort;
     this.#isPaused = isPaused;
-    this.#isFinal = !wantsSent;
+    this.#isFinal = wantsSent !== true;
     this.#judge?.lookAgain();
     for (const { abort, opened, isRead } of this.#entries.values()) {
       if (isCutShort || isRead === true) abort?.();
