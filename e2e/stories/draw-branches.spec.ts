@@ -41,17 +41,20 @@ test('each outcome of a wait stands above its own card, again after a move and T
   await expectSideBySide();
 });
 
-test('New DAG leaves the console empty while the replay moves', async ({ studio, page }) => {
+test('New DAG leaves the console empty while the replay moves', async ({ page }) => {
   const logged: string[] = [];
   page.on('console', (message) => logged.push(message.text()));
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await studio.open();
-  const picture = page.locator('[data-floors]');
-  await picture.locator('[data-way="cache"]').first().waitFor({ state: 'attached' });
-  // React hides the start page in this way while the editor's code loads.
-  await picture.evaluate((element) => element.setAttribute('style', 'display: none'));
-  const run = await picture.locator('[data-way="line"]').last().getAttribute('data-run');
-  await picture.locator(`[data-run="${run}"]`).first().waitFor({ state: 'detached' });
-  await studio.startEmpty();
+  await page.clock.install();
+  // The start page stays in the document, hidden, until the editor's code has loaded.
+  const editor = Promise.withResolvers<undefined>();
+  await page.route('**/EditorScreen*.js', (route) => editor.promise.then(() => route.continue()));
+  await page.goto('./', { waitUntil: 'commit' });
+  await expect(page.getByTestId('canvas')).toHaveAttribute('data-ready', 'true');
+  await page.getByTestId('start-empty').click();
+  await expect(page.getByTestId('picture')).toBeHidden();
+  await page.clock.runFor(3_000);
+  editor.resolve(undefined);
+  await expect(page.getByTestId('add-first')).toBeVisible();
   expect(logged).toEqual([]);
 });

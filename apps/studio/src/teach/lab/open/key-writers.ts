@@ -1,5 +1,5 @@
 /** The history of an experiment's keys: who has written them, and what they held before. */
-import { type Client, getKeyHistory } from '@stormglass/client';
+import { type Client, getKeyHistory, listInvocations, summarizeKeys } from '@stormglass/client';
 import type { KeyHistory, KeyVersion } from '@stormglass/contract';
 import { type LabEntry, type RunTarget, targetTitle } from '@stormglass/contract/lab';
 import { entryOfState, fetchStates } from './sources.ts';
@@ -7,10 +7,27 @@ import { entryOfState, fetchStates } from './sources.ts';
 /** Each key costs a request. */
 export const HISTORY_KEYS_MAX = 32;
 
+/** Leaves out the absent keys that no run has written. Their history is a 404, which a browser logs. */
+async function keysWithHistory(
+  client: Client,
+  keys: readonly string[],
+): Promise<readonly string[]> {
+  const present = await summarizeKeys(client, keys);
+  if (!present.ok) return keys;
+  const kept = keys.map(async (key) => {
+    if (present.value.keys.some((summary) => summary.key === key)) return [key];
+    const runs = await listInvocations(client, { wrote: key, limit: 1 });
+    const isUnwritten =
+      runs.ok && runs.value.invocations.length === 0 && runs.value.cursor === undefined;
+    return isUnwritten ? [] : [key];
+  });
+  return (await Promise.all(kept)).flat();
+}
+
 export async function fetchHistories(client: Client, keys: readonly string[]) {
-  const answers = await Promise.all(
-    keys.slice(0, HISTORY_KEYS_MAX).map((key) => getKeyHistory(client, key)),
-  );
+  if (keys.length === 0) return [];
+  const known = await keysWithHistory(client, keys.slice(0, HISTORY_KEYS_MAX));
+  const answers = await Promise.all(known.map((key) => getKeyHistory(client, key)));
   return answers.flatMap((answer) => {
     if (answer.ok) return [answer.value];
     if (answer.problem.type === 'key-not-found') return [];
