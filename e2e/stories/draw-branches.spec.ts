@@ -41,20 +41,17 @@ test('each outcome of a wait stands above its own card, again after a move and T
   await expectSideBySide();
 });
 
-test('New DAG leaves the console empty while the replay moves', async ({ page }) => {
+test('New DAG leaves the console empty while the replay moves', async ({ studio, page }) => {
   const logged: string[] = [];
   page.on('console', (message) => logged.push(message.text()));
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.clock.install();
-  // The start page stays in the document, hidden, until the editor's code has loaded.
-  const editor = Promise.withResolvers<undefined>();
-  await page.route('**/EditorScreen*.js', (route) => editor.promise.then(() => route.continue()));
-  await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.getByTestId('canvas')).toHaveAttribute('data-ready', 'true');
-  await page.getByTestId('start-empty').click();
-  await expect(page.getByTestId('picture')).toBeHidden();
-  await page.clock.runFor(3_000);
-  editor.resolve(undefined);
-  await expect(page.getByTestId('add-first')).toBeVisible();
+  await studio.open();
+  await page
+    .getByTestId('picture')
+    .evaluate(
+      (picture) =>
+        new Promise((resolve) => picture.addEventListener('mark-started', () => resolve(true))),
+    );
+  await studio.startEmpty();
   expect(logged).toEqual([]);
 });
