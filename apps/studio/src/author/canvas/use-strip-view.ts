@@ -62,6 +62,5 @@ export function useStripView(node: NodeId | undefined): void {
     const observer = new ResizeObserver(() => show(canvas.getBoundingClientRect()));
     observer.observe(canvas);
     return () => observer.disconnect();
-    // oxlint-disable-next-line react/exhaustive-deps -- a new observer shows the node again
   }, [node, place]);
 }
