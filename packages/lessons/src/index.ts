@@ -10,6 +10,8 @@ export type {
   Inline,
   Lesson,
   LessonProblem,
+  LessonWithTask,
+  PictureBlock,
   Prose,
   Rule,
   Step,
@@ -19,6 +21,7 @@ export type {
   TimingRow,
   VersionsBlock,
 } from './format/lesson.ts';
+export { hasTask, lawOperations, needsStory } from './format/lesson.ts';
 export { installationOf, installedName } from './format/installation.ts';
 export { plainText } from './format/prose.ts';
 export { storiesOf } from './format/stories.ts';
@@ -30,6 +33,7 @@ export {
   SOLUTION_LENGTH_MAX,
 } from './solution/apply-solution.ts';
 export { formatSolutionList } from './solution/solution-list.ts';
+export { type Call, CALL_SHAPE, type CallMessage, callOf } from './story/call.ts';
 export { copyAt, isCounter, STORE, writesOf } from './story/key-states.ts';
 export type {
   PlayedStory,
@@ -61,4 +65,5 @@ export {
   type LessonLink,
   minutesOf,
   partsOf,
+  type TextSlide,
 } from './format/lecture.ts';

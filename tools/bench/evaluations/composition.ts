@@ -3,10 +3,10 @@ import { Pool } from 'undici';
 import type { BenchRequest } from '../harness/closed-loop.ts';
 import type { Context } from '../harness/context.ts';
 import type { Evaluation, Table } from '../harness/evaluation.ts';
-import { isStormglass, type Bar, type BarsPlot } from '../harness/plot.ts';
+import { isStormglass, type Bar, type BarsPlot, P99_SAMPLES_MIN } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
-import { figure, REDIS_CAVEAT } from '../report/wording.ts';
+import { ABSENT, figure, REDIS_CAVEAT } from '../report/wording.ts';
 import type { Contestant } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import { freePort } from '../../../packages/node/src/free-port.ts';
@@ -119,31 +119,50 @@ export function compositionTable(bars: readonly Bar[]): Table {
   return comparisonTable('Median ms', cases);
 }
 
+/** The lessons' picture `composition` reads these tables from the manual, by their first cell. */
+const latencyTable = (title: string, bars: readonly Bar[]): Table => ({
+  head: [title, 'Median ms', 'p99 ms'],
+  rows: bars.map(({ name, median, p99, samples = Infinity }) => [
+    name,
+    figure(median),
+    p99 === undefined || samples < P99_SAMPLES_MIN ? ABSENT : figure(p99),
+  ]),
+});
+
+const PUBLISHED_BARS: readonly Bar[] = [
+  { group: 'Cloudburst and Dask', name: 'Cloudburst, one function', median: 3.5, p99: 6.2 },
+  { group: 'Cloudburst and Dask', name: 'Cloudburst', median: 3.6, p99: 6.4 },
+  { group: 'Cloudburst and Dask', name: 'Dask', median: 5.3, p99: 12 },
+  { group: 'Other platforms', name: 'AWS Lambda', median: 34, p99: 92 },
+  { group: 'Other platforms', name: 'SAND', median: 36, p99: 55 },
+  { group: 'Other platforms', name: 'AWS Step Functions', median: 296, p99: 1_167 },
+];
+
 export const composition: Evaluation = {
   name: 'composition',
   title: 'Function composition',
   published: {
     text: 'On AWS, Cloudburst was 1.5 times faster than Dask, and the second function added almost nothing.',
     source: sources.cloudburstPlot,
+    table: latencyTable('Published', PUBLISHED_BARS),
     plot: {
       kind: 'bars',
       title: 'Two chained functions',
       unit: 'ms',
-      bars: [
-        { group: 'Cloudburst and Dask', name: 'Cloudburst, one function', median: 3.5, p99: 6.2 },
-        { group: 'Cloudburst and Dask', name: 'Cloudburst', median: 3.6, p99: 6.4 },
-        { group: 'Cloudburst and Dask', name: 'Dask', median: 5.3, p99: 12 },
-        { group: 'Other platforms', name: 'AWS Lambda', median: 34, p99: 92 },
-        { group: 'Other platforms', name: 'SAND', median: 36, p99: 55 },
-        { group: 'Other platforms', name: 'AWS Step Functions', median: 296, p99: 1_167 },
-      ],
+      bars: PUBLISHED_BARS,
     },
   },
   run: async (context) => {
     const plot = await measureCompositions(context);
     return {
       workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
-      tables: [compositionTable(plot.bars)],
+      tables: [
+        compositionTable(plot.bars),
+        latencyTable(
+          IN_MEMORY,
+          plot.bars.filter(({ group }) => group === IN_MEMORY),
+        ),
+      ],
       caveat: REDIS_CAVEAT,
       plots: [plot],
       differences: [

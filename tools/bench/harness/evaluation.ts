@@ -7,6 +7,8 @@ export interface Published {
   readonly text: string;
   readonly source: string;
   readonly plot?: Plot;
+  /** The figures as the manual quotes them, in place of the plot. */
+  readonly table?: Table;
 }
 
 export interface Table {

@@ -49,6 +49,7 @@ function textOf(section: Measured, page: string, note = ''): string {
       ...leftOut.map((one) => `${one.name} is left out: ${one.reason}`),
     ]),
     published ? `**Published.** ${published.text} Source: ${published.source}.` : '',
+    published?.table ? table(published.table.head, published.table.rows) : '',
   ]
     .filter(Boolean)
     .join('\n\n');

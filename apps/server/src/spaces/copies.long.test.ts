@@ -6,7 +6,7 @@ test('every lesson can be copied into one space, and runs there', async () => {
   await using room = await startWithHotel();
   const { send, copy } = room;
   const lessons = (await send('GET', '/lessons')).json<{ id: string }[]>();
-  expect(lessons).toHaveLength(15);
+  expect(lessons).toHaveLength(17);
   for (const { id } of lessons) {
     const { dag, arguments: args } = (await copy({ from: { lesson: id } })).json();
     const ran = await send('POST', `/dags/${dag}/invocations`, { arguments: args });

@@ -10,7 +10,7 @@ export const lessonSummary = z.object({
   id: z.string(),
   title: z.string(),
   digest: z.string(),
-  /** The number of ways of the task's program as given. */
+  /** The number of ways of the task's program as given, or 0 without a task. */
   ways: z.number(),
   minutes: z.number(),
   number: z.number().optional(),

@@ -46,16 +46,20 @@ export async function checkLesson(text: string, options: CheckOptions): Promise<
   checkFunctions(lesson, options, findings);
   for (const story of storiesOf(lesson)) await checkStory(story, findings);
   for (const anomaly of lesson.where) await checkAnomaly(anomaly, findings);
-  const task = await checkTask(lesson.task, options.ordinaryRuns ?? 0, findings);
+  const task =
+    lesson.task === undefined
+      ? { tries: [], assumptions: [] }
+      : await checkTask(lesson.task, options.ordinaryRuns ?? 0, findings);
   const warnings = inFileOrder([...(parsed.warnings ?? []), ...warningsOn(lesson.task)]);
   return { lesson, problems: inFileOrder(findings.problems), warnings, ...task };
 }
 
-function warningsOn({ variants, lineNumber }: Task): readonly LessonProblem[] {
+function warningsOn(task: Task | undefined): readonly LessonProblem[] {
+  if (task === undefined) return [];
   const detail =
     'The task has no variants, so a solution that works only with these values may pass. ' +
     'Add "## Variants" with another start value, or without a run.';
-  return variants.length > 0 ? [] : [{ line: lineNumber, detail }];
+  return task.variants.length > 0 ? [] : [{ line: task.lineNumber, detail }];
 }
 
 function checkSize({ steps, task }: Lesson, findings: Findings): void {
@@ -74,6 +78,7 @@ function checkSize({ steps, task }: Lesson, findings: Findings): void {
   if (steps.every(({ answers }) => answers === undefined)) {
     findings.add(end, 'The lesson has no question. Add answers "- [x] …" and "- [ ] …" to a step.');
   }
+  if (task === undefined) return;
   const right = task.tries.filter(({ isRight }) => isRight).length;
   if (right === 0 || task.tries.length - right < 2) {
     findings.add(

@@ -1,5 +1,5 @@
 /**
- * Plays a story and compares it with its values, claims, and `again`, `versions` and `timing` blocks.
+ * Plays a story and compares it with its values, claims, and the blocks that draw it.
  */
 import { isTrue } from '../format/claim.ts';
 import type { StatedClaim, StoryLine } from '../format/lesson.ts';
@@ -8,6 +8,7 @@ import { playStory } from '../play/play-story.ts';
 import type { PlayedStory } from '../story/played-story.ts';
 import { checkVersions } from './check-versions.ts';
 import type { Findings } from './findings.ts';
+import { checkPicture } from './check-picture.ts';
 import { checkTiming } from './check-timing.ts';
 
 export async function checkStory(story: Story, findings: Findings): Promise<void> {
@@ -18,6 +19,7 @@ export async function checkStory(story: Story, findings: Findings): Promise<void
   checkClaims(story.claims, played, findings);
   for (const block of story.versions) checkVersions(block, played, findings);
   for (const block of story.timings) checkTiming(block, played, findings);
+  for (const block of story.pictures) checkPicture(block, played, findings);
   for (const again of story.again) {
     const soFar = texts.slice(0, again.lineCount);
     for (const level of again.levels) {

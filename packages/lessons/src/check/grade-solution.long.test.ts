@@ -88,7 +88,7 @@ test('an honest solution that is no try holds without remarks', async () => {
 });
 
 const tries = shipped.flatMap(({ lesson: { task } }) =>
-  task.tries.map(({ lines }) => ({ task, lines })),
+  task === undefined ? [] : task.tries.map(({ lines }) => ({ task, lines })),
 );
 const habits: ((line: string) => string)[] = [
   (line) => (line.includes('books=') ? line : line.toUpperCase()),

@@ -30,6 +30,7 @@ test(
   async () => {
     const assumed = [];
     for (const { lesson } of shipped) {
+      if (lesson.task === undefined) continue;
       for (const { kind, run, key } of await findAssumptions(lesson.task, played))
         assumed.push(`${lesson.number}: ${kind} ${run} ${key}`);
     }

@@ -10,7 +10,7 @@ import { canonicalSolution } from '../solution/apply-solution.ts';
 import { type Grade, isSolved } from '../solution/grade.ts';
 import { solutionLinesOf } from '../solution/read-solution.ts';
 import { looksLikeList, parseSolutionList } from '../solution/solution-list.ts';
-import { filesAt, readLesson, readTextFile, type TextFile } from './files.ts';
+import { CommandError, filesAt, readLesson, readTextFile, type TextFile } from './files.ts';
 
 /** For a solution that does not solve the task. One that holds then has a remark. */
 const exitCodes: Readonly<Record<Grade['verdict'], number>> = {
@@ -76,6 +76,8 @@ function graderOf(task: Task): (text: string) => Promise<Grade> {
 /** Returns the exit code of the worst verdict. */
 export async function gradeCommand(lessonName: string, names: readonly string[]): Promise<number> {
   const { id, task } = readLesson(lessonName, parseStoredLesson).lesson;
+  if (task === undefined)
+    throw new CommandError(`The lesson "${id}" has no task, so there is nothing to grade.`);
   const paths = names.flatMap((name) => filesAt(name));
   // Course platforms give each student a folder, with the same file name in each.
   const needsFolders = new Set(paths.map((path) => basename(path))).size < new Set(paths).size;

@@ -26,7 +26,10 @@ export type LectureLink =
   | { readonly kind: 'lab'; readonly hash: string }
   | { readonly kind: 'live'; readonly dag: string };
 
-export type TextSlide = Pick<Step, 'prose' | 'answers'>;
+export interface TextSlide extends Pick<Step, 'prose' | 'answers' | 'picture'> {
+  /** The lines of the story that its picture draws. They are played at `lww`. */
+  readonly story?: readonly string[];
+}
 
 export interface LectureItem {
   readonly title: string;

@@ -97,6 +97,26 @@ export interface TimingBlock {
   readonly lineNumber: number;
 }
 
+export const pictureNames = ['architecture', 'replicas', 'laws', 'composition'] as const;
+export const lawOperations = ['add', 'average', 'overwrite'] as const;
+export const compositionParts = ['lambda', 'published', 'all'] as const;
+
+/** A `picture` block: the picture that takes the place of the stage. */
+export type PictureBlock = { readonly lineNumber: number } & (
+  | {
+      readonly name: 'architecture';
+      /** The number of the last message that is played. Absent: all of them. */
+      readonly messageCount?: number;
+      /** Whether it marks what is colocated and what is disaggregated. */
+      readonly hasLabels: boolean;
+    }
+  /** Without a `key`, the story's first key with replicas. */
+  | { readonly name: 'replicas'; readonly key?: string }
+  /** The `operation` is the first that is shown beside the join. Without it, the join is shown alone. */
+  | { readonly name: 'laws'; readonly operation?: (typeof lawOperations)[number] }
+  | { readonly name: 'composition'; readonly part: (typeof compositionParts)[number] }
+);
+
 export interface Answer {
   readonly text: Prose;
   readonly isRight: boolean;
@@ -113,6 +133,7 @@ export interface Step {
   /** The step has a `read-rule` block, so it opens with the session and the read rule. */
   readonly opensRule?: true;
   readonly timing?: TimingBlock;
+  readonly picture?: PictureBlock;
   readonly answers?: readonly Answer[];
   readonly lineNumber: number;
 }
@@ -205,7 +226,7 @@ export interface Lesson {
   readonly people?: Prose;
   readonly language?: string;
   readonly steps: readonly Step[];
-  readonly task: Task;
+  readonly task?: Task;
   readonly hints: readonly Prose[];
   readonly reveal: Prose;
   readonly remember: readonly Prose[];
@@ -217,6 +238,14 @@ export interface Lesson {
   readonly functionsProse: Prose;
   readonly where: readonly Anomaly[];
 }
+
+export type LessonWithTask = Lesson & { readonly task: Task };
+
+export const hasTask = (lesson: Lesson): lesson is LessonWithTask => lesson.task !== undefined;
+
+/** Whether the picture is drawn from a played story. The others need no simulator. */
+export const needsStory = ({ name }: PictureBlock): boolean =>
+  name === 'architecture' || name === 'replicas';
 
 /** A lesson as a page gets it: from the build, from the server or in a packed file. */
 export interface DeliveredLesson {

@@ -5,6 +5,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type {
   Again,
   Lesson,
+  PictureBlock,
   StatedClaim,
   Step,
   StoryLine,
@@ -25,12 +26,16 @@ export interface Story {
     readonly lineCount: number;
   })[];
   readonly timings: TimingBlock[];
+  readonly pictures: PictureBlock[];
   readonly lineNumber: number;
 }
 
 export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
   const stories: Story[] = [];
-  for (const [index, { story: parts, again, versions, timing, answers }] of steps.entries()) {
+  for (const [
+    index,
+    { story: parts, again, versions, timing, picture, answers },
+  ] of steps.entries()) {
     const step = index + 1;
     for (const block of [...parts, ...again].toSorted((a, b) => a.lineNumber - b.lineNumber)) {
       const { lineNumber } = block;
@@ -42,6 +47,7 @@ export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
           again: [],
           versions: [],
           timings: [],
+          pictures: [],
           lineNumber,
         });
       }
@@ -54,6 +60,7 @@ export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
     }
     const story = stories.at(-1);
     if (timing) story?.timings.push(timing);
+    if (picture) story?.pictures.push(picture);
     if (versions) story?.versions.push({ ...versions, answers, lineCount: story.lines.length });
   }
   return stories;

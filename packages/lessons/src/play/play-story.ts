@@ -6,6 +6,8 @@ import {
   type Line,
   parseLine,
   playScripted,
+  ringOf,
+  ringShareOf,
   scheduleOf,
   type ScriptedPlay,
   type ScriptedRun,
@@ -49,6 +51,8 @@ export async function playStory(
     events: table.events,
     runs: [...schedule.runs.values()].map(storyRunOf),
     machines: schedule.workers,
+    storages: schedule.storages.map((name) => ({ name, ringShare: ringShareOf(name) })),
+    owners: new Map(schedule.keys.map((key) => [key, ringOf(schedule).ownerOf('user', key)])),
     versions: table.graph.versions,
     facts: factsOf(schedule, play),
   };

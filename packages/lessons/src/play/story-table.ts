@@ -78,6 +78,11 @@ export class StoryTable {
         key: replica.key,
         ...contentOf(replica.copy),
       })),
+      waiting: turn.gossip.map(({ from, to, key: sentKey, copy }) => ({
+        from,
+        to,
+        copy: { machine: from, key: sentKey, ...contentOf(copy) },
+      })),
     };
   }
 
@@ -95,7 +100,7 @@ export class StoryTable {
       const reached = row.replicas.find(
         (copy) => copy.machine === step.to && copy.key === step.key,
       );
-      return { ...row, value: reached?.value, replica: step.to };
+      return { ...row, value: reached?.value, sender: step.from, replica: step.to };
     }
     if ('key' in step) {
       const value = formatValue('value' in step ? step.value : null);

@@ -114,7 +114,7 @@ function isClosed({ token, lines }: MarkdownNode): boolean {
 }
 
 /** Takes the lines from the file, because they are no Markdown and must stay as they were typed. */
-function blockOf({ lines, lineNumber }: MarkdownNode, file: readonly Line[]): Block {
+export function blockOf({ lines, lineNumber }: MarkdownNode, file: readonly Line[]): Block {
   const [opening, ...content] = file
     .slice(lineNumber - 1, (lines.at(-1)?.lineNumber ?? lineNumber) - 1)
     .map((line) => ({ ...line, text: line.text.trimEnd() }));

@@ -2,14 +2,16 @@
  * Parses a lecture file (docs/teaching/lectures.md). `missingIn` holds it against the lessons.
  */
 import type { Lecture, LectureItem, TextSlide } from '../format/lecture.ts';
-import type { Inline, LessonProblem } from '../format/lesson.ts';
+import { type Inline, type LessonProblem, needsStory, pictureNames } from '../format/lesson.ts';
 import { textOf } from '../format/prose.ts';
-import { quoted, type Report, singleSpaced } from '../format/text.ts';
+import { type Line, quoted, type Report, singleSpaced } from '../format/text.ts';
 import { descendantsOf, type MarkdownNode } from './markdown.ts';
-import { splitHead, widthOf } from './outline.ts';
+import { type Block, blockOf, splitHead, widthOf } from './outline.ts';
 import { inFileOrder, LESSON_LENGTH_MAX } from './parse-lesson.ts';
 import { readLectureHead } from './read-head.ts';
 import { isIntroducedLink, isStudioLink, readLectureLink } from './read-lecture-link.ts';
+import { readPlainBlock } from './read-notation.ts';
+import { readPicture } from './read-picture.ts';
 import { inlinesIn, readProse, reportUnshown } from './read-prose.ts';
 import { readQuestion } from './read-question.ts';
 
@@ -41,7 +43,43 @@ function asksForIntro(node: MarkdownNode): boolean {
   return opening?.kind === 'link' && isIntroducedLink(opening.href);
 }
 
-function readSlides(nodes: readonly MarkdownNode[], width: number, report: Report): TextSlide[] {
+/** The file's lines, and the width at which its paragraphs wrap. */
+interface Source {
+  readonly lines: readonly Line[];
+  readonly width: number;
+}
+
+/** A block that has text and names none of the pictures is a listing, as it was in 1.3.0. */
+function isPicture({ kind, info, lines }: Block): boolean {
+  const isNamed = pictureNames.some((name) => name === info.toLowerCase().split(/[ ,]/u)[0]);
+  return kind === 'picture' && (isNamed || lines.every(({ text }) => text === ''));
+}
+
+function readSlide(nodes: readonly MarkdownNode[], source: Source, report: Report): TextSlide {
+  const blocks = nodes
+    .flatMap((node) => (node.type === 'fence' ? blockOf(node, source.lines) : []))
+    .filter(isPicture);
+  const others = nodes.filter((node) =>
+    blocks.every((block) => block.lineNumber !== node.lineNumber),
+  );
+  const slide = readQuestion({ nodes: others, width: source.width }, report);
+  const [block, second] = blocks;
+  if (second !== undefined)
+    report(second.lineNumber, 'A slide shows one picture. Put "---" before this one.');
+  const picture = block && readPicture(block, report);
+  if (block === undefined || picture === undefined) return slide;
+  const story = readPlainBlock(block, report).map(({ line }) => line);
+  if (needsStory(picture) && story.length === 0)
+    report(
+      block.lineNumber,
+      'This picture draws a story. Write its lines into the block, or link to a step of a lesson.',
+    );
+  if (!needsStory(picture) && story.length > 0)
+    report(block.lineNumber, 'This picture draws no story. Leave its block empty.');
+  return { ...slide, picture, ...(story.length > 0 && { story }) };
+}
+
+function readSlides(nodes: readonly MarkdownNode[], source: Source, report: Report): TextSlide[] {
   const groups: MarkdownNode[][] = [[]];
   for (const node of nodes) {
     if (node.type !== 'hr')
@@ -51,7 +89,7 @@ function readSlides(nodes: readonly MarkdownNode[], width: number, report: Repor
   return groups
     .filter(({ length }) => length > 0)
     .map((group) => {
-      const slide = readQuestion({ nodes: group, width }, report);
+      const slide = readSlide(group, source, report);
       if ((slide.answers?.length ?? 0) > ANSWERS_MAX)
         report(
           group[0]?.lineNumber ?? 1,
@@ -63,7 +101,7 @@ function readSlides(nodes: readonly MarkdownNode[], width: number, report: Repor
 
 function readItem(
   { title, part, nodes, lineNumber }: Heading,
-  width: number,
+  source: Source,
   report: Report,
 ): LectureItem {
   const shown = nodes.filter((node) => !isNote(node));
@@ -97,7 +135,7 @@ function readItem(
           ? { ...link, intro: readProse(introduction) }
           : link,
       ),
-    slides: hrefs.length > 0 ? [] : readSlides(shown, width, report),
+    slides: hrefs.length > 0 ? [] : readSlides(shown, source, report),
     notes: nodes.filter(isNote).flatMap(({ children }) => readProse(children)),
     lineNumber,
   };
@@ -146,7 +184,7 @@ function readLecture(text: string, report: Report): Lecture | undefined {
   return {
     ...readLectureHead(split.head, report),
     parts: parts.map(({ title }) => title),
-    items: headings.map((heading) => readItem(heading, width, report)),
+    items: headings.map((heading) => readItem(heading, { lines: split.lines, width }, report)),
   };
 }
 

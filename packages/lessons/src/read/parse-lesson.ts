@@ -2,7 +2,7 @@
  * Parses a lesson file (docs/teaching/lessons.md). Whether its statements are true is decided by
  * `checkLesson`.
  */
-import type { Lesson, LessonProblem, Prose } from '../format/lesson.ts';
+import { type Lesson, type LessonProblem, needsStory, type Prose } from '../format/lesson.ts';
 import { blocksOf, outlineOf, type Section } from './outline.ts';
 import { readProse } from './read-prose.ts';
 import { readAnomalies } from './read-anomalies.ts';
@@ -20,7 +20,16 @@ export type ParsedLesson =
 export const LESSON_LENGTH_MAX = 64_000;
 const PROBLEMS_MAX = 100;
 
-const stepBlocks = ['schedule', 'again', 'versions', 'read-rule', 'timing', 'program', 'rule'];
+const stepBlocks = [
+  'schedule',
+  'again',
+  'versions',
+  'read-rule',
+  'timing',
+  'picture',
+  'program',
+  'rule',
+];
 /** The fixed headings, each with the kinds of block that it takes. */
 const headings = new Map<string, readonly string[]>([
   ['Tries', ['wrong', 'right']],
@@ -87,6 +96,9 @@ function readLesson(text: string, report: Report): Lesson | undefined {
   const unpriced = steps.slice(0, (story?.lines[0]?.step ?? 1) - 1).find(({ timing }) => timing);
   if (unpriced?.timing !== undefined)
     report(unpriced.timing.lineNumber, 'No story has begun, so there is no run to time.');
+  for (const { picture } of steps.slice(0, (story?.lines[0]?.step ?? 1) - 1))
+    if (picture !== undefined && needsStory(picture))
+      report(picture.lineNumber, 'No story has begun, so this picture has nothing to draw.');
   const firstStory = story?.lines.map(({ line }) => line) ?? [];
   const parts = {
     ...readHead(outline.head, report),
@@ -99,7 +111,7 @@ function readLesson(text: string, report: Report): Lesson | undefined {
     ...readFunctions(fixed.get('Functions'), report),
   };
   const task = readTask(numbered, fixed.get('Tries'), fixed.get('Variants'), report);
-  return task && { ...parts, task };
+  return { ...parts, ...(task && { task }) };
 }
 
 function sortSections(sections: readonly Section[], report: Report) {

@@ -1,11 +1,12 @@
 /**
- * Reads a numbered section: its prose, question, schedules, and `again` and `versions` blocks.
+ * Reads a numbered section: its prose, its question and its blocks.
  */
 import type { Again, Inline, Step, StoryPart } from '../format/lesson.ts';
 import { type Block, blocksOf, listIn, type Section } from './outline.ts';
 import { paragraphOf } from '../format/prose.ts';
 import { readLevel, readStoryBlock } from './read-notation.ts';
 import type { Report } from '../format/text.ts';
+import { readStepPicture } from './read-picture.ts';
 import { readQuestion } from './read-question.ts';
 import { readVersions } from './read-versions.ts';
 import { readTiming } from './read-timing.ts';
@@ -15,6 +16,7 @@ export const STEP_NUMBER = /^\d+[.)] ?/u;
 export function readStep(section: Section, report: Report): Step {
   const versions = readVersions(section, report);
   const timing = readTiming(section, report);
+  const picture = readStepPicture(section, report);
   return {
     title: paragraphOf(withoutNumber(section.heading)),
     ...readQuestion(section, report),
@@ -22,6 +24,7 @@ export function readStep(section: Section, report: Report): Step {
     again: blocksOf(section, 'again').map((block) => readAgain(block, report)),
     ...(versions && { versions }),
     ...(timing && { timing }),
+    ...(picture && { picture }),
     ...(opensRule(section, report) && { opensRule: true }),
     lineNumber: section.lineNumber,
   };

@@ -17,10 +17,13 @@ export function readTask(
 ): Task | undefined {
   const [block, second] = steps.flatMap((step) => blocksOf(step, 'program'));
   if (block === undefined) {
-    report(
-      steps.at(-1)?.lineNumber ?? 1,
-      'The lesson has no task. Add a "program" block to a step.',
-    );
+    // A lesson may do without a task, but then nothing would use these parts of one.
+    const [orphan] = [
+      ...steps.flatMap((step) => blocksOf(step, 'rule')),
+      ...[triesSection, variantsSection].flatMap((section) => section ?? []),
+    ];
+    if (orphan !== undefined)
+      report(orphan.lineNumber, 'The lesson has no task. Add a "program" block to a step.');
     return undefined;
   }
   if (second !== undefined)

@@ -17,6 +17,10 @@ export interface PlayedStory {
   readonly events: readonly StoryEvent[];
   readonly runs: readonly StoryRun[];
   readonly machines: readonly string[];
+  /** The storage nodes, each with its part of the hash ring, from 0 to 1. */
+  readonly storages: readonly { readonly name: string; readonly ringShare: number }[];
+  /** The storage node that owns each key. A story fixes that of a replicated key at the first node. */
+  readonly owners: ReadonlyMap<string, string>;
   /** Oldest first. A version's id is its index here. */
   readonly versions: readonly StoryVersion[];
   readonly facts: StoryFacts;
@@ -103,6 +107,14 @@ interface EventBase {
   readonly copies: readonly StoryCopy[];
   /** The contents of the replicas then, with a storage node as `machine`. The store has their join. */
   readonly replicas: readonly StoryCopy[];
+  /** The gossip that has left its sender and is still held back then, oldest first. */
+  readonly waiting: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly copy: StoryCopy;
+  }[];
+  /** The replica that gossip comes from. */
+  readonly sender?: string | undefined;
   /** The replica that gossip reaches, or to which the worker of a write sends it. */
   readonly replica?: string | undefined;
 }

@@ -20,7 +20,7 @@ export const textOf = (solution: string) =>
     })
     .join('\n');
 
-export const taskOf = (number: number) => lessonNumbered(number).lesson.task;
+export const taskOf = (number: number) => lessonNumbered(number).lesson.task!;
 export const grade = (task: Task, solution: string) =>
   gradeSolution(task, textOf(solution), { played });
 

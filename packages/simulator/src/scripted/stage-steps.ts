@@ -18,6 +18,8 @@ const REPLACEMENT_MS = 100;
 /** Shared, because building a ring costs about as much as a play. */
 const hashRing = new HashRing(FAULT_FREE_SCENARIO.storages);
 
+export const ringShareOf = (storage: string): number => hashRing.shareOf(storage);
+
 /** Keys belong where the schedule says, all others where the hash ring puts them. */
 export const ringOf = ({ owners, replicated, storages }: ScriptedSchedule): Ownership => ({
   nodes: storages,

@@ -47,6 +47,13 @@ export interface Turn {
     readonly key: Key;
     readonly copy: Capsule | undefined;
   }[];
+  /** The gossip that waits at the gate, oldest first. */
+  readonly gossip: readonly {
+    readonly from: StorageId;
+    readonly to: StorageId;
+    readonly key: Key;
+    readonly copy: Capsule;
+  }[];
   readonly cached: readonly {
     readonly worker: WorkerId;
     readonly key: Key;
@@ -116,7 +123,14 @@ export class TurnRecorder {
           }));
     });
     const stored = withCollected(cluster, owned, replicated);
-    this.turns.push({ step, accesses, stored, replicas, cached });
+    const gossip = cluster.network
+      .waitingAtGate()
+      .flatMap(({ message, fromMachine: from, toMachine: to }) =>
+        message.type === 'storage.gossip'
+          ? { from, to, key: message.key, copy: message.capsule }
+          : [],
+      );
+    this.turns.push({ step, accesses, stored, replicas, gossip, cached });
   };
 
   #add(step: RunLine, attempt: number, result: Access['result']): void {

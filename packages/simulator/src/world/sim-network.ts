@@ -226,6 +226,11 @@ export class SimNetwork {
     this.#gateSeesLocal = seesLocal;
   }
 
+  /** The messages that wait at the gate, oldest first. */
+  waitingAtGate(): readonly Envelope[] {
+    return [...this.#atGate.keys()];
+  }
+
   /** Releases the matching messages at the gate and returns their number. */
   letPass(matches: (envelope: Envelope) => boolean): number {
     const passing = [...this.#atGate.keys()].filter(matches);

@@ -9,5 +9,6 @@ import type { CheckedLesson } from './lesson-checker.ts';
 answerTasks(async (text: string): Promise<CheckedLesson> => {
   const { lesson, problems, warnings } = await checkLesson(text, { analyzeFunction });
   if (lesson === undefined || problems.length > 0) return { ok: false, problems };
-  return { ok: true, id: lesson.id, ways: countInterleavings(lesson.task), warnings };
+  const ways = lesson.task === undefined ? 0 : countInterleavings(lesson.task);
+  return { ok: true, id: lesson.id, ways, warnings };
 });

@@ -95,11 +95,11 @@ export class LessonStore {
   }
 
   #readBuiltIn(): ReadonlyMap<string, Entry> {
-    // Lesson 0 came later, and released programs may count on the places of the others.
-    const isLast = ({ lesson }: LessonFile) => Number(lesson.number === 0);
+    // Lesson 0 was released after lesson 14, and released programs may count on their places.
+    const placeOf = ({ lesson: { number = 0 } }: LessonFile) => (number === 0 ? 14.5 : number);
     this.#builtIn ??= new Map(
       builtInLessons()
-        .toSorted((a, b) => isLast(a) - isLast(b))
+        .toSorted((a, b) => placeOf(a) - placeOf(b))
         .map((file) => [file.lesson.id, { ...file, digest: digestOf(file.text), isBuiltIn: true }]),
     );
     return this.#builtIn;
@@ -108,7 +108,7 @@ export class LessonStore {
   async summaryOf(entry: Entry): Promise<LessonSummary> {
     const { lesson, digest, isBuiltIn } = entry;
     const { id, title, minutes, number, task } = lesson;
-    entry.ways ??= this.checker.countInterleavings(task);
+    entry.ways ??= task === undefined ? Promise.resolve(0) : this.checker.countInterleavings(task);
     return { id, title, digest, ways: await entry.ways, minutes, number, isBuiltIn };
   }
 }

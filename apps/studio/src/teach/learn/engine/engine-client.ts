@@ -1,6 +1,6 @@
 /** The page's side of the engine. Stories and searches have a worker each, so a search delays no story. */
 import { type ConsistencyLevel, type Failure, succeed } from '@stormglass/core';
-import type { Grade, Lesson, PlayedStory, SearchProgress } from '@stormglass/lessons';
+import type { Grade, LessonWithTask, PlayedStory, SearchProgress } from '@stormglass/lessons';
 import { type QueuedWorker, WorkerQueue } from '../../../base/backend/worker-queue.ts';
 import { enginePath, engineSource } from './engine-source.ts';
 import type { EngineReply, EngineRequest } from './messages.ts';
@@ -73,7 +73,11 @@ export function play(lines: readonly string[], level: ConsistencyLevel): Promise
   return story;
 }
 
-export const grade = ({ task }: Lesson, solution: string, options?: JobOptions): Promise<Grade> =>
+export const grade = (
+  { task }: LessonWithTask,
+  solution: string,
+  options?: JobOptions,
+): Promise<Grade> =>
   ask(
     'searches',
     { type: 'grade', task, solution, interleavingsMax: options?.interleavingsMax },

@@ -3,6 +3,7 @@ import type { Lecture } from '@stormglass/lessons';
 import { Frame, RouteLink } from '../Frame.tsx';
 import { Prose } from '../prose/Prose.tsx';
 import { usePlace } from '../state/place-store.ts';
+import { SlidePicture } from './SlidePicture.tsx';
 import styles from './Lecture.module.css';
 
 export function LectureOnPhone({
@@ -20,6 +21,9 @@ export function LectureOnPhone({
       <main className={styles['phone']} lang={lecture.language}>
         <h1>{item?.title ?? 'That was the lecture'}</h1>
         {slide && <Prose prose={slide.prose} />}
+        {slide?.picture && (
+          <SlidePicture slide={slide} isAnswerHidden={slide.answers !== undefined} isOnPhone />
+        )}
         {item && !slide && (
           <p lang="en">
             This part is on the projector. This page follows when the lecture goes on.

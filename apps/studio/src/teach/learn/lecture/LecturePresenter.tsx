@@ -78,6 +78,7 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
       title={item.title}
       language={lecture.language}
       question={answers && { answers, subject }}
+      slide={item.slides[step - 1]}
       due={step < length ? `Next: slide ${step + 1} of ${length}` : ''}
       onMove={move}
       onLeave={onLeave}

@@ -1,5 +1,5 @@
 /** A slide that the lecture draws itself: a text, a question, or the way to another screen. */
-import type { Answer } from '@stormglass/lessons';
+import type { Answer, TextSlide } from '@stormglass/lessons';
 import { type ReactNode, useState } from 'react';
 import { useClass } from '../../../base/class/class-store.ts';
 import { ClassNotice } from '../../../base/class/ClassNotice.tsx';
@@ -11,8 +11,10 @@ import type { InLecture } from '../present/in-lecture.ts';
 import { KeyList } from '../present/KeyList.tsx';
 import { voteButtons, voteWords } from '../present/next-words.ts';
 import { AnswerNotes } from '../present/Notes.tsx';
+import { headlineOfPicture, originOf } from '../present/picture-words.tsx';
 import { BACK_KEYS, NEXT_KEYS, useKeys } from '../present/use-keys.ts';
 import { countHand, pressVoteKey, type Subject, useVote } from '../present/votes.ts';
+import { SlidePicture } from './SlidePicture.tsx';
 import frame from '../present/Presenter.module.css';
 import styles from './Lecture.module.css';
 
@@ -27,6 +29,8 @@ interface OwnSlideProps {
   readonly label?: string;
   readonly due?: string;
   readonly isBusy?: boolean;
+  /** If this slide has a picture, the children stand above it. */
+  readonly slide?: TextSlide | undefined;
   readonly onMove: (direction: 1 | -1) => void;
   readonly onLeave: () => void;
   readonly children: ReactNode;
@@ -38,7 +42,7 @@ const modeOfKey: Readonly<Record<string, Mode>> = { b: 'blank', i: 'invitation',
 type Mode = 'blank' | 'invitation' | 'keys' | 'hands';
 
 export function OwnSlide(props: OwnSlideProps) {
-  const { lecture, question, label = 'Go on', due = '', onMove } = props;
+  const { lecture, question, slide, label = 'Go on', due = '', onMove } = props;
   const [mode, setMode] = useState<Mode>();
   const here = useClass(({ people }) => people?.here ?? 0);
   const vote = useVote(question?.subject ?? NO_QUESTION);
@@ -77,6 +81,23 @@ export function OwnSlide(props: OwnSlideProps) {
               }}
             />
           </div>
+        ) : slide?.picture ? (
+          <div className={frame['slide']} data-story>
+            <div className={frame['head']}>
+              <h1>{(!question && headlineOfPicture(slide.picture)) || props.title}</h1>
+              <small>{originOf(slide.picture)}</small>
+            </div>
+            <div className={frame['words']}>
+              <div>
+                {question && !isAsking ? (
+                  <Explanation answers={question.answers} vote={vote} />
+                ) : (
+                  props.children
+                )}
+              </div>
+            </div>
+            <SlidePicture slide={slide} isAnswerHidden={isAsking} />
+          </div>
         ) : (
           <div className={`${frame['slide']} ${styles['text']}`} data-question={question && true}>
             <h1>{props.title}</h1>
@@ -90,6 +111,17 @@ export function OwnSlide(props: OwnSlideProps) {
       </main>
       <Footer
         sentence={isAsking ? voteWords(vote, here) : due}
+        ballot={
+          slide?.picture &&
+          question && (
+            <Ballot
+              answers={question.answers}
+              vote={vote}
+              isCounting={mode === 'hands'}
+              isInFooter
+            />
+          )
+        }
         notes={question && <AnswerNotes answers={question.answers} vote={vote} />}
       >
         <DueButtons

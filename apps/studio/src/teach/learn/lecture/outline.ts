@@ -42,7 +42,7 @@ export function playableFrom(
 /** A lesson may have lost steps since the lecture was checked. */
 export function stepsOf({ steps }: LessonLink, { steps: all, task }: Lesson): number[] {
   const numbers = all.map((_, at) => at + 1);
-  return numbers.filter((number) => steps?.includes(number) ?? number < task.step);
+  return numbers.filter((number) => steps?.includes(number) ?? number < (task?.step ?? Infinity));
 }
 
 export const startMinuteOf = ({ items }: Lecture, number: number): number =>

@@ -1,5 +1,5 @@
 /** A lesson's hand-out: one A4 page with the story to fill in, the question and the seven levels. */
-import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
+import { type Lesson, type PlayedStory, storiesOf, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../../base/class/invite/QrCode.tsx';
 import { VersionTable } from '../../../base/clock-glyph/VersionTable.tsx';
@@ -65,16 +65,18 @@ export function Paper({ lesson, onLeave }: PaperProps) {
             </ul>
           </section>
         )}
-        <section>
-          <h2>At which levels does it go wrong? Write yes or no.</h2>
-          <ul className={styles['levels']}>
-            {levels.map(({ words }) => (
-              <li key={words}>
-                <b>{words}</b>
-              </li>
-            ))}
-          </ul>
-        </section>
+        {(lesson.task !== undefined || lesson.where.length > 0) && (
+          <section>
+            <h2>At which levels does it go wrong? Write yes or no.</h2>
+            <ul className={styles['levels']}>
+              {levels.map(({ words }) => (
+                <li key={words}>
+                  <b>{words}</b>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
         <section>
           <h2>Say it in your own words: why?</h2>
           <hr />
@@ -103,7 +105,12 @@ export function Paper({ lesson, onLeave }: PaperProps) {
 }
 
 function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: number }) {
-  const script = useMemo(() => scriptOf(lesson, step, true), [lesson, step]);
+  const script = useMemo(() => {
+    // A question beside a picture may have no story. The hand-out then has the lesson's first.
+    const { lines } = scriptOf(lesson, step, true);
+    const told = lines.length > 0 ? step : (storiesOf(lesson)[0]?.lines.at(-1)?.step ?? step);
+    return { ...scriptOf(lesson, told, true), picture: undefined };
+  }, [lesson, step]);
   const { scene, failure } = useScene(script);
   const versions = scene && versionsViewOf(scene, 0);
   return (

@@ -43,21 +43,23 @@ export function Conclusion({ lesson }: LessonProps) {
   };
   return (
     <>
-      <section className={styles['panel']}>
-        <h2>Changes that hold</h2>
-        {lesson.task.tries
-          .filter(({ isRight }) => isRight)
-          .map(({ title, why, lineNumber }) => (
-            <div key={lineNumber} lang={lesson.language}>
-              <p>
-                <Phrase prose={title} />
-              </p>
-              <p className={styles['small']}>
-                <Phrase prose={why} />
-              </p>
-            </div>
-          ))}
-      </section>
+      {lesson.task && (
+        <section className={styles['panel']}>
+          <h2>Changes that hold</h2>
+          {lesson.task.tries
+            .filter(({ isRight }) => isRight)
+            .map(({ title, why, lineNumber }) => (
+              <div key={lineNumber} lang={lesson.language}>
+                <p>
+                  <Phrase prose={title} />
+                </p>
+                <p className={styles['small']}>
+                  <Phrase prose={why} />
+                </p>
+              </div>
+            ))}
+        </section>
+      )}
       {lesson.where.length > 0 && (
         <section className={styles['panel']}>
           <h2>Where it happens</h2>

@@ -1,5 +1,5 @@
 /** One lesson, step by step: the text beside the stage, or both in one column. */
-import type { Lesson } from '@stormglass/lessons';
+import { hasTask, type Lesson } from '@stormglass/lessons';
 import { ChevronLeft, Eye } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { announce } from '../../../base/class/announce.ts';
@@ -37,7 +37,9 @@ function lessonAfter({ id }: Lesson): string | undefined {
 }
 
 function nextLabel(lesson: Lesson, step: number, isGivingUp: boolean): string {
-  if (step < lesson.steps.length) return step + 1 === lesson.task.step ? 'On to your turn' : 'Next';
+  if (step < lesson.steps.length)
+    return step + 1 === lesson.task?.step ? 'On to your turn' : 'Next';
+  if (step === lesson.steps.length && !hasTask(lesson)) return 'To the summary';
   if (step === lesson.steps.length) return isGivingUp ? 'Show me' : 'Why does it hold?';
   if (isPacked) return 'Back to step 1';
   return lessonAfter(lesson) === undefined ? 'All lessons' : 'Next lesson';
@@ -51,10 +53,11 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   const isLed = useClass(isWithPresenter);
   const ledStep =
     useClass(({ lead }) => (lead?.at?.lesson?.id === id ? lead.at.lesson.step : 0)) ?? 0;
-  const isRevealOpen = isDone || ledStep > steps.length;
+  const isRevealOpen = isDone || ledStep > steps.length || !hasTask(lesson);
   const number = Math.min(place.step, steps.length + (isRevealOpen ? 1 : 0));
   const step = steps[number - 1];
-  const isTask = number === lesson.task.step;
+  const taskStep = lesson.task?.step ?? steps.length + 1;
+  const isTask = hasTask(lesson) && number === taskStep;
   const question = useQuestion(lesson, number);
   const task = useTask(lesson);
   const isAnswerHidden = question !== undefined && question.view.status !== 'revealed';
@@ -73,7 +76,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   const turnTo = (target: number) => {
     move({ step: target, why: place.why || undefined });
     // The focus stays on Next as long as there is nothing else to do.
-    const isReadOnly = target < lesson.task.step && steps[target - 1]?.answers === undefined;
+    const isReadOnly = target < taskStep && steps[target - 1]?.answers === undefined;
     if (!isReadOnly || !document.activeElement?.closest('footer')) heading.current?.focus();
   };
   const back = () => number > 1 && turnTo(number - 1);
@@ -110,6 +113,9 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   }, [number]);
   useEffect(() => {
     changeProgress(lesson, () => ({ step: Math.min(number, lesson.steps.length) }));
+    // Without a task, a lesson is done when its summary is reached.
+    if (!hasTask(lesson) && number > lesson.steps.length)
+      changeProgress(lesson, () => ({ isDone: true }));
     reportStep(number);
     return () => reportStep(undefined);
   }, [lesson, number]);
@@ -140,7 +146,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
             </p>
           )}
           <h1 ref={heading} tabIndex={-1} lang={step && lesson.language}>
-            <Phrase prose={step?.title ?? 'Why it holds'} />
+            <Phrase prose={step?.title ?? (hasTask(lesson) ? 'Why it holds' : 'Summary')} />
           </h1>
           <div className={styles['stack']} lang={lesson.language}>
             <Prose prose={step?.prose ?? lesson.reveal} />
@@ -161,7 +167,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
               {lock}
             </p>
           )}
-          {!isNarrow && !question && number < lesson.task.step && (
+          {!isNarrow && !question && number < taskStep && (
             <EarlierQuestion lesson={lesson} step={number} />
           )}
           {hasStory && isNarrow && <StageButtons {...staged} />}

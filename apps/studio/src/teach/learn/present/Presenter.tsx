@@ -1,5 +1,5 @@
 /** A lesson on a projector. In a class, the followers go where this screen goes. */
-import type { Lesson } from '@stormglass/lessons';
+import { hasTask, type Lesson } from '@stormglass/lessons';
 
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
@@ -128,7 +128,7 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
             />
           </div>
         </main>
-      ) : mode === 'wall' ? (
+      ) : mode === 'wall' && hasTask(lesson) ? (
         <Wall lesson={lesson} presentation={presentation} />
       ) : hasStory(lesson, step) ? (
         <Slide

@@ -1,5 +1,5 @@
 /** One step on the wall, with its question and its footer. */
-import { type Lesson, plainText } from '@stormglass/lessons';
+import { hasTask, type Lesson, plainText } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';
 import { isInClass, useClass } from '../../../base/class/class-store.ts';
@@ -13,6 +13,7 @@ import { shuffledTries } from '../task/shuffled-tries.ts';
 import { Ballot, Explanation } from './Ballot.tsx';
 import { DueButtons, Footer } from './Footer.tsx';
 import { listButtons, nextStepWords, turnoutWords, voteButtons, voteWords } from './next-words.ts';
+import { headlineOfPicture, originOf } from './picture-words.tsx';
 import { isLongHeadline, longestTextOf, slideWordsOf } from './slide-words.ts';
 import { ChosenDifference, SlidePictures } from './StorySlide.tsx';
 import { type Vote } from './votes.ts';
@@ -78,10 +79,12 @@ export function Slide(props: SlideProps) {
         <div className={styles['slide']} data-story>
           <div className={styles['head']}>
             <h1 data-long={isLongHeadline(words.headline) || undefined}>
-              <Phrase prose={words.headline} />
+              {(!intro && !answers && headlineOfPicture(step.picture)) || (
+                <Phrase prose={words.headline} />
+              )}
             </h1>
             <small data-testid="turnout">
-              {isAsking ? turnoutWords(vote, here) : 'Simulation'}
+              {(isAsking && turnoutWords(vote, here)) || originOf(step.picture)}
             </small>
           </div>
           <div className={styles['words']} data-room={script.timing ? '' : room}>
@@ -129,7 +132,9 @@ export function ListSlide({
 }: Pick<SlideProps, 'lesson' | 'place' | 'onPress'>) {
   const step = lesson.steps[place.step - 1];
   const items =
-    step === undefined ? lesson.remember : shuffledTries(lesson).map(({ title }) => title);
+    step !== undefined && hasTask(lesson)
+      ? shuffledTries(lesson).map(({ title }) => title)
+      : lesson.remember;
   return (
     <>
       <main lang={lesson.language}>

@@ -3,6 +3,8 @@ import type { Claim } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
 import { levelWords } from '../../../base/text/levels.ts';
 import { EventTable } from '../stage/EventTable.tsx';
+import { NamedPicture } from '../stage/NamedPicture.tsx';
+import { hasNamedPicture } from '../stage/script.ts';
 import { isDifferent, reasonOf } from '../stage/rows.ts';
 import { StoryPicture } from '../stage/StoryPicture.tsx';
 import type { Scene } from '../stage/scene.ts';
@@ -43,16 +45,22 @@ export function SlidePictures({
   const story = scene.stories[side];
   return (
     <div className={styles['picture']}>
-      {story && (
-        <StoryPicture
-          {...{ scene, story, side, anomalies, showsCut, aside }}
-          rule={hasRule ? {} : undefined}
-          isSlide
-        />
+      {hasNamedPicture(scene.script) ? (
+        <NamedPicture scene={scene} />
+      ) : (
+        story && (
+          <StoryPicture
+            {...{ scene, story, side, anomalies, showsCut, aside }}
+            rule={hasRule ? {} : undefined}
+            isSlide
+          />
+        )
       )}
-      <div className="visually-hidden">
-        <EventTable scene={scene} variant="plain" />
-      </div>
+      {story && (
+        <div className="visually-hidden">
+          <EventTable scene={scene} variant="plain" />
+        </div>
+      )}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** The wall of solutions. Each text is searched again here, because a phone may report any verdict. */
 import type { SolutionDetail } from '@stormglass/contract';
-import type { Lesson } from '@stormglass/lessons';
+import type { LessonWithTask } from '@stormglass/lessons';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useClass } from '../../../base/class/class-store.ts';
 import { StateMark } from '../../../base/run/marks/StateMark.tsx';
@@ -18,7 +18,7 @@ import frame from './Presenter.module.css';
 import styles from './Wall.module.css';
 
 /** Searches the solutions one at a time, always the first that has no result yet. */
-function useSearches(lesson: Lesson, solutions: readonly string[]) {
+function useSearches(lesson: LessonWithTask, solutions: readonly string[]) {
   const [searches, setSearches] = useState<ReadonlyMap<string, Search>>(new Map());
   const [limits, setLimits] = useState<ReadonlyMap<string, number | undefined>>(new Map());
   const next = solutions.find((solution) => !searches.has(solution));
@@ -44,7 +44,7 @@ function useSearches(lesson: Lesson, solutions: readonly string[]) {
 }
 
 interface WallProps {
-  readonly lesson: Lesson;
+  readonly lesson: LessonWithTask;
   readonly presentation: Presentation;
 }
 

@@ -1,5 +1,5 @@
 /** The result of the selected solution. An interleaving that breaks it plays event by event. */
-import type { Lesson } from '@stormglass/lessons';
+import type { LessonWithTask } from '@stormglass/lessons';
 import { useEffect, useState } from 'react';
 import { Phrase } from '../prose/Prose.tsx';
 import { eventMsOf } from '../stage/playback.ts';
@@ -14,7 +14,7 @@ import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
 
 interface WallStoryProps {
-  readonly lesson: Lesson;
+  readonly lesson: LessonWithTask;
   readonly row: WallRow;
   readonly search: Search;
 }

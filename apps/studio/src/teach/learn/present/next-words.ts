@@ -6,7 +6,7 @@ import { turnoutOf, type Vote } from './votes.ts';
 
 export function nextStepWords(lesson: Lesson, step: number): string {
   if (step > lesson.steps.length) return 'That was the lesson.';
-  if (step === lesson.task.step) return 'Which change holds in every order?';
+  if (step === lesson.task?.step) return 'Which change holds in every order?';
   const next = lesson.steps[step];
   if (next === undefined) return 'Next: what to remember';
   const { against } = scriptOf(lesson, step + 1, false);
@@ -24,12 +24,12 @@ export function voteWords(vote: Vote, here: number): string {
   return `${vote.isRepeat ? 'Talk to your neighbour. ' : ''}${turnout}`;
 }
 
-/** The short form, beside the question. */
+/** The short form, beside the question. Empty while there is nothing to count. */
 export function turnoutWords(vote: Vote, here: number): string {
   const { answered, total } = turnoutOf(vote, here);
   if (total > vote.hands.length) return `${answered} of ${total} have voted`;
   if (answered > 0) return answered === 1 ? '1 hand' : `${answered} hands`;
-  return 'Simulation';
+  return '';
 }
 
 /** A button of the footer: the key that it stands for, and its label. */

@@ -47,7 +47,7 @@ export const stepOf = (lesson: Lesson, { step }: Place): number =>
   Math.min(step, lesson.steps.length + 1);
 
 export const hasStory = (lesson: Lesson, step: number): boolean =>
-  step <= lesson.steps.length && step !== lesson.task.step;
+  step <= lesson.steps.length && step !== lesson.task?.step;
 
 /** The time between the reveal of an answer and the events that prove it. */
 const REVEAL_MS = 300;
@@ -156,7 +156,7 @@ export class Presentation {
     if (key === '?') return this.#toggle('keys');
     // The wall's stories could give away the answer to a vote.
     const isVoting = ['open', 'closed'].includes(voteAt(this.#subject).status);
-    if (key === 'w' && !isVoting) return this.#toggle('wall');
+    if (key === 'w' && !isVoting && this.#lesson.task) return this.#toggle('wall');
     if (mode === 'wall' && [...NEXT_KEYS, 'ArrowDown'].includes(key)) this.#moveOnWall?.(1);
     if (mode === 'wall' && [...BACK_KEYS, 'ArrowUp'].includes(key)) this.#moveOnWall?.(-1);
     if (mode !== 'slide' && mode !== 'hands') return;

@@ -60,7 +60,7 @@ export function slideWordsOf(step: Step, isTold: boolean, isOver: boolean): Slid
 export function longestTextOf({ steps, task }: Lesson, excerpt: Excerpt | undefined): string {
   const isTold = excerpt?.isTold === true;
   const texts = steps
-    .filter((_, at) => at + 1 !== task.step && (excerpt?.steps.includes(at + 1) ?? true))
+    .filter((_, at) => at + 1 !== task?.step && (excerpt?.steps.includes(at + 1) ?? true))
     .flatMap((step) => [
       plainText(slideWordsOf(step, isTold, true).prose),
       ...(step.answers ?? []).map(({ why }) => `Why so many chose answer 1 ${plainText(why)}`),

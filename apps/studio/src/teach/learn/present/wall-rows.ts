@@ -1,6 +1,6 @@
 /** Groups the solutions that were submitted. Pure. */
 import type { NodeStatus, SolutionDetail } from '@stormglass/contract';
-import { canonicalSolution, isSolved, type Lesson, type Prose } from '@stormglass/lessons';
+import { canonicalSolution, isSolved, type LessonWithTask, type Prose } from '@stormglass/lessons';
 import type { Search } from '../task/search.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 
@@ -19,7 +19,10 @@ export interface WallRow {
 const peakOf = (row: WallRow): number => Math.max(row.names.length, row.triedFirstBy.length);
 
 /** Equal solutions share a row, and the most frequent one comes first. */
-export function wallRowsOf(lesson: Lesson, submissions: readonly SolutionDetail[]): WallRow[] {
+export function wallRowsOf(
+  lesson: LessonWithTask,
+  submissions: readonly SolutionDetail[],
+): WallRow[] {
   const tries = shuffledTries(lesson);
   const groupBy = (field: 'solution' | 'firstSolution') =>
     Map.groupBy(submissions, (each) =>

@@ -19,7 +19,8 @@ import { useIsNarrow } from '../use-is-narrow.ts';
 import { EventTable } from './EventTable.tsx';
 import { MeasuredBeside, Timing, TimingDials } from './late-parts.tsx';
 import { eventMsOf } from './playback.ts';
-import { isReadLine, type Script, tellsOwnLevelFirst } from './script.ts';
+import { NamedPicture } from './NamedPicture.tsx';
+import { hasNamedPicture, isReadLine, type Script, tellsOwnLevelFirst } from './script.ts';
 import { StoryPicture } from './StoryPicture.tsx';
 import { StoryStrip } from './StoryStrip.tsx';
 import { StoryTracks } from './StoryTracks.tsx';
@@ -50,7 +51,8 @@ export function StageTools({ script, view, onChange, onLab }: StageToolsProps) {
       Open in the Lab
     </TouchButton>
   );
-  if (script.timing !== undefined) return <span className={styles['tools']}>{toLab}</span>;
+  if (script.timing !== undefined || hasNamedPicture(script))
+    return <span className={styles['tools']}>{toLab}</span>;
   const other = ([script.against, 'causal-cut', 'lww'] as const).find(
     (each) => each !== undefined && each !== level,
   );
@@ -145,6 +147,23 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   const [hasTable, setTable] = useState(() => matchMedia(CRAMPED).matches);
   const [chosen, setChosen] = useState<{ readonly script: Script; readonly side: number }>();
   if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
+  const onEvent = (event: number) => onChange({ event });
+  if (scene !== undefined && hasNamedPicture(scene.script))
+    return (
+      <div className={styles['stage']}>
+        <div className={styles['named']}>
+          <NamedPicture scene={scene} />
+        </div>
+        {scene.rows.length > 0 && (
+          <>
+            <div className={styles['tools']}>
+              <Transport scene={scene} onEvent={onEvent} />
+            </div>
+            <EventTable scene={scene} variant="full" onEvent={onEvent} />
+          </>
+        )}
+      </div>
+    );
   if (scene === undefined || scene.rows.length === 0) return null;
   const { stories } = scene;
   const { timing } = scene.script;
@@ -165,7 +184,6 @@ export function ScriptStage({ script, view, anomalies, onChange, children }: Scr
   const comparedSide = chosen?.script === scene.script ? chosen.side : Number(!startsAtFirst);
   const side = isCompared ? comparedSide : stories.length - 1;
   const story = stories[side];
-  const onEvent = (event: number) => onChange({ event });
   // At two levels the strip changes the second. A click on one of the two leaves that alone.
   const choose = (level: ConsistencyLevel) =>
     onChange({

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { goAside } from '../../../base/class/aside.ts';
 import { isPacked } from '../page-parts.ts';
 import { showNotice } from '../state/notice.ts';
-import { scriptOf } from './script.ts';
+import { hasNamedPicture, scriptOf } from './script.ts';
 import { Reasons } from './Reasons.tsx';
 import { ScriptStage, type StageControls, StageTools } from './ScriptStage.tsx';
 import { useScene, type View } from './use-scene.ts';
@@ -66,6 +66,7 @@ export function StageReasons(props: StageProps) {
   if (script.timing !== undefined) return !isNarrow && <TimingDials block={script.timing} />;
   return (
     scene?.script === script &&
+    !hasNamedPicture(script) &&
     script.maskIndex === undefined && <Reasons {...{ scene, view, onChange }} />
   );
 }

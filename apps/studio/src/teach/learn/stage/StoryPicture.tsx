@@ -12,7 +12,7 @@ import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
-import { StoryRule } from './late-parts.tsx';
+import { Replicas, StoryRule } from './late-parts.tsx';
 import { lastReadsOf, outcomeText, showsAnomaly } from './outcome.ts';
 import { peopleIn } from './people.ts';
 import { joinIn, raceIn, type StoryWriteRow } from './race.ts';
@@ -113,6 +113,23 @@ export function StoryPicture(props: StoryPictureProps) {
   const { story, side, title, aside, isSlide } = props;
   const { level, events, versions } = story;
   const { scene, trip } = useTravel(props.scene, side);
+  const heading = (
+    <>
+      {title ?? <b className={styles['level']}>{levelWords(level)}</b>}
+      {aside ?? <Outcome {...props} scene={scene} />}
+    </>
+  );
+  // The read rule and the cut are about caches, so they open over the fixed stage.
+  if (scene.replicatedKey !== undefined && !props.rule && !props.showsCut)
+    return (
+      <Replicas
+        story={story}
+        storyKey={scene.replicatedKey}
+        past={eventsOf(scene.rows.slice(0, scene.event), side)}
+        coming={eventsOf(scene.rows.slice(scene.event, props.scene.event), side).at(-1)}
+        heading={heading}
+      />
+    );
   const initialTimes = versions.flatMap(({ vector, eventIndex = -1 }) => {
     const event = events[eventIndex];
     return event?.kind === 'stage' && event.verb === 'init' ? [vector[LWW_WRITER]] : [];
@@ -124,12 +141,7 @@ export function StoryPicture(props: StoryPictureProps) {
         frame={storyFrameOf(scene, story, side)}
         trip={trip}
         label={`At ${levelWords(level)}`}
-        heading={
-          <>
-            {title ?? <b className={styles['level']}>{levelWords(level)}</b>}
-            {aside ?? <Outcome {...props} scene={scene} />}
-          </>
-        }
+        heading={heading}
         panel={panelOf({ ...props, scene })}
         isSlide={isSlide}
       />

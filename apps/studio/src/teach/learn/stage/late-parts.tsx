@@ -1,4 +1,4 @@
-/** The read rule and the timing picture load when they are opened. Most lessons on a phone open neither. */
+/** The read rule and the special pictures load when they are opened. Most lessons on a phone open none. */
 import { type ComponentType, useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { TouchButton } from '../../../base/ui/TouchButton.tsx';
@@ -41,11 +41,18 @@ function latePart<Module>(importModule: () => Promise<Module>, noun: string) {
 
 const rule = latePart(() => import('./StoryRule.tsx'), 'The read rule');
 const timing = latePart(() => import('./timing-parts.ts'), 'This picture');
+const pictures = latePart(() => import('../pictures/index.ts'), 'This picture');
 
 export const StoryRule = rule.componentOf((module) => module.StoryRule, true);
 export const DecidingLine = rule.componentOf((module) => module.DecidingLine);
 export const Timing = timing.componentOf((module) => module.Timing, true);
 export const MeasuredBeside = timing.componentOf((module) => module.MeasuredBeside);
 export const TimingDials = timing.componentOf((module) => module.TimingDials);
+export const Architecture = pictures.componentOf((module) => module.Architecture, true);
+export const Replicas = pictures.componentOf((module) => module.Replicas, true);
+export const Laws = pictures.componentOf((module) => module.Laws, true);
+export const Composition = pictures.componentOf((module) => module.Composition, true);
+export const CompositionHeadline = pictures.componentOf((module) => module.CompositionHeadline);
 
-export const loadLateParts = (): Promise<unknown> => Promise.all([rule.load(), timing.load()]);
+export const loadLateParts = (): Promise<unknown> =>
+  Promise.all([rule.load(), timing.load(), pictures.load()]);

@@ -10,4 +10,21 @@ declare module 'virtual:measured-reads' {
     readonly near: readonly number[];
     readonly warm: readonly number[];
   } | null;
+
+  export interface Latency {
+    readonly name: string;
+    readonly medianMs: number;
+    /** Absent if there were too few calls. */
+    readonly p99Ms?: number;
+  }
+
+  export interface CompositionFigures {
+    readonly cores: string;
+    readonly measured: readonly Latency[];
+    readonly published: readonly Latency[];
+    /** Where the published figures come from, in one line. */
+    readonly source: string;
+  }
+
+  export const composition: CompositionFigures | null;
 }

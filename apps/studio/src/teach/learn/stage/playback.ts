@@ -1,5 +1,5 @@
 /** Where a step's story rests before it plays, and how long each of its events takes. Pure. */
-import { durationMsOf } from '../../../base/stage/stage-frame.ts';
+import { durationMsOf, MESSAGE_MS } from '../../../base/stage/stage-frame.ts';
 import { isDifferent } from './rows.ts';
 import { tripOf } from './story-messages.ts';
 import type { Scene } from './scene.ts';
@@ -15,6 +15,8 @@ const PAUSE_MS = 350;
  */
 export function restOf({ rows, script, stories }: Scene, fromIndex = script.startIndex): number {
   if (script.timing !== undefined) return rows.length;
+  if (script.picture?.name === 'architecture')
+    return Math.min(script.playedCount ?? 0, rows.length);
   const setUp = rows.findIndex(({ head }) => head.run !== undefined);
   const first = rows.findIndex((row, at) =>
     stories.length > 1 && !script.hasQuestion
@@ -40,8 +42,21 @@ export function tripAt({ rows, stories }: Scene, event: number, side = stories.l
   return story && happened && tripOf(story, happened);
 }
 
+/** The time in which the messages of an event travel. */
+export function travelMsOf(scene: Scene, event: number, side = scene.stories.length - 1): number {
+  const happened = scene.rows[event - 1]?.cells[side]?.event;
+  if (happened === undefined) return 0;
+  if (scene.script.picture?.name === 'architecture') return MESSAGE_MS;
+  if (scene.replicatedKey !== undefined) return happened.sender === undefined ? 0 : MESSAGE_MS;
+  const trip = tripAt(scene, event, side);
+  return trip === undefined ? 0 : durationMsOf(trip);
+}
+
 /** The time from the start of an event to the start of the next. */
 export function eventMsOf(scene: Scene, event: number): number {
-  const trip = tripAt(scene, event);
-  return PAUSE_MS + (trip === undefined ? 0 : durationMsOf(trip) || SITUATION_MS);
+  const happened = scene.rows[event - 1]?.cells.at(-1)?.event;
+  if (happened === undefined) return PAUSE_MS;
+  // Gossip that has arrived is compared share by share, which takes time to read.
+  const readingMs = happened.sender === undefined ? 0 : SITUATION_MS;
+  return PAUSE_MS + (travelMsOf(scene, event) || SITUATION_MS) + readingMs;
 }

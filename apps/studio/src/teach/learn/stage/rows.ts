@@ -1,5 +1,5 @@
 /** The table of a story at one or two levels. All pictures are drawn from its rows. Pure. */
-import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
+import { callOf, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
 import type { MarkKind } from '../../../base/ui/mark-shapes.ts';
 import { markOfRead } from '../../../base/run/marks/read-outcome.ts';
 import { outcomeWord } from '../../../base/text/event-words.ts';
@@ -108,7 +108,12 @@ function turnOf({ lines }: PlayedStory, { lineIndex, turnIndex }: StoryEvent): n
   return followsCrash ? Math.min(turnIndex + 1, lines.length - 1) : turnIndex;
 }
 
-function cellsOf(story: PlayedStory, { endIndex, maskIndex = endIndex }: Script): Cell[] {
+function cellsOf(story: PlayedStory, { picture, endIndex, maskIndex = endIndex }: Script): Cell[] {
+  // The architecture plays the messages of one call, in place of the story's lines.
+  if (picture?.name === 'architecture')
+    return (callOf(story)?.messages ?? [])
+      .slice(0, picture.messageCount)
+      .map(({ event }) => ({ ...placeOf(event), ...resultOf(event), event }));
   const open = story.events.filter((event) => turnOf(story, event) < maskIndex);
   const masked = story.lines
     .slice(maskIndex, endIndex)

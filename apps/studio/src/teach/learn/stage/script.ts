@@ -2,10 +2,13 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import {
   type Lesson,
+  needsStory,
+  type PictureBlock,
   plainText,
   type Step,
   type StoryLine,
   storiesOf,
+  type TextSlide,
   type TimingBlock,
   type VersionsBlock,
 } from '@stormglass/lessons';
@@ -37,6 +40,12 @@ export interface Script {
   readonly opensRule?: boolean | undefined;
   /** The step shows the times of runs in place of the picture. */
   readonly timing?: TimingBlock | undefined;
+  /** The picture that takes the place of the fixed stage. */
+  readonly picture?: PictureBlock | undefined;
+  /** The messages of the architecture that the step before has played already. */
+  readonly playedCount?: number | undefined;
+  /** An author has written the story. One that a search has found needs its caches on the stage. */
+  readonly isAuthored?: boolean;
 }
 
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
@@ -46,6 +55,20 @@ export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): 
   startIndex: 0,
   messagesIndex: 0,
   endIndex: lines.length,
+});
+
+/** Whether the step shows a picture that has no other level, no read rule and no cut. */
+export const hasNamedPicture = ({ picture }: Script): boolean =>
+  picture !== undefined && picture.name !== 'replicas';
+
+export const slideScriptOf = (
+  { story = [], picture }: TextSlide,
+  isAnswerHidden: boolean,
+): Script => ({
+  ...wholeScript(story, 'lww'),
+  picture,
+  isAuthored: true,
+  maskIndex: isAnswerHidden ? story.length : undefined,
 });
 
 const withCaptions = (lines: readonly StoryLine[]): string[] =>
@@ -82,6 +105,10 @@ const asksAboutPast = (step: Step | undefined): boolean =>
 
 /** Returns an empty script for the steps before the first story. */
 export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean): Script {
+  const { picture, answers } = lesson.steps[step - 1] ?? {};
+  const hasQuestion = answers !== undefined;
+  if (picture !== undefined && !needsStory(picture))
+    return { ...slideScriptOf({ prose: [], picture }, hasQuestion && isAnswerHidden), hasQuestion };
   const story = storiesOf(lesson).findLast(({ lines }) => lines.some((line) => line.step <= step));
   if (story === undefined) return wholeScript([], 'lww');
   const before = withCaptions(story.lines.filter((line) => line.step < step));
@@ -91,7 +118,7 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     return others.includes('causal') ? 'causal' : others[0];
   };
   const lastStep = story.lines.findLast((line) => line.step <= step)?.step ?? step;
-  const hasQuestion = lesson.steps[step - 1]?.answers !== undefined;
+  const earlier = before.length > 0 ? lesson.steps[step - 2]?.picture : undefined;
   const askedIndex = before.length > 0 ? before.length : lastReadsIndex(soFar);
   return {
     lines: withCaptions(story.lines),
@@ -110,6 +137,9 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     versions: lesson.steps[step - 1]?.versions,
     opensRule: lesson.steps[step - 1]?.opensRule,
     timing: lesson.steps[step - 1]?.timing,
+    picture,
+    isAuthored: true,
+    playedCount: earlier?.name === 'architecture' ? (earlier.messageCount ?? Infinity) : 0,
     isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

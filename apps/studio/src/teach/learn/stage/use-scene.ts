@@ -3,7 +3,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { play } from '../engine/engine-client.ts';
 import { type Scene, sceneOf } from './scene.ts';
-import type { Script } from './script.ts';
+import { hasNamedPicture, type Script } from './script.ts';
 
 /** The reader's choices. Without them: the last event, and the levels of the script. */
 export interface View {
@@ -18,7 +18,8 @@ export interface View {
 
 export function levelsOf(script: Script, view: View): [ConsistencyLevel, ConsistencyLevel] {
   // Another level could answer the question, and stated times hold only at the story's own.
-  if (script.maskIndex !== undefined || script.timing) return [script.level, script.level];
+  if (script.maskIndex !== undefined || script.timing || hasNamedPicture(script))
+    return [script.level, script.level];
   const level = view.level ?? script.level;
   return [level, view.against ?? script.against ?? level];
 }
@@ -27,10 +28,12 @@ export function levelsOf(script: Script, view: View): [ConsistencyLevel, Consist
 export const showsRule = (script: Script, view: View): boolean =>
   script.maskIndex === undefined &&
   script.timing === undefined &&
+  !hasNamedPicture(script) &&
   (view.why ?? (script.opensRule === true && view.show !== 'cut'));
 
 export const showsCut = (script: Script, view: View): boolean =>
   script.maskIndex === undefined &&
+  !hasNamedPicture(script) &&
   !showsRule(script, view) &&
   (view.show === 'cut' || (script.opensCut === true && view.show !== 'caches'));
 

@@ -1,8 +1,7 @@
 /** Holds the stage at the event before, while the messages of the next one travel. */
 import { useEffect, useState } from 'react';
 import { motionMs } from '../../../base/design/motion.ts';
-import { durationMsOf } from '../../../base/stage/stage-frame.ts';
-import { eventAfter, tripAt } from './playback.ts';
+import { eventAfter, travelMsOf, tripAt } from './playback.ts';
 import type { Scene } from './scene.ts';
 
 /** Only a step forward by one event travels. A jump, a step back or a new scene shows without a delay. */
@@ -19,7 +18,7 @@ export function useTravel(scene: Scene, side: number) {
     setShown(current);
   }
   const trip = current.from === undefined ? undefined : tripAt(scene, event, side);
-  const durationMs = trip === undefined ? 0 : motionMs(durationMsOf(trip));
+  const durationMs = current.from === undefined ? 0 : motionMs(travelMsOf(scene, event, side));
   useEffect(() => {
     if (durationMs === 0) return undefined;
     const timer = setTimeout(() => setShown({ rows, event }), durationMs);

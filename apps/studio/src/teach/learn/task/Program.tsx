@@ -1,5 +1,5 @@
 /** A task's program, to read or to change. The lines that are fixed are grey. */
-import { applySolution, type Lesson, mayChangeLine, type Task } from '@stormglass/lessons';
+import { applySolution, type LessonWithTask, mayChangeLine, type Task } from '@stormglass/lessons';
 import { type Ref, useState } from 'react';
 import { levelsOfTask } from '../../../base/text/levels.ts';
 import { useCommandKeys } from '../../../base/ui/commands.ts';
@@ -87,7 +87,7 @@ export function ProgramListing({
 }
 
 interface ProgramEditorProps {
-  readonly lesson: Lesson;
+  readonly lesson: LessonWithTask;
   /** A solution from a link. It replaces the own draft only once it is edited. */
   readonly shared: string | undefined;
   readonly field: Ref<HTMLTextAreaElement>;

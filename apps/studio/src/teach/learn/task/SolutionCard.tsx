@@ -1,5 +1,5 @@
 /** A solution with the result of its search and, while it is open, the story that breaks it. */
-import { type Grade, isSolved, type Lesson, type Prose } from '@stormglass/lessons';
+import { type Grade, isSolved, type LessonWithTask, type Prose } from '@stormglass/lessons';
 import { Check, CircleHelp, Link, OctagonAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../../base/class/announce.ts';
@@ -17,7 +17,7 @@ import cards from '../Cards.module.css';
 import styles from './Task.module.css';
 
 interface SolutionProps {
-  readonly lesson: Lesson;
+  readonly lesson: LessonWithTask;
   readonly solution: string;
 }
 
@@ -94,7 +94,7 @@ export function SolutionCard({
   );
 }
 
-function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: Grade }) {
+function Evidence({ lesson, grade }: { readonly lesson: LessonWithTask; readonly grade: Grade }) {
   const isNarrow = useIsNarrow();
 
   if ('reason' in grade) return <p>{grade.reason}</p>;

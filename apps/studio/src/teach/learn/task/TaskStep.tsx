@@ -1,5 +1,5 @@
 /** The two halves of a task: tries and hints in the text, program and counterexample on the stage. */
-import { type Lesson, plainText } from '@stormglass/lessons';
+import { type LessonWithTask, plainText } from '@stormglass/lessons';
 import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../../base/class/announce.ts';
@@ -18,7 +18,7 @@ import layout from '../Player.module.css';
 import styles from './Task.module.css';
 
 interface TaskProps {
-  readonly lesson: Lesson;
+  readonly lesson: LessonWithTask;
   readonly task: TaskWork;
 }
 

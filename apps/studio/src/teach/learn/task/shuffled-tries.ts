@@ -1,7 +1,7 @@
-import { canonicalSolution, digestOf, type Lesson, plainText } from '@stormglass/lessons';
+import { canonicalSolution, digestOf, type LessonWithTask, plainText } from '@stormglass/lessons';
 
 /** Files list the right tries last. This order hides that, and is the same on every phone. */
-export const shuffledTries = ({ id, task }: Lesson) =>
+export const shuffledTries = ({ id, task }: LessonWithTask) =>
   task.tries
     .map(({ title, why, lines }) => ({
       digest: digestOf(id + plainText(title)),

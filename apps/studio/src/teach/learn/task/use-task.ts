@@ -1,5 +1,5 @@
 /** The work on a lesson's task: the selected solution and the searches. */
-import { canonicalSolution, type Grade, isSolved, type Lesson } from '@stormglass/lessons';
+import { canonicalSolution, type Grade, hasTask, isSolved, type Lesson } from '@stormglass/lessons';
 import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../../base/class/announce.ts';
 import { submitSolution } from '../../../base/class/class-actions.ts';
@@ -77,6 +77,7 @@ export function useTask(lesson: Lesson) {
 
   /** Selects the solution, searches it or goes on with its search, and hands it in. */
   const attempt = async (text: string, isWriting: boolean) => {
+    if (!hasTask(lesson)) return;
     const solution = canonicalSolution(lesson.task, text);
     select({ isWriting, solution });
     const known = searchOf(solution);
