@@ -1,4 +1,4 @@
-// Gives the lessons the evaluation's figures for dependent reads and composition, so that nobody types them in twice.
+// Gives the lessons the evaluation's figures, so that nobody types them in twice.
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 

@@ -26,9 +26,11 @@ const results = {
   'a-causal-cut': { audience: 'family', photo: 'baby' },
   'likes-in-any-order': 1,
   'before-after-or-concurrent': ['north'],
+  'one-call': { size: 12, fare: 40 },
+  'three-laws': 1,
 };
 
-test('every function and DAG of the fifteen lessons installs and runs', async ({
+test('every function and DAG of the built-in lessons installs and runs', async ({
   server: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {

@@ -230,7 +230,7 @@ test('a press shows the situation and plays its step, and a copy changes when it
 test('every hand-out is one A4 page', async ({ page }) => {
   await page.goto('/learn/a-cache-hit/paper');
   for (const text of lessonTexts) {
-    // Moving within the page saves loading the simulator fifteen times.
+    // Moving within the page saves loading the simulator for each lesson.
     const path = `/learn/${/^id: (.+)/mu.exec(text)![1]}/paper`;
     await page.evaluate(
       `history.pushState(null, '', '${path}'); dispatchEvent(new Event('popstate'))`,

@@ -1,5 +1,8 @@
 /** Plots as plain data. */
 
+/** With fewer measurements than this, the 99th percentile is simply the slowest. */
+export const P99_SAMPLES_MIN = 100;
+
 export interface Bar {
   readonly name: string;
   /** Bars of one group share a panel and its scale, such as "80 KB". */

@@ -2,6 +2,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import {
   isStormglass,
+  P99_SAMPLES_MIN,
   type Axis,
   type BarsPlot,
   type CountsPlot,
@@ -21,8 +22,6 @@ const ROW_HEIGHT = 36;
 const FIGURES_WIDTH = 96;
 /** The mean width of a character, as a share of the font size. */
 export const CHARACTER_WIDTH = 0.54;
-/** With fewer measurements than this, the 99th percentile is simply the slowest. */
-const P99_SAMPLES_MIN = 100;
 /** So that lines differ by more than their colour. */
 const DASHES = [
   [1, 0],

@@ -48,9 +48,9 @@ async function expectSamePlay(lesson, lines: readonly string[], level: Consisten
   return played;
 }
 
-test('only the stories with a wrong clock do not fit the Lab', () => {
+test('only the stories with a wrong clock or fixed owners do not fit the Lab', () => {
   const unfit = stories.filter(({ lines }) => !fitsTheLab(lines));
-  expect(unfit.map(({ name }) => name)).toEqual(['6.1', '6.2', '6.3']);
+  expect(unfit.map(({ name }) => name)).toEqual(['6.1', '6.2', '6.3', '15.1']);
 });
 
 test.each(stories.filter(({ lines }) => fitsTheLab(lines)))(

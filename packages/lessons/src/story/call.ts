@@ -5,7 +5,7 @@
 import type { PlayedStory, ReadEvent, StoryEvent } from './played-story.ts';
 
 export const CALL_SHAPE =
-  'a story whose last run has two functions on two workers. Each reads one key, from its cache or the store';
+  'a story whose last run has two functions on two workers. Each reads one key, from its cache or the store, and no key has replicas';
 
 export interface CallMessage {
   readonly kind: 'call' | 'start' | 'read' | 'trigger' | 'result' | 'commit' | 'answer';
@@ -32,6 +32,7 @@ export function callOf({ runs, events, facts }: PlayedStory): Call | undefined {
     facts.runs.some(
       ({ name, attempts, failure }) => name === run.name && attempts === 1 && !failure,
     ) &&
+    events.every(({ replicas }) => replicas.length === 0) &&
     first.machine !== second.machine &&
     second.triggers.some(({ from }) => from === first.node) &&
     [first, second].every(({ outcome }) => outcome !== 'upstream');

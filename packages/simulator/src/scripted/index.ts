@@ -19,5 +19,5 @@ export {
   sourceLines,
   type StageLine,
 } from './scripted-schedule.ts';
-export { ringOf, ringShareOf } from './stage-steps.ts';
+export { ringOf, ringSharesOf } from './stage-steps.ts';
 export type { Access, Turn } from './turn-recorder.ts';

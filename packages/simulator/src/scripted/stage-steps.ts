@@ -18,7 +18,14 @@ const REPLACEMENT_MS = 100;
 /** Shared, because building a ring costs about as much as a play. */
 const hashRing = new HashRing(FAULT_FREE_SCENARIO.storages);
 
-export const ringShareOf = (storage: string): number => hashRing.shareOf(storage);
+const ringsByNodes = new Map([[hashRing.nodes.join(), hashRing]]);
+
+/** The part of all keys that each of the schedule's storage nodes would own, from 0 to 1. */
+export function ringSharesOf({ storages }: ScriptedSchedule) {
+  const ring = ringsByNodes.get(storages.join()) ?? new HashRing(storages);
+  ringsByNodes.set(storages.join(), ring);
+  return storages.map((name) => ({ name, ringShare: ring.shareOf(name) }));
+}
 
 /** Keys belong where the schedule says, all others where the hash ring puts them. */
 export const ringOf = ({ owners, replicated, storages }: ScriptedSchedule): Ownership => ({

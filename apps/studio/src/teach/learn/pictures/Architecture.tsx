@@ -17,12 +17,11 @@ import styles from './Architecture.module.css';
 
 /** The wires are drawn in pixels of a slide, 20 to the em, as `Architecture.module.css` places the cards. */
 const WORKER_X = [465, 858] as const;
-const STORAGE_X = [330, 590, 858] as const;
 
 /** The paths of a message's wire. */
 function wiresOf({ storages, owners }: PlayedStory, call: Call, { kind, event }: CallMessage) {
-  const toOwner = (key: string | undefined, y: number) =>
-    `V${y}H${STORAGE_X[storages.findIndex(({ name }) => name === owners.get(key ?? ''))]}V396`;
+  const ownerOf = (key = '') => storages.findIndex(({ name }) => name === owners.get(key));
+  const toOwner = (key: string | undefined, y: number) => `V${y}H${WORKER_X[ownerOf(key)]}V396`;
   const x = WORKER_X[event === call.reads[0] ? 0 : 1];
   const fetch = toneOf(event) === 'miss' ? [`M${x} 342${toOwner(event.key, 370)}`] : [];
   return {
@@ -31,7 +30,9 @@ function wiresOf({ storages, owners }: PlayedStory, call: Call, { kind, event }:
     read: [`M${x} 186V258`, ...fetch],
     trigger: ['M585 160H734'],
     result: ['M858 100V44q0 -18 -18 -18H224q-18 0 -18 18V114'],
-    commit: call.writtenKeys.map((key) => `M206 236${toOwner(key, 378)}`),
+    commit: call.writtenKeys.map((key) =>
+      ownerOf(key) === 0 ? 'M206 236V415q0 18 18 18H344' : `M206 236${toOwner(key, 378)}`,
+    ),
     answer: ['M108 115V53'],
   }[kind];
 }

@@ -1,6 +1,6 @@
 /** A story at one level and one event on its fixed stage, with the panel that is open over it. */
 import { levelTraits, LWW_WRITER } from '@stormglass/core';
-import type { Claim, PlayedStory, StoryEvent } from '@stormglass/lessons';
+import { type Claim, isCounter, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
 import { InitialTimes } from '../../../base/clock-glyph/use-columns.ts';
 import { FixedStage } from '../../../base/stage/FixedStage.tsx';
@@ -113,9 +113,12 @@ export function StoryPicture(props: StoryPictureProps) {
   const { story, side, title, aside, isSlide } = props;
   const { level, events, versions } = story;
   const { scene, trip } = useTravel(props.scene, side);
+  // A counter loses no write at any level, so "Last writer wins" above its replicas would mislead.
+  const isJoined =
+    level === 'lww' && scene.replicatedKey !== undefined && isCounter(story, scene.replicatedKey);
   const heading = (
     <>
-      {title ?? <b className={styles['level']}>{levelWords(level)}</b>}
+      {title ?? <b className={styles['level']}>{isJoined ? 'Store' : levelWords(level)}</b>}
       {aside ?? <Outcome {...props} scene={scene} />}
     </>
   );

@@ -20,7 +20,8 @@ test.each(lessons)('%s', async (_, text) => {
   let statedCount = 0;
   for (const [index, step] of steps.entries()) {
     if (step.includes('```program')) continue;
-    const script = scriptOf(parsed.lesson, index + 1, false);
+    const script = { ...scriptOf(parsed.lesson, index + 1, false), picture: undefined };
+    if (script.lines.length === 0) continue;
     const levels = [...new Set([script.level, script.against ?? script.level])];
     const stories = await Promise.all(levels.map((level) => playStory(script.lines, level)));
     const reads = rowsOf(stories, script)

@@ -70,9 +70,10 @@ test.each(lessonTexts.map(lessonOf))(
   'each story of $id has one layout, with a place for all that any event shows',
   async (lesson) => {
     const layouts = new Map<string, Scene['layout']>();
-    for (let step = 1; step < lesson.task.step; step += 1)
+    for (let step = 1; step < (lesson.task?.step ?? lesson.steps.length + 1); step += 1)
       for (const isHidden of [true, false]) {
         const scene = await sceneAt(lesson, step, isHidden);
+        if (scene.script.picture !== undefined) continue;
         const { script, layout, rows } = scene;
         const story = [script.level, ...script.lines].join();
         expect(layout, `step ${step}`).toEqual(layouts.get(story) ?? layout);
