@@ -85,7 +85,7 @@ function storedOf({ events, storages, owners }: PlayedStory, call: Call, isCommi
   }));
 }
 
-interface ArchitectureProps {
+export interface ArchitectureProps {
   readonly story: PlayedStory;
   /** The messages that have left, and those of them that have arrived. */
   readonly sentCount: number;

@@ -4,7 +4,7 @@ import { type CompositionPart, figureText, headlineOf, sidesOf } from './composi
 import frame from './Frame.module.css';
 import styles from './Composition.module.css';
 
-interface CompositionProps {
+export interface CompositionProps {
   readonly part: CompositionPart;
 }
 

@@ -149,7 +149,7 @@ function Equations({ results }: { readonly results: readonly LawResult[] | undef
   });
 }
 
-interface LawsProps {
+export interface LawsProps {
   /** The operation that is selected first. Without it, the formulas stand beside the join. */
   readonly operation: Operation | undefined;
   readonly isAnswerHidden: boolean;

@@ -96,7 +96,7 @@ function Ring({
   );
 }
 
-interface ReplicasProps {
+export interface ReplicasProps {
   readonly story: PlayedStory;
   readonly storyKey: string;
   readonly past: readonly StoryEvent[];
