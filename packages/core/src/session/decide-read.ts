@@ -1,7 +1,51 @@
 /**
- * The definition of every read (docs/internals/protocol.md#read-rules). The decision is pure data: a cache
- * carries it out and calls again with the result of each fetch, until it is `serve` or `restart`.
+ * Decides which version of a key a read may return.
+ *
+ * The functions of one DAG run on different workers, and each worker's cache can lag behind storage.
+ * If every function simply read its local cache, this could happen:
+ *
+ *   1. A client writes post v2, then a reply that depends on it. Cache B still holds post v1.
+ *   2. Function f, on worker A, reads the reply.
+ *   3. Function g, downstream on worker B, reads post v1. The run sees a reply to text it cannot see.
+ *
+ * To prevent this, the session travels with the run and records the versions it has read and their
+ * dependencies. In step 3, B sees that v1 is too old and fetches v2 from A, which has pinned it.
+ *
+ * Invariant: at `causal`, the version served covers every version of the key that the session has read
+ * or depends on. At `repeatable-read`, it equals the version first read. If no cache or storage node
+ * can supply such a version, the attempt restarts. We never serve a version that is too old.
+ *
+ * This implements Algorithms 1 and 2 of Sreekanti et al., "Cloudburst: Stateful Functions-as-a-Service"
+ * (VLDB 2020, arXiv:2001.04592). Line numbers follow the listings as reprinted in a public talk, and have
+ * not been checked against the paper's own text:
+ *
+ *   Algorithm 1, line 2             was the key read before?       decideRepeatableRead
+ *                lines 3-7          same version, or go upstream   laterRepeatableRead
+ *                lines 8-9          first read                     firstRepeatableRead
+ *   Algorithm 2, lines 2, 9         which version is required?     decideCausal
+ *                lines 3-6, 10-12   serve the local copy           causalFromHere
+ *                lines 7-8, 13-14   fetch_from_upstream            causalFromElsewhere
+ *
+ * We differ from the listings in these ways (docs/internals/protocol.md#published-defects):
+ *
+ * - Algorithm 2, line 4, accepts a cached version that is at most the required one, which would serve
+ *   v1 above. We require the cached version to cover the required one.
+ * - Lines 2-8 return before line 9 checks dependencies, so a run that read v1 before the reply could
+ *   read v1 again. We check once, against the join of both requirements.
+ * - Algorithm 2 has no case for a cache miss, or for a key that is new to the session. We handle both.
+ * - Both listings assume one upstream cache that answers. After a fan-in there are several, and any may
+ *   have crashed. We ask every holder, then storage, and then restart the attempt.
+ * - Both ignore the run's own writes and absent keys. We apply own writes, and treat absence as a
+ *   version, so that a key cannot appear halfway through a repeatable read.
+ * - Algorithm 2 only checks later reads against earlier ones. `decideCausalCut` checks both directions.
+ *
+ * docs/internals/protocol.md#read-rules lists the rules of every level.
+ *
+ * `decideRead` is pure: the cache performs each fetch and calls it again, until it returns `serve` or
+ * `restart`. decide-read.test.ts checks the invariant, and read-scenarios.test.ts replays the timeline
+ * above (T17). The simulator's read-defects.ts plants the listings' defects to prove we would catch them.
  */
+import { assert } from '../base/assert.ts';
 import { type ConsistencyLevel, ordersAcrossKeys } from '../base/consistency-level.ts';
 import type { CacheId, Key } from '../base/ids.ts';
 import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
@@ -132,6 +176,10 @@ function laterRepeatableRead(input: ReadInput, { version, holders }: SessionRead
 function decideCausal(input: ReadInput): ReadDecision {
   const required = requiredVersionOf(input.session, input.key);
   const decision = causalFromHere(input, required) ?? causalFromElsewhere(input, required);
+  assert(
+    decision.kind !== 'serve' || coversRequired(decision.capsule, required),
+    'a causal read serves a version that covers the required one',
+  );
   return withClocks(decision, input, required.size > 0 ? required : undefined);
 }
 

@@ -1,6 +1,26 @@
 /**
- * The cached keys, in least-recently-used order. Each has its `latest` known version and the version in the
- * `causalCut`, which lags while dependencies are fetched (docs/internals/protocol.md#caches).
+ * Holds a cache's keys, in least-recently-used order, with two versions of each: the latest one, and the one
+ * in the *causal cut* (docs/internals/protocol.md#caches).
+ *
+ * Storage nodes push new versions independently of each other, so an effect can arrive before its cause:
+ *
+ *   1. A client writes post v2, then a reply that depends on it. This cache holds post v1.
+ *   2. The push of the reply arrives. The push of the post is delayed.
+ *   3. A function reads the reply and then the post, both from this cache, and sees v1.
+ *
+ * So `merge` changes only an entry's `latest` version, which serves the levels that do not order reads
+ * across keys. The causal levels read `causalCut`. A version moves there only through `admit`, whose caller
+ * first fetches the cached keys that must be newer for it, and then admits them all in one step. In step 3,
+ * the cut does not contain the new reply until it also contains post v2. Cloudburst's caches keep such a cut
+ * too, following the "bolt-on" protocol of Bailis et al. (SIGMOD 2013).
+ *
+ * Invariant: an entry's `version` covers its `cutVersion`. The cut may lag behind the latest version, but it
+ * is never ahead of it, so admitting a key never moves the cut backwards. The exception is a key that now
+ * holds another kind of lattice, which cannot be joined with the cached one and replaces it (`joinCopies`).
+ * The invariant is therefore not asserted.
+ *
+ * Tests: the simulator's one-cache.sim.test.ts covers the cut, and cached-versions.alone.test.ts covers the
+ * memory that entries use.
  */
 import {
   type CapsuleOrAbsent,

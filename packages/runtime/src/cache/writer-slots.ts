@@ -1,11 +1,29 @@
 /**
- * Chooses the writer id of each dotted write. A key's clock has an entry for every id that ever wrote it,
- * so a write takes the first id that it safely can, and an uncontended key needs only one.
+ * Chooses the writer id and the counter of each write that a version vector tracks
+ * (docs/internals/protocol.md#writes). That pair is called the write's *dot*.
  *
- * A clock entry implies all earlier writes of that writer to the key (docs/internals/protocol.md#writes). So
- * two concurrent uncommitted writes of one key never share an id.
+ * A clock entry {w1: 8} claims every write that w1 has made to the key, up to number 8. The simplest scheme
+ * gives each cache one id, but a cache serves many runs concurrently:
+ *
+ *   1. Run A writes `doc` as (w1, 7). Run B, on the same cache, writes `doc` as (w1, 8).
+ *   2. Neither has seen the other's write, so both values should survive as siblings.
+ *   3. B's clock {w1: 8} covers A's write, so storage drops A's value as overwritten. An update is lost.
+ *
+ * A new id for every run would be correct, but a key's clock keeps an entry for every id that ever wrote
+ * it, and would grow without bound. So a cache has numbered ids, or *slots*: w1, w1-2, w1-3 and so on. A
+ * write takes the first slot whose earlier writes to the key it accounts for: a put must have seen them,
+ * and a merge needs them in the cached version. In step 1, B takes w1-2. An uncontended key needs one slot.
+ *
+ * Invariant: two concurrent uncommitted writes of one key never share an id, and a new counter exceeds that
+ * id's entry in the cached clock and in the session's clock. Otherwise the new write would look like one
+ * that has already been overwritten. A slot whose write may be durable, but is not cached, stays occupied
+ * until the cache sees that write.
+ *
+ * Tests: writer-slots.test.ts covers the choice of slots. In the simulator, the checker compares every
+ * version with the writes that it should contain.
  */
 import {
+  assert,
   type Capsule,
   COUNTS_PER_INCARNATION,
   InFlightMap,
@@ -41,6 +59,8 @@ export interface WriterSlot {
   pending: number;
   /** Counter of a dot that may be durable although the cached version lacks it; otherwise 0. */
   uncertain: number;
+  /** The writer's highest counter in the cached and session clocks when the slot was last taken. */
+  seen: number;
   /**
    * By attempt, the counter of an uncommitted dot that a later attempt has read early, and has taken the slot
    * from. That dot may commit although the later one does not.
@@ -115,6 +135,10 @@ export class WriterSlots {
   /** Issues the counter of the next dot for a slot that was just taken. */
   count(slot: WriterSlot): number {
     this.#lastCounter += 1;
+    assert(
+      this.#lastCounter > Math.max(slot.seen, slot.pending, slot.uncertain),
+      'a new counter exceeds every earlier one of its writer',
+    );
     slot.pending = this.#lastCounter;
     return this.#lastCounter;
   }
@@ -180,20 +204,18 @@ export class WriterSlots {
     while (!fits(this.#writerIdAt(index), slots[index])) index += 1;
     const writer = this.#writerIdAt(index);
     // An earlier process with this id may have counted past this process's first counter.
-    this.#lastCounter = Math.max(
-      this.#lastCounter,
-      view.cached.get(writer) ?? 0,
-      view.known.get(writer) ?? 0,
-    );
+    const seen = Math.max(view.cached.get(writer) ?? 0, view.known.get(writer) ?? 0);
+    this.#lastCounter = Math.max(this.#lastCounter, seen);
     const known = slots[index];
     if (known !== undefined) {
       if (known.uncertain <= (view.cached.get(writer) ?? 0)) known.uncertain = 0;
       if (known.pending > 0 && known.owner.attempt !== owner.attempt)
         (known.earlier ??= new Map()).set(known.owner.attempt, known.pending);
       known.owner = owner;
+      known.seen = seen;
       return known;
     }
-    const taken: WriterSlot = { key, writer, owner, pending: 0, uncertain: 0 };
+    const taken: WriterSlot = { key, writer, owner, pending: 0, uncertain: 0, seen };
     slots[index] = taken;
     this.#slots.set(key, slots);
     return taken;

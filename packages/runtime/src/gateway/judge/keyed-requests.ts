@@ -2,7 +2,7 @@
  * The keyed requests of one segment and of those before it, and which of them each attempt has used. All
  * follows from the segment's records, so the controller of an accepted run agrees with its gateway.
  */
-import { deliveryOf, mayHaveActed, must } from '@stormglass/core';
+import { assert, deliveryOf, mayHaveActed, must } from '@stormglass/core';
 import type { ResponseRecord } from '../../ports/fetch-service.ts';
 import {
   type KeptKeyedRequests,
@@ -70,6 +70,11 @@ const isWholeSuccess = (outcome: FetchOutcome): boolean =>
 const weightier = (a: KeptRequest['outcome'] | undefined, b: KeptRequest['outcome']) =>
   a !== undefined && WEIGHT[a] > WEIGHT[b] ? a : b;
 
+function setOutcome(entry: EarlierRequest, outcome: KeptRequest['outcome']): void {
+  assert(entry.outcome !== 'acted' || outcome === 'acted', 'an outcome of acted never changes');
+  entry.outcome = outcome;
+}
+
 function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: EarlierRequest): void {
   const group = index.get(name);
   if (group === undefined) index.set(name, [entry]);
@@ -127,7 +132,7 @@ export class KeyedRequests {
     this.#sendings.set(ordinal, sending);
     // A committed error does not account for what the service may do now.
     entry.isAccountedFor &&= entry.outcome === 'acted';
-    entry.outcome = weightier(known?.outcome, 'unknown');
+    setOutcome(entry, weightier(known?.outcome, 'unknown'));
     entry.denial = undefined;
     entry.lastOrdinal = ordinal;
     entry.mismatch = request.mismatch ?? entry.mismatch;
@@ -146,7 +151,7 @@ export class KeyedRequests {
     const own = outcomeOf(outcome);
     entry.isUnderWay = false;
     // An equal request may have been answered meanwhile.
-    entry.outcome = weightier(entry.outcome === 'acted' ? 'acted' : before, own);
+    setOutcome(entry, weightier(entry.outcome === 'acted' ? 'acted' : before, own));
     // A denial that is there has answered a later sending.
     const denial = entry.denial === 'rejected' ? entry.denial : denialAfter(sending, outcome);
     entry.denial = entry.outcome === 'unknown' ? denial : undefined;

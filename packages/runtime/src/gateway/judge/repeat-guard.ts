@@ -1,6 +1,26 @@
 /**
- * Decides what becomes of each keyed request of one run (docs/internals/runs.md#the-judge). It keeps the
- * state that `compare-request.ts` needs, and applies the run's `onMismatch` to the comparison.
+ * Keeps a restarted or retried run from making another service act twice, or not at all
+ * (docs/internals/runs.md#the-judge).
+ *
+ * A service recognizes a repeated request by its idempotency key. That works only if the repeat has the same
+ * key and the same content, and a second attempt may read other data than the first:
+ *
+ *   1. Attempt 1 sends POST /pay with key k0 for Ann. The service charges her.
+ *   2. The attempt fails. Before the retry, Ben is put in front of Ann in the list.
+ *   3. The retry sends key k0 for Ben. The service takes it for a repeat, and never charges him.
+ *   4. The retry sends key k1 for Ann. The service takes it for a new payment, and charges her again.
+ *
+ * So every keyed request is compared with the earlier requests of its run before it is sent.
+ * keyed-requests.ts records those requests and their outcomes, and compare-request.ts makes the comparison.
+ * This class turns the result into a `Decision`. With `onMismatch: "stop"`, the request of step 3 stops the
+ * run, and a request like that of step 4 gets the earlier response without being sent. With `"send"`, both
+ * are sent and the run is marked for a person to look at.
+ *
+ * Invariant: once a request's outcome is `acted`, it never changes. A later error for a repeat does not undo
+ * what the service did the first time.
+ *
+ * Tests: repeat-guard.test.ts covers the decisions, compare-request.test.ts each branch of the comparison,
+ * and keyed-requests.test.ts the outcomes.
  */
 import { type Failure, tagOfText } from '@stormglass/core';
 import { MISMATCH_WAIT_MS } from '../../limits.ts';

@@ -1,7 +1,37 @@
 /**
- * Holds back all that leaves an attempt until its early values are known to be durable
- * (docs/internals/commits.md#hot-keys). Only storage's validation proves that: a later version may cover the
- * clock of a write that was lost.
+ * Makes early lock release safe, by holding back an attempt's output until what it read is durable.
+ *
+ * Runs that update the same key queue for its lock. If each kept the lock until its commit reached the
+ * disk, a hot key would take one update per disk write. So storage releases the lock as soon as the
+ * commit joins a write batch, and gives the next run the new value before it is durable. We call that
+ * an early value. Many updates can then share one disk write (ADR 49, and
+ * docs/internals/commits.md#hot-keys).
+ *
+ * The danger is that the batch can still fail:
+ *
+ *   1. Run A changes `stock` from 5 to 4. Its commit joins a batch, and its lock is released.
+ *   2. Run B takes the lock and reads the early value 4.
+ *   3. B returns "4 left" to its caller, or sends that number to another service.
+ *   4. The disk is full, and storage refuses the batch. `stock` is still 5.
+ *
+ * The outside world has now seen a value that was never committed, and restarting B cannot undo that.
+ *
+ * Invariant: no result, function error, request, stream chunk, message or flush leaves an attempt until
+ * storage confirms that exactly the versions it read early are durable. `holds` queues the output of
+ * step 3 and asks storage. If storage confirms, the output is released in order. If not, the output is
+ * dropped and the attempt restarts, this time waiting for durable values.
+ *
+ * "Exactly" matters. A clock entry such as {w1: 8} covers {w1: 7} even if write 7 was lost, so finding
+ * a newer version in storage proves nothing.
+ *
+ * The common case does not wait. If B's own commit validates every early value (`areValidatedBy`), it
+ * joins A's batch or a later one, and storage refuses it if A's batch fails.
+ *
+ * Logs and traces are not held back, so they can show a value that is later lost.
+ *
+ * Tests: early-reads.test.ts covers this class, and the simulator's hot-queues.sim.test.ts covers each
+ * kind of output (rule VAL16). The planted defects `answer-before-save` and `commit-on-lost-value` break
+ * the invariant on purpose, to prove that the checker notices.
  */
 import {
   clocksEqual,

@@ -1,7 +1,27 @@
 /**
- * The one way out of a run for what cannot be taken back: an unsafe request, a chunk, an early response and
- * `cloud.commit()` (docs/internals/runs.md#what-leaves-a-run). It also takes the run's other requests to
- * the gateway, and tells that of the run's end.
+ * Controls every effect of a run that a restart cannot undo: an unsafe request, a stream chunk, an early
+ * response and `cloud.commit()` (docs/internals/runs.md#what-leaves-a-run).
+ *
+ * The scheduler resolves a conflict or a lost worker by discarding the attempt and running it again. That
+ * is invisible only as long as nothing has left the attempt:
+ *
+ *   1. Runs A and B both read that one seat is left, and both update the count to zero.
+ *   2. Both send a confirmation to a mail service.
+ *   3. A commits. B fails validation, restarts and finds no seat, but its confirmation has been sent.
+ *
+ * So before an effect leaves, the gate locks and validates the keys that the session must validate
+ * (attempt-gate.ts). In step 2, B restarts before it has sent anything. A run may still restart after a
+ * request, because the gateway records the response and gives it to the next attempt. A chunk, an early
+ * response or a commit cannot be replayed in that way.
+ *
+ * Invariant: no attempt begins once `mayRestart` is false, which is from the run's first chunk, early
+ * response or `cloud.commit()`. Such a run waits for locks instead of risking a conflict, and fails if its
+ * attempt is lost anyway. While a `cloud.commit()` is at storage, any restart waits for its result.
+ *
+ * The gate also forwards the run's safe requests to the gateway, and tells the gateway when the run ends.
+ *
+ * Tests: outbound.test.ts covers each kind of effect. In the simulator, check-exits.ts compares what has
+ * left each run with what it committed.
  */
 import {
   type Dependencies,

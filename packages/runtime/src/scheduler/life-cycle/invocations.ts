@@ -4,6 +4,7 @@
  * (`state/attempt.ts`); the other parts read them, and call back.
  */
 import {
+  assert,
   type AttemptId,
   attemptIdOf,
   type CacheId,
@@ -503,6 +504,10 @@ export class Invocations {
   }
 
   #letOut(invocation: Invocation, message: Leaving): void {
+    assert(
+      !this.#parts.early.has(invocation),
+      'output leaves only after its early values are durable',
+    );
     switch (message.type) {
       case 'scheduler.flush':
         if ((message.isCommit ?? message.isForResponse) === true)
@@ -745,6 +750,10 @@ export class Invocations {
    * @param takesLocks it may have some, and needs further ones
    */
   #beginAgain(invocation: Owned, takesLocks = false): void {
+    assert(
+      mayRestart(invocation.externalEffects),
+      'no attempt begins after a response or a commit',
+    );
     const { lost } = invocation.contention;
     const hasLocks = !takesLocks && this.locks.has(invocation.id);
     if (lost === undefined || this.#parked.isPaused || hasLocks) this.#begin(invocation);

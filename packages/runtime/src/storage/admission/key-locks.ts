@@ -1,12 +1,31 @@
 /**
- * The queues of runs that have lost a validation, or send a request (docs/internals/commits.md#validation).
- * No commit's safety rests on a lock, so they live in memory and lapse unless they are renewed.
+ * Queues the runs that compete for a key, so that each of them eventually commits
+ * (docs/internals/commits.md#validation).
  *
- * A request enters the queues of all its keys at once and holds when it is first in each. Runs ask the nodes
- * in one order, so no two wait for each other. The tries of one request share a place, since only one of them
- * can commit.
+ * Updates are optimistic: a run reads a key, and its commit is refused if the key has changed since. That
+ * validation prevents lost updates, but on a busy key it lets a run starve:
+ *
+ *   1. Runs A and B both read `stock` at version 1.
+ *   2. A commits version 2. B fails validation and restarts.
+ *   3. B reads version 2, but a new run C commits version 3 first. B fails again, and so on.
+ *
+ * So a run that has lost a validation queues here for its keys before it restarts, and validated writes of
+ * other runs are refused while it holds them. A run also locks its keys before it sends an unsafe request,
+ * and when the scheduler predicts a conflict.
+ *
+ * Validation alone decides whether a commit is correct; a lock only decides whose turn it is. Locks can
+ * therefore live in memory, and lapse after `LOCK_TTL_MS` unless they are renewed.
+ *
+ * Invariant: a holder is first in the queue of each of its keys. A request enters the queues of all its
+ * keys in one step, so two requests stand in the same order in every queue that they share, and cannot wait
+ * for each other on this node. Runs ask the nodes in one fixed order, which extends this to the cluster. (A
+ * run that cannot restart takes its locks one by one, and the scheduler detects its deadlocks.) The tries
+ * of one request share a place, since only one of them can commit.
+ *
+ * Tests: the simulator's serializable.sim.test.ts and hot-queues.sim.test.ts make runs compete for keys,
+ * and stalled-holders.sim.long.test.ts covers holders that make no progress.
  */
-import { isRangeName, type Key } from '@stormglass/core';
+import { assert, isRangeName, type Key } from '@stormglass/core';
 import { LOCK_TTL_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
@@ -139,6 +158,10 @@ export class KeyLocks {
     this.#claims.delete(claim.id);
     place.claims.delete(claim);
     if (place.claims.size > 0) return;
+    assert(
+      !place.isHeld || place.keys.every((key) => this.#firstOf(key) === place),
+      'a holder is first in the queue of each of its keys',
+    );
     if (this.#places.get(place.holder) === place) this.#places.delete(place.holder);
     const next = new Set<Place>();
     for (const key of place.keys) {

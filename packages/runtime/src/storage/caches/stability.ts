@@ -1,10 +1,28 @@
 /**
- * Garbage collection of dependencies (docs/internals/protocol.md#caches; X1 in docs/internals/scenarios.md).
- * A version is stable once its owner and every cache that holds the key cover it. This class reports the
- * stable versions of this node's keys, and drops dependencies on stable versions from this node's values, in
- * the background.
+ * Removes dependencies that no reader can violate any more, so that causal metadata does not grow forever
+ * (docs/internals/protocol.md#caches; X1 in docs/internals/scenarios.md).
+ *
+ * A causal write records the versions that its session has read, and the next write inherits them. Without
+ * pruning, a value would in the end depend on most of the store. But a dependency that is dropped too early
+ * no longer protects its readers:
+ *
+ *   1. A reply depends on post v2, which is durable. Cache B still holds post v1.
+ *   2. Storage drops the dependency, because it has v2 itself.
+ *   3. A function on B reads the reply, and then post v1. Nothing tells B that v1 is too old.
+ *
+ * So a version is *stable* only when its owner and every cache that holds the key cover it. Caches report
+ * what they hold with each renewal of their lease. This class answers queries for the stable clocks of this
+ * node's keys. In the background, it asks other owners about the dependencies of this node's values, and
+ * drops the stable ones.
+ *
+ * Invariant: the durable clock of a key covers every clock that is reported as stable. A node that has just
+ * taken over reports nothing until it knows all caches, because an unknown cache may hold any version.
+ *
+ * Tests: stability.test.ts covers reports and pruning. The planted defect `early-stable` reports versions
+ * before the node knows all caches, to prove that the checker notices.
  */
 import {
+  assert,
   type Capsule,
   type CapsuleOrAbsent,
   covers,
@@ -315,7 +333,10 @@ export class Stability {
 
   #stableOf(key: Key): VectorClock | undefined {
     const durable = this.#durableClock(key);
-    return durable && this.#options.index.stable(key, durable);
+    if (durable === undefined) return undefined;
+    const stable = this.#options.index.stable(key, durable);
+    assert(stable === undefined || covers(durable, stable), 'only a durable version is stable');
+    return stable;
   }
 
   #wakeLater(): void {

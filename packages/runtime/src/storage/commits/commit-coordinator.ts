@@ -1,13 +1,42 @@
 /**
- * Commits an invocation's writes atomically (docs/internals/commits.md#commits): prepare at every owner,
- * save a commit record, merge at every owner, reply. After a crash the merges are repeated from the record,
- * which is safe because joins are idempotent.
+ * Commits an invocation's writes atomically, with a two-phase commit if several nodes own its keys
+ * (docs/internals/commits.md#commits).
  *
- * If this node or its machine has every key, one atomic batch replaces prepare and record. An idempotency
- * record and the notes of starts become durable in the batch that decides the commit. A large commit always
- * has a record, and takes each step in parts so that other requests run in between.
+ * Each storage node saves its own keys. If the coordinator simply sent every owner its writes, this could
+ * happen:
+ *
+ *   1. A transfer writes `from` on node A and `to` on node B.
+ *   2. A saves the debit.
+ *   3. B refuses the credit because its disk is full, or the coordinator crashes before sending it.
+ *   4. The money has left one account and never reaches the other.
+ *
+ * So the coordinator first asks every owner to *prepare* its part. An owner checks the part's conditions,
+ * and promises to accept it later. If any owner refuses, all promises are released and nothing has
+ * changed. Otherwise the coordinator validates the commit's reads and saves a *commit record* with all the
+ * writes. That save is the decision. The coordinator then merges each part at its owner, removes the
+ * record, and replies. After a crash, `resume` repeats the merges from the record, which is safe because
+ * joining a lattice value twice changes nothing.
+ *
+ * Invariant: the record is saved only when every part has been promised, and a commit whose record is
+ * durable never aborts. A recorded part that meets a full disk is retried until it fits.
+ *
+ * The common case takes one step. If this node, or the nodes of its machine, own every key, one atomic
+ * batch replaces the prepares and the record. A large commit always has a record, and takes each step in
+ * parts so that other requests can run in between. The idempotency record, and the notes of runs that the
+ * commit starts, are saved in whichever batch decides the commit.
+ *
+ * Tests: commit-coordinator.test.ts covers this class, and the simulator's durability.sim.test.ts crashes
+ * nodes during commits. The planted defect `torn-batch` saves a machine's shares one after another, to
+ * prove that the checker notices a partial commit.
  */
-import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
+import {
+  assert,
+  commitIdOf,
+  type Failure,
+  InFlightMap,
+  type Key,
+  type StorageId,
+} from '@stormglass/core';
 import type { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import {
   differingParts,
@@ -105,6 +134,8 @@ export class CommitCoordinator {
    */
   readonly #answered = new RecentSet(COMMITTED_MAX);
   readonly #idempotencyQueue: IdempotencyQueue;
+  /** The idempotency keys that have a commit between its lookup and its result. */
+  readonly #deciding = new InFlightMap<string, Commit>();
   #isClosed = false;
   #whenIdle: (() => void)[] = [];
 
@@ -160,6 +191,7 @@ export class CommitCoordinator {
       const isStale = found.replicas?.values().some((node) => !nodes.includes(node)) === true;
       const record = isStale ? { ...found, replicas: undefined } : found;
       const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax, work });
+      commit.isRecorded = true;
       if (commit.isLarge) commit.cutAtOnce();
       for (const part of commit.parts) commit.promised.add(part);
       this.#inFlight.set(commit.id, commit);
@@ -236,6 +268,11 @@ export class CommitCoordinator {
     const { idempotentResult } = commit;
     if (idempotentResult === undefined) return;
     const { identity, answer } = idempotentResult;
+    assert(
+      !this.#deciding.has(identity.key),
+      'one commit per idempotency key is decided at a time',
+    );
+    this.#deciding.set(identity.key, commit);
     this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
       // Only its own gateway has compared the request with others, so one of another machine may differ.
       const differs = found === undefined ? [] : differingParts(found.identity, identity);
@@ -296,6 +333,7 @@ export class CommitCoordinator {
     const { records, reserveRecord, reserveQuota } = this.#options;
     const onRecorded = (failure?: Failure): void => {
       if (failure === undefined) {
+        commit.isRecorded = true;
         onDurable();
         this.#mergeAll(commit);
       } else {
@@ -305,6 +343,10 @@ export class CommitCoordinator {
     };
     const prepare = (): void =>
       this.#prepareAll(commit, (recordBytes) => {
+        assert(
+          commit.promised.size === commit.parts.length,
+          'every part is promised before the record',
+        );
         const refused =
           reserveRecord(recordBytes + noteBytes) ?? reserveQuota(commit.record.writes);
         if (refused !== undefined) this.#abort(commit, refused);
@@ -389,6 +431,7 @@ export class CommitCoordinator {
   }
 
   #releaseAll(commit: Commit): void {
+    assert(!commit.isRecorded, 'a recorded commit never aborts');
     const { id, releaseHere } = this.#options;
     commit.promised.clear();
     for (const part of commit.parts) {
@@ -505,7 +548,10 @@ export class CommitCoordinator {
     }
     this.#reply(commit, failure, earlier);
     const { identityKey } = commit.record;
-    if (identityKey !== undefined) this.#idempotencyQueue.leave(identityKey);
+    if (identityKey !== undefined) {
+      this.#deciding.delete(identityKey);
+      this.#idempotencyQueue.leave(identityKey);
+    }
     commit.end();
     if (this.#inFlight.size > 0) return;
     for (const idle of this.#whenIdle.splice(0)) idle();

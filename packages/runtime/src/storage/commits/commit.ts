@@ -53,6 +53,8 @@ export class Commit {
   readonly promised = new Set<CommitPart>();
   /** The commit named replicas, and went to the owners instead. */
   isRerouted = false;
+  /** The commit record is durable, so the commit can no longer abort. */
+  isRecorded = false;
   readonly #options: CommitOptions;
   /** Call when the commit is durable or refused. */
   readonly end: () => void;

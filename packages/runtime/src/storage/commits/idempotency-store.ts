@@ -1,9 +1,30 @@
 /**
- * A storage node's idempotency records. They and their indexes are on disk, so memory holds only what is
- * under way. A record stays for a day. If its answer has no room, it stays as a fact.
+ * Makes a request take effect exactly once, by storing its result under its idempotency key
+ * (docs/internals/commits.md#idempotency-records).
  *
- * A record never expires for the invocation that wrote it, which may be resumed after any downtime. One that
- * says `leavesKeyFree` counts only for that invocation, and the next commit with its key replaces it.
+ * A caller that gets no response cannot tell whether its request has committed, so it sends it again:
+ *
+ *   1. A run adds 10 to `balance` and commits.
+ *   2. The server crashes before the response reaches the caller.
+ *   3. The caller retries with the same idempotency key, and a second run adds 10 again.
+ *
+ * To prevent this, the coordinator saves an *idempotency record*, with the run's result, in the same atomic
+ * batch that decides the commit. The writes and the record are therefore both durable or both lost. In step
+ * 3, the lookup finds the record and the caller gets the stored result. Two runs with one key can also
+ * overlap, for example on two machines, so every commit looks the key up again. The second commit then
+ * finds the first one's record, and writes nothing.
+ *
+ * Invariant: only one commit per idempotency key is being decided at a time. Whoever reads a record in
+ * order to act on it first takes the key's turn in `queue`, and keeps it until the result is known.
+ * Otherwise two commits could both find no record.
+ *
+ * A record expires after `ANSWER_TTL_MS`, except for the invocation that wrote it, which may be resumed
+ * after any downtime. If there is no room for its result, the record stays without it, so the request still
+ * does not run twice. A record with `leavesKeyFree` counts only for its own invocation, and the next commit
+ * with its key replaces it. Records and their indexes are on disk; memory holds only hints that save reads.
+ *
+ * Tests: idempotency-store.test.ts covers this class, and the simulator's exactly-once.sim.test.ts repeats
+ * requests across crashes. The planted defect `early-discard` removes a record while it is still needed.
  */
 import { type Failure, type InvocationId, type SpaceId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';

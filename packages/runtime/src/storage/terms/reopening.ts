@@ -1,8 +1,25 @@
 /**
- * Keeps promises true when one storage node restarts while the others go on
- * (docs/internals/machines.md#take-over). Promises live in memory, so a node that begins a term tells every
- * other node which of its commits are recorded. The other drops the rest of its promises to that node,
- * ignores that node's earlier terms, repeats the prepares that those terms had granted, and then answers.
+ * Restores the promises of two-phase commits when one storage node fails over while the others keep running
+ * (docs/internals/machines.md#take-over). Each start of a node begins a new *term*.
+ *
+ * An owner's promise to accept a prepared write is held only in memory, so a restart forgets it:
+ *
+ *   1. Coordinator A prepares an update of `stock` at owner B. B checks its version, and promises.
+ *   2. A saves its commit record. The commit can no longer abort.
+ *   3. B restarts without the promise, and accepts another update of `stock`, based on the same version.
+ *   4. A merges its write. Both updates have passed validation against one version, so one is lost.
+ *
+ * So a node that begins a term first sends `storage.reopen` to every other node. Each of them repeats the
+ * prepares that the earlier term had granted, and then answers. The same message lists the sender's own
+ * recorded commits. The receiver releases its other promises to the sender, whose commits ended with the
+ * crash, and from then on ignores messages from the sender's earlier terms.
+ *
+ * Invariant: while a node is reopening, it accepts only restored prepares. It serves reads, but
+ * waiting-messages.ts holds back every other write until all nodes have answered. In step 3, the second
+ * update then meets the restored promise.
+ *
+ * Tests: reopening.test.ts covers the exchange. The planted defect `no-reopen` lets a node take writes
+ * without its promises, to prove that the checker notices.
  */
 import { InFlightMap, type StorageId } from '@stormglass/core';
 import { REOPEN_RETRY_MS } from '../../limits.ts';

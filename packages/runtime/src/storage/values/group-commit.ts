@@ -1,9 +1,28 @@
 /**
- * Batches writes to the store: everything that arrives during a save goes into the next save. A value is
- * served and pushed only once it is durable, so nothing depends on a write that a crash could undo. Only the
- * next holder of its lock gets it earlier, and is validated.
+ * Saves many writes with one disk sync, and shows none of them before it is durable.
+ *
+ * A sync takes far longer than a write in memory. With one sync per write, the disk would limit a node to a
+ * small number of writes per second. So all writes that arrive while one batch is being saved wait
+ * together, and become the next batch. A write on an idle node is saved immediately.
+ *
+ * A waiting write is joined into the newest pending value of its key, which makes the order of saves matter:
+ *
+ *   1. Batch 1 adds `a` to a set. It is being saved.
+ *   2. Batch 2 adds `b`, so it holds the value {a, b}.
+ *   3. The disk refuses batch 1, and its caller is told that `a` was not written.
+ *   4. Batch 2 is saved anyway. The set now contains `a`.
+ *
+ * Invariant: at most one batch is being saved at a time, and when it is refused, the waiting batch is
+ * refused too. Also, a value is served and pushed to caches only once its batch is durable, so no reader
+ * depends on a write that a crash could undo. The one exception is the next holder of the key's lock, whose
+ * output early-reads.ts holds back until the value is durable.
+ *
+ * Tests: storage-node.test.ts covers batches through a node's messages, and the simulator's
+ * durability.sim.test.ts covers crashes. The planted defect `unsaved-batch` acknowledges a commit before it
+ * is saved.
  */
 import {
+  assert,
   type Capsule,
   type CapsuleOrAbsent,
   encodedBytes,
@@ -243,6 +262,7 @@ export class GroupCommit {
   }
 
   #begin(): void {
+    assert(this.#saving === undefined, 'one batch is saved at a time');
     const batch = this.#takeWaiting();
     this.#saving = batch;
     const changes: StoreChanges = { entries: [], removed: [...(batch.removed ?? [])] };
