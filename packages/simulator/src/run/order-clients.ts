@@ -20,6 +20,8 @@ const requestOf = ({ name, workMs, level }: OrderStep): RunRequest => ({
   ),
 });
 
+const isSuspended = ({ status }: RunRecord): boolean => status === 'suspended';
+
 export class OrderClients {
   readonly #line: ServiceLine;
   readonly #options: ServiceLineOptions;
@@ -46,7 +48,7 @@ export class OrderClients {
     if (first === undefined) return;
     this.#received.set(name, { first });
     const isRetried = manner === 'retried';
-    if (isRetried && !(await this.#newestIs(first, ({ status }) => status === 'suspended'))) return;
+    if (isRetried && !(await this.#newestIf(first, isSuspended))) return;
     if (cancelsAfterMs === undefined) await this.#resume(client, name, first);
     else {
       await this.#line.wait(cancelsAfterMs);
@@ -57,13 +59,14 @@ export class OrderClients {
       );
     }
     for (let round = 0; round <= (isRetried ? step.failingRetries : 0); round += 1) {
-      if (!(await this.#newestIs(first, hasRunFailed))) return;
+      const failed = await this.#newestIf(first, hasRunFailed);
+      if (failed === undefined) return;
       const retry = () => this.#retry(step, first, round < step.failingRetries);
       const answers = await Promise.all([retry(), retry()]);
       if (!answers.some((answer) => answer?.ok === true && answer.value !== undefined)) continue;
-      // A retry keeps the value that its wait has got. A cancellation has left the wait open.
-      const isOpen = round === 0 && cancelsAfterMs !== undefined;
-      if (isOpen || (await this.#newestIs(first, ({ status }) => status === 'suspended')))
+      // A retry keeps the value that its wait has got. A cancellation leaves the wait open, but one that
+      // storage refused lets it time out.
+      if (failed.status === 'cancelled' || (await this.#newestIf(first, isSuspended)))
         await this.#resume(client, name, first, round + 1);
     }
     await this.#retry(step, first, false);
@@ -148,14 +151,18 @@ export class OrderClients {
     );
   }
 
-  async #newestIs(first: InvocationId, holds: (run: RunRecord) => boolean): Promise<boolean> {
-    let isSo = false;
+  /** Waits for the newest run to meet the condition. `undefined` if it has ended without meeting it. */
+  async #newestIf(
+    first: InvocationId,
+    holds: (run: RunRecord) => boolean,
+  ): Promise<RunRecord | undefined> {
+    let found: RunRecord | undefined;
     await this.#line.until(async ({ runs }) => {
       const run = await runs.find((await runs.findPast(first))?.newest ?? first);
-      isSo = run !== undefined && holds(run);
-      return isSo || (run?.status !== 'running' && run?.status !== 'suspended');
+      found = run !== undefined && holds(run) ? run : undefined;
+      return found !== undefined || (run?.status !== 'running' && run?.status !== 'suspended');
     });
-    return isSo;
+    return found;
   }
 
   async #untilAnswered<T>(
