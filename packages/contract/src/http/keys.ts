@@ -1,7 +1,7 @@
 /**
  * Bodies of `/api/v1/keys` (docs/reference/http.md).
  */
-import { isKey, KEY_LENGTH_MAX, TTL_MS_MAX } from '@stormglass/core';
+import { capsuleKinds, isKey, KEY_LENGTH_MAX, TTL_MS_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { siblingPreview } from '../events/value-preview.ts';
 import { expiresAt } from '../values/expiry.ts';
@@ -31,7 +31,7 @@ export const keyDetail = z.object({
   version: versionVector,
   etag: z.string().optional(),
   dependencies: versionVectors,
-  kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
+  kind: z.enum(capsuleKinds),
   /** A counter's shares: each writer's increments less its decrements. They add up to the value. */
   shares: z.array(z.object({ writer: z.string(), amount: z.number() })).optional(),
   expiresAt,
@@ -50,7 +50,7 @@ export const keyList = z.object({
     z.object({
       key: z.string(),
       version: versionVector,
-      kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
+      kind: z.enum(capsuleKinds),
       bytes: z.number(),
       etag: z.string().optional(),
       siblings: z.number().optional(),

@@ -8,6 +8,7 @@ import type { Dependencies } from '../clock/dependencies.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 
+/** Every kind of lattice. The types, joins and schemas are tables over this list, so none can be left out. */
 export const capsuleKinds = ['register', 'counter', 'set', 'map', 'max'] as const;
 export type CapsuleKind = (typeof capsuleKinds)[number];
 
@@ -106,15 +107,31 @@ export interface MaxCapsule extends MergedMetadata, AfterDelete {
   readonly max?: number | undefined;
 }
 
-export type MergedCapsule = CounterCapsule | SetCapsule | MapCapsule | MaxCapsule;
-export type Capsule = RegisterCapsule | MergedCapsule;
+export interface CapsulesByKind {
+  readonly register: RegisterCapsule;
+  readonly counter: CounterCapsule;
+  readonly set: SetCapsule;
+  readonly map: MapCapsule;
+  readonly max: MaxCapsule;
+}
+
+/** The kinds that are written with `cloud.merge`. */
+export type MergedKind = Exclude<CapsuleKind, 'register'>;
+export type MergedCapsule = CapsulesByKind[MergedKind];
+export type Capsule = CapsulesByKind[CapsuleKind];
+
+interface OperandsByKind {
+  readonly counter: { readonly kind: 'counter'; readonly add: number };
+  readonly set: { readonly kind: 'set'; readonly elements: readonly EncodedValue[] };
+  readonly map: {
+    readonly kind: 'map';
+    readonly fields: readonly (readonly [string, EncodedValue])[];
+  };
+  readonly max: { readonly kind: 'max'; readonly max: number };
+}
 
 /** The argument of `cloud.merge`, as `cloud.lattice.…` builds it. It has no writer or clock yet. */
-export type MergeOperand =
-  | { readonly kind: 'counter'; readonly add: number }
-  | { readonly kind: 'set'; readonly elements: readonly EncodedValue[] }
-  | { readonly kind: 'map'; readonly fields: readonly (readonly [string, EncodedValue])[] }
-  | { readonly kind: 'max'; readonly max: number };
+export type MergeOperand = OperandsByKind[MergedKind];
 
 /**
  * The state of a key. `'absent'`, a key that storage does not have, is the bottom of the lattice: its

@@ -1,11 +1,12 @@
 /**
  * The join of any two states of one key, and how an incoming version relates to a stored one.
  */
+import { assert } from '../base/assert.ts';
 import type { Failure } from '../base/failure.ts';
 import type { Key } from '../base/ids.ts';
 import { compareClocks, joinClocks, type Ordering } from '../clock/vector-clock.ts';
 import { rememberVersion, versionOf } from './capsule-view.ts';
-import type { Capsule, CapsuleKind, CapsuleOrAbsent } from './capsule.ts';
+import type { Capsule, CapsuleKind, CapsuleOrAbsent, CapsulesByKind } from './capsule.ts';
 import { joinCounters } from './counter-capsule.ts';
 import { capsuleOfParts, partsOf } from './kinds.ts';
 import { joinMaps } from './map-capsule.ts';
@@ -62,20 +63,31 @@ function joinKinds(a: Capsule, b: Capsule): Capsule | LatticeMismatch {
 /** A part that was never written is the bottom of its lattice, and is dropped. */
 const isWritten = (part: Capsule): boolean => versionOf(part).size > 0;
 
-function joinOfKind(a: Capsule, b: Capsule): Capsule {
-  if (a.kind === 'register' && b.kind === 'register') {
+type Join<Kind extends CapsuleKind> = (
+  a: CapsulesByKind[Kind],
+  b: CapsulesByKind[Kind],
+) => CapsulesByKind[Kind];
+
+const joins: { readonly [Kind in CapsuleKind]: Join<Kind> } = {
+  register: (a, b) => {
     const joined = joinRegisters(a, b);
     // Joining the two versions is cheaper than recomputing the version from all siblings.
     if (joined !== a && joined !== b && joined.writes.length > 1) {
       rememberVersion(joined, joinClocks(versionOf(a), versionOf(b)));
     }
     return joined;
-  }
-  if (a.kind === 'counter' && b.kind === 'counter') return joinCounters(a, b);
-  if (a.kind === 'set' && b.kind === 'set') return joinSets(a, b);
-  if (a.kind === 'map' && b.kind === 'map') return joinMaps(a, b);
-  if (a.kind === 'max' && b.kind === 'max') return joinMaxima(a, b);
-  throw new Error(`A ${a.kind} and a ${b.kind} are of two kinds`);
+  },
+  counter: joinCounters,
+  set: joinSets,
+  map: joinMaps,
+  max: joinMaxima,
+};
+
+const joinFor = <Kind extends CapsuleKind>(kind: Kind): Join<Kind> => joins[kind];
+
+function joinOfKind(a: Capsule, b: Capsule): Capsule {
+  assert(a.kind === b.kind, 'only capsules of one kind are joined directly');
+  return joinFor(a.kind)(a, b);
 }
 
 export type MergeRelation = 'new' | 'dominates' | 'dominated' | 'equal' | 'concurrent';

@@ -7,13 +7,14 @@ import { capsule, capsuleOrAbsent, vectorClock } from './values/capsule.ts';
 import { earlyValues } from './values/early-values.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { session } from './values/session.ts';
+import { type SchemasOfKinds, unionOfKinds } from '../schemas/union-of-kinds.ts';
 
-const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('counter'), add: z.number() }),
-  z.object({ kind: z.literal('set'), elements: z.array(z.string()) }),
-  z.object({ kind: z.literal('map'), fields: z.array(z.tuple([z.string(), z.string()])) }),
-  z.object({ kind: z.literal('max'), max: z.number() }),
-]);
+const mergeOperand: z.ZodType<MergeOperand> = unionOfKinds({
+  counter: z.object({ kind: z.literal('counter'), add: z.number() }),
+  set: z.object({ kind: z.literal('set'), elements: z.array(z.string()) }),
+  map: z.object({ kind: z.literal('map'), fields: z.array(z.tuple([z.string(), z.string()])) }),
+  max: z.object({ kind: z.literal('max'), max: z.number() }),
+} satisfies SchemasOfKinds<MergeOperand>);
 
 /** The access is one of `cloud.update` or `cloud.putIfAbsent`. */
 const isValidated = z.boolean().optional();

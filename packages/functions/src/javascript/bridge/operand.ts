@@ -2,11 +2,12 @@
  * Operands of `cloud.merge`. User code holds opaque frozen handles; the contents stay in a private
  * table.
  */
+import type { MergeOperand } from '@stormglass/core';
 import { freeze, privateTable } from './primordials.ts';
 
 /** A lattice kind and its content: one number, a list of elements, or alternating names and values. */
 export interface Operand {
-  readonly kind: 'counter' | 'set' | 'map' | 'max';
+  readonly kind: MergeOperand['kind'];
   readonly texts: readonly (number | string)[];
 }
 

@@ -38,18 +38,21 @@ function pairs(texts: readonly string[]): (readonly [string, string])[] {
 const runOf = ([run, dag]: readonly unknown[]): string | RunAddress =>
   dag === '' ? asText(run) : { dag: asText(dag), name: asText(run).toWellFormed() };
 
+const operandParsers: Readonly<
+  Record<MergeOperand['kind'], (content: readonly unknown[]) => MergeOperand>
+> = {
+  counter: ([add]) => ({ kind: 'counter', add: asNumber(add) }),
+  max: ([max]) => ({ kind: 'max', max: asNumber(max) }),
+  set: (content) => ({ kind: 'set', elements: content.map(asText) }),
+  map: (content) => ({ kind: 'map', fields: pairs(content.map(asText)) }),
+};
+
+const isOperandKind = (kind: unknown): kind is MergeOperand['kind'] =>
+  typeof kind === 'string' && Object.hasOwn(operandParsers, kind);
+
 function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand {
-  switch (kind) {
-    case 'counter':
-      return { kind, add: asNumber(content[0]) };
-    case 'max':
-      return { kind, max: asNumber(content[0]) };
-    case 'set':
-      return { kind, elements: content.map(asText) };
-    default:
-      assert(kind === 'map', 'the bridge knows four kinds of lattice');
-      return { kind: 'map', fields: pairs(content.map(asText)) };
-  }
+  assert(isOperandKind(kind), 'the bridge sends only known kinds of lattice');
+  return operandParsers[kind](content);
 }
 
 /** The headers cross as one text, a name or a value a line, since neither can have a line break. */

@@ -11,6 +11,7 @@ import {
   isTextSet,
   isVectorClock,
 } from '../../encoding/capsule-guards.ts';
+import { type SchemasOfKinds, unionOfKinds } from '../../schemas/union-of-kinds.ts';
 
 /**
  * Validated in place, because `z.map` would copy. The writes of a session depend on each other, so
@@ -38,22 +39,26 @@ const metadata = {
 };
 const afterDelete = { tombstones: z.array(nested((): z.ZodType<Capsule> => capsule)).optional() };
 
-const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('register'), writes: z.array(registerWrite), ...afterDelete }),
-  z.object({
+const anyCapsule: z.ZodType<Capsule> = unionOfKinds({
+  register: z.object({
+    kind: z.literal('register'),
+    writes: z.array(registerWrite),
+    ...afterDelete,
+  }),
+  counter: z.object({
     kind: z.literal('counter'),
     ...metadata,
     ...afterDelete,
     shares: z.map(z.string(), z.object({ up: z.number(), down: z.number() })),
   }),
-  z.object({
+  set: z.object({
     kind: z.literal('set'),
     ...metadata,
     ...afterDelete,
     elements,
     hasFormerTag: z.boolean().optional(),
   }),
-  z.object({
+  map: z.object({
     kind: z.literal('map'),
     ...metadata,
     ...afterDelete,
@@ -62,8 +67,13 @@ const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [
       z.object({ timestamp: z.number(), writer: z.string(), value: z.string() }),
     ),
   }),
-  z.object({ kind: z.literal('max'), ...metadata, ...afterDelete, max: z.number().optional() }),
-]);
+  max: z.object({
+    kind: z.literal('max'),
+    ...metadata,
+    ...afterDelete,
+    max: z.number().optional(),
+  }),
+} satisfies SchemasOfKinds<Capsule>);
 
 export const capsule: z.ZodType<Capsule> = z.union([
   z.custom<Capsule>(isPlainRegister).transform((plain) => ({ ...plain })),

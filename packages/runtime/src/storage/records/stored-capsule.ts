@@ -6,6 +6,7 @@ import type { Capsule, RegisterWrite } from '@stormglass/core';
 import { isPlainRegister, isTextSet } from '../../encoding/capsule-guards.ts';
 import type { FieldsOf } from '../../schemas/fields-of.ts';
 import { storedClock, storedDependencies } from './fields.ts';
+import { type SchemasOfKinds, unionOfKinds } from '../../schemas/union-of-kinds.ts';
 
 const registerWrite = z.object({
   writer: z.string(),
@@ -33,18 +34,22 @@ const mapField = z.object({ timestamp: z.number(), writer: z.string(), value: z.
 
 export const capsuleRecord: z.ZodType<Capsule> = z.union([
   z.custom<Capsule>(isPlainRegister).transform((plain) => ({ ...plain })),
-  z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('register'), writes: z.array(registerWrite), tombstones }),
-    z.object({ kind: z.literal('counter'), ...metadata, shares: z.map(z.string(), counterShare) }),
-    z.object({
+  unionOfKinds({
+    register: z.object({ kind: z.literal('register'), writes: z.array(registerWrite), tombstones }),
+    counter: z.object({
+      kind: z.literal('counter'),
+      ...metadata,
+      shares: z.map(z.string(), counterShare),
+    }),
+    set: z.object({
       kind: z.literal('set'),
       ...metadata,
       elements: z.set(z.string()),
       hasFormerTag: z.boolean().optional(),
     }),
-    z.object({ kind: z.literal('map'), ...metadata, fields: z.map(z.string(), mapField) }),
-    z.object({ kind: z.literal('max'), ...metadata, max: z.number().optional() }),
-  ]),
+    map: z.object({ kind: z.literal('map'), ...metadata, fields: z.map(z.string(), mapField) }),
+    max: z.object({ kind: z.literal('max'), ...metadata, max: z.number().optional() }),
+  } satisfies SchemasOfKinds<Capsule>),
 ]);
 
 /**
