@@ -1,5 +1,5 @@
 /**
- * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the
+ * Takes the manual's pictures again: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the
  * studio is built. Each set has a server of its own over an empty folder, and every picture is of something
  * that really ran on it.
  */

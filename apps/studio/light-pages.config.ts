@@ -1,5 +1,5 @@
-// Builds /learn and /join, the pages that a whole class loads at once. Each is a build of its own, with
-// Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
+// Builds /learn and /join, the pages that a whole class loads at the same time. Each is a build of its own,
+// with Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
 import { generateScopedName, precompressedTightly, treeshake } from './size.config.ts';

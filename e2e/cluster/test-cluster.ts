@@ -111,7 +111,7 @@ export class TestCluster {
     throw new Error(`The controller ${id} is no running machine.`);
   }
 
-  /** Starts every machine that does not run, all at once, and waits until the cluster has settled. */
+  /** Starts every machine that does not run, together, and waits until the cluster has settled. */
   async startAll(): Promise<void> {
     await Promise.all(
       this.machines.filter(({ isRunning }) => !isRunning).map((each) => each.start()),

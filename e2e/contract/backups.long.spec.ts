@@ -89,8 +89,8 @@ test('a backup of a running server comes back, and what it lacks is told apart',
   await expect(
     api.startFunction('update', { key: 'k', value: 'refused' }, { session: lost.session }),
   ).rejects.toThrow('older than this session');
-  await update(api, 'went on', kept.session);
-  expect((await api.key('k')).siblings).toMatchObject([{ value: 'went on' }]);
+  await update(api, 'continued', kept.session);
+  expect((await api.key('k')).siblings).toMatchObject([{ value: 'continued' }]);
 });
 
 async function copyStopped(server: ServerProcess, from: string, to: string) {
@@ -139,8 +139,8 @@ test('after a copied folder is put back, no dot or tag comes twice, and lost tok
   }
   for (const [at, level] of CAUSAL_LEVELS.entries()) {
     expect(await updateAt(level, 'refused', ann.sessions[at])).toMatchObject(LOST);
-    await updateAt(level, 'went on', kept[at]);
-    expect((await api.key(level)).value).toBe('went on');
+    await updateAt(level, 'continued', kept[at]);
+    expect((await api.key(level)).value).toBe('continued');
   }
 });
 

@@ -7,7 +7,7 @@ import { expectHealthy } from './expect-healthy.ts';
 /** The most that a function can have. No test here is about time. */
 const timeoutMs = 300_000;
 
-test('a function may write ten thousand keys and more, again and again, and go on with its session', async ({
+test('a function may write ten thousand keys and more, again and again, and continue with its session', async ({
   api,
   unique,
 }) => {

@@ -209,7 +209,7 @@ for (const [what, source] of [
     'export default () => { let text = "x"; for (;;) text += text + JSON.stringify([text]) }',
   ],
 ] as const) {
-  test(`a memory bomb of ${what} ends at the memory limit, and the cluster goes on`, async ({
+  test(`a memory bomb of ${what} ends at the memory limit, and the cluster continues`, async ({
     api,
     unique,
   }) => {
@@ -259,7 +259,7 @@ test('a counter that would overflow is refused before it is written', async ({ a
   await expectHealthy(api, unique);
 });
 
-test('writes that are too large together are refused at once', async ({ api, unique }) => {
+test('writes that are too large together are refused immediately', async ({ api, unique }) => {
   const [name, key] = [unique('fill'), unique('large')];
   await api.putFunction(
     name,

@@ -109,7 +109,7 @@ test("a server's clock that is put right again leaves no trace, also over a rest
   expect([await isOff(api), (await api.http.get(keyPath('brief'))).status]).toEqual([true, 404]);
 });
 
-test("a cluster loses no write to its engine's clock, also when machines are replaced", async () => {
+test("a cluster loses no write to its engine's clock, even when machines are replaced", async () => {
   test.skip(...withoutPostgres);
   test.slow();
   await using stack = new AsyncDisposableStack();

@@ -115,7 +115,7 @@ test('a machine that is stopped while it starts hands over what it has been give
   expect(machine.exitCode).toBe(0);
 });
 
-test('a machine with bad settings is refused with the remedy, and the cluster goes on', async () => {
+test('a machine with bad settings is refused with the remedy, and the cluster continues', async () => {
   const { cluster, engine } = shared();
   const { password } = engine.primary;
   const wall = createServer((socket) => socket.destroy())

@@ -9,7 +9,7 @@ import { DOUBLE_LEASE } from '../cluster/test-cluster.ts';
 const token = 'the-token-of-this-class';
 const shared = shareCluster({ machines: 2, env: { STORMGLASS_TOKEN: token, ...DOUBLE_LEASE } });
 
-test('C12: a cookie and the class go on after the controller died', async () => {
+test('C12: a cookie and the class continue after the controller died', async () => {
   const { cluster } = shared();
   const controller = await cluster.controller();
   const { url, http } = cluster.api(cluster.machine(0) === controller ? 1 : 0);

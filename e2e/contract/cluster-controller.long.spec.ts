@@ -24,7 +24,7 @@ const ACCEPTED = 100;
 /** So many of them have ended before the kill. Their burst reaches every machine. */
 const EARLY = 16;
 const ASYNC = { prefer: 'respond-async' };
-/** Waits, so that runs are under way whenever a machine dies. */
+/** Waits, so that runs are in progress whenever a machine dies. */
 const COUNT = `export default async (key, ms, cloud) => {
   await cloud.sleep(ms)
   await cloud.merge(key, cloud.lattice.counter(1))
@@ -96,7 +96,7 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   };
   const early = await inLanes(EARLY, (at) => accept(at, 1_000));
   await Promise.all(early.map((id) => endOf(http, id)));
-  // Some of these are under way at the kill, and the last come after it.
+  // Some of these are in progress at the kill, and the last come after it.
   const later = await inLanes(ACCEPTED - EARLY, async (at) => {
     if (at === ACCEPTED / 2) await controller.killEverything();
     return accept(EARLY + at, (at % 5) ** 2 * 300);
@@ -115,7 +115,7 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   reportWait('longest request', http.longestWaitMs);
 });
 
-test('an idempotency key gives one effect and one answer through all machines at once', async () => {
+test('an idempotency key gives one effect and one answer through all machines concurrently', async () => {
   const { cluster } = shared();
   await cluster.roaming().putFunction('count', COUNT);
   const all = cluster.machines.map((_, index) => cluster.api(index).http);

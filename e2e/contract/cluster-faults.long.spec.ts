@@ -153,7 +153,7 @@ test('C9: the primary dies and a standby is promoted 25 s later; no machine ends
     await outage;
     await engine.promote();
     await lateStart;
-    expect(late.output.match(/This machine goes on trying/gu)).toHaveLength(1);
+    expect(late.output.match(/This machine keeps trying/gu)).toHaveLength(1);
   } finally {
     await late.dispose();
   }

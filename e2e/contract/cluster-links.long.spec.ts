@@ -85,7 +85,7 @@ async function workersInImage({ url }: ServerProcess): Promise<readonly string[]
 
 const outlineOf = (events: readonly StreamEvent[]) => events.map(({ kind, key }) => [kind, key]);
 
-test('C10: somebody without the key is refused, and the cluster goes on', async () => {
+test('C10: somebody without the key is refused, and the cluster continues', async () => {
   const { cluster } = shared();
   const before = await cluster.status();
   expect(before.machines).toHaveLength(3);
@@ -121,7 +121,7 @@ test('a commit whose writes all depend on each other crosses the links', async (
   expect((await cluster.api(2).key('large:299')).value).toBe(7);
 });
 
-test('a long value that another machine has replaced is found at once', async () => {
+test('a long value that another machine has replaced is found immediately', async () => {
   const api = shared().cluster.api(1);
   for (let at = 0; at < 6; at += 1) {
     const { key, etag } = await api.putKey(`long:${at}`, 'a'.repeat(500));
@@ -159,7 +159,7 @@ test('functions on two machines exchange messages, until one machine dies', asyn
     .toEqual(workers.map(({ id }) => id).toSorted());
 });
 
-test('C12: a run over all machines is one trace in causal order, also after the controller died', async () => {
+test('C12: a run over all machines is one trace in causal order, even after the controller died', async () => {
   const { cluster } = shared();
   const [controller, second, third] = await machinesInOrder();
   const api = new ApiDriver(second.url);

@@ -92,7 +92,7 @@ class Triggers {
     await this.#put('triggers/inbox', { function: 'fired', key: { prefix: 'inbox:' } });
   }
 
-  /** Makes a run due at once, and one for the time in which the next machine is away. */
+  /** Makes a run due immediately, and one for the time in which the next machine is away. */
   async arm(): Promise<void> {
     const key = `inbox:${this.#due.length}`;
     // Half a second keeps the time apart from the ticks.

@@ -52,7 +52,7 @@ const CHURN = `export default async function churn(isDelete, cloud) {
     await (isDelete ? cloud.delete('gone/' + at) : cloud.put('gone/' + at, at))
 }`;
 
-/** The load's clients go on with their session tokens, and it checks their counts. */
+/** The load's clients continue with their session tokens, and it checks their counts. */
 async function compactUnderLoad(url: string): Promise<void> {
   const api = new ApiDriver(url);
   const client = new RoamingClient(() => [url]);

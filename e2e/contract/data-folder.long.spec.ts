@@ -188,7 +188,7 @@ test('an emptied store keeps the server from starting; a damaged history does no
   expect((await api.cluster()).conditions?.[0]?.detail).toContain('was missing or empty');
 });
 
-test('while the folder or one of its stores is gone, writes are refused and reads go on', async ({
+test('while the folder or one of its stores is gone, writes are refused and reads continue', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);

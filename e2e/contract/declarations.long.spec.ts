@@ -179,7 +179,7 @@ async function checkAcross(
     expect(payments.paidIn('may-placed')).toEqual(['ann', 'ben']);
     expect(payments.paidIn('may-keyed')).toEqual(['abe', 'ann', 'ben']);
   });
-  await test.step('a wait takes only its answers, and a time-out only its edge', async () => {
+  await test.step('a wait takes only its answers, and a timeout only its edge', async () => {
     const resume = (ok: unknown) =>
       send('POST', `invocations/${asked}/resume`, { node: 'ask', value: { ok } });
     expect([(await resume('false')).status, (await resume(false)).status]).toEqual([400, 202]);

@@ -84,7 +84,7 @@ test('a project of new has the edition, on the server and in the test kit', asyn
     .toContain(`site: ${PUBLIC} {"next_run":null}`);
 });
 
-test('a script that runs init anew deploys again, and a dry run says what the edition would change', async ({
+test('a script that runs init again deploys again, and a dry run says what the edition would change', async ({
   site,
 }) => {
   const { run, get } = site;

@@ -79,7 +79,7 @@ const callCommits = (api: ApiDriver, ref: string) =>
     { 'idempotency-key': ref },
   );
 
-test('[LEAVE4] a server is killed while requests are under way, and after commits', async ({
+test('[LEAVE4] a server is killed while requests are in flight, and after commits', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);

@@ -1,5 +1,5 @@
 /**
- * Processes that die: a worker in the middle of a DAG, the server, everything at once.
+ * Processes that die: a worker in the middle of a DAG, the server, everything at the same time.
  */
 import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../drivers/api-driver.ts';

@@ -20,7 +20,9 @@ const INSTALLED = fileURLToPath(new URL('../../node_modules/.pnpm/node_modules',
 const FIRST_HEADING = 'A whole example';
 /** The server's two ports, and those of the pages' own services. */
 const PORT = /\b(?:460[01]|470\d)\b/gu;
-/** These commands change nothing. A run may go on in the background, so they are repeated until it shows. */
+/**
+ * These commands change nothing. A run may continue in the background, so they are repeated until it shows.
+ */
 const LOOKS = /^stormglass (?:get|query|runs|logs|holds)\b/u;
 
 const { python, withoutPython } = pythonForTests();

@@ -51,7 +51,7 @@ test('runs are kept over crashes', async ({ ownServer }) => {
     });
   });
 
-  await test.step('a run with large values is listed at once, and opens whole after kill -9', async () => {
+  await test.step('a run with large values is listed immediately, and opens whole after kill -9', async () => {
     await api.putFunction('echo', 'export default (x) => x');
     // Characters of two code units, so that some slice ends inside one.
     const x = '🌧🌧a'.repeat(900_000);

@@ -85,7 +85,10 @@ test('store writes the value of the sink to a key as well', async ({ api, unique
   expect((await api.key(key)).value).toEqual({ x: 4, twice: 8 });
 });
 
-test('respond-async answers at once, and the end can be waited for', async ({ api, unique }) => {
+test('respond-async answers immediately, and the end can be waited for', async ({
+  api,
+  unique,
+}) => {
   const [name, gate] = [unique('gated'), unique('gate')];
   await api.putFunction(
     name,
@@ -183,7 +186,7 @@ test('a function sends itself a message and receives it once', async ({ api, uni
   expect(kinds).toContain('message.received');
 });
 
-test('what a function logs stands in its trace', async ({ api, unique }) => {
+test('what a function logs appears in its trace', async ({ api, unique }) => {
   const name = unique('chatty');
   await api.putFunction(
     name,

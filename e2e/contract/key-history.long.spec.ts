@@ -1,5 +1,5 @@
 /**
- * The history of a key goes on over a restart.
+ * The history of a key continues over a restart.
  */
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';

@@ -70,7 +70,7 @@ test('a function is called by its name, its ARN and its newest version', async (
   expect(await invoke(client, name)).toMatchObject({ error: '403 AccessDeniedException' });
 });
 
-test('an event runs once, also if the SDK repeats it, and a dry run never', async ({
+test('an event runs once, even if the SDK repeats it, and a dry run never', async ({
   api,
   unique,
 }) => {

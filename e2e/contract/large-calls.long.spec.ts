@@ -56,7 +56,7 @@ test('among many puts, one on a counter that the cache holds can be caught', asy
 });
 
 for (const consistency of ['lww', 'causal'] as const) {
-  test(`at ${consistency} a large set keeps what many add at once, also after a delete`, async ({
+  test(`at ${consistency} a large set keeps what many add concurrently, even after a delete`, async ({
     api,
     unique,
   }) => {

@@ -62,7 +62,7 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
   });
 }
 
-test('what a function writes changes the tag, and a wide value is taken back as it came', async ({
+test('what a function writes changes the tag, and a wide value is accepted as it came', async ({
   api,
   unique,
 }) => {

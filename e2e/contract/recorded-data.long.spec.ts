@@ -1,5 +1,5 @@
 /**
- * Data folders of every storage format open without loss, also after an import and an export. Each was
+ * Data folders of every storage format open without loss, even after an import and an export. Each was
  * recorded after `kill -9`. Never replace a recording: add one for a new format.
  */
 import { execFileSync } from 'node:child_process';
@@ -23,7 +23,7 @@ import {
 import { keepsItsLectures } from './recorded-lectures.ts';
 import { keepsItsNames } from './recorded-names.ts';
 import { keepsItsDeliveries } from './recorded-redeliveries.ts';
-import { SHOP_SETTINGS, shopGoesOn } from './recorded-shop.ts';
+import { SHOP_SETTINGS, shopContinues } from './recorded-shop.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
@@ -195,7 +195,7 @@ testRecorded(
 
 // Written in the folder's second start. `issued.json` has a session token and two tags from that start, and
 // `backup` is a backup of the running server.
-async function goOnFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
+async function continueFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
   const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
   expect((await read(api, 'functions/update')).etag).toBe(issued.functionTag);
   expect((await api.key('set')).etag).toBe(issued.setTag);
@@ -206,30 +206,36 @@ async function goOnFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
   expect(await findRuns(api, {})).toHaveLength(3);
 }
 
-testRecorded('format 6: a token with an era and the tags go on', 6, goOnFromFormat6);
+testRecorded('format 6: a token with an era and the tags continue', 6, continueFromFormat6);
 
-test('format 6: they also go on from a backup', () =>
+test('format 6: they also continue from a backup', () =>
   withFolder(6, async (api, server) => {
     const { dataDir } = server;
-    await goOnFromFormat6(api, server);
+    await continueFromFormat6(api, server);
     await server.stop();
     execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
       env: { DATA_DIR: dataDir },
       stdio: 'pipe',
     });
     await server.start();
-    await goOnFromFormat6(api, server);
+    await continueFromFormat6(api, server);
   }));
 
 // Exported from a cluster of two machines after both were killed. `issued.json` has a token, a tag and a
 // pinned run from that cluster.
-testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api, { dataDir }) => {
-  const { session, tag, pinned } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
-  expect((await api.key('plain')).etag).toBe(tag);
-  expect(await findRuns(api, { pinned: 'true' })).toEqual([pinned]);
-  expect((await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session })).result).toBe(2);
-  expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
-});
+testRecorded(
+  "format 7: a cluster's token, tag and history continue",
+  7,
+  async (api, { dataDir }) => {
+    const { session, tag, pinned } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+    expect((await api.key('plain')).etag).toBe(tag);
+    expect(await findRuns(api, { pinned: 'true' })).toEqual([pinned]);
+    expect((await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session })).result).toBe(
+      2,
+    );
+    expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+  },
+);
 
 // The folder has no `packages`. The set `large` is stored in layers, `likes` had two replicas, and `expired`
 // had a second to live. `issued.json` has an API key.
@@ -294,7 +300,7 @@ testRecordedFolder(
 
 // The run waits at `first`, for a year, and has the value of `second`. `ship` has been replaced since it
 // began. A started run was suspended for another half minute.
-const goesOn = (invocation: string) => async (api: ApiDriver) => {
+const continues = (invocation: string) => async (api: ApiDriver) => {
   await api.http.send('POST', `/api/v1/invocations/${invocation}/resume`, { node: 'first' });
   expect(await api.awaitInvocation(invocation)).toMatchObject({ result: 'tea: early' });
   expect((await api.key('asked')).value).toBe(1);
@@ -303,8 +309,12 @@ const goesOn = (invocation: string) => async (api: ApiDriver) => {
   await expect.poll(() => Promise.all(['copy', 'reminded'].map(valueOf))).toEqual(['milk', true]);
 };
 
-testRecorded('format 11: a suspended run, a start and a key trigger', 11, goesOn('imy8druoqysrne'));
-testRecordedEngine('format 11: the same in an engine', 11, goesOn('imy8ds40xys5s7'));
+testRecorded(
+  'format 11: a suspended run, a start and a key trigger',
+  11,
+  continues('imy8druoqysrne'),
+);
+testRecordedEngine('format 11: the same in an engine', 11, continues('imy8ds40xys5s7'));
 
 // The run has read three keys twice, and its hits are one line. In the engine it ran on the second machine,
 // which closed its events. The kill came just after a commit over several nodes, which the folder has in its
@@ -452,8 +462,8 @@ testRecordedEngine(
   ),
 );
 
-// `reader` has got four cached keys twice, so its second hits are numbers. The last run has overwritten the
-// update of `overwritten`. Each of `grouped` has squared 4 + 1 in the middle of a call group.
+// `reader` has received four cached keys twice, so its second hits are numbers. The last run has overwritten
+// the update of `overwritten`. Each of `grouped` has squared 4 + 1 in the middle of a call group.
 const isFormat14 =
   (reader: string, overwritten: string, grouped: readonly string[]) => async (api: ApiDriver) => {
     const reads = (await api.trace(reader)).filter(({ kind }) => kind === 'cache.read');
@@ -493,8 +503,8 @@ testRecordedEngine(
   isFormat14('imya8ts3u9bt4x-m2', 'imya8ttxafymcr-m2', ['imya8toqb0oauf-m2', 'imya8tr7rqregu-m1']),
 );
 
-// At the kill, `asks` had a POST under way, and two runs of `commits` had called `cloud.commit()`. The
-// service's host had just been taken off the list, so a request that is sent anew is refused.
+// At the kill, `asks` had a POST in flight, and two runs of `commits` had called `cloud.commit()`. The
+// service's host had just been taken off the list, so a request that is sent again is refused.
 async function isFormat15(api: ApiDriver): Promise<void> {
   const runOf = async (name: string): Promise<string> =>
     (await read(api, `invocations?function=${name}`)).invocations.at(-1).invocation;
@@ -559,8 +569,8 @@ testRecorded(
 );
 testRecordedEngine('format 15: the same in an engine', 15, isAllOfFormat15);
 
-testRecorded('format 16: a shop with work under way goes on', 16, shopGoesOn, SHOP_SETTINGS);
-testRecordedEngine('format 16: the same in an engine', 16, shopGoesOn, SHOP_SETTINGS);
+testRecorded('format 16: a shop with work in progress continues', 16, shopContinues, SHOP_SETTINGS);
+testRecordedEngine('format 16: the same in an engine', 16, shopContinues, SHOP_SETTINGS);
 
 testRecorded('format 17: a project keeps its edition', 17, keepsItsEdition);
 testRecordedEngine('format 17: the same in an engine', 17, keepsItsEdition);

@@ -20,7 +20,7 @@ type Order = 'moved' | 'resumed' | 'cancelled' | 'waiting' | 'behind' | 'shielde
 
 interface Notes {
   readonly runs: Record<Order | 'payout' | 'recalled' | 'givenUp' | 'tried' | 'forged', string>;
-  /** The secret of `support`, and the value of the cookie that it has got. */
+  /** The secret of `support`, and the value of the cookie that it has received. */
   readonly token: string;
   readonly cookie: string;
   readonly cartExpiresAt: string;
@@ -217,7 +217,7 @@ async function finishesOrders({ api, ask, approve, handlerOf, settled, bank, run
   expect((await api.key('stock')).value).toBe(7);
 }
 
-export async function shopGoesOn(driver: ApiDriver): Promise<void> {
+export async function shopContinues(driver: ApiDriver): Promise<void> {
   const owner = ownerOf(driver);
   const notes = (await owner.api.key('notes')).value as Notes;
   using bank = await MockBank.start(notes.ledger);

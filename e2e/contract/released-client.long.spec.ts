@@ -1,6 +1,6 @@
 /**
  * The released clients of contracts 11 and 16 refuse values that they do not know. Their schemas are those of
- * the OpenAPI documents that their servers published, which are recorded and never made anew.
+ * the OpenAPI documents that their servers published, which are recorded and never regenerated.
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

@@ -21,7 +21,7 @@ async function marksOf(api: ApiDriver) {
 const totalOf = async (api: ApiDriver, filter: Record<string, string>) =>
   (await read(api, `invocations?with=total&limit=1&${new URLSearchParams(filter)}`)).total;
 
-test('each mark finds its runs, also after a restart of the server', async ({ ownServer }) => {
+test('each mark finds its runs, even after a restart of the server', async ({ ownServer }) => {
   test.slow();
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('put', PUT);

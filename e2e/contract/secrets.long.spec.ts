@@ -176,7 +176,7 @@ test('no value is in what a server answers or writes', async () => {
   expectNoValueIn({ answers, spans, history, log: [server.output], data: filesIn(server.dataDir) });
 });
 
-test('nor in what a cluster does, whose controller is another machine', async () => {
+test('no value is in what a cluster answers or writes when its controller is another machine', async () => {
   test.skip(...withoutPostgres);
   using outside = await startOutside();
   const engine = await TestEngine.start();

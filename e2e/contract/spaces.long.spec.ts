@@ -1,5 +1,5 @@
 /**
- * Many spaces stay apart, also after a crash.
+ * Many spaces stay apart, even after a crash.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

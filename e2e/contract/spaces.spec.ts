@@ -117,7 +117,7 @@ test('a call that computes is seen and cancelled only in its own space', async (
   expect(await busy.awaitInvocation(id)).toMatchObject({ error: { type: 'timeout' } });
 });
 
-test("the client's stream follows a space, also after it was emptied", async ({ server }) => {
+test("the client's stream follows a space, even after it was emptied", async ({ server }) => {
   const api = new ApiDriver(server.url, 'class');
   const stream = new sdk.LiveStream({ url: server.url, space: 'class' });
   let seen = '';

@@ -139,7 +139,7 @@ for (const [what, text] of [
   ['a negative sequence number', '{"type":"subscribe","since":-1}'],
   ['no JSON', 'hello?'],
 ] as const) {
-  test(`${what} is refused, and the subscription goes on`, async ({ api, unique, server }) => {
+  test(`${what} is refused, and the subscription continues`, async ({ api, unique, server }) => {
     const count = unique('count');
     await api.putFunction(count, COUNT);
     using stream = await RawStream.open(server.url);

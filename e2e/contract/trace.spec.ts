@@ -196,7 +196,7 @@ test('a read says what the cache held when it was asked', async ({ api, unique }
   const [read, key] = [unique('read'), unique('found')];
   await api.putFunction(read, READ);
   const { version } = await api.putKey(key, 1);
-  // Calls may change workers, so go on until one is served by a worker for the second time.
+  // Calls may change workers, so continue until one is served by a worker for the second time.
   const workers = new Set<string | undefined>();
   for (let isRepeated = false; !isRepeated;) {
     const { invocation } = await api.invokeFunction(read, { key });

@@ -50,7 +50,7 @@ function faultsOf(violations: readonly Axe.Result[]): string[] {
 }
 
 /**
- * The page goes on while axe works. If a button is enabled meanwhile, axe mixes what it knows of the old
+ * The page continues while axe works. If a button is enabled meanwhile, axe mixes what it knows of the old
  * state with the new one, so faults of a page that has changed are looked for again.
  */
 export async function expectAccessible(page: Page, where: string, rules = WCAG): Promise<void> {

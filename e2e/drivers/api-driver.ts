@@ -25,7 +25,7 @@ export class ApiDriver extends ApiSteps {
     return this.#barrier.settled(ids);
   }
 
-  /** All events of a run that has ended or is suspended; those so far of a run under way. */
+  /** All events of a run that has ended or is suspended; those so far of a run in progress. */
   trace(id: string): Promise<readonly StreamEvent[]> {
     return this.#barrier.trace(id);
   }

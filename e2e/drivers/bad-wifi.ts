@@ -23,7 +23,7 @@ export async function startBadWifi(serverPort: number) {
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (proxy.address() as AddressInfo).port,
-    /** All bytes that browsers have got, including headers and frames. */
+    /** All bytes that browsers have received, including headers and frames. */
     downloadedBytes: () => browsers.reduce((sum, { bytesWritten }) => sum + bytesWritten, 0),
     /** Like a filtering proxy. Sockets that are open stay so. */
     refuseWebSockets(isRefusing: boolean) {

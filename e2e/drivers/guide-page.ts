@@ -25,7 +25,7 @@ export interface Outcome {
 const FENCED = /^```(?<info>[^\n]*)\n(?<code>.*?)\n```$/gmsu;
 /** A file's name ends the text before its block. */
 const FILE_NAME = /`(?<path>[\w./-]+\.\w+)`:\s*$/u;
-/** A command goes on in indented lines, and its output in comments. */
+/** A command continues in indented lines, and its output in comments. */
 const COMMAND_START = /\n(?=[^\s#])/u;
 const SHOWN = /(?:^| +)# →(?: (?<line>.*))?$/gmu;
 /** The warnings of a deploy about a function or a DAG, and those about a trigger. */
@@ -61,7 +61,7 @@ export function stepsOf(markdown: string): readonly Step[] {
   return steps;
 }
 
-/** The lines with a text, with each gap as one blank, since a table's columns depend on its other rows. */
+/** The lines with text, with each gap as one blank, since a table's columns depend on its other rows. */
 const linesOf = (text: string): string[] =>
   text
     .split('\n')

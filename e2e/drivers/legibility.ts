@@ -125,7 +125,7 @@ function findFaults(): string[] {
     return left < CHARACTERS_LEFT_MIN ? 'shortened to a stub' : undefined;
   }
 
-  /** Text that a script has shortened ends in an ellipsis, and its title goes on. */
+  /** Text that a script has shortened ends in an ellipsis, and its title continues. */
   function isStub(element: Element): boolean {
     const text = plain((element.closest('text') ?? element).textContent);
     const start = text.slice(0, -1);

@@ -15,7 +15,7 @@ export function clockMovedBy(ms: number): Record<string, string> {
 }
 
 /**
- * The environment of a Node process whose clock is ahead by the milliseconds in this file, read anew.
+ * The environment of a Node process whose clock is ahead by the milliseconds in this file, read again.
  * Its monotonic clock stays as it is, as when a machine has slept.
  */
 export const clockSetBy = (file: string): Record<string, string> =>

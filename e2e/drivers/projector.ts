@@ -24,7 +24,7 @@ const unreadable = (page: Page) =>
 
 export const expectReadable = (page: Page) => expect.poll(() => unreadable(page)).toEqual([]);
 
-/** The filled button, which the key that goes on takes. */
+/** The filled button, which the key that continues takes. */
 export const dueButton = (page: Page) => page.locator('footer [data-due="true"]');
 
 /** Waits until the page has its button and has stopped working, and returns what tells its screens apart. */

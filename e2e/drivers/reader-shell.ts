@@ -35,7 +35,7 @@ export class ReaderShell {
     writeFiles(this.#env['PWD']!, { [path]: content });
   }
 
-  /** A command that ends in `&` goes on, and its outcome grows with what it prints. */
+  /** A command that ends in `&` continues, and its outcome grows with what it prints. */
   async run(command: string): Promise<Outcome> {
     if (command.endsWith('&')) return this.#start(command.slice(0, -1));
     const saved = join(this.#home, 'variables');

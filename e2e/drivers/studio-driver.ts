@@ -94,7 +94,7 @@ export class StudioDriver {
 
   /** Like {@link openDag}, for a later step of a story: the page is not loaded again. */
   async switchToDag(name: string): Promise<void> {
-    // The editor asks for the functions anew, and the step's own may be missing until it has them.
+    // The editor asks for the functions again, and the step's own may be missing until it has them.
     await Promise.all([
       this.page.waitForResponse(/\/functions(?:\?|$)/u),
       switchTo(this.page, `./d/${name}`),
@@ -401,11 +401,11 @@ export class StudioDriver {
     await expect(this.page.getByTestId('code-problem')).toContainText(
       `Line ${place.line}, column ${place.column}`,
     );
-    // Leaving the code checks it too. A Publish that is still under way would take the next text.
+    // Leaving the code checks it too. A Publish that is still in progress would take the next text.
     await expect(editor.locator('[data-pending]')).toHaveCount(0);
     const mark = editor.locator('.cm-lint-marker-error');
     await expect(mark).toBeVisible();
-    // The marker is drawn anew after each check of the code.
+    // The marker is drawn again after each check of the code.
     await expect(async () => {
       const marked = await center(mark);
       const line = await editor

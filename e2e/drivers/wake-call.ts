@@ -1,4 +1,4 @@
-/** Lets a story decide when a function goes on: it reads a key, and then waits in `cloud.recv()`. */
+/** Lets a story decide when a function continues: it reads a key, and then waits in `cloud.recv()`. */
 import { callAddress } from '@stormglass/core';
 import type { ApiDriver } from './api-driver.ts';
 import { expect } from './patient-expect.ts';

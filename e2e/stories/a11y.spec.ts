@@ -40,7 +40,7 @@ test('every screen in both themes', async ({ page, studio, api, unique }) => {
   await api.putDag(failing, {
     nodes: [
       { id: 'write', function: writing },
-      { id: 'approve', wait: { timeoutMs: 3_600_000, prompt: 'May this go on?' } },
+      { id: 'approve', wait: { timeoutMs: 3_600_000, prompt: 'May this continue?' } },
       { id: 'a', function: failing },
     ],
     edges: [

@@ -24,7 +24,7 @@ async function startService() {
   return { keys, host, post, [Symbol.dispose]: () => server.close().closeAllConnections() };
 }
 
-test('only a request that no committed call has accounted for needs a person', async ({
+test('only a request that no committed call has accounted for needs attention', async ({
   ownServer,
   page,
 }) => {

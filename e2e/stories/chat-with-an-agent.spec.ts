@@ -14,7 +14,7 @@ import { startCommand, writeFiles } from '../drivers/command-process.ts';
 const EXAMPLE = fileURLToPath(new URL('../../examples/chat-agent', import.meta.url));
 const { MODEL_KEY, serve } = await import(`${EXAMPLE}/model-service.mjs`);
 
-/** After `hold`, the model waits behind each chunk until `next` or `release`, or breaks off at `cut`. */
+/** After `hold`, the model waits behind each chunk until `next` or `release`, or stops at `cut`. */
 async function startModel() {
   const gate = new EventEmitter();
   let isHeld = false;
@@ -125,7 +125,7 @@ test('a chat streams, takes turns, asks before it orders, and is followed in a s
     await say(page, 'Still there?');
     await expect(draft(page)).toHaveText('AssistantYou');
     model.cut();
-    await expect(page.getByRole('alert')).toContainText('broke off');
+    await expect(page.getByRole('alert')).toContainText('was interrupted');
     await expectIdle();
     await box(page).press('Enter');
     await expectAdded(...echoOf('Still there?'));

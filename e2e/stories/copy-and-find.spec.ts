@@ -68,7 +68,7 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.expectLinks(3);
   });
 
-  await test.step('an edge goes round a node, also after that was moved into its way', async () => {
+  await test.step('an edge goes round a node, even after that was moved into its way', async () => {
     const long = 'a feeds c, parameter y';
     await expect.poll(() => passes(long, 'b')).toBe(false);
     const [lane, b] = [await middleOf(long), await studio.placeOf('b')];

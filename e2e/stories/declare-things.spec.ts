@@ -2,7 +2,7 @@
 import type { InvocationWaits } from '@stormglass/contract';
 import { expect, test } from '../fixtures/editing-fixture.ts';
 
-test('a wait gets choices and a time-out, a list its key, and the endpoint queues', async ({
+test('a wait gets choices and a timeout, a list its key, and the endpoint queues', async ({
   api,
   page,
   studio,
@@ -45,7 +45,7 @@ test('a wait gets choices and a time-out, a list its key, and the endpoint queue
   await page.getByRole('link', { name: 'Triggers' }).click();
   await press('New trigger');
   await page.getByRole('menuitem', { name: 'HTTP endpoint' }).click();
-  await page.getByLabel('Answer 202 at once, and queue the run').check();
+  await page.getByLabel('Answer 202 immediately, and queue the run').check();
   await page.getByLabel('Roll back on a 4xx response').check();
   await press('Create trigger');
   await press('New API key');

@@ -102,7 +102,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
     await studio.selectNode('charge');
     await studio.press('r');
     await expect(page.getByLabel('Tries')).toBeFocused();
-    await page.getByRole('radio', { name: 'Go on from Failed' }).click();
+    await page.getByRole('radio', { name: 'Continue from Failed' }).click();
     await leave();
     await drag('output-charge-Failed', 'port-tell-news');
     await expect(at('example-headline')).toContainText('tell does not run after charge.');
@@ -123,7 +123,7 @@ test('fields, a branch that joins again, an error and an approval', async ({
   await test.step('each answer of a wait passes on the question, and an intended mark is published', async () => {
     const asking = unique('asking');
     const ends = ['yes', 'no', 'late'];
-    const wait = { answer: 'yes-no' as const, prompt: 'Go on?', timeoutMs: 3_600_000 };
+    const wait = { answer: 'yes-no' as const, prompt: 'Continue?', timeoutMs: 3_600_000 };
     await api.putFunction(
       `end${suffix}`,
       'export default (order, cloud) => `${cloud.invocation.node} ${order.total}`',

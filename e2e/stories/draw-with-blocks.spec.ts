@@ -70,7 +70,7 @@ async function expectFine(page: Page, where: string): Promise<void> {
   await expectAccessibleInBothThemes(page, where);
 }
 
-test('a sign-up mails a link, and goes on when it is answered or times out', async ({
+test('a sign-up mails a link, and continues when it is answered or times out', async ({
   api,
   page,
   studio,
@@ -224,7 +224,7 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await block.drag('email', block.slot('Value'));
   await expect(block.preview).toContainText('{ "total": 640, "email": "ann@example.com" }');
   await block.add('If');
-  // The first chip of the query loads a function, and the typing goes on meanwhile.
+  // The first chip of the query loads a function, and the typing continues meanwhile.
   const typed = Promise.withResolvers<void>();
   await page.route(/\/api\/v1\/functions\//u, (route) =>
     typed.promise.then(() => route.fallback()),
@@ -409,7 +409,7 @@ test('a click on the words in a box adds a block', async ({ page, studio }) => {
   await expect(page.getByRole('option', { name: 'Put a key' })).toBeVisible();
 });
 
-test('undo on a chip takes back the last edit, and no text that was typed before', async ({
+test('undo on a chip reverts the last edit, and no text that was typed before', async ({
   page,
   studio,
 }) => {

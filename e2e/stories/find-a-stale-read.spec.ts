@@ -281,7 +281,7 @@ spaceTest(
       await api.putFunction('pay', 'export default () => { throw new Error("The bank is down") }');
       await api.putDag('order', {
         nodes: [
-          { id: 'approve', wait: { prompt: 'May it go on?' } },
+          { id: 'approve', wait: { prompt: 'May it continue?' } },
           { id: 'pay', function: 'pay' },
         ],
         edges: [{ from: 'approve', to: 'pay', when: 'result.ok' }],
@@ -292,7 +292,7 @@ spaceTest(
         .toMatchObject({ suspended: 2 });
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto('d/order/runs');
-      await runs.settle('May it go on?', 'Yes to 2');
+      await runs.settle('May it continue?', 'Yes to 2');
       await expect(page.getByText('Answered Yes')).toHaveCount(2);
       await expect(page.getByRole('heading', { name: '2 runs have failed.' })).toBeVisible();
       await page.reload();

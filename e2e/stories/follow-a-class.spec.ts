@@ -406,7 +406,9 @@ test('codes are typed late or again, and an uploaded lesson opens', async ({ eva
 async function buyTwice(eva: Page, phone: Page): Promise<void> {
   const buy = async (round: number) => {
     await button(phone, 'Buy').click();
-    await expect(eva.getByRole('list', { name: 'Under way' }).getByRole('listitem')).toHaveCount(1);
+    await expect(eva.getByRole('list', { name: 'In progress' }).getByRole('listitem')).toHaveCount(
+      1,
+    );
     await callAs(eva, 'PUT', `/class/rounds/${round}/mine`);
   };
   const stock = () => callAs(eva, 'GET', '/spaces/class/keys/shop:stock:tea');
@@ -476,7 +478,7 @@ test('a phone without WebSockets follows, votes and buys, gets more time, and co
   expect(me).toMatchObject({ until: longer.until });
   await phone.goto(`${origin}/join#${(await invite({ role: 'edit', until: new Date(0) })).code}`);
   await expect(phone.getByRole('main')).toContainText('This invitation ended');
-  await button(phone, 'Go on as before').click();
+  await button(phone, 'Continue as before').click();
 
   await button(phone, me.name).click();
   await button(phone, 'My personal link').click();

@@ -67,7 +67,7 @@ coldTest(
     expect(await api.event(shared.invocation, { kind: 'cache.write' })).not.toMatchObject({
       worker,
     });
-    // A list may show a part of a commit under way, so the run waits for a key that follows the commit.
+    // A list may show a part of a commit in progress, so the run waits for a key that follows the commit.
     await api.putKey('shared', true);
     await api.settled(run);
     const ended = await (await page.request.get(`/api/v1/invocations/${run}`)).json();

@@ -53,7 +53,7 @@ coldTest(
         await expect(page.getByRole('list', { name: 'Stacks' }).last()).toContainText('#12');
       else if (due === 'Try it at Causal')
         await expect(sentence(page)).toContainText('misses a cause');
-      else if (due === 'Go on') await expect(sentence(page)).toContainText('gets ["When?"]');
+      else if (due === 'Continue') await expect(sentence(page)).toContainText('gets ["When?"]');
     });
     expect([...items]).toEqual(Array.from({ length: 14 }, (_, at) => at + 1));
     expect([...shown]).toEqual(
@@ -92,13 +92,13 @@ inRoom(
         await expect(eva.getByRole('main')).toContainText(/3 of 3 (?:answers|have voted)/u);
         await expectReadable(eva);
       }
-      if (item === QUESTION && due === 'Go on')
+      if (item === QUESTION && due === 'Continue')
         await expect(eva.getByLabel('Answers').getByRole('listitem').nth(1)).toHaveText(
           /Repeatable read 3/u,
         );
       if (item === LAB)
         for (const phone of phones) await expect(heading(phone)).toHaveText('Missing question');
-      if (item !== ROUND || due !== 'Go on') return;
+      if (item !== ROUND || due !== 'Continue') return;
       await expect(heading(eva)).toContainText('is open');
       await Promise.all(
         phones.map((phone) => phone.getByRole('button', { name: 'Buy', disabled: false }).click()),

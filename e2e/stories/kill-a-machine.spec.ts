@@ -1,5 +1,5 @@
 /**
- * The page of a cluster: the machine that serves the live stream is killed there, and the page goes on.
+ * The page of a cluster: the machine that serves the live stream is killed there, and the page continues.
  */
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../drivers/accessibility.ts';
@@ -9,7 +9,7 @@ import { switchTo } from '../drivers/switch-to.ts';
 
 const shared = shareCluster();
 
-test('the controller is killed on the cluster’s page, its storage nodes move, and runs go on', async ({
+test('the controller is killed on the cluster’s page, its storage nodes move, and runs continue', async ({
   page,
 }) => {
   const { cluster } = shared();

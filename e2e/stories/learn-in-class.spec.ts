@@ -181,7 +181,7 @@ test('Esc releases the class, and the tab that led never pulls it back', async (
 test('pages whose first requests fail still find the class', async ({ eva, newPhone }) => {
   const phone = await joinClass(await newPhone(), eva);
 
-  await test.step('work done before the class is found arrives, also after a reload', async () => {
+  await test.step('work done before the class is found arrives, even after a reload', async () => {
     await expect(phone).toHaveURL(/learn/u);
     await phone.route('**/me', (route) => route.abort());
     await phone.goto('/learn/a-causal-cut?step=5');

@@ -1,5 +1,5 @@
 /**
- * Each example that comes with the server: opened from the start screen, run at once.
+ * Each example that comes with the server: opened from the start screen, run immediately.
  */
 import { measureEditor } from '../drivers/calm-editor.ts';
 import { coldTest } from '../fixtures/cold-fixture.ts';
@@ -72,7 +72,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     await studio.expectResult(49);
   });
 
-  await test.step('a run can be watched while it goes on', async () => {
+  await test.step('a run can be watched while it continues', async () => {
     const [wait, wake, dag] = [unique('wait'), unique('wake'), unique('watched')];
     const key = unique('key');
     await api.putFunction(wake, `export default (id, cloud) => cloud.send(id, 'go')`);

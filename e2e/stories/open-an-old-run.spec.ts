@@ -103,7 +103,7 @@ spaceTest(
   'an old run shows its own graph and source, and leaves the draft alone',
   async ({ api, page, studio }) => {
     await spaceTest.step(
-      'editing goes on under one’s own run, and an old run leaves the draft alone',
+      'editing continues under one’s own run, and an old run leaves the draft alone',
       async () => {
         const old = await runExample(api, 'composition');
         await studio.openDag('composition');

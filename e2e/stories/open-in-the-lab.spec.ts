@@ -56,7 +56,7 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
     await expect(report(page)).toContainText(
       'Step 2 went another way than in the recording: drawLot wrote another value to lot.',
     );
-    await page.getByRole('button', { name: 'Go on from here' }).press('Enter');
+    await page.getByRole('button', { name: 'Continue from here' }).press('Enter');
     await expect
       .poll(() => openedExperiment(page))
       .toMatchObject({ schedule: expect.stringMatching(/put lot$/u) });

@@ -1,5 +1,5 @@
 /**
- * The Lab: choosing what comes next, taking it back, and changing the experiment.
+ * The Lab: choosing what comes next, undoing it, and changing the experiment.
  */
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { expect, test } from '../fixtures/studio-fixture.ts';

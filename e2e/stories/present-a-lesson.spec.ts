@@ -175,10 +175,10 @@ async function useClicker(page: Page): Promise<void> {
   for (const next of [() => press(page, 'PageDown'), () => due.click()]) {
     await page.goto('/learn/a-cache-hit?step=5&present=1');
     await expect(answers(page).first()).toBeVisible();
-    for (const label of ['Open the vote', 'Reveal', 'Go on']) {
+    for (const label of ['Open the vote', 'Reveal', 'Continue']) {
       await expect(due).toHaveText(label);
       await expect(page.getByRole('img', { name: /, right$/u })).toHaveCount(
-        label === 'Go on' ? 1 : 0,
+        label === 'Continue' ? 1 : 0,
       );
       await expectReadable(page);
       await next();
@@ -187,7 +187,7 @@ async function useClicker(page: Page): Promise<void> {
   }
 
   await page.goto('/learn/a-cache-hit?step=4&present=1');
-  await expect(due).toHaveText('Go on');
+  await expect(due).toHaveText('Continue');
   for (let repeats = 0; repeats < 3; repeats += 1) await page.keyboard.down('PageDown');
   await press(page, 'b b');
   await expect(due, 'a held key reveals nothing').toHaveText('Reveal');
@@ -196,7 +196,7 @@ async function useClicker(page: Page): Promise<void> {
 
 test('a lesson is presented without phones', async ({ page }) => {
   await page.setViewportSize(PROJECTOR);
-  await test.step('a clicker or a finger opens the vote, reveals and goes on', () =>
+  await test.step('a clicker or a finger opens the vote, reveals and continues', () =>
     useClicker(page));
   await test.step('hands are counted, also without the network', () => countHands(page));
 });

@@ -103,7 +103,7 @@ test("a function that throws: the node, the words, the user's own line", async (
     await api.putDag(order, {
       nodes: [
         { id: 'hold', function: hold },
-        { id: 'approve', wait: { prompt: 'May it go on?' } },
+        { id: 'approve', wait: { prompt: 'May it continue?' } },
         { id: 'pay', function: pay },
       ],
       edges: [
@@ -112,7 +112,7 @@ test("a function that throws: the node, the words, the user's own line", async (
       ],
     });
     await switchToRun(page, order, await api.startDag(order));
-    await expect(headline(page)).toHaveText('May it go on?');
+    await expect(headline(page)).toHaveText('May it continue?');
     await act(page, 'Yes');
     await expect(headline(page)).toHaveText('pay failed: The bank is down');
     await expect(part(page, 'Stays committed')).toContainText('7 → 8');

@@ -53,7 +53,7 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
   }
 
   await test.step('where no worker can be started, the editor and the cluster say why', async () => {
-    // Fetched once: the page polls, and a fetch that is under way at the story's end would throw.
+    // Fetched once: the page polls, and a fetch that is in flight at the story's end would throw.
     const cluster = await (await page.request.get('/api/v1/cluster')).json();
     const conditions = [
       { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
@@ -151,7 +151,8 @@ coldTest(
   'the page ends a worker: by its button, and by cancelling a loop',
   async ({ api, page, studio }) => {
     await coldTest.step('a worker is killed from the page while a run uses it', async () => {
-      // The first attempt waits until its worker is killed. The second finds `go` set and returns at once.
+      // The first attempt waits until its worker is killed. The second finds `go` set and returns
+      // immediately.
       await api.putFunction(
         'slow',
         `export default async (x, cloud) => {

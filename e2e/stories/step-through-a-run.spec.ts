@@ -188,7 +188,7 @@ coldTest(
     });
 
     await coldTest.step(
-      'a crash and the second attempt, also when the server is gone',
+      'a crash and the second attempt, even when the server is gone',
       async () => {
         const { address, invocation } = await startWaiting(api);
         await switchTo(page, address);

@@ -111,7 +111,7 @@ test('kept siblings get no tick, unlike a level that repairs the story, which op
   await expect(page).toHaveURL(/\/learn\/the-lost-passenger\?step=2/u);
 });
 
-test('a search is limited in interleavings, not in time, and can go on', async ({ page }) => {
+test('a search is limited in interleavings, not in time, and can continue', async ({ page }) => {
   await page.clock.install();
   // Each search waits for `release`, which can lower its limit.
   await page.addInitScript(`
@@ -133,7 +133,7 @@ test('a search is limited in interleavings, not in time, and can go on', async (
   await expect.poll(() => page.evaluate('searches')).toBe(2);
   await page.evaluate('release({ interleavingsMax: 2 })');
   await expect(page.getByRole('main')).toContainText(/The first 2 of \d+ orders break no rule/u);
-  await press(page, 'Go on');
+  await press(page, 'Continue');
   await expect.poll(() => page.evaluate('searches')).toBe(3);
   await page.evaluate('release()');
   await expect(page.getByRole('button', { name: 'tried, fails in some order' })).toBeVisible();

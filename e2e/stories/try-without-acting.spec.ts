@@ -68,7 +68,7 @@ test('trying never acts, and Send it and Retry together pay once', async ({
   await test.step('Run one node gets the recorded answer or a mock, or stops', async () => {
     await studio.selectNode('charge');
     await expect(page.getByRole('group', { name: 'The request' })).toContainText('"total": 30');
-    // A press counts also while the run's inputs are still on their way.
+    // A press counts even while the run's inputs are still on their way.
     const pressed = Promise.withResolvers<void>();
     await page.route(`**/${failed}/trace*`, (route) =>
       pressed.promise.then(() => route.continue()),

@@ -1,5 +1,5 @@
 /**
- * Every edit can be undone and redone, also after a reload. So can the parts of a flow.
+ * Every edit can be undone and redone, even after a reload. So can the parts of a flow.
  */
 import { getDag, resumeInvocation, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../drivers/accessibility.ts';
@@ -81,7 +81,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await api.putDag(dag, {
       nodes: [
         { id: 'take', function: source },
-        { id: 'approve', wait: { timeoutMs: 259_200_000, prompt: 'May this order go on?' } },
+        { id: 'approve', wait: { timeoutMs: 259_200_000, prompt: 'May this order continue?' } },
         { id: 'confirm', wait: { timeoutMs: 3_600_000 } },
         { id: 'ship', function: target },
       ],
@@ -98,7 +98,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await expect(page.getByTestId('node-take-tag')).toHaveText('committed');
     await studio.selectNode('approve');
     const form = page.getByRole('group', { name: 'The wait approve' });
-    await expect(form).toContainText('May this order go on?');
+    await expect(form).toContainText('May this order continue?');
     await form.getByLabel('Its result, as JSON').fill('yes');
     await form.getByRole('button', { name: 'Resume' }).click();
     await expect(form.getByRole('alert')).toContainText('This is not JSON');

@@ -1,4 +1,4 @@
-/** The start's panel and a function's: what is typed there applies at once, and is what runs. */
+/** The start's panel and a function's: what is typed there applies immediately, and is what runs. */
 import { getDag, getTrigger, putTrigger, unwrap } from '@stormglass/client';
 import type { Page } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
@@ -97,7 +97,7 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
   });
 });
 
-test('a function’s settings apply at once, by keyboard, and each field is one step of undo', async ({
+test('a function’s settings apply immediately, by keyboard, and each field is one step of undo', async ({
   api,
   page,
   studio,

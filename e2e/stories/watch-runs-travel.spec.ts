@@ -64,7 +64,7 @@ test('the marks that move in Live are those of the traces, and Pause stops them'
   const marksOf = (run: string) => marks.filter((mark) => mark.startsWith(run));
   const call = async () => (await api.invokeDag('till')).invocation;
 
-  await test.step('a miss goes on to the store, and a hit is a short trip', async () => {
+  await test.step('a miss continues to the store, and a hit is a short trip', async () => {
     const expected: string[] = [];
     while (!expected.some((mark) => mark.includes(' hit '))) {
       expected.push(...(await marksOfTrace(api, await call())));
@@ -103,7 +103,7 @@ test('the marks that move in Live are those of the traces, and Pause stops them'
       () => page.emulateMedia({ reducedMotion: 'no-preference' }),
     ],
   ] as const)
-    await test.step(`${name} stops the marks, and the figures go on`, async () => {
+    await test.step(`${name} stops the marks, and the figures continue`, async () => {
       await stop();
       const unseen = await call();
       await expect(page.getByTestId('stored-stock')).toContainText(

@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 
 export const MODEL_KEY = 'made-up-model-key';
 
-/** A text, or the tools to call. */
+/** Text, or the tools to call. */
 function replyTo({ role, content }) {
   if (role === 'tool') return `The shop says: ${content}`;
   const orders = [...content.matchAll(/(\d+) (tea|pot|samovar)/gu)];

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 
 export const SECRETS = { PAY_KEY: 'made-up-api-key', PAY_WEBHOOK_KEY: 'made-up-webhook-key' };
 
-/** The card `declined` is refused at once, and the payment of `bouncing` fails later. */
+/** The card `declined` is refused immediately, and the payment of `bouncing` fails later. */
 export function paymentService(onPayment = () => {}) {
   const ledger = { payments: [], refunds: [] };
   const answers = new Map();

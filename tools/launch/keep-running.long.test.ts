@@ -87,7 +87,7 @@ test('a machine that lost its place in the cluster is started again, even if it 
   expect(lines[1]).toMatch(/lost its place in the cluster.*starts again/u);
 });
 
-test('so is one that was killed while it waited for its engine', async () => {
+test('a machine that was killed while it waited for its engine is started again', async () => {
   const { lines } = launch(`process.kill(process.pid, 'SIGKILL')`);
   await expect.poll(() => lines.length).toBeGreaterThan(1);
   expect(lines[1]).toMatch(/somebody killed it.*starts again/u);

@@ -1,7 +1,7 @@
 /**
  * Set-up of every test file in Node: in a quick test, the clocks move only with what the test does. Each
  * reading takes a microsecond, and a timer of the test that fires brings them to its time. So no pause of a
- * busy machine ends a time slice or a time-out. The date is the real one at the file's start, since files
+ * busy machine ends a time slice or a timeout. The date is the real one at the file's start, since files
  * and isolates have that too.
  */
 import { syncBuiltinESMExports } from 'node:module';

@@ -57,7 +57,7 @@ const rules: readonly Rule[] = [
       !target.startsWith('node:') && !(isOwnFile(target) && target.endsWith('.mjs')),
   },
   {
-    says: 'the light pages import no heavy library, since a whole class loads them at once',
+    says: 'the light pages import no heavy library, since a whole class loads them at the same time',
     of: /^apps\/studio\/src\/teach\/(?:learn|join)\/[\w-]+-main\.tsx$/u,
     isDeep: true,
     refuses: (target) => HEAVY.test(target),

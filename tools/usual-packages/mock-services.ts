@@ -88,7 +88,7 @@ function answerOf(stored: Map<string, string>, request: IncomingMessage, body: s
 
 export async function startMockServices() {
   const stored = new Map<string, string>();
-  /** By `X-Stream`, the rest of an event stream. A function that has got its first event asks for it. */
+  /** By `X-Stream`, the rest of an event stream. A function that has received its first event asks for it. */
   const held = new Map<string, () => void>();
   const server = createServer((request, response) => {
     void text(request).then((given) => {

@@ -19,7 +19,7 @@ const part = (value: object): string => Buffer.from(JSON.stringify(value)).toStr
 const signed = `${part({ alg: 'RS256' })}.${part({ sub: 'ann' })}`;
 const EVENT = '{"id":"evt_1","object":"event"}';
 
-/** With the headers `HELD`, the mock ends a stream only when `gather` has got its first part. */
+/** With the headers `HELD`, the mock ends a stream only when `gather` has received its first part. */
 const holding = (name: string): string => `const HELD = { 'x-stream': '${name}' };
   const gather = (stream) => Array.fromAsync(stream, async (part, at) =>
     (at === 0 && (await fetch(process.env.MOCK + '/echo?go=${name}')), part));`;

@@ -124,7 +124,7 @@ test('a key trigger sees the puts of the test, but not its first keys', async ()
   assert.equal(await folder.get('n'), 6);
 });
 
-test('a sleep takes no real time, and a slow service can use up a time-out', async () => {
+test('a sleep takes no real time, and a slow service can use up a timeout', async () => {
   assert.equal((await call('export default (cloud) => cloud.sleep(60_000)')).error.type, 'timeout');
   const folder = await open(
     { 'functions/f.js': "export default async () => (await fetch('https://a.example')).status" },

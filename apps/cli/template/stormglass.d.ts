@@ -1,4 +1,4 @@
-// The types of Stormglass for your editor. `stormglass init` writes this file anew, so do not edit it.
+// The types of Stormglass for your editor. `stormglass init` overwrites this file, so do not edit it.
 //
 //   TypeScript: export default async (id: string, cloud: Cloud) => …
 //   JavaScript: /** @param {Cloud} cloud */
@@ -48,7 +48,7 @@ interface Cloud {
     query: { index?: string, prefix?: string, where?: Record<string, Cloud.Value>, limit?: number },
   ): Promise<number>;
   /**
-   * Writes. Visible to this session at once, to others when the invocation commits. At the causal
+   * Writes. Visible to this session immediately, to others when the invocation commits. At the causal
    * levels it replaces what this session has read of the key, else what its cache holds; what others
    * wrote at the same time is kept beside it. With ttlMs this version is deleted after so many
    * milliseconds.

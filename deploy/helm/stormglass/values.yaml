@@ -59,7 +59,7 @@ httpRoute:
   endpointsHost: ''
   # The scheme under which callers reach the Gateway, for the addresses of endpoints.
   scheme: https
-  # 0s lets runs, streams and uploads take their time. Leave it empty for a Gateway without time-outs.
+  # 0s lets runs, streams and uploads take their time. Leave it empty for a Gateway without timeouts.
   timeout: 0s
 
 # Both need the Prometheus Operator.

@@ -104,7 +104,10 @@ export function fileTests(): void {
     );
     using cutting = await limitingProxy(server.url, 'cuts');
     const cut = await commandAt(cutting.url)('deploy', home);
-    expect([cut.code, cut.stderr]).toEqual([3, expect.stringContaining('model.bin broke off')]);
+    expect([cut.code, cut.stderr]).toEqual([
+      3,
+      expect.stringContaining('model.bin was interrupted'),
+    ]);
     await expect.poll(() => filesIn(blobs)).toEqual([hash('sha256', others['rules/b.csv'])]);
 
     using refusing = await limitingProxy(server.url, 'refuses');

@@ -275,7 +275,7 @@ function streamTests(): void {
     expect((await api.key(`${name}:begun`)).value).toBe(1);
   });
 
-  test('a value that is refused with 400 needs nobody, unless work is left undone', async ({
+  test('a value that is refused with 400 needs no action, unless work is left undone', async ({
     api,
     unique,
   }) => {
@@ -372,7 +372,7 @@ def main():
     expect(seen).toEqual(['/b/./a.csv', '/b/large']);
   });
 
-  test('a time-out names the host that was refused', async ({ api, unique }) => {
+  test('a timeout names the host that was refused', async ({ api, unique }) => {
     const name = unique('stubborn');
     const source = `import time, urllib.request
 def main():

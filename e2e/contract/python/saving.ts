@@ -117,7 +117,7 @@ function bundleTests(): void {
     expect([await prunes(earlier), await prunes(CURRENT)]).toEqual([false, true]);
   });
 
-  test('a deploy loads the module first, and can be taken back', async ({ api, unique }) => {
+  test('a deploy loads the module first, and can be rolled back', async ({ api, unique }) => {
     const name = unique('loaded');
     const deployed = async (source: string) => {
       const functions = [{ name, language: 'python', source }];
@@ -148,7 +148,7 @@ function warmTests(): void {
     expect((await api.invokeFunction(name)).result).toBeLessThan(deployedMs);
   });
 
-  test('keepWarm loads a function without a call, also after its worker has died', async ({
+  test('keepWarm loads a function without a call, even after its worker has died', async ({
     api,
     unique,
   }) => {

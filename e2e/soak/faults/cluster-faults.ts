@@ -51,7 +51,7 @@ export class FaultyCluster {
   readonly #engine: TestEngine;
   readonly #network = new TestNetwork();
   readonly #log: (line: string) => void;
-  /** The faults that are under way, by what they hold: a link, a machine's processes or the engine. */
+  /** The faults that are in progress, by what they hold: a link, a machine's processes or the engine. */
   readonly #held = new Set<string>();
   #isDisposed = false;
 
@@ -133,7 +133,7 @@ export class FaultyCluster {
     }
   }
 
-  /** `undefined` if the cluster does not say so at once. */
+  /** `undefined` if the cluster does not say so immediately. */
   async #findController(): Promise<number | undefined> {
     const found = this.cluster.controller().then(
       (controller) => this.cluster.machines.indexOf(controller),

@@ -137,7 +137,7 @@ class RecordingClient {
     );
   }
 
-  /** Retries under one idempotency key until the server answers or the retry time-out passes. */
+  /** Retries under one idempotency key until the server answers or the retry timeout passes. */
   async #send(
     label: string,
     shape: string,

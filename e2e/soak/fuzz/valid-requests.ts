@@ -65,7 +65,8 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
   'PATCH /people/{id}': { role: 'edit', name: 'Tern' },
   'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
-  // The parser refuses this text at once. Playing a lesson is slow, so each route gets a whole one only once.
+  // The parser refuses this text immediately. Playing a lesson is slow, so each route gets a whole one only
+  // once.
   'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'POST /lessons': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'PUT /lectures/{id}': { text: LECTURE },

@@ -15,7 +15,7 @@ import { checkOutLastRelease } from '../../cluster/last-release.ts';
 export interface Replacement {
   /** From the release's root. */
   readonly file: string;
-  /** A text that the file has exactly once. */
+  /** A string that the file has exactly once. */
   readonly was: string;
   readonly now: string;
 }
@@ -39,7 +39,7 @@ const environment = (): NodeJS.ProcessEnv =>
     ),
   );
 
-/** Resolves with the output, also if the program has failed. */
+/** Resolves with the output, even if the program has failed. */
 const outputOf = (args: readonly string[], cwd: string, more: NodeJS.ProcessEnv): Promise<string> =>
   new Promise((resolve) => {
     const options = { cwd, env: { ...environment(), ...more }, maxBuffer: 2 ** 28 };

@@ -1,4 +1,4 @@
-// POST /chats/{chat}/messages: takes a message, and streams the answer. Without a message it goes on
+// POST /chats/{chat}/messages: takes a message, and streams the answer. Without a message it continues
 // after a tool's result. Its limit in stormglass.json lets one turn of a conversation run at a time.
 import {
   chatKey,
@@ -31,7 +31,7 @@ export default async function turn(
   if (!isValid && (id !== null || text !== null))
     return refusal(
       400,
-      `A message has an id of 32 hex digits, and a text of up to ${TEXT_MAX} characters.`,
+      `A message has an id of 32 hex digits, and text of up to ${TEXT_MAX} characters.`,
     );
 
   if (isValid && !(await takeFromBudget(cloud)))

@@ -42,7 +42,7 @@ export const resultOf = (call: ToolCall, content: string): Message => ({
 });
 
 /**
- * Gives the call that `run` has asked about its result, and lets the model go on. Any other run, such as
+ * Gives the call that `run` has asked about its result, and lets the model continue. Any other run, such as
  * a rerun from the studio, does nothing.
  */
 export async function endApproval(

@@ -65,7 +65,7 @@ export async function* askModel(
     }
   }
   // Half an answer must not be saved as a whole one.
-  if (!isFinished) throw new Error('The answer of the model has broken off.');
+  if (!isFinished) throw new Error('The answer of the model has been interrupted.');
   if (calls.size === 0) return { role: 'assistant', content };
   return { role: 'assistant', content: content || null, tool_calls: [...calls.values()] };
 }

@@ -44,7 +44,7 @@ test('an answer comes in tokens, and a repeated message is not answered again', 
   assert.deepEqual([await roles(), asked.length], ['user assistant', 1]);
 });
 
-test("each message counts against the day's budget, also if its turn breaks", async () => {
+test("each message counts against the day's budget, even if its turn breaks", async () => {
   const { app, say, asked } = await openChat(() => {
     throw new Error('The model is down.');
   });
@@ -56,7 +56,7 @@ test("each message counts against the day's budget, also if its turn breaks", as
   assert.deepEqual([(await say('Hello')).result.statusCode, asked.length], [403, before]);
 });
 
-test('a harmless tool runs at once, and so does the refusal of wrong arguments', async () => {
+test('a harmless tool runs immediately, and so does the refusal of wrong arguments', async () => {
   const { say, roles, saved, lastText } = await openChat();
   await say('What does tea cost?');
   assert.equal(await roles(), 'user assistant tool assistant');
@@ -92,7 +92,7 @@ test('each of two calls has its own approval, and an old answer does not count f
   assert.equal(await roles(), 'user assistant tool tool assistant');
 });
 
-test('a time-out and a cancellation order nothing, and free the conversation', async () => {
+test('a timeout and a cancellation order nothing, and free the conversation', async () => {
   const { app, say, saved, lastText, orders } = await openChat();
   await say('Order 1 pot');
   await app.advance(DAY);
@@ -117,7 +117,7 @@ test('a conversation is busy during a turn, and holds up no other', async () => 
   assert.deepEqual([await roles(), asked.length], ['user assistant', 2]);
 });
 
-test('an answer that breaks off saves nothing, and does not repeat an approved order', async () => {
+test('an answer that is interrupted saves nothing, and does not repeat an approved order', async () => {
   let isDown = true;
   const { app, say, saved, roles, decide, orders } = await openChat((chunks) =>
     isDown ? chunks.slice(0, 2) : chunks,
@@ -146,7 +146,7 @@ test('an address reaches only its own conversation', async () => {
     assert.equal((await app.run(name, { chat: `../${CHAT}` })).result.statusCode, 404);
 });
 
-test('a message without a text or an id is refused', async () => {
+test('a message without text or an id is refused', async () => {
   const { asked, say } = await openChat();
   for (const [text, id] of [[' '], [7], ['a'.repeat(4_001)], ['Hello', null]])
     assert.equal((await say(text, { id })).result.statusCode, 400);

@@ -1,4 +1,4 @@
-// The `onFailure` of the order: it runs once after a cancellation, a time-out or an error that no edge takes.
+// The `onFailure` of the order: it runs once after a cancellation, a timeout or an error that no edge takes.
 import { closeOrder, type Order } from '../lib/order.ts';
 
 // A run that has ended before its first checkpoint has no results, and has left nothing.

@@ -28,7 +28,10 @@ export const stockKey = (name: string) => `stock/${name}`;
 export const refusal = (code: string, message: string) =>
   Object.assign(new Error(message), { code });
 
-/** Resolves to the order as it was. All changes go through `update`, so of two at once one sees the other. */
+/**
+ * Resolves to the order as it was. All changes go through `update`, so of two concurrent ones one sees the
+ * other.
+ */
 export async function changeOrder(
   cloud: Cloud,
   id: string,

@@ -118,7 +118,7 @@ test('a refusal frees the items, and so do three days without an answer', async 
   await assertNothingSold();
 });
 
-test('a card that is declined, at once or later, frees the items', async () => {
+test('a card that is declined, immediately or later, frees the items', async () => {
   const { shop, report, assertNothingSold } = await openShop();
   const declined = await shop.run('order', { ...SMALL, card: 'declined' });
   assert.equal(declined.result, 'Not sold: The card was declined.');
@@ -139,7 +139,7 @@ test('a charge whose answer is lost is sent again, and pays once', async () => {
   assert.deepEqual([sent, ledger.payments.length], [2, 1]);
 });
 
-test('money that comes after a cancellation or a time-out goes back', async () => {
+test('money that comes after a cancellation or a timeout goes back', async () => {
   const { shop, ledger, report, orderOf, assertNothingSold } = await openShop();
   const cancelled = await shop.cancel(await shop.run('order', SMALL));
   assert.equal((await shop.find(cancelled.handledBy)).status, 'succeeded');
@@ -166,7 +166,7 @@ test('a cancellation waits for the charge, and refunds what the service has take
   await assertNothingSold();
 });
 
-test('a return is refunded once, also if the refund fails and is retried', async () => {
+test('a return is refunded once, even if the refund fails and is retried', async () => {
   let isDown = true;
   const { shop, ledger, report, orderOf } = await openShop(async (request, answer) => {
     const response = await answer(request);

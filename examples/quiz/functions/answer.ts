@@ -2,7 +2,7 @@
 // The trigger commits despite a refusal, so that refused requests count against the limit too.
 import { isWithinLimit } from '../lib/limit.ts';
 import { question, refuse, type Room, type Scores } from '../lib/quiz.ts';
-import { playerOf } from '../lib/session.ts';
+import { readPlayer } from '../lib/session.ts';
 
 export default async function answer(
   room: string,
@@ -11,7 +11,7 @@ export default async function answer(
   request: EndpointRequest,
   cloud: Cloud,
 ) {
-  const user = await playerOf(cloud, request, room);
+  const user = await readPlayer(cloud, request, room);
   if (user === undefined) return refuse(403, 'Join first.');
   if (!(await isWithinLimit(cloud, user))) return refuse(429, 'Slow down.');
   const state = await cloud.get<Room>(`room:${room}`);

@@ -1,6 +1,6 @@
 // POST /rooms/{room}/host/{action}: the host asks the next question, finishes, or approves the prize.
 import { isName, question, QUESTIONS_MAX, refuse, type Room, type Scores } from '../lib/quiz.ts';
-import { userOf } from '../lib/session.ts';
+import { readUser } from '../lib/session.ts';
 
 export default async function host(
   room: string,
@@ -9,7 +9,7 @@ export default async function host(
   cloud: Cloud,
   ok: unknown = false,
 ) {
-  const user = await userOf(cloud, request);
+  const user = await readUser(cloud, request);
   const state = isName(room) ? await cloud.get<Room>(`room:${room}`) : undefined;
   if (!state || state.host !== user) return refuse(403, 'Only the host may do that.');
   if (action === 'approve') {

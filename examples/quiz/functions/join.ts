@@ -1,9 +1,9 @@
 // POST /rooms/{room}/join: takes a seat. The first player opens the room, and is its host.
 import { isName, refuse, type Room, type Scores, SEATS } from '../lib/quiz.ts';
-import { userOf } from '../lib/session.ts';
+import { readUser } from '../lib/session.ts';
 
 export default async function join(room: string, request: EndpointRequest, cloud: Cloud) {
-  const user = await userOf(cloud, request);
+  const user = await readUser(cloud, request);
   if (user === undefined) return refuse(401, 'Sign in first.');
   if (!isName(room)) return refuse(400, 'Choose a room of 2 to 20 letters or digits.');
   const opened: Room = { host: user, phase: 'lobby', n: 0, at: Date.now() };

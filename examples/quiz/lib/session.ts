@@ -6,7 +6,7 @@ export const cookieFor = async (cloud: Cloud, user: string) =>
   `player=${user}.${await sign(cloud, user)}; Path=/; HttpOnly; SameSite=Lax; Max-Age=86400`;
 
 /** The player whose signed cookie the request has, or `undefined`. */
-export async function userOf(cloud: Cloud, request: EndpointRequest) {
+export async function readUser(cloud: Cloud, request: EndpointRequest) {
   const [, user, given] =
     /(?:^|; )player=([\w-]+)\.(\w+)/u.exec(request.headers.cookie ?? '') ?? [];
   if (user === undefined || given === undefined) return undefined;
@@ -16,7 +16,7 @@ export async function userOf(cloud: Cloud, request: EndpointRequest) {
 }
 
 /** The signed-in player, if they have a seat in the room. */
-export async function playerOf(cloud: Cloud, request: EndpointRequest, room: string) {
-  const user = isName(room) ? await userOf(cloud, request) : undefined;
+export async function readPlayer(cloud: Cloud, request: EndpointRequest, room: string) {
+  const user = isName(room) ? await readUser(cloud, request) : undefined;
   return user !== undefined && (await cloud.get(`seat:${room}:${user}`)) ? user : undefined;
 }

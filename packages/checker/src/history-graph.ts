@@ -198,7 +198,7 @@ class GraphBuilder {
 export function orderOf(graph: HistoryGraph): { order: Int32Array } | { cycle: readonly number[] } {
   const { size, from, predecessors } = graph;
   const order = new Int32Array(size);
-  /** 0 unseen, 1 under way, 2 placed. */
+  /** 0 unseen, 1 in progress, 2 placed. */
   const state = new Uint8Array(size);
   const next = from.slice(0, size);
   const stack = new Int32Array(size);

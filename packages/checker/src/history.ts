@@ -18,7 +18,7 @@ export type Level = (typeof levels)[number];
 /** Writer → how many of its writes; absent is 0. */
 export type Version = ReadonlyMap<string, number>;
 
-/** `unknown`: it may or may not have happened (a time-out, a crash). */
+/** `unknown`: it may or may not have happened (a timeout, a crash). */
 export type Status = 'ok' | 'failed' | 'unknown';
 
 export interface Dot {

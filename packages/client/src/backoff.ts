@@ -6,7 +6,7 @@ const RETRY_DELAY_MS_MAX = 8_000;
 
 /**
  * Doubles with each failure. `jitter` (0 to 1) takes off up to a fifth, so that clients do not all
- * return at once.
+ * return at the same time.
  */
 export function retryDelayMs(failures: number, jitter: number): number {
   const nominal = backOffMs(Math.max(0, failures - 1), RETRY_DELAY_MS_MIN, RETRY_DELAY_MS_MAX);

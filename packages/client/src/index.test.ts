@@ -75,7 +75,7 @@ test('a server that knows no key in the query gets it in the path', async () => 
 });
 
 test.each(['.', '..', '../keys/k'])(
-  'the name %s stays one segment, also when decoded',
+  'the name %s stays one segment, even when decoded',
   async (name) => {
     const requests = stubFetch();
     await deleteDag(client, name);
@@ -174,7 +174,7 @@ test('lasting failures, and writes that the server does not deduplicate, are not
   expect(requests).toHaveLength(3);
 });
 
-test('a full disk after a try that may be under way leaves the outcome open', async () => {
+test('a full disk after a try that may be in progress leaves the outcome open', async () => {
   const outcomeAfter = async (...earlier) => {
     stubFetch(...earlier, problem('storage-full', 507));
     return (await settled(putKey(withRetries(client), 'k', 1))).problem;

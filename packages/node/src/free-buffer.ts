@@ -1,5 +1,5 @@
 /**
- * Gives the memory of a large buffer back at once. V8 would keep it until a collection, and collects its
+ * Gives the memory of a large buffer back immediately. V8 would keep it until a collection, and collects its
  * whole heap after every 64 MB of buffers that pile up.
  */
 

@@ -22,7 +22,7 @@ const isGone = (error: unknown): boolean =>
 export function keepingAddresses(resolve: Resolve): Resolve {
   const known = new Map<string, readonly LookupAddress[]>();
   /** A lookup cannot be cancelled, so all who wait share one. */
-  const underWay = new Map<string, ReturnType<Resolve>>();
+  const inProgress = new Map<string, ReturnType<Resolve>>();
   const ask: Resolve = async (name) => {
     try {
       const found = await resolve(name);
@@ -36,8 +36,8 @@ export function keepingAddresses(resolve: Resolve): Resolve {
     }
   };
   return (name) => {
-    const fresh = underWay.get(name) ?? ask(name).finally(() => underWay.delete(name));
-    underWay.set(name, fresh);
+    const fresh = inProgress.get(name) ?? ask(name).finally(() => inProgress.delete(name));
+    inProgress.set(name, fresh);
     const last = known.get(name);
     if (last === undefined) return fresh;
     return new Promise((settle, reject) => {

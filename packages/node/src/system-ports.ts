@@ -32,7 +32,7 @@ export function systemClock(startedAtNs: bigint, startedAtWallMs?: number): Cloc
  */
 export const machineMonotonicMs = (): (() => number) => systemClock(0n, 0).wallMs;
 
-/** Longer delays would wrap around and fire at once. */
+/** Longer delays would wrap around and fire immediately. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
 export const nodeTimers: Timers = {

@@ -1,7 +1,7 @@
 /**
  * A thread that stands for the network between one client and a server's Unix socket. It listens on loopback,
- * and posts its port. Each chunk of a request waits for a whole round trip, and replies pass at once. So a
- * request must fit into one chunk, and wait for the reply to the one before.
+ * and posts its port. Each chunk of a request waits for a whole round trip, and replies pass immediately. So
+ * a request must fit into one chunk, and wait for the reply to the one before.
  */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';

@@ -170,7 +170,7 @@ export const composition: Evaluation = {
         "Cloudburst's functions are Python. Stormglass runs each Python function in a process and a jail of its own. Its other rows are JavaScript.",
         'Fastify runs both functions inside its route, without isolation. With Redis it stores both results at such keys, in one MSET, also without fsync, where Stormglass stores nothing.',
         'workerd isolates too: each function is a Worker of its own, which the route calls by RPC. It has one process, and traces nothing.',
-        'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
+        'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks concurrently.',
         'Durable Objects are two objects in a local workerd. Each commits its result to the row of such a key in its own SQLite.',
         'BullMQ (two jobs behind a Fastify route, on Redis with fsync) and Restate (two steps of one handler, one partition) do more: they also save the request, and resume it after a crash. Stormglass would need the client to repeat these calls.',
       ],

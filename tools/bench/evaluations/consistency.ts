@@ -155,7 +155,7 @@ async function run(context: Context): Promise<Result> {
     differences: [
       'All levels run the same requests on one server, each on keys of its own, which are absent at first. So only the first level meets a new server. Every write is synced to disk, and every run is traced.',
       "A version that a cache lacks is on the same computer here, and across a network in Cloudburst's cluster. That flatters the stronger levels.",
-      `The anomalies are the strict counts of npm run anomalies: ${workers} simulated workers, whose caches get updates every ${refreshMs} ms. A real server pushes them at once.`,
+      `The anomalies are the strict counts of npm run anomalies: ${workers} simulated workers, whose caches get updates every ${refreshMs} ms. A real server pushes them immediately.`,
     ],
   };
 }

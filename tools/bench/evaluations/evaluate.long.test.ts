@@ -92,7 +92,7 @@ test('an interruption cleans up in reverse', async () => {
   expect(ended).toEqual(['client', 'server']);
 });
 
-test('a run goes on after a part that crashes, has the others on disk, and lacks only that one', async () => {
+test('a run continues after a part that crashes, has the others on disk, and lacks only that one', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-run-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const [main, file] = [join(folder, 'main.mjs'), join(folder, 'run.json')];

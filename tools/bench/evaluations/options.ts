@@ -47,7 +47,7 @@ function parse(args: readonly string[]) {
       },
     });
   } catch (error) {
-    // Node goes on with advice about positional arguments, which does not apply.
+    // Node continues with advice about positional arguments, which does not apply.
     throw new Error(`${reasonOf(error).split('. ')[0]}.`, { cause: error });
   }
 }

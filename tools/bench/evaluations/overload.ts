@@ -258,7 +258,7 @@ async function run(context: Context): Promise<Result> {
     differences: [
       'Fastify runs the same function on threads, without isolation or traces. The clients share the cores with the servers, so every refusal takes from goodput.',
       `Fastify's bounded queue was given the measured capacity: it holds ${queueLength} calls, a second of work. Stormglass has its default QUEUE_MS of a second, and is told no capacity.`,
-      `An unbounded queue grows as long as the overload lasts, here for ${Math.max(...loads.map(({ seconds }) => seconds))} s at most. With a large QUEUE_MS, Stormglass still refuses beyond 2,000 calls at once.`,
+      `An unbounded queue grows as long as the overload lasts, here for ${Math.max(...loads.map(({ seconds }) => seconds))} s at most. With a large QUEUE_MS, Stormglass still refuses beyond 2,000 concurrent calls.`,
     ],
   };
 }

@@ -117,7 +117,7 @@ test('a kill must come before the sum, and repeat no more items than its way all
     pricedAtMs: [1, 11],
   };
   expect(() => checkKeptItems(receipt, 10, 1)).not.toThrow();
-  expect(() => checkKeptItems(receipt, 10, 0)).toThrow('1 of 2 items were priced anew');
+  expect(() => checkKeptItems(receipt, 10, 0)).toThrow('1 of 2 items were priced again');
   expect(() => checkKeptItems(receipt, 30, 1)).toThrow('its sum before the kill');
 });
 

@@ -164,7 +164,7 @@ export function checkKeptItems(
   if (billedAtMs < killedAtMs) throw new Error('a run had its sum before the kill');
   const repeated = pricedAtMs.filter((atMs) => atMs > killedAtMs).length;
   if (pricedAtMs.length === 0 || repeated > repeatedMax)
-    throw new Error(`after a kill, ${repeated} of ${pricedAtMs.length} items were priced anew`);
+    throw new Error(`after a kill, ${repeated} of ${pricedAtMs.length} items were priced again`);
 }
 
 /** @param waitsMs a DAG fixes its wait, so each of them gets DAGs of its own */

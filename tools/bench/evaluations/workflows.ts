@@ -91,7 +91,7 @@ async function checkResumption({ server, workflows }: System): Promise<void> {
   for (const { order, answer, id } of runs) {
     const receipt = await answer(id);
     checkReceipt(order, receipt);
-    if (receipt.billedAtMs > killedAtMs) throw new Error('after a kill, a run began anew');
+    if (receipt.billedAtMs > killedAtMs) throw new Error('after a kill, a run began again');
     if (receipt.shippedAtMs < killedAtMs) throw new Error('a run had ended before the kill');
   }
   for (const { order, answer, id, check } of stalled.flat()) {
@@ -158,7 +158,7 @@ async function run(context: Context): Promise<Result> {
       { of: `runs of "${group}"`, calls, clients },
     );
   }
-  context.progress(`${clients} runs at once`);
+  context.progress(`${clients} concurrent runs`);
   const measuredMs = new Map<Workflow, number>();
   const ofMany = await context.inTurns(remaining(), rounds, async (workflow) => {
     const [beforeMs, startMs] = [measuredMs.get(workflow) ?? 0, performance.now()];
@@ -201,7 +201,7 @@ async function run(context: Context): Promise<Result> {
     tables: workflowsTables(bars, counts),
     plots: [
       { kind: 'bars', title: `One run, beyond its wait of ${WAIT_MS} ms`, unit: 'ms', bars },
-      { kind: 'counts', title: `${clients} runs at once`, unit: 'Runs a second', counts },
+      { kind: 'counts', title: `${clients} concurrent runs`, unit: 'Runs a second', counts },
     ],
     differences: [
       'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. The items of such a list share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',

@@ -47,7 +47,7 @@ export class Barrier {
     this.#path = `/api/v1${space === undefined ? '' : `/spaces/${space}`}/invocations`;
   }
 
-  /** All events of a run that has ended or is suspended; those so far of a run under way. */
+  /** All events of a run that has ended or is suspended; those so far of a run in progress. */
   async trace(id: string): Promise<readonly StreamEvent[]> {
     const isReadable = (trace: Trace): boolean => trace.status === 'running' || isLogged(trace);
     return (await this.#traceWhen(id, 'its last event', isReadable)).events;

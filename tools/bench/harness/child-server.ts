@@ -124,7 +124,7 @@ export class ChildServer {
   }
 
   /**
-   * SIGKILL to the server and to everything it started, all at once; resolves when they are gone.
+   * SIGKILL to the server and to everything it started, together; resolves when they are gone.
    */
   async killEverything(): Promise<void> {
     const pids = this.processes();

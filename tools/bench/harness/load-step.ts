@@ -65,7 +65,7 @@ async function work(api: ApiClient, counter: string): Promise<boolean> {
   return answer !== undefined;
 }
 
-/** The calls a second that clients get who always have a call under way. */
+/** The calls a second that clients get who always have a call in progress. */
 async function measureCapacity(api: ApiClient): Promise<number> {
   for (let call = 0; call < 10; call += 1) await work(api, 'warm-up');
   const startMs = performance.now();

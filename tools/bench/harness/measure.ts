@@ -78,16 +78,16 @@ export async function timeBatch({ call }: Contestant, ms: number): Promise<numbe
   return durations;
 }
 
-/** Closed-loop clients call while `goesOn`. Returns the calls a second. */
+/** Closed-loop clients call while `continues`. Returns the calls a second. */
 export async function callsPerSecond(
   clients: number,
-  goesOn: (calls: number, elapsedMs: number) => boolean,
+  continues: (calls: number, elapsedMs: number) => boolean,
   call: (index: number) => Promise<void>,
 ): Promise<number> {
   const start = performance.now();
   let calls = 0;
   const client = async (): Promise<void> => {
-    while (goesOn(calls, performance.now() - start)) {
+    while (continues(calls, performance.now() - start)) {
       calls += 1;
       await call(calls - 1);
     }

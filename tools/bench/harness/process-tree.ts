@@ -33,7 +33,7 @@ export function kill(pid: number): void {
 
 /**
  * Ignores a process that has already exited. A list of a server's processes may have a short-lived one,
- * which even a stopped parent keeps only until it goes on.
+ * which even a stopped parent keeps only until it continues.
  */
 export function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {
   for (const pid of pids) {

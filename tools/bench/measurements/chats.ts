@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- chats [ways]`: bursts of chats at once, each of which relays a model's tokens, beside the
- * same code in one Node process. Each way gets new servers, and the sides take turns.
+ * `npm run bench -- chats [ways]`: bursts of concurrent chats, each of which relays a model's tokens, beside
+ * the same code in one Node process. Each way gets new servers, and the sides take turns.
  *
  *     npm run bench -- chats openai ai plain    only these ways
  *     npm run bench -- chats --against FOLDER   also beside another checkout; may be repeated
@@ -153,7 +153,7 @@ export async function measureChats(args: readonly string[] = []): Promise<ChatsF
   using model = await startModel();
   const measured: ChatsFigures['ways'][number][] = [];
   for (const way of ways) {
-    console.log(`${CHATS} chats at once, ${way}`);
+    console.log(`${CHATS} concurrent chats, ${way}`);
     const [own, node] = [await stormglassSide(way, model.host), await nodeSide(way, model.host)];
     const sides = [own, node];
     for (const checkout of against) sides.push(await stormglassSide(way, model.host, checkout));

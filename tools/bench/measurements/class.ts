@@ -1,9 +1,9 @@
 /**
  * `npm run bench -- class [--followers 200] [--minutes 60]`: a class played fast. Measures how soon followers
- * are at the presenter's step, also after a cut, and the server's memory.
+ * are at the presenter's step, even after a cut, and the server's memory.
  *
  * In each minute the presenter takes six steps, and each follower reports its place and pings 30 times. Every
- * five minutes all vote twice, and every ten minutes all connections are cut while the presenter goes on.
+ * five minutes all vote twice, and every ten minutes all connections are cut while the presenter continues.
  */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';

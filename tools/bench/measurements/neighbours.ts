@@ -45,7 +45,7 @@ const functions = {
 
 interface Caller {
   readonly api: ApiClient;
-  /** Invokes at the load's consistency level, with a long time-out. */
+  /** Invokes at the load's consistency level, with a long timeout. */
   readonly invoke: (
     name: string,
     args: Record<string, unknown>,
@@ -81,7 +81,7 @@ function expectFailure(error: unknown): void {
 const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<InvocationResult> =>
   invoke('putMany', { from: batch * 10_000, count: 10_000, length: 10 }, session);
 
-/** The first node makes a text, and five more pass it on. */
+/** The first node makes a string, and five more pass it on. */
 const chainOfText = {
   nodes: [0, 1, 2, 3, 4, 5].map((n) => ({ id: `n${n}`, function: n === 0 ? 'text' : 'echo' })),
   edges: [1, 2, 3, 4, 5].map((n) => ({ from: `n${n - 1}`, to: `n${n}`, parameter: 'value' })),
@@ -127,7 +127,7 @@ const loads: readonly Load[] = [
   },
   { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
   {
-    name: 'a call puts 10,000 keys at once',
+    name: 'a call puts 10,000 keys in one batch',
     isQuoted: true,
     run: ({ invoke }) => repeat(2, () => invoke('putAtOnce', { count: 10_000 })),
   },

@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- orders`: a shop takes 200 orders at once. Each updates the same two keys, and starts a
- * flow that pays through the package `stripe`, at a mock on loopback. One Node process runs the same modules.
+ * `npm run bench -- orders`: a shop takes 200 orders at the same time. Each updates the same two keys, and
+ * starts a flow that pays through the package `stripe`, at a mock on loopback. One Node process runs the same
+ * modules.
  *
  *     npm run bench -- orders --bursts 6        the bursts after the first; default 3
  *     npm run bench -- orders --against DIR     also on the server of another checkout; may be repeated
@@ -162,7 +163,7 @@ export async function measureOrders(args: readonly string[] = []): Promise<Order
     shops.push(own, node);
     for (const folder of values.against)
       shops.push(await openStormglass(folder, port, resolve(folder)));
-    row(`${ORDERS} orders at once, in seconds`, ['answered', 'paid', 'CPU']);
+    row(`${ORDERS} concurrent orders, in seconds`, ['answered', 'paid', 'CPU']);
     for (let number = 0; number <= Number(values.bursts); number += 1) {
       for (const shop of shops) {
         const burst = await takeBurst(shop, payments);

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- overload [words]`: what a server does at several times its capacity. Each load has a new
  * server. Closed-loop callers first find the peak. Then calls come at a fixed multiple of it, beside a small
- * function and `/healthz`, and at last 200 come at once.
+ * function and `/healthz`, and at last 200 come at the same time.
  *
  *     npm run bench -- overload long            only the loads whose name has these words
  *     npm run bench -- overload --times 4       the multiples of the peak; default 4,10
@@ -174,7 +174,7 @@ async function measureLoad(
     for (const times of multiples)
       steps.push(await measureStep(name, senders, { peak, times, seconds }));
     const burst = await Promise.all(Array.from({ length: BURST }, () => senders.busy()));
-    console.log(`  of ${BURST} at once, ${burst.filter(isServed).length} were served`);
+    console.log(`  of ${BURST} at the same time, ${burst.filter(isServed).length} were served`);
     return steps;
   } finally {
     await Promise.all([api, ofBusy, ofSmall, ofHealth].map((client) => client.close()));

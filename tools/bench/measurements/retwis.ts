@@ -204,7 +204,7 @@ export class Network {
     quarter.cpuNs += cpuOfAll() - cpuBefore;
   }
 
-  /** Makes one checked request that counts in no quarter. No two at once may name the same `client`. */
+  /** Makes one checked request that counts in no quarter. No two concurrently may name the same `client`. */
   async requestUncounted(client: number): Promise<void> {
     const connection = this.#connections[client];
     if (connection === undefined) throw new Error(`There is no client ${client}.`);

@@ -146,7 +146,7 @@ async function measure(
     for (const space of ['main', ...spaces]) await fill(api, space);
     const first = waitsOf(await Promise.all(spaces.map((space) => greet(api, space))));
     const filledMb = memoryMb();
-    console.log(`${count} spaces run for the first time, all at once: ${waitsText(first).trim()}`);
+    console.log(`${count} spaces run for the first time, together: ${waitsText(first).trim()}`);
     let calls = 0;
     await callBatch(WARM_UP, (client) =>
       greet(api, client === 0 ? (spaces[(calls += 1) % count] ?? 'main') : 'main'),

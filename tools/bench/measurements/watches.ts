@@ -21,7 +21,7 @@ const IDLE_MS = 15_000;
 const SOURCE =
   'export default (room, user, cloud) => cloud.watch([`room:${room}`, `user:${user}`])';
 
-/** Resolves when the socket has brought a text that contains `part`. */
+/** Resolves when the socket has brought a string that contains `part`. */
 const whenReceived = (socket: Socket, part: string): Promise<void> =>
   new Promise((resolve) => {
     const onData = (chunk: Buffer): void => {

@@ -257,7 +257,7 @@ export function chatsText({ chats, tokens, tokenMs, warmUp, ways }: ChatsFigures
     ['warm', `after ${warmUp} others`],
   ] as const;
   return [
-    `${chats} chats begin at once. The model sends each ${tokens} tokens in ${whole(tokens * tokenMs)} ms.`,
+    `${chats} chats begin at the same time. The model sends each ${tokens} tokens in ${whole(tokens * tokenMs)} ms.`,
     table(
       ['Through', 'Burst', 'CPU ms', 'in Node', 'Ratio', 'All answered in ms', 'in Node'],
       ways.flatMap(({ way, own, node }) =>
@@ -283,7 +283,7 @@ export function ordersText({ orders, paymentMs, own, node }: OrdersFigures): str
       return [name, burst, ...seconds];
     });
   return [
-    `${orders} orders come at once. A payment takes ${paymentMs} ms.`,
+    `${orders} orders come at the same time. A payment takes ${paymentMs} ms.`,
     table(
       ['On', 'Burst', 'All answered in s', 'All paid in s', 'CPU s'],
       [...rowsOf('Stormglass', own), ...rowsOf(contestants.shop, node)],

@@ -27,7 +27,7 @@ export const USAGE = `Usage: stormglass [class] [options]
 
 Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.
-\`backup\` saves all data in FILE, also while a server runs; \`restore\` brings it back.
+\`backup\` saves all data in FILE, even while a server runs; \`restore\` brings it back.
 With \`--hold\` the restored data runs and sends nothing until \`stormglass unhold --all\`.
 
 ${optionLines('./stormglass-data')}

@@ -126,7 +126,7 @@ test('an interrupted first start leaves nothing', async () => {
   expect(readdirSync(join(home, 'interrupted/stormglass'))).toEqual([]);
 });
 
-test('two first starts at once serve the studio and run a DAG, and a function with a package, from one copy', async () => {
+test('two first starts at the same time serve the studio and run a DAG, and a function with a package, from one copy', async () => {
   for (const server of [start(), start({ DATA_DIR: 'other data' })]) {
     const url = await server.url();
     const page = await (await fetch(url)).text();

@@ -20,7 +20,7 @@ const CONNECT_MS_MAX = 10_000;
 const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, DELETE: 60_000, POST: 11 * 60_000 };
 
 /**
- * Drops blanks, line ends and quotes around a variable's value, as the server does.
+ * Drops spaces, newlines and quotes around a variable's value, as the server does.
  *
  * @param {string | undefined} text
  */
@@ -109,7 +109,7 @@ export class Server {
     return new Server({ url: this.#url.href }, { STORMGLASS_TOKEN: this.#token });
   }
 
-  /** @param {string} address as people write it; a text that is no address means no server */
+  /** @param {string} address as people write it; a string that is no address means no server */
   isAt(address) {
     const whole = withScheme(address.trim());
     return URL.canParse(whole) && placeOf(new URL(whole)) === placeOf(this.#url);
@@ -209,7 +209,7 @@ export class Server {
     return new Promise((resolve, reject) => {
       const options = { method, headers, path: this.#root + path, timeout: CONNECT_MS_MAX };
       const sent = request(this.#url, options, resolve).on('error', reject);
-      // This replaces the time-out above once the connection stands.
+      // This replaces the timeout above once the connection stands.
       const silenceMs = SILENCE_MS_MAX[isFile ? 'POST' : method];
       sent.setTimeout(silenceMs, () => sent.destroy(new Error('no answer in time')));
       if (isFile) sendFile(body, sent);

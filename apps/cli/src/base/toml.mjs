@@ -5,7 +5,7 @@ import { isObject, placeAt } from './user-text.mjs';
 
 /** @typedef {Record<string, unknown>} Table */
 
-const BLANKS = /[ \t]*/uy;
+const SPACES = /[ \t]*/uy;
 const BLANK_LINES = /(?:\s|#.*)*/uy;
 const LINE_END = /[ \t]*(?:#.*)?(?:\r?\n|$)/uy;
 const BARE_KEY = /[\p{L}\d_-]+/uy;
@@ -85,9 +85,9 @@ class TomlReader {
    * @returns {[Table, string]} the table that has the last name, and that name
    */
   #keyBelow(table) {
-    this.#take(BLANKS);
+    this.#take(SPACES);
     const name = this.#take(BARE_KEY) ?? stringOf(this.#need(STRING, 'a key'));
-    this.#take(BLANKS);
+    this.#take(SPACES);
     if (this.#take(/\./uy) === undefined) return [table, name];
     const found = (table[name] ??= newTable());
     const inner = Array.isArray(found) ? found.at(-1) : found;

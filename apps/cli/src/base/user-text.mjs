@@ -101,13 +101,13 @@ function parseJson(text, file, advice = '') {
 }
 
 /**
- * Parses a value that was typed in a shell, which takes the quotes off a text.
+ * Parses a value that was typed in a shell, which takes the quotes off a string.
  *
  * @param {string} text
  * @param {string} file for messages
  */
 export const parseJsonValue = (text, file) =>
-  parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A text needs quotes: '"…"'.` : '');
+  parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A string needs quotes: '"…"'.` : '');
 
 const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
 const COMMENT = new RegExp(String.raw`${TEXT}|//.*|/\*[^]*?\*/`, 'gu');
@@ -118,7 +118,7 @@ const blankUnlessText = (found) =>
   found.startsWith('"') ? found : found.replaceAll(/[^\n]/gu, (one) => ' '.repeat(one.length));
 
 /**
- * Blanks the comments and last commas that files of settings may have. All else keeps its place.
+ * Erases the comments and last commas that files of settings may have. All else keeps its place.
  *
  * @param {string} text
  */

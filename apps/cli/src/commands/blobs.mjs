@@ -115,7 +115,7 @@ async function sendBlob(server, blob, progress) {
     if (exitCode === EXIT_CODES.refused) throw refused({ ...problem, file: blob.file });
     throw exitCode === EXIT_CODES.unreachable
       ? unreachable(
-          `The upload of ${blob.file} broke off, and nothing has changed. ${problem.detail}`,
+          `The upload of ${blob.file} was interrupted, and nothing has changed. ${problem.detail}`,
         )
       : error;
   }
@@ -141,7 +141,7 @@ export async function uploadBlobs(server, blobs) {
 }
 
 /**
- * Writes each blob to its path. A file that breaks off leaves the earlier one as it was.
+ * Writes each blob to its path. A file that is interrupted leaves the earlier one as it was.
  *
  * @param {Server} server
  * @param {readonly LocalBlob[]} blobs
@@ -165,7 +165,7 @@ export const downloadBlobs = (server, blobs) =>
     try {
       await pipeline(pieces(), createWriteStream(unfinished, { flags: 'wx' }));
       if (hash.digest('hex') !== sha256)
-        throw unreachable(`The download of ${file} broke off, or is damaged.`);
+        throw unreachable(`The download of ${file} was interrupted, or is damaged.`);
       renameSync(unfinished, path);
     } finally {
       rmSync(unfinished, { force: true });

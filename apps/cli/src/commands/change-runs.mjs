@@ -31,12 +31,12 @@ const RUNS_AT_ONCE = 8;
 const POLL_MS = 250;
 
 /** @param {Run} run */
-const isUnderWay = ({ status }) => status === 'running' || status === 'suspended';
+const isInProgress = ({ status }) => status === 'running' || status === 'suspended';
 
 /** @param {Run} run */
 const stateOf = (run) => {
   if (run.status === 'cancelled') return 'was cancelled';
-  return `${isUnderWay(run) ? 'is' : 'has'} ${run.status}`;
+  return `${isInProgress(run) ? 'is' : 'has'} ${run.status}`;
 };
 
 /**
@@ -55,13 +55,13 @@ function passOver({ options }, detail, type = 'invalid-request') {
 /**
  * @param {CommandCall} call
  * @param {string} id
- * @param {(run: Run) => boolean} goesOn
+ * @param {(run: Run) => boolean} continues
  */
-async function followWhile({ server }, id, goesOn) {
+async function followWhile({ server }, id, continues) {
   for (;;) {
     /** @type {Run} */
     const run = await server.get(`${pathOfRun(id)}?wait=${POLL_MS}`);
-    if (!goesOn(run)) return run;
+    if (!continues(run)) return run;
   }
 }
 
@@ -121,7 +121,9 @@ async function retryOne(call, run) {
     if (options.all) return passOver(call, `${detail} Name its id to retry it all the same.`);
     // Otherwise the retry's own log says so.
     if (options.async || options['dry-run'])
-      await remark(`${invocation}: warning: ${detail} A retry goes on with its work all the same.`);
+      await remark(
+        `${invocation}: warning: ${detail} A retry continues with its work all the same.`,
+      );
   }
   const renamed = renamedOf(options);
   if (options['dry-run']) return { outcome: 'retried' };
@@ -133,7 +135,7 @@ async function retryOne(call, run) {
   const unlessSuperseded = newest.supersededBy === undefined ? newest.mayBeSuperseded : undefined;
   const rerun = { invocation: run.invocation, renamed, unlessSuperseded };
   const body = JSON.stringify({ rerun, onMismatch });
-  // Accepted, so that the retry goes on if this command ends.
+  // Accepted, so that the retry continues if this command ends.
   const answer = await server
     .send('POST', path, body, { prefer: 'respond-async' })
     .catch((error) => {
@@ -165,7 +167,7 @@ async function retryOne(call, run) {
  * @returns {Promise<Outcome>}
  */
 async function endOfCancelled(call, run) {
-  const ended = isUnderWay(run) ? await followWhile(call, run.invocation, isUnderWay) : run;
+  const ended = isInProgress(run) ? await followWhile(call, run.invocation, isInProgress) : run;
   const { status, handledBy } = ended;
   if (status !== 'cancelled') return passOver(call, `It ${stateOf(ended)} meanwhile.`);
   return {
@@ -178,15 +180,15 @@ async function endOfCancelled(call, run) {
 /** @type {Take} */
 async function cancelOne(call, run) {
   const { server, options } = call;
-  const retry = isUnderWay(run) ? undefined : (await fetchRelatives(server, run)).at(-1);
-  if (retry !== undefined && isUnderWay(retry))
+  const retry = isInProgress(run) ? undefined : (await fetchRelatives(server, run)).at(-1);
+  if (retry !== undefined && isInProgress(retry))
     return passOver(
       call,
-      `It ${stateOf(run)}, and its retry ${retry.invocation} goes on. Cancel that.`,
+      `It ${stateOf(run)}, and its retry ${retry.invocation} continues. Cancel that.`,
     );
   if (run.status === 'cancelled')
     return { outcome: 'unchanged', status: run.status, detail: 'It was cancelled before.' };
-  if (!isUnderWay(run)) return passOver(call, `It ${stateOf(run)} already.`);
+  if (!isInProgress(run)) return passOver(call, `It ${stateOf(run)} already.`);
   // An earlier cancellation may have started it, and nothing would clean up in its place.
   if (options.all && run.handles !== undefined)
     return passOver(call, `It cleans up after ${run.handles}. Name its id to cancel it.`);
@@ -290,7 +292,7 @@ async function changeRuns(call, action) {
       if (stops.length > 0) return;
     }
   };
-  // The requests that are under way when one finds no server still have their outcomes told.
+  // The requests that are in flight when one finds no server still have their outcomes told.
   await Promise.all(
     Array.from({ length: RUNS_AT_ONCE }, () => work().catch((error) => stops.push(error))),
   );

@@ -151,10 +151,10 @@ there, it replaces nothing of another project, and no other replaces anything of
   },
   rollback: {
     operands: '[FOLDER]',
-    summary: 'take back the last deploy, all or nothing',
+    summary: 'roll back the last deploy, all or nothing',
     details: `Functions, DAGs and triggers become what they were before it, and get their indexes back.
 Keys stay. The server remembers 20 deploys of a project, and each rollback goes one further back. FOLDER
-names the project. Outside a folder of functions, the last deploy of any project is taken back.`,
+names the project. Outside a folder of functions, the last deploy of any project is rolled back.`,
     options: { '--dry-run': 'check and tell, but change nothing' },
   },
   invoke: {
@@ -197,7 +197,7 @@ also be the id of a run. A terminal gets the newest 50, and a pipe or a file all
     operands: '[ID…]',
     summary: 'retry runs that have failed or were cancelled',
     details: `A retry has today's code, and begins at the run's last checkpoint. Nothing starts if an
-earlier retry goes on or has succeeded. The command waits until each retry has ended or is suspended.
+earlier retry continues or has succeeded. The command waits until each retry has ended or is suspended.
 
   stormglass retry --all order --dry-run`,
     options: {
@@ -244,7 +244,7 @@ NAME means the function and the DAG of that name; functions/NAME and dags/NAME c
   },
   unhold: {
     operands: '[NAME]',
-    summary: 'end a hold, so that the work that is due goes on',
+    summary: 'end a hold, so that the work that is due continues',
     details: 'Other holds stay.',
     options: { '--all': 'the hold on the whole space' },
   },
@@ -258,7 +258,7 @@ NAME means the function and the DAG of that name; functions/NAME and dags/NAME c
     summary: 'print the log lines and failures of the last 20 runs',
     details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.
 It may also be the id of a run. A failed run is a line of level error, with its stack.`,
-    options: { '-f, --follow': 'go on with new lines, until Ctrl-C' },
+    options: { '-f, --follow': 'continue with new lines, until Ctrl-C' },
   },
   get: {
     operands: 'KEY',
@@ -268,7 +268,7 @@ It may also be the id of a run. A failed run is a line of level error, with its 
   put: {
     operands: 'KEY JSON',
     summary: 'write a key',
-    details: `- for JSON reads standard input. A text needs JSON's quotes inside the shell's:
+    details: `- for JSON reads standard input. A string needs JSON's quotes inside the shell's:
 
   stormglass put greeting '"Hello"'`,
     options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
@@ -318,7 +318,7 @@ are purged when the server next stops.
   'secret set': {
     operands: 'NAME',
     summary: 'store or replace a secret, with the value from standard input',
-    details: `Blanks and line ends around one line are dropped; of several lines, only the last line break.
+    details: `Spaces and newlines around one line are dropped; of several lines, only the last line break.
 A replaced secret keeps what no option changes.
 
   stormglass secret set PAY --host api.pay.example < pay.key`,

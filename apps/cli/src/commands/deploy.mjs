@@ -418,7 +418,7 @@ export async function rollback(call) {
   const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(
     async (/** @type {unknown} */ error) => {
       if (!knowsNo(error, 'project')) throw error;
-      await remark(`${NO_PROJECTS}, so the last deploy of any project is taken back.`);
+      await remark(`${NO_PROJECTS}, so the last deploy of any project is rolled back.`);
       return post(call, path, '{}');
     },
   );

@@ -4,7 +4,7 @@ import { wrongUsage } from '../base/command-failure.mjs';
 import { environmentNamed, isExclusive, readSettings } from '../folder/settings.mjs';
 
 /**
- * Throws if the deploy must not go on, and otherwise returns the warnings.
+ * Throws if the deploy must not continue, and otherwise returns the warnings.
  *
  * @param {Pick<import('./command-call.mjs').CommandCall, 'server' | 'options'>} call
  * @param {import('../folder/folder-reader.mjs').FolderReader} reader

@@ -51,7 +51,7 @@ export async function hold(call) {
   const made = (await send(call, 'PUT')).map((text) => JSON.parse(text));
   // Scripts read one document.
   if (call.options.json) return print(JSON.stringify({ ...made[0], also: made[1] }));
-  await remark(`On hold: ${made.map(nameOf).join(' and ')}. Segments that are under way finish.`);
+  await remark(`On hold: ${made.map(nameOf).join(' and ')}. Segments that are in progress finish.`);
   for (const { warning } of made) if (warning !== undefined) await remark(warning);
   return undefined;
 }

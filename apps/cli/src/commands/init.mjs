@@ -237,7 +237,7 @@ export async function newProject({ operands: [folder = '.'], options: { python =
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function init({ operands: [folder = '.'], options: { python = false } }) {
   const isNew = !isProject(folder);
-  // A script makes its folder anew for each deploy, and that has to be the same project.
+  // A script makes its folder from scratch for each deploy, and that has to be the same project.
   const settings = jsonFile({ project: projectNameOf(folder), exclusive: true });
   if (isNew) await writeIfMissing(folder, SETTINGS_FILE, settings);
   await fill(folder, python);

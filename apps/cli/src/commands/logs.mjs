@@ -134,7 +134,7 @@ class LogReader {
     this.#show = show;
   }
 
-  /** @param {boolean} follows an older run that still goes on is then followed too */
+  /** @param {boolean} follows an older run that still continues is then followed too */
   async showLast(follows) {
     const last = [];
     const running = [];
@@ -243,7 +243,7 @@ class LogReader {
       calls.filter((call) => only && call.function !== only).map(({ id }) => id),
     );
     for (const { kind, seq, at, node = '', level, text } of events) {
-      // An accepted run goes on after a restart, where `seq` begins anew.
+      // An accepted run continues after a restart, where `seq` begins again.
       const id = `${seq} ${at}`;
       if (kind !== 'log' || others.has(node) || shown.has(id)) continue;
       shown.add(id);

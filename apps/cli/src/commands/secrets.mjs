@@ -48,9 +48,9 @@ export async function setSecret({ server, operands: [name = ''], options }) {
   if (typed.trim() === '') throw unreadable(`Standard input has no value for ${name}.`);
   // Nobody can look at the value later, and a blank spoils every signature.
   const value = /[\r\n]/u.test(typed.trim()) ? typed : typed.trim();
-  if (value !== typed) await remark('The blanks and line ends around the value are dropped.');
+  if (value !== typed) await remark('The spaces and newlines around the value are dropped.');
   else if (value !== value.trim())
-    await remark('The value has several lines, and keeps the blanks and line ends around them.');
+    await remark('The value has several lines, and keeps the spaces and newlines around them.');
   const hosts = listOf(options.host) ?? (options['no-hosts'] ? [] : (before?.hosts ?? []));
   const readable = options.readable ?? (options['no-readable'] ? undefined : before?.readable);
   const text = await server.send('PUT', pathOf(name), JSON.stringify({ value, hosts, readable }));

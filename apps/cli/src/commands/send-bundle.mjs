@@ -99,7 +99,7 @@ function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
 }
 
 /**
- * A folder whose package has got another name is another project, and its user may not know.
+ * A folder whose package now has another name is another project, and its user may not know.
  *
  * @param {NonNullable<BundleImported['spared']>} spared
  */

@@ -22,7 +22,7 @@ test.for([BUILT_KIT, 'apps/cli/template/kit/testing.mjs'])(
   },
 );
 
-test('the test that init writes passes with nothing installed, also after npm install', () => {
+test('the test that init writes passes with nothing installed, even after npm install', () => {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-kit-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const run = (program, ...args) =>

@@ -556,7 +556,7 @@ test.each([
   ['numpy=2.1', 'is no requirement'],
   ['numpy pandas', 'is no requirement'],
   ['-r gone.txt', 'no file gone.txt'],
-  ['a; python_version < 3.9', 'a text in quotes'],
+  ['a; python_version < 3.9', 'a string in quotes'],
   ['a; os_name == "posix" an', '`and` or `or`'],
 ])('the requirement %s is refused at its line', (line, words) => {
   const problem = { file: 'requirements.txt', line: 3, detail: expect.stringContaining(words) };

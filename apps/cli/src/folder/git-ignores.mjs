@@ -7,7 +7,7 @@ import { foldersOf, sourceOf } from './path-patterns.mjs';
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
- * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones stand in a `.gitignore`, and are read
+ * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones are in a `.gitignore`, and are read
  *   as release 1.1.0 did: brackets that are no {@link BASIC_WILDCARDS} match themselves.
  */
 

@@ -67,7 +67,8 @@ export function isMarkerTrue(marker, target) {
       : variables.get(token.replace('.', '_'));
     if (value === undefined && /^platform_(?:release|version)$/u.test(token))
       throw new SyntaxError(`The ${token} of the server is not known. Take it out of the marker.`);
-    if (value === undefined) throw expected('a text in quotes, or a name such as python_version,');
+    if (value === undefined)
+      throw expected('a string in quotes, or a name such as python_version,');
     tokens.shift();
     return value;
   };

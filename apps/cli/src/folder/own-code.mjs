@@ -98,7 +98,7 @@ export class OwnCode {
       (baseUrl === undefined ? undefined : this.#fileAmong(baseUrl, [specifier]));
     if (found !== undefined) return found;
     if (specifier.startsWith('#')) return this.#byImports(path, specifier);
-    // TypeScript would go on to the installed packages, as a pattern for all names intends.
+    // TypeScript would fall back to the installed packages, as a pattern for all names intends.
     if (key === '*' || this.#manifests.declarationOf(path, packageNameOf(specifier)))
       return undefined;
     return {

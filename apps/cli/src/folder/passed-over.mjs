@@ -101,7 +101,7 @@ export function isDeclaration(reader, file) {
 }
 
 /**
- * Those of the server's names that a file would define if it were not passed over.
+ * The server's names that a file would define if it were not passed over.
  *
  * @param {FolderReader} reader
  * @param {string} file

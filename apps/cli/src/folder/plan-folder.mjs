@@ -21,7 +21,7 @@ import { holds } from './write-folder.mjs';
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {import('./folder-reader.mjs').Blob} Blob
- * @typedef {string | Buffer | Blob} Content a text, the exact bytes of a Python function's data, or a blob
+ * @typedef {string | Buffer | Blob} Content text, the exact bytes of a Python function's data, or a blob
  * @typedef {object} BundledFunction
  * @property {string} name
  * @property {string} source

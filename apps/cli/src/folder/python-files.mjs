@@ -312,8 +312,8 @@ export class PythonFiles {
   }
 
   /**
-   * Whether the file is a text that has room among the texts. Version 1.0.0 sent those that a source names,
-   * so that goes on. For all other data, a name in a source only leads to a remark.
+   * Whether the file is text that has room among the texts. Version 1.0.0 sent those that a source names,
+   * so that still works. For all other data, a name in a source only leads to a remark.
    *
    * @param {string} path
    */
@@ -365,7 +365,7 @@ export class PythonFiles {
     }
   }
 
-  /** Makes each file a text, if it is one and has room, and otherwise a blob. */
+  /** Makes each file text, if it is one and has room, and otherwise a blob. */
   #divide() {
     const reader = this.#reader;
     const room = {

@@ -336,7 +336,7 @@ export class FolderBundle {
       });
   }
 
-  /** Those of `passedOver` that may be meant as a function, a DAG or a trigger. */
+  /** The files in `passedOver` that may be meant as a function, a DAG or a trigger. */
   get missedDefinitions() {
     return this.passedOver.filter(({ file }) => mayDefine(this.#reader, file, this.#entries));
   }

@@ -214,7 +214,7 @@ export class Requirements {
   }
 
   /**
-   * Goes on without the packages of the project file. Version 1.0.0 read none, so only in an edition does
+   * Continues without the packages of the project file. Version 1.0.0 read none, so only in an edition does
    * that stop a deploy.
    *
    * @param {CommandFailure} failure

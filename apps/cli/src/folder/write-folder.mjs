@@ -46,7 +46,7 @@ export function holds(reader, file, content) {
  */
 function lackingIn(folder, { files }) {
   const reader = new FolderReader(folder);
-  // Reading drops one byte order mark, so a text that begins with one needs two.
+  // Reading drops one byte order mark, so a string that begins with one needs two.
   return Array.from(files, ([file, content]) => ({
     file,
     content:

@@ -164,7 +164,7 @@ export class Invitations {
     return inviter?.role === 'present' ? latestEndMs(inviter) : -Infinity;
   }
 
-  /** The people who have joined stay signed in, so that a class goes on without its presenter. */
+  /** The people who have joined stay signed in, so that a class continues without its presenter. */
   #holdToInviters(): void {
     for (const invitation of this.#records.values().filter(({ isEnded }) => !isEnded)) {
       const untilMs = this.#inviterEndMs(invitation);

@@ -158,7 +158,7 @@ test("a machine other than the controller runs a named token's call", async () =
   });
 });
 
-test('a deleted token ends at once, with its cookies, streams and open requests', async () => {
+test('a deleted token ends immediately, with its cookies, streams and open requests', async () => {
   await using room = await makeServer();
   const run = await room.startWaiting();
   const holder = await room.token('read');

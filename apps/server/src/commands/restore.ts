@@ -11,9 +11,9 @@ import { CommandFailed } from './command-failed.ts';
 import { withProgress } from './progress-line.ts';
 
 const ON_HOLD =
-  'Every space is on hold. `stormglass holds` shows what is due, and `stormglass unhold --all` lets it go on.';
+  'Every space is on hold. `stormglass holds` shows what is due, and `stormglass unhold --all` lets it continue.';
 const NOT_ON_HOLD =
-  'Warning: at its start this data goes on with its runs and schedules, and sends their requests again. ' +
+  'Warning: at its start this data continues with its runs and schedules, and sends their requests again. ' +
   'For a drill, or to look first, restore with --hold.';
 
 function lockFolder(dataDir: string): DataLock {

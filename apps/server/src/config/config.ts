@@ -301,7 +301,7 @@ export const isLoopback = (host: string): boolean =>
 /** An empty variable counts as unset, as shells and compose files have it. */
 function tidied(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const entries = Object.entries(variables).flatMap(([name, text = '']) => {
-    // A token of blanks must be refused: to take it for none would let everybody in.
+    // A token of whitespace must be refused: to take it for none would let everybody in.
     const value = name === 'STORMGLASS_TOKEN' ? text : bare(text);
     return value === '' ? [] : [[name, name === 'DATA_DIR' ? text : value] as const];
   });

@@ -1,6 +1,6 @@
 /**
  * Settings as people write them. Env files and secret stores pass on what a shell would have taken away:
- * line ends, blanks, quotes and `~`.
+ * newlines, spaces, quotes and `~`.
  */
 import { existsSync } from 'node:fs';
 import { isIP, isIPv6 } from 'node:net';
@@ -12,7 +12,7 @@ const TOKEN_LENGTH_MAX = 1_024;
 
 const QUOTED = /^(["'])([^"']*)\1$/u;
 
-/** The text without the blanks, line ends and quotes around it. */
+/** The text without the spaces, newlines and quotes around it. */
 export const bare = (text: string): string => text.trim().replace(QUOTED, '$2').trim();
 
 /** Why a trimmed token cannot be used, as a predicate that does not repeat it; `undefined` if it can. */

@@ -174,7 +174,7 @@ export async function replayJournalInto(
     const file = dataFileOf(folderOfStore(dataDir, name));
     const fault = `${file} has a damaged record of the last commits`;
     if (!acceptsDataLoss) throw refusalOf([fault], dataDir);
-    logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
+    logger.warn(`${fault}. The server continues, as ACCEPT_DATA_LOSS is set.`);
   };
   try {
     const stores = new Map(nodes.map(({ name, store }) => [name, store]));
@@ -192,7 +192,7 @@ export async function replayJournalInto(
 const refusalOf = (faults: readonly string[], dataDir: string): CannotStart =>
   new CannotStart(
     `${faults.join('; ')}. Restore all of ${dataDir} from a backup, or start once with ` +
-      'ACCEPT_DATA_LOSS=yes to go on with what is left.',
+      'ACCEPT_DATA_LOSS=yes to continue with what is left.',
   );
 
 /** The server's own store comes first. Throws {@link CannotStart}. */
@@ -235,7 +235,7 @@ export async function openStores(
     throw error;
   }
   for (const fault of faults)
-    logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
+    logger.warn(`${fault}. The server continues, as ACCEPT_DATA_LOSS is set.`);
   for (const folder of broken) renameSync(folder, `${folder}.damaged-${Date.now()}`);
   const stores: OpenStore[] = [];
   for (const name of names)

@@ -70,7 +70,7 @@ test('a stop purges deleted keys and values from the files, and keeps the others
   await expectPurgedOnceOpen(dataDir);
 });
 
-test('after a crash the start purges, also if the crash was in the middle of a purge', async () => {
+test('after a crash the start purges, even if the crash was in the middle of a purge', async () => {
   const [dataDir, crashed] = [newFolder(), newFolder()];
   const folder = await withDeleted(dataDir);
   cpSync(join(dataDir, 'cluster'), join(crashed, 'cluster'), { recursive: true });
@@ -82,7 +82,7 @@ test('after a crash the start purges, also if the crash was in the middle of a p
   await expectPurgedOnceOpen(crashed);
 });
 
-test('a start leaves a large purge to the next stop, which goes on after the files that are done', async () => {
+test('a start leaves a large purge to the next stop, which continues after the files that are done', async () => {
   const dataDir = newFolder();
   const { folder, stores } = await open(dataDir);
   await stores[0].save(

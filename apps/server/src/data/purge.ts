@@ -3,8 +3,8 @@
  * nor the gaps in a page, so the live records are copied into a new file, which takes the old one's place.
  *
  * A request for a purge is a record in the server's own store. That store is copied last and without the
- * requests, so a purge that was interrupted goes on. A file beside each of the others says for which requests
- * it is done.
+ * requests, so a purge that was interrupted continues. A file beside each of the others says for which
+ * requests it is done.
  */
 import { existsSync, readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -3,7 +3,7 @@
  *
  * The moment is one turn of the event loop. A save that depends on a save in another store begins only after
  * this thread has seen that one end, so the stores are as a crash could have left them. The next start
- * finishes the commits that were under way, as it does after a crash.
+ * finishes the commits that were in progress, as it does after a crash.
  */
 import { createReadStream, existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// The time that a server saves is the time that the next one goes on from.
+// The time that a server saves is the time that the next one continues from.
 import { CLOCK_OFF_MS_MIN, memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { JUMP_ENTRY, latestWatermark, readSavedTime, savingWatermark } from './time-watermark.ts';
@@ -41,7 +41,7 @@ test.each([
     true,
   ],
   [
-    'a jump that is taken back',
+    'a jump that is reverted',
     [
       [0, 0, HOUR_MS],
       [0, 1, 0],

@@ -3,7 +3,9 @@
  */
 import type { IncomingMessage } from 'node:http';
 
-/** Calls the listener once, at once if the client has gone already. Returns a function that removes it. */
+/**
+ * Calls the listener once, immediately if the client has gone already. Returns a function that removes it.
+ */
 export type OnClose = (listener: () => void) => () => void;
 
 export const onCloseOf =

@@ -10,7 +10,7 @@ const LETTERS = Buffer.alloc(30, 'a');
 const RAW = { needsWhole: false, needsRaw: true };
 
 test.for(['application/x-tar', ''])(
-  'a body of the type "%s" does without a text that has no room',
+  'a body of the type "%s" does without a string that has no room',
   (type) => {
     const body = JSON.stringify({ $bytes: ZEROS.toString('base64') });
     expect(read(ZEROS, type)).toMatchObject({ value: { body, text: undefined } });
@@ -19,7 +19,7 @@ test.for(['application/x-tar', ''])(
   },
 );
 
-test('a text that has no room is refused, unless nothing takes it', () => {
+test('a string that has no room is refused, unless nothing takes it', () => {
   const refused = { failure: { type: 'body-too-large' } };
   expect([read(ZEROS, 'text/plain'), read(ZEROS, 'text/plain', RAW)]).toMatchObject([
     refused,

@@ -36,7 +36,7 @@ export interface ContentToRead {
 }
 
 export interface Content {
-  /** Those of the wanted fields that a JSON object or a form has. */
+  /** The wanted fields that a JSON object or a form has. */
   readonly fields: ReadonlyMap<string, string>;
   readonly body: string | undefined;
   /** Absent if the body is not UTF-8, or is binary and too large to be passed twice. */

@@ -115,7 +115,7 @@ function placeTogether(services: SpaceServices, round: Round, orders: readonly O
 interface InstalledShop {
   readonly dag: Dag;
   readonly functions: readonly FunctionDefinition[];
-  /** That of the stock of tea. */
+  /** The key of the stock of tea. */
   readonly key: string;
 }
 

@@ -10,7 +10,7 @@ import { startWithHotel, VISIT } from '../testkit/test-hotel.ts';
 const from = { space: 'class', dag: 'hotel' };
 const inputs = { arguments: { desk: { who: 'ann' } } };
 
-test("a copy has the functions, the inputs and the DAG's own keys, and goes on by itself", async () => {
+test("a copy has the functions, the inputs and the DAG's own keys, and continues by itself", async () => {
   await using room = await startWithHotel();
   const { owner, send, copy } = room;
   await owner.send('POST', '/spaces/class/dags/hotel/invocations', inputs);

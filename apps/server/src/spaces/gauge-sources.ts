@@ -1,5 +1,5 @@
 /**
- * Where a machine's gauges get their readings. None reads more than what is under way.
+ * Where a machine's gauges get their readings. None reads more than what is in flight.
  */
 import { statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';

@@ -73,7 +73,7 @@ test('a copy finds the keys of a run without parsing its trace on the main threa
   expect(parse.mock.calls.filter(([text]) => text.includes('"cache.write"')).length).toBe(0);
 });
 
-test('a cancelled run that no history has got can be retried after later starts', async () => {
+test('a cancelled run that no history has received can be retried after later starts', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'space-history-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const history = { path: join(folder, 'history', 'runs.db'), bytesMax: 8 * 1024 * 1024 };

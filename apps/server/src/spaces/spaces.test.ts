@@ -114,7 +114,7 @@ test('the work of a person who has left keeps their name, unless it has a title'
   });
 });
 
-test('an empty space goes with the last invited person in it, also if its holder left first', async () => {
+test('an empty space goes with the last invited person in it, even if its holder left first', async () => {
   await using room = await makeTestClass();
   const { owner, join } = room;
   const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
@@ -141,7 +141,7 @@ test('the candidates for a space are signed in, or were added before', async () 
   ]);
 });
 
-test('a creator who sends the request twice at once is not refused', async () => {
+test('a creator who sends the request twice concurrently is not refused', async () => {
   await using room = await makeTestClass();
   const { send } = await room.join('present', 'Pia');
   const answers = await Promise.all([send('PUT', '/spaces/team'), send('PUT', '/spaces/team')]);

@@ -1,6 +1,6 @@
 /**
  * The composition root: wires services, routes and the live stream to a running cluster. Every machine has
- * this app. The controller's services start when its term begins, which on a single server is at once.
+ * this app. The controller's services start when its term begins, which on a single server is immediately.
  */
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';

@@ -85,7 +85,7 @@ function usualBanner(url: string, { host }: Config): readonly string[] {
     `Stormglass is ready at ${url}`,
     ...others.map((other) => `Others sign in with the token at ${other.url}`),
     '',
-    'Open it in a browser and start with an example: it runs at once.',
+    'Open it in a browser and start with an example: it runs immediately.',
     `The API is described at ${url}/docs`,
   ];
 }
@@ -220,7 +220,7 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
       onStop: () => end('asked to stop', 0),
       onEnd: ({ reason, detail }) => {
         if (reason === 'left') return;
-        // At once: others have taken over, and nothing that this process still knows may be answered.
+        // Immediately: others have taken over, and nothing that this process still knows may be answered.
         logger.fatal({ reason }, detail);
         process.exit(EXIT_ENDED);
       },

@@ -1,5 +1,5 @@
 /**
- * Starts the server. The port is bound first, so that a conflict shows at once. Then the cluster starts,
+ * Starts the server. The port is bound first, so that a conflict shows immediately. Then the cluster starts,
  * and then the requests that arrived meanwhile are answered.
  */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';

@@ -1,6 +1,6 @@
 /**
  * The way from a single server's two ports to its app, and its gentle stop: it takes no new work, and lets
- * the work under way end.
+ * the work in progress end.
  */
 import type { RequestListener } from 'node:http';
 import type { Cluster } from '../adapters/cluster/cluster.ts';

@@ -17,7 +17,7 @@ import { hostName } from '../api/plugins/security.ts';
 const PROBE_WAIT_MS = 10_000;
 
 const NOT_JOINED =
-  'This machine has not joined its cluster yet, and goes on trying. Nothing of this request has taken ' +
+  'This machine has not joined its cluster yet, and keeps trying. Nothing of this request has taken ' +
   'effect; ask another machine, or try again in a moment.';
 
 /** The faults that hold a start up. */
@@ -31,7 +31,7 @@ function isOwner({ headers }: IncomingMessage, { token, isClass, allowedHosts }:
   return !isClass && allowedHosts?.includes(hostName(headers.host ?? '')) === true;
 }
 
-/** Returns false if the request goes on waiting for the app. */
+/** Returns false if the request keeps waiting for the app. */
 export type EarlyAnswer = (
   request: IncomingMessage,
   response: ServerResponse,

@@ -16,7 +16,7 @@ interface Advance {
 
 export class BusyAdvance {
   readonly #nowMs: () => number;
-  readonly #underWay = new Set<Advance>();
+  readonly #inProgress = new Set<Advance>();
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -24,15 +24,15 @@ export class BusyAdvance {
 
   async during(forMs: number, work: Promise<void>): Promise<void> {
     const advance = { untilMs: this.#nowMs() + forMs, counts: new Map() };
-    this.#underWay.add(advance);
-    await work.finally(() => this.#underWay.delete(advance));
+    this.#inProgress.add(advance);
+    await work.finally(() => this.#inProgress.delete(advance));
   }
 
   /** Call when a run, or a further segment of one, begins. */
   onStarted({ trigger, program }: InvocationRecord): void {
     const origin = trigger === undefined ? program.name : `the trigger ${trigger}`;
     const nowMs = this.#nowMs();
-    for (const { untilMs, counts } of this.#underWay) {
+    for (const { untilMs, counts } of this.#inProgress) {
       const count = counts.get(origin) ?? { runs: 0, firstMs: nowMs };
       counts.set(origin, count);
       count.runs += 1;

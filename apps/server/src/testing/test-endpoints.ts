@@ -40,7 +40,7 @@ function secretsForEndpoints(secrets: ReadonlyMap<string, Secret>): TriggerServi
   };
 }
 
-/** Node's HTTP takes any stream as its socket, but sets a time-out on it. No test's caller stalls. */
+/** Node's HTTP takes any stream as its socket, but sets a timeout on it. No test's caller stalls. */
 class MemorySocket extends Duplex {
   setTimeout(): this {
     return this;

@@ -220,7 +220,7 @@ class TestFolder {
 
   async #runAt({ dag, name: given }: Address): Promise<string> {
     const name = runNameOf(given);
-    if (name === undefined) throw new TypeError('resume: name is a text or a number.');
+    if (name === undefined) throw new TypeError('resume: name is a string or a number.');
     const found = this.#server.noteRuns.signals.runToResume({ dag, name }, undefined);
     return accepted(await this.#clock.settle(found));
   }

@@ -1,6 +1,7 @@
 /**
- * A cluster in one process: real membership, links, roles and apps, on the twin of the engine. A machine
- * starts without workers, so that its invocations wait until the test adds one. Events do not cross machines.
+ * A cluster in one process: real membership, links, roles and apps, on the in-memory fake of PostgreSQL. A
+ * machine starts without workers, so that its invocations wait until the test adds one. Events do not cross
+ * machines.
  */
 import { EventEmitter } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -48,7 +49,7 @@ export interface TestMachine {
   readonly cluster: Cluster;
   /** Goes to the controller if the machine cannot answer. */
   readonly send: TestApp['send'];
-  /** The machine leaves at once, and its invocations get no answer. */
+  /** The machine leaves immediately, and its invocations get no answer. */
   readonly end: () => Promise<void>;
 }
 
@@ -92,7 +93,7 @@ async function joinCluster(engine: Engine) {
     address: `${HOST}:${links.port}`,
     timekeeper: clock,
     bootstrapGeneration: (store, generation) => {
-      clock.goOnFrom({ watermarkMs: 0 });
+      clock.continueFrom({ watermarkMs: 0 });
       return bootstrapGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger);
     },
     onController: term.resolve,

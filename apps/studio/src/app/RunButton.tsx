@@ -111,7 +111,7 @@ export function RunButton() {
         <MenuCommand
           Icon={Activity}
           title="Send traffic"
-          hint="Many runs at once, shown in Live"
+          hint="Many concurrent runs, shown in Live"
           testId="send-traffic"
           onChoose={opener('traffic')}
         />

@@ -28,7 +28,7 @@ export function SignInScreen() {
       <h1 className={styles['title']}>The class is over.</h1>
       <span className={styles['actions']}>
         <a href={withBase('/learn')} className={styles['link']}>
-          Go on with the lessons
+          Continue with the lessons
         </a>
         <a href={withBase('/join')} className={styles['link']}>
           Come in again

@@ -156,7 +156,7 @@ describe('somebody else saves', () => {
     expect(await unwrap(getDag(api.client, dag))).toMatchObject({ nodes: graphOf('mine').nodes });
   });
 
-  test('a function: both are shown, also after a reload, and theirs stays until I choose', async () => {
+  test('a function: both are shown, even after a reload, and theirs stays until I choose', async () => {
     await loadSource(backend, one);
     await api.putFunction(one, returning('theirs'));
     editFunction(backend, one, { source: returning('mine'), language: 'javascript' });

@@ -20,7 +20,7 @@ export interface RetryOptions {
 /** Avoids `crypto.randomUUID`, which pages served over plain HTTP do not have. */
 const newIdempotencyKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
-/** A 507 speaks only for its own try, and only the client knows that an earlier one may be under way. */
+/** A 507 speaks only for its own try, and only the client knows that an earlier one may be in progress. */
 const unknownOutcome = (full: Problem): Problem => ({
   ...full,
   type: 'unavailable',

@@ -115,7 +115,7 @@ test('a cut connection resumes after the last record, and nothing is received tw
   expect(receivedSeqs()).toEqual([1, 2, 3, 4]);
 });
 
-test('a server that started anew is read from the beginning', () => {
+test('a server that started again is read from the beginning', () => {
   const { network, receivedSeqs } = start();
   network.say(hello(2));
   network.say(events(1, 2));
@@ -187,7 +187,7 @@ test('an image with a status of a later version is passed on', () => {
   expect(received.at(-1)).toEqual(image);
 });
 
-test('frames, kinds and values of a later version are skipped, and the stream goes on', () => {
+test('frames, kinds and values of a later version are skipped, and the stream continues', () => {
   const { network, received, receivedSeqs, status } = start();
   const sayEvents = (...list: object[]) =>
     network.socket().receive(JSON.stringify({ type: 'events', events: list }));

@@ -92,7 +92,7 @@ export class LiveStream {
   readonly #connectionListeners = new Set<ConnectionListener>();
   #connection = INITIAL_CONNECTION;
   #socket: Socket | undefined;
-  /** The hello time-out, the next heartbeat or the next attempt. Absent while the stream is closed. */
+  /** The hello timeout, the next heartbeat or the next attempt. Absent while the stream is closed. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   #cluster: string | undefined;
   /** The sequence number of the last event delivered or skipped. */
@@ -289,7 +289,7 @@ export class LiveStream {
     this.#isGreeted = this.#socket !== undefined;
     this.#traffic.renew();
     if (kinds !== undefined && hello.oldest > 1) {
-      // A full log goes on dropping its oldest events, and a replay that begins among those is skipped.
+      // A full log keeps dropping its oldest events, and a replay that begins among those is skipped.
       const margin = Math.floor((hello.seq - hello.oldest) * REPLAY_MARGIN);
       this.#seq = Math.max(this.#seq, hello.oldest - 1 + Math.max(0, margin));
     }

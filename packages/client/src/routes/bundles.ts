@@ -50,7 +50,7 @@ export const previewBundle = (
     body,
   });
 
-/** Takes back the last deploy of the space, or of `project`, all or nothing. */
+/** Rolls back the last deploy of the space, or of `project`, all or nothing. */
 export function rollBack(
   client: Client,
   { project, ...options }: RequestOptions & { readonly project?: string } = {},

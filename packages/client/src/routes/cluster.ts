@@ -87,7 +87,7 @@ export const stopMachine = (
 ): Promise<ApiResult<MachineChanged>> =>
   client.request('DELETE', machinePath(machine), { ...options, schema: machineChanged });
 
-/** The machine's process ends at once. The others take over when its lease has run out. */
+/** The machine's process ends immediately. The others take over when its lease has run out. */
 export const killMachine = (
   client: Client,
   machine: string,

@@ -55,7 +55,7 @@ export interface InvokeOptions extends IdempotentOptions {
 const invokePath = (collection: 'dags' | 'functions', name: string, options?: InvokeOptions) =>
   `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun ? `?dryRun=${options.dryRun}` : ''}`;
 
-/** Runs a DAG, and resolves at its end, also if it is suspended on the way. */
+/** Runs a DAG, and resolves at its end, even if it is suspended on the way. */
 export async function invokeDag(
   client: Client,
   name: string,

@@ -1,4 +1,4 @@
-/** `/api/v1/key-lookups`: many keys at once, in current or past versions. */
+/** `/api/v1/key-lookups`: many keys in one request, in current or past versions. */
 import { type KeyLookup, type KeyState, keyStates } from '@stormglass/contract';
 import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 

@@ -8,7 +8,7 @@ export const signInBody = z.strictObject({
   /** A code, the part of an invitation's or a personal link behind `#`, or a token. */
   secret: z.string(),
   name: z.string().max(100).optional(),
-  /** Together with an invitation: signs in as the person of this link, also after their `until`. */
+  /** Together with an invitation: signs in as the person of this link, even after their `until`. */
   personalLink: z.string().optional(),
 });
 

@@ -11,7 +11,7 @@ export const tokenBody = z.strictObject({
     .trim()
     .regex(
       /^[\p{L}\p{N}_][\p{L}\p{M}\p{N}_ .@+-]{0,63}$/u,
-      'expected up to 64 letters, digits, blanks and _ . @ + -, beginning with a letter or a digit',
+      'expected up to 64 letters, digits, spaces and _ . @ + -, beginning with a letter or a digit',
     ),
   role: z.enum(tokenRoles),
   /** By default it never expires. */

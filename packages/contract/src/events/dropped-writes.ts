@@ -1,5 +1,5 @@
 /**
- * Finds the writes that failed calls and `rollbackOn4xx` have taken back. Whatever reads a trace must treat them
+ * Finds the writes that failed calls and `rollbackOn4xx` have undone. Whatever reads a trace must treat them
  * as never made.
  */
 import type { VersionVector } from '../values/version-vector.ts';

@@ -7,7 +7,7 @@
 import { copyOfText } from '@stormglass/core';
 import { HIT_SEPARATOR } from './run-line.ts';
 
-/** The numbers are given anew when all are taken. Both limits bound the memory of a reader. */
+/** The numbers are given again when all are taken. Both limits bound the memory of a reader. */
 const NUMBERS_MAX = 8_192;
 const NUMBERED_LENGTH_MAX = 1_024;
 

@@ -37,7 +37,7 @@ export const commitRefused = z.object({
   read: versionVector.optional(),
   /** The durable version at the key's owner. */
   found: versionVector,
-  /** The key has another version, a write of it is under way, or another run has locked it. */
+  /** The key has another version, a write of it is in progress, or another run has locked it. */
   because: z.enum(['changed', 'prepared', 'locked']),
   /**
    * The conflict is about a range that a run has queried or listed. `key` is its prefix if no key is known.
@@ -45,7 +45,7 @@ export const commitRefused = z.object({
   isPhantom: z.boolean().optional(),
 });
 
-/** `cloud.commit()` has made the run's writes so far durable. The run goes on, and never runs again. */
+/** `cloud.commit()` has made the run's writes so far durable. The run continues, and never runs again. */
 export const invocationCommitted = z.object({
   kind: z.literal('invocation.committed'),
   ...ofNode,

@@ -36,7 +36,7 @@ export function hasSeenWrite(
   return !isTie || read.siblings === 0 || etag === undefined || etag === read.etag;
 }
 
-/** Splits the writes where versions begin anew: after a compaction, or once a tombstone is dropped. */
+/** Splits the writes where versions begin again: after a compaction, or once a tombstone is dropped. */
 function comparableParts(writes: readonly CommittedWrite[]): readonly CommittedWrite[][] {
   const parts: CommittedWrite[][] = [[]];
   const stored = new Map<string, VersionVector>();

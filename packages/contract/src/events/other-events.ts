@@ -128,7 +128,7 @@ export const clusterChanged = z.object({
   ]),
   id: z.string(),
   detail: z.string().optional(),
-  /** For a crash: the worker was ended because a function went on although this run was over. */
+  /** For a crash: the worker was ended because a function continued although this run was over. */
   endedFor: z.string().optional(),
   /** The one that a compaction has begun. Its `id` is `cluster`. */
   generation: z.number().optional(),

@@ -2,7 +2,7 @@
  * Packed reads, which blocks of formats 12 and 13 have, and which machines before protocol 25 send.
  *
  * The text is the JSON of the fields that the hits of one get share, without its end, and then after each tab
- * the rest of one read. JSON has no tabs of its own, so every other event is a text of one part.
+ * the rest of one read. JSON has no tabs of its own, so every other event is a string of one part.
  */
 export const READ_SEPARATOR = '\t';
 

@@ -33,7 +33,9 @@ export const fitsRunLine = <Event extends { readonly kind: EventKind }>(
 ): event is Event & EventOfRun =>
   (event.kind === 'cache.read' || layouts.has(event.kind)) && 'invocation' in event;
 
-/** The last hit on each state. The same string for the next lets a link and a block look it up at once. */
+/**
+ * The last hit on each state. The same string for the next lets a link and a block look it up immediately.
+ */
 const lastHits = new WeakMap<ReadSummary, Pick<PlainHit, 'key' | 'rule'> & { text: string }>();
 
 function textOfHit({ key, rule, summary }: PlainHit): string {
@@ -91,7 +93,7 @@ export class RunLineWriter {
     values[start + 1] = changed;
   }
 
-  /** The reader does not see the values that were taken back, so none counts as said any more. */
+  /** The reader does not see the values that were undone, so none counts as said any more. */
   #replaceByWhole(start: number, event: EventOfRun): void {
     this.#values.length = start;
     this.#values.push(0, { ...event, space: undefined });

@@ -16,7 +16,10 @@ export const runSummary = z.object({
   write: z.object({ key: z.string(), operation: z.string() }).optional(),
   /** The number of keys that it has committed, without those in which *Only new items* remembers items. */
   keys: z.number(),
-  /** Present if an item of a list has failed, also if the run went on. `total` counts the items of all its lists. */
+  /**
+   * Present if an item of a list has failed, even if the run continued. `total` counts the items of all its
+   * lists.
+   */
   items: z.object({ failed: z.number(), total: z.number() }).optional(),
   /** The first limit at which a block has stopped instead of failing, such as `20 pages`. */
   stoppedAt: z.string().optional(),

@@ -61,7 +61,7 @@ export const storageGossip = z.object({
   isCollected: z.boolean().optional(),
 });
 
-/** A key has got replicas, or its owner has recalled them. */
+/** A key has been given replicas, or its owner has recalled them. */
 export const storageReplicated = z.object({
   kind: z.literal('storage.replicated'),
   key: z.string(),

@@ -49,7 +49,7 @@ export const BUDGETS = {
     remedy: 'Raise the limit, or cancel runs.',
   },
   calls: {
-    title: 'Calls under way',
+    title: 'Calls in progress',
     unit: 'count',
     atLimit: 'Further calls get 503.',
     remedy: 'Add machines, or make long calls asynchronous.',

@@ -58,7 +58,7 @@ export const bundleBody = bundle.extend({
   onConflict: z.enum(conflictChoices).optional(),
   /** Without it, new triggers arrive disabled. */
   enableTriggers: z.boolean().optional(),
-  /** The bundle is a whole service: each changed function must load, and a rollback can take it back. */
+  /** The bundle is a whole service: each changed function must load, and a rollback can undo it. */
   deploy: z.boolean().optional(),
   /** Names the service, so that others can share its space. Needs `deploy`. */
   project: z.string().min(1).max(214).optional(),
@@ -87,7 +87,7 @@ export const bundleImported = z.object({
   created: names,
   updated: names,
   unchanged: names,
-  /** Those of `unchanged` whose content differs from the bundle's. */
+  /** The names in `unchanged` whose content differs from the bundle's. */
   kept: names.optional(),
   /** With `copy`: the name in the bundle → the one in `created`. */
   copies: z.record(z.string(), z.string()).optional(),
@@ -115,7 +115,7 @@ export const bundleImported = z.object({
   formChanges: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })).optional(),
   /** Changed functions that keep their ports, though their source looks like another platform's. */
   keptPorts: z.array(z.string()).optional(),
-  /** The project whose deploy a rollback has taken back. */
+  /** The project whose deploy a rollback has undone. */
   project: z.string().optional(),
   /** The waiting runs of each function or DAG of which a deploy or a rollback changes a part. */
   waitingRuns: z

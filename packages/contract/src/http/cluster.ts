@@ -181,7 +181,7 @@ export const clusterStatus = z.object({
   newerConditions: z.array(condition.extend({ type: z.string() })).optional(),
   /** Damaged records found since the start that still exist; absent if there are none. */
   damagedRecords: z.number().optional(),
-  /** Those of each machine. In another space than `main`, only its quotas. */
+  /** The budgets of each machine. In another space than `main`, only its quotas. */
   budgets: z.array(budgetStatus).optional(),
   /** The work that is promised and not done yet, in all spaces. Absent while no controller answers. */
   work: z.array(workStatus).optional(),

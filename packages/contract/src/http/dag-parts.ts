@@ -85,7 +85,7 @@ function isPlainOrKey(value: unknown): boolean {
   return Object.keys(value).length > 1 || (typeof value.$ref === 'string' && isKey(value.$ref));
 }
 
-/** Defaults travel as MessagePack, which would rename such a field and repair such a text. */
+/** Defaults travel as MessagePack, which would rename such a field and repair such a string. */
 function travelsUnchanged(value: unknown): boolean {
   if (typeof value === 'string') return value.isWellFormed();
   if (typeof value !== 'object' || value === null) return true;

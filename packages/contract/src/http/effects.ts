@@ -66,7 +66,7 @@ const keyedRequest = z.object({
   idempotencyKey: z.string(),
   /** Absent if it is no text, or was not kept. */
   body: z.string().optional(),
-  /** That of its response. */
+  /** The status of its response. */
   status: z.number().optional(),
 });
 

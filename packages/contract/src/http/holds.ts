@@ -10,7 +10,7 @@ export const holdDetail = z.object({
   function: z.string().optional(),
   /** ISO 8601. */
   since: z.string(),
-  /** The work that goes on when the hold ends. */
+  /** The work that continues when the hold ends. */
   due: z.object({
     /** Accepted runs that have not begun, or were interrupted. */
     runs: z.number(),

@@ -139,7 +139,7 @@ export const namedResumeBody = resumeBody.extend({
     .union([z.string(), z.number()])
     .refine(
       (name) => runNameOf(name) !== undefined,
-      `expected a text of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits`,
+      `expected a string of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits`,
     ),
 });
 
@@ -268,7 +268,7 @@ export const invocationStatus = z.object({
   /** The DAG or function has been deleted; its name may have been reused. */
   deleted: z.boolean().optional(),
   pinned: z.boolean().optional(),
-  /** The reasons why the run needs a person, whatever its status: one for each type and host. */
+  /** The reasons why the run needs attention, whatever its status: one for each type and host. */
   needsPerson: z
     .array(
       z.object({

@@ -112,7 +112,7 @@ const keyRead = z.object({
 });
 export type KeyRead = z.infer<typeof keyRead>;
 
-/** One committed write, also if it changed nothing, as the loser of last-writer-wins does. */
+/** One committed write, even if it changed nothing, as the loser of last-writer-wins does. */
 const keyWrite = z.object({
   /** The write's own version, before the store joined it with others. */
   etag: z.string(),

@@ -7,5 +7,5 @@ export const missingEvents = {
   onTheirWay: 'The last events are still on their way. Ask again in a moment.',
   cutOff: 'The server ended before it had written the last events of this run.',
   leftOut:
-    'Some events were left out, because more happened at once than the server could write down.',
+    'Some events were left out, because more happened at the same time than the server could write down.',
 } as const;

@@ -19,7 +19,7 @@ export const moveBody = z
 export type MoveBody = z.input<typeof moveBody>;
 
 export const movedInvocations = z.object({
-  /** These go on with the newest versions, or in a dry run would. */
+  /** These continue with the newest versions, or in a dry run would. */
   moved: z.array(z.string()),
   /** These stay as they are. */
   unfit: z.array(z.object({ id: z.string(), detail: z.string() })),

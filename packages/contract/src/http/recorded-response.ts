@@ -31,7 +31,7 @@ export const mockResponse = recordedResponse.extend({
   node: z.string().optional(),
   /** 200 by default. */
   status: z.number().int().min(200).max(999).optional(),
-  /** Anything but a text is sent as JSON. */
+  /** Anything but a string is sent as JSON. */
   body: z.unknown().optional(),
 });
 export type MockResponse = z.infer<typeof mockResponse>;

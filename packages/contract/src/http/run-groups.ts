@@ -4,7 +4,7 @@
 import * as z from 'zod';
 
 const runGroup = z.object({
-  /** The same for all runs of one DAG or function, node and cause, also after a rename or a restart. */
+  /** The same for all runs of one DAG or function, node and cause, even after a rename or a restart. */
   id: z.string(),
   /** Only a group with `concern` has another than the first two, and that is the status of its newest run. */
   status: z.enum(['suspended', 'failed', 'succeeded', 'cancelled', 'running']),
@@ -33,14 +33,14 @@ export const runGroupList = z.object({
   /** The runs of all groups. One that waits in several groups counts once. */
   suspended: z.number(),
   failed: z.number(),
-  /** With either `with`: the succeeded runs that need a person. */
+  /** With either `with`: the succeeded runs that need attention. */
   succeeded: z.number().optional(),
   /** With `with=concerns`: the runs of any status that have an entry in `needsPerson`. */
   concerns: z.number().optional(),
   /** The kept runs that have left their groups. */
   retried: z.number(),
   dismissed: z.number(),
-  /** With `needsPerson`: the failed runs that were left out, because they need nobody. */
+  /** With `needsPerson`: the failed runs that were left out, because they need no action. */
   hidden: z.number().optional(),
   /** False if the history has more than 500,000 failed runs. Only the newest are counted then. */
   exact: z.boolean(),

@@ -11,7 +11,7 @@ import { versionVector } from '../values/version-vector.ts';
 export const TRAFFIC_SECONDS_DEFAULT = 60;
 export const TRAFFIC_SECONDS_MAX = 1_800;
 
-/** The `draftId` of the runs that bring this draft. A text is the draft's JSON. */
+/** The `draftId` of the runs that bring this draft. A string is the draft's JSON. */
 export const draftIdOf = (draft: object | string): string =>
   tagOfText(typeof draft === 'string' ? draft : JSON.stringify(draft));
 
@@ -164,7 +164,7 @@ const trafficKey = z.object({
   store: heldVersion.optional(),
   /** The store did not answer, so it may have the key all the same. */
   silentStore: z.boolean().optional(),
-  /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
+  /** The caches that have the key. `behind` counts the stored versions that a cache has not received yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
   /** A race that lost an update, all versions that are held, and the newest writes. Oldest first. */
   versions: z.array(trafficVersion).optional(),

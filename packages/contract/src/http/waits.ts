@@ -14,7 +14,7 @@ const consequence = z.object({
 export type WaitConsequence = z.infer<typeof consequence>;
 
 const waitAnswer = consequence.extend({
-  /** `Yes`, `No`, or a text that a condition compares with. */
+  /** `Yes`, `No`, or a string that a condition compares with. */
   label: z.string(),
   /** The `value` of the resume that gives this answer. */
   value: z.unknown(),
@@ -25,8 +25,8 @@ const answerableWait = openWait.extend({
   /** Without `answer`, empty unless one boolean or one text decides all conditions behind the wait. */
   answers: z.array(waitAnswer),
   /**
-   * `answer` is the label of the one that a time-out counts as. `outcome` is `takes-edge` if the wait has an edge
-   * for it, `fails` if the wait then fails, and absent if its result is `null`.
+   * `answer` is the label of the one that a timeout counts as. `outcome` is `takes-edge` if the wait has an
+   * edge for it, `fails` if the wait then fails, and absent if its result is `null`.
    */
   onTimeout: consequence.extend({ answer: z.string().optional(), outcome: z.string().optional() }),
   /** As from `cloud.resumeUrl`. Only for a caller who may resume the run. */

@@ -120,7 +120,7 @@ export const experiment = z.object({
   /** The indexes of `cloud.query` and `cloud.count`. They are ready before the first step. */
   indexes: z.array(indexBody.omit({ status: true }).extend({ name })).optional(),
   /**
-   * Worker → the contents of its cache: a key as in `data`, or an older state with its update under way.
+   * Worker → the contents of its cache: a key as in `data`, or an older state with its update in flight.
    * Naming any worker fixes all caches, so `{"w1": []}` keeps them empty. Otherwise a search varies them.
    */
   caches: z.record(name, z.array(z.union([key, labEntry]))).default({}),
@@ -150,7 +150,7 @@ export const experiment = z.object({
   schedule: z.string().default(''),
   /** The setup from which the schedule starts. A search ignores both. */
   setup: labSetup.optional(),
-  /** Decides the order when the cluster goes on by itself. */
+  /** Decides the order when the cluster continues by itself. */
   seed: z.string().default('1'),
   /** The calls of `Math.random()` whose values do not come from the seed. */
   random: z.array(fixedDraw).optional(),

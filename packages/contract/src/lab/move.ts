@@ -6,7 +6,7 @@
  *                              and each `step` of core's `cloudMembers`, such as `put` or `all` (siblings)
  *     main.dan@w2 fetch        … sends a request, and gets one of the experiment's `responses`
  *     main.dan@w2 return       … ends, which for the last node commits the run; `fail` if it throws
- *     main.dan@w2 call         … goes on until it ends, sleeps or waits, and its triggers arrive
+ *     main.dan@w2 call         … continues until it ends, sleeps or waits, and its triggers arrive
  *     push k to w2             the oldest update of k reaches the cache of w2
  *     gossip k from s2 to s1   the gossip of one replica of k reaches another
  *     notice main to w1        the cache of w1 learns that main has committed; only with `hasLateNotices`

@@ -15,7 +15,7 @@ import { cue } from './recording.ts';
 export const playOptions = z.object({
   /** After the schedule, the play follows these cues of a recorded run. */
   cues: z.array(cue).optional(),
-  /** After the schedule, the cluster goes on by its seed for at most so many steps. */
+  /** After the schedule, the cluster continues by its seed for at most so many steps. */
   furtherSteps: z.number().int().min(0).optional(),
   /** The seed ranks nodes and messages once instead of drawing at each step, so some wait very long. */
   isRanked: z.boolean().optional(),
@@ -74,7 +74,7 @@ export const labAccess = z.object({
   flushedStep: z.number().optional(),
   /** The step of the first `cloud.commit()` that has followed it. */
   commitStep: z.number().optional(),
-  /** A write that a failed call has taken back, or a read of such a write. */
+  /** A write that a failed call has undone, or a read of such a write. */
   isDropped: z.literal(true).optional(),
 });
 export type LabAccess = z.infer<typeof labAccess>;
@@ -183,7 +183,7 @@ const observation = z.object({
   draws: z.array(randomDraw).optional(),
   /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
-  /** Whether every run has ended, and no outside write or signal is left. Updates may still be under way. */
+  /** Whether every run has ended, and no outside write or signal is left. Updates may still be in flight. */
   isOver: z.boolean(),
 });
 export type Observation = z.infer<typeof observation>;

@@ -46,7 +46,7 @@ const callKinds = [
 ] as const;
 export type CallEvent = Extract<EventRecord, { kind: (typeof callKinds)[number] }>;
 
-/** Whether the event shows that a call has got further by itself. */
+/** Whether the event shows that a call has progressed by itself. */
 export const isCallEvent = (record: EventRecord): record is CallEvent =>
   record.kind === 'function.finished'
     ? record.status !== 'cancelled'

@@ -43,7 +43,9 @@ const pong = z.object({
   /** The same instant on the clock of events: microseconds since the cluster started. */
   at: z.number(),
 });
-/** Answers an entry of `watch-traffic`, with either `traffic` or `problem`. The watch goes on after both. */
+/**
+ * Answers an entry of `watch-traffic`, with either `traffic` or `problem`. The watch continues after both.
+ */
 const traffic = z.object({
   type: z.literal('traffic'),
   dag: z.string(),

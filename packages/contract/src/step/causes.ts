@@ -186,7 +186,7 @@ class ControlFlow {
     this.#between.add(invocation, index);
     if (attempt === undefined) return [];
     const { start, record } = attempt;
-    // The checkpoint comes when no node can go on, so it follows them all.
+    // The checkpoint comes when no node can continue, so it follows them all.
     const calls = Object.keys(record.schedule).map((node) =>
       this.#lastOfCall.get(callId(record, node)),
     );

@@ -31,7 +31,7 @@ export class NestedFlow {
       this.#followed.set(path, new Set(returned));
       return [this.#lastOf(outer), ...returned.map(({ index }) => index)];
     }
-    // An item or round goes on with the session of the one whose end has made room for it.
+    // An item or round continues with the session of the one whose end has made room for it.
     const at = returned.findIndex((end) => end.executor === executor);
     return [at === -1 ? this.#lastOf(outer) : returned.splice(at, 1)[0]?.index];
   }

@@ -20,7 +20,7 @@ export interface Moment {
   /** Set for a read, write, push, merge or gossip. */
   readonly key: string | undefined;
   readonly version: VersionVector | undefined;
-  /** A write that a failed call has taken back, at this or a later step. */
+  /** A write that a failed call has undone, at this or a later step. */
   readonly isDropped: boolean;
   /** A read that lacks a write which storage already had. */
   isStale: boolean;

@@ -146,7 +146,7 @@ export function placeOf(record: EventRecord): string | undefined {
   return `${record.invocation} ${record.segment ?? 1} ${record.attempt} ${topNodeOf(path)} ${record.worker}`;
 }
 
-/** The end after which no call among these moments is under way or waits for its retry. */
+/** The end after which no call among these moments is in progress or waits for its retry. */
 function lastEndOf(moments: Step): Moment | undefined {
   const open = new Set<string | undefined>();
   let last: Moment | undefined;

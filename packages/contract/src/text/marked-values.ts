@@ -4,7 +4,7 @@ export interface Marked {
   /** The members. A cut object has those that are whole, and the beginning of its bytes. */
   readonly fields: Readonly<Record<string, unknown>>;
   readonly isCut: boolean;
-  /** The blanks that begin its line; `undefined` if it is the whole text. */
+  /** The spaces that begin its line; `undefined` if it is the whole text. */
   readonly indent: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseBeginning } from './json-beginning.ts';
 
-test('wherever a text is cut, each value that is read is the one that was written', () => {
+test('wherever a string is cut, each value that is read is the one that was written', () => {
   const value = { id: 1042, 'a,"}': 'x\\"],', list: [10, { b: null }, []], last: true };
   const json = JSON.stringify(value);
   const leavesOf = (node: unknown, path = ''): string[] =>

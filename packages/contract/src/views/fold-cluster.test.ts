@@ -413,7 +413,7 @@ test('only the newest invocations stay, oldest first', () => {
   ]);
 });
 
-test('a crashed worker runs nothing; when it joins again it starts anew', () => {
+test('a crashed worker runs nothing; when it joins again it starts again', () => {
   const change = (to: 'worker-joined' | 'worker-crashed') =>
     record({ kind: 'cluster.changed', change: to, id: 'w1' });
   const crashed = follow(emptyClusterView, [

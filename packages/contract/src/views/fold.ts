@@ -291,7 +291,7 @@ function applyToNested(draft: Draft, path: string, record: CallRecord): void {
   (draft.nested ??= new Map()).set(path, call);
 }
 
-/** A retry makes its nested calls anew. */
+/** A retry makes its nested calls again. */
 function forgetCallsBelow({ nested }: Draft, outer: string): void {
   for (const path of nested?.keys() ?? [])
     if (path.startsWith(`${outer}/`) || path.startsWith(`${outer}[`)) nested?.delete(path);

@@ -189,7 +189,7 @@ export class BundleImporter {
     return projectDetailsIn(this.#deps);
   }
 
-  /** Takes back the last deploy: of the project, or for an empty one the last that named none. */
+  /** Undoes the last deploy: of the project, or for an empty one the last that named none. */
   async rollBack(
     options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
     project?: string,

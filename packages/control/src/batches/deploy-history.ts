@@ -144,7 +144,7 @@ export async function changeAdding(
 }
 
 /**
- * The deploys that a rollback of the project may take back. One that names no project counts for the project
+ * The deploys that a rollback of the project may undo. One that names no project counts for the project
  * that has its names, as after an upgrade, and otherwise for those that have deployed nothing.
  */
 function deploysOf(

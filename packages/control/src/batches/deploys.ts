@@ -1,5 +1,5 @@
 /**
- * Deploys and rollbacks: what a deploy remembers and reports, and the plan that takes it back.
+ * Deploys and rollbacks: what a deploy remembers and reports, and the plan that undoes it.
  */
 import type { BundleImported } from '@stormglass/contract';
 import type { Definition } from '../protocol/program.ts';
@@ -291,7 +291,7 @@ async function versionsOf<T extends Definition>(
   return succeed(versions);
 }
 
-/** A pruned definition goes on with its id, by which its versions and API keys know it. */
+/** A pruned definition continues with its id, by which its versions and API keys know it. */
 async function continuing<Draft extends { readonly name: string }, T extends Definition>(
   changes: readonly Change<Draft, T>[],
   definitions: Definitions<T>,

@@ -97,8 +97,8 @@ async function* ofRuns({ cluster, catalog }: Holders): AsyncGenerator<Version> {
 }
 
 /**
- * Those of `stored` that the newest versions, a rollback or an accepted run needs. Only the controller may
- * ask.
+ * The blobs in `stored` that the newest versions, a rollback or an accepted run needs. Only the controller
+ * may ask.
  * @param namesOf what a version needs; by default its blobs
  */
 export async function findNeededBlobs(

@@ -125,7 +125,7 @@ type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | 
 export interface Conditional<Draft> {
   readonly draft: Draft;
   readonly precondition: Precondition;
-  /** The last version of a deleted definition, whose id and numbers this one goes on with. */
+  /** The last version of a deleted definition, whose id and numbers this one continues with. */
   readonly continues?: VersionReference | undefined;
 }
 
@@ -332,7 +332,10 @@ export class Catalog {
     this.#onChanged = listener;
   };
 
-  /** That of the version which runs. If its handler has been deleted since, that of the newest version. */
+  /**
+   * The failure handler of the version which runs. If its handler has been deleted since, that of the newest
+   * version.
+   */
   readonly onFailureOf = (
     target: InvocationTarget,
     brought?: BroughtDefinitions,

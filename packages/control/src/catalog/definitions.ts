@@ -118,8 +118,8 @@ export class Definitions<T extends Definition> {
   }
 
   /**
-   * For a machine without former names: whether a definition has this name now. If so, {@link find} goes on
-   * finding it when it is renamed while the request's body arrives.
+   * For a machine without former names: whether a definition has this name now. If so, {@link find} still
+   * finds it when it is renamed while the request's body arrives.
    */
   follow(name: string): boolean {
     const named = this.named(name);

@@ -67,7 +67,7 @@ export const haveOneRuntime = (
   b: { readonly language?: string | undefined },
 ): boolean => (a.language === 'python') === (b.language === 'python');
 
-/** The draft with the time-out and memory of the function that it replaces, if there is one. */
+/** The draft with the timeout and memory of the function that it replaces, if there is one. */
 export const withLimitsOf = <T extends FunctionDraft>(
   before: FunctionDefinition | undefined,
   draft: T,

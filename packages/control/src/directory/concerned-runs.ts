@@ -16,7 +16,7 @@ export interface RunFinder {
 interface Indexed {
   /** Empty if the run is gone, or has no concern left. */
   readonly members: readonly Member[];
-  /** The history has the run at least for as long as this block. -1 if it is to be read anew. */
+  /** The history has the run at least for as long as this block. -1 if it is to be read again. */
   readonly block: number;
 }
 

@@ -36,7 +36,7 @@ export interface ExpectedMoves {
   readonly entry: StoreEntry;
   /** The deploy has taken effect. Resolves when the moves are durable. */
   readonly finish: () => Promise<MovesOfDags>;
-  /** Lets resumes pass again. Call in any case, also if the deploy has failed. */
+  /** Lets resumes pass again. Call in any case, even if the deploy has failed. */
   readonly release: () => void;
 }
 
@@ -89,7 +89,7 @@ export class DeployMoves {
     const { catalog, runs } = this.#deps;
     if (renamed.length === 0) return undefined;
     const ids = dags.flatMap((name) => [catalog.dags.named(name) ?? []].flat().map(idOf));
-    const found = await runs.underWay([{ kind: 'dag', ids }]);
+    const found = await runs.inProgress([{ kind: 'dag', ids }]);
     const waiting: NodeTree[] = [];
     for (const { id } of new Map(found.map((run) => [run.program.text, run])).values()) {
       const all = (await runs.dagsOf(id)) ?? [];
@@ -102,7 +102,7 @@ export class DeployMoves {
     return checkUnmatchedRenames(renamed, { waiting, deployed, next });
   }
 
-  /** Call on the controller, before any resume is taken. The moves go on in the background. */
+  /** Call on the controller, before any resume is taken. The moves continue in the background. */
   async finishInterrupted(): Promise<void> {
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
     for (const { key, bytes } of await this.#deps.cluster.ownStore.scan(range))
@@ -145,7 +145,7 @@ export class DeployMoves {
     for (const name of pending.move.dags) {
       const dag = catalog.dags.named(name);
       if (dag === undefined) continue;
-      const found = await runs.underWay([{ kind: 'dag', ids: [idOf(dag)] }]);
+      const found = await runs.inProgress([{ kind: 'dag', ids: [idOf(dag)] }]);
       const outcomes = await moves.moveEach(
         found.map(({ id }) => id),
         (id) => this.#moveOnce(pending, id, untilMs),

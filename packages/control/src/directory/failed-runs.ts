@@ -27,7 +27,7 @@ export class FailedRuns {
     return { used: this.#runs.size, limit: RUNS_MAX };
   }
 
-  /** That of the history at the last call of {@link all}; `Infinity` without a history. */
+  /** The oldest block of the history at the last call of {@link all}; `Infinity` without a history. */
   get oldestBlock(): number {
     return this.#history.isRecording ? this.#oldestBlock : Infinity;
   }

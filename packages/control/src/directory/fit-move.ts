@@ -308,7 +308,7 @@ export function fitMove(
   if (early !== undefined) return early;
   const fitted = fit(progressOf(run).given, request.family);
   if (!fitted.ok) return fitted.failure.detail;
-  // Its executors know by the family that a list may have got other items.
+  // Its executors know by the family that a list may now have other items.
   const { given, family = JSON.stringify(parseFamilyKeys(undefined)) } = fitted.value;
   const remaining = new Map(
     [...given].filter(([path]) => nodeAt(now, nodePathOf(path)) !== undefined),
@@ -325,7 +325,7 @@ export function fitMove(
   const [kept, args] = [keptAfter(move), argumentsAfter(move, outcomes)];
   if (typeof kept === 'string') return kept;
   if (typeof args === 'string') return args;
-  // A time-out that the caller has chosen stays.
+  // A timeout that the caller has chosen stays.
   const timeoutMs = request.timeoutMs === dag.timeoutMs ? target.dag.timeoutMs : request.timeoutMs;
   return {
     request: { arguments: args, given: outcomes, family, timeoutMs },

@@ -1,6 +1,6 @@
 /**
  * The refusal of a retry that gives an unfinished list its items in other places. A checkpoint knows an item
- * by its position, so one item would go on from the outcomes of another (docs/reference/effects.md#lists).
+ * by its position, so one item would continue from the outcomes of another (docs/reference/effects.md#lists).
  */
 import { type Dag, type EncodedValue, type Failure, outlineOf, checkMoves } from '@stormglass/core';
 import { begunIn, STATE } from '@stormglass/runtime';

@@ -41,7 +41,8 @@ const SKEW_MS = 5;
 
 /**
  * Whether the signal passes over the run. `cancel` and then `start` under one name replace a run, and of
- * several callers that do so at once, the last must keep its own. A resume may be early for another's run.
+ * several callers that do so concurrently, the last must keep its own. A resume may be early for another's
+ * run.
  */
 function isStartedAfter({ saved: { note, startedAtMs } }: Run, signal: SignalNote): boolean {
   const { segment, order = Infinity, sentAtMs = Infinity, resume } = signal;
@@ -111,7 +112,7 @@ export class NamedRuns {
     return isRepeat ? run.id : undefined;
   }
 
-  /** With the synchronous calls under way, which have no entry in the index. */
+  /** With the synchronous calls in progress, which have no entry in the index. */
   async #toCancel(address: RunAddress, note: SignalNote): Promise<InvocationId[]> {
     const { table } = this.#deps.invocations.accepted;
     const accepted = await this.#accepted(address, note, Infinity);

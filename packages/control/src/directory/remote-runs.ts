@@ -40,7 +40,7 @@ export class RemoteRuns {
   readonly #retained = new Map<InvocationId, RunRecord>();
   #retainedLength = 0;
   readonly #awaited = new Map<InvocationId, Promise<unknown>>();
-  /** The runs that were under way when this machine's term ended, with the first block of each trace. */
+  /** The runs that were in progress when this machine's term ended, with the first block of each trace. */
   #starts: [InvocationId, number][] = [];
 
   constructor(deps: RemoteRunsDependencies) {

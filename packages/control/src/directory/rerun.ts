@@ -101,7 +101,7 @@ export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
   };
 }
 
-/** For a run that has kept no log, since its handler has got the port `requests` only afterwards. */
+/** For a run that has kept no log, since its handler has been given the port `requests` only afterwards. */
 function requestLogOf(
   { id }: RunRecord,
   events: readonly EventRecord[],
@@ -209,7 +209,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
   const kept = end && parseKeptGiven(end.given ?? '[]');
-  // A wait whose time-out has failed the run asks again.
+  // A wait whose timeout has failed the run asks again.
   const isCause = (path: string, outcome: Given): boolean =>
     end?.error?.type === 'timeout' && end.error.node === path && 'isTimedOut' in outcome;
   const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
@@ -279,7 +279,7 @@ export function givenOfRerun(
   return succeed(given);
 }
 
-/** The waits that were open begin anew. The new trace shows the skipped nodes, or they would seem done. */
+/** The waits that were open begin again. The new trace shows the skipped nodes, or they would seem done. */
 function retried({ given, status, related, hasCommitted }: PastRun): Result<GivenOutcomes> {
   if (!hasRunFailed({ status })) {
     const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;

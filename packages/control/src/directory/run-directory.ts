@@ -158,7 +158,9 @@ export class RunDirectory {
   readonly whenSettled = (id: InvocationId): Promise<unknown> | undefined =>
     this.#deps.invocations.whenSettled(id) ?? this.#deps.remote?.whenSettled(id);
 
-  /** Calls the listener when the run ends, however often it is suspended, or at once if it does not run. */
+  /**
+   * Calls the listener when the run ends, however often it is suspended, or immediately if it does not run.
+   */
   onEnd(id: InvocationId, listener: () => void): () => void {
     const { invocations } = this.#deps;
     const settled = this.whenSettled(id);
@@ -215,7 +217,7 @@ export class RunDirectory {
   }
 
   /** All runs of these targets that are running or suspended, oldest first. */
-  async underWay(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
+  async inProgress(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
     const running = () => this.#inMemory({ targets, status: ['running'] }, Infinity);
     // The memory is read twice, because runs are suspended and resumed meanwhile.
     const pages = [await running()];
@@ -231,7 +233,7 @@ export class RunDirectory {
 
   /** All runs that the history may lack: those that have not ended, and the ended ones in memory. */
   async unrecorded(): Promise<readonly RunRecord[]> {
-    return [...(await this.underWay([])), ...(await this.#inMemory({ targets: [] }, Infinity))];
+    return [...(await this.inProgress([])), ...(await this.#inMemory({ targets: [] }, Infinity))];
   }
 
   /** Removes what the controller has of these ended runs beside the history. Their links have only ids. */

@@ -26,7 +26,7 @@ export interface CountedGroup extends Group {
 type Totals = Omit<RunGroupList, 'groups' | 'omitted'>;
 
 interface GroupOptions {
-  /** Leaves out the failed runs that need nobody. */
+  /** Leaves out the failed runs that need no action. */
   readonly needsPerson?: boolean | undefined;
   /** Adds the runs that have a concern: those that have succeeded, or all. */
   readonly with?: 'succeeded' | 'concerns' | undefined;
@@ -151,7 +151,7 @@ export class RunGroups {
     return this.failed.all((await this.#deps.recentFailures()).flatMap(membersOf));
   }
 
-  /** Those of the failed runs that a redelivery can still supersede, newest first. */
+  /** The failed runs that a redelivery can still supersede, newest first. */
   async #openDeliveries(failed: readonly Member[]): Promise<readonly Member[]> {
     const { store, supersessions } = this.#deps;
     const settled = await Promise.all([store.retries.sequels.ids(), supersessions.links.ids()]);

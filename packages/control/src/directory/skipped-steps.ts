@@ -140,7 +140,10 @@ function incompatibilityOfEndedCall(
   return undefined;
 }
 
-/** Why a list or a loop that is under way cannot go on. @param begun how many of its calls are under way */
+/**
+ * Why a list or a loop that is in progress cannot continue. @param begun how many of its calls are in
+ * progress
+ */
 function incompatibilityOfUnfinished(earlier: DagNode, node: DagNode, path: string, begun: number) {
   const [placesBefore, places] = [earlier, node].map(
     ({ concurrency = FLOW_LIMITS.concurrencyDefault }) => concurrency,

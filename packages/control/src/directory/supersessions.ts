@@ -53,7 +53,7 @@ export class Supersessions {
     this.links.retain(retention);
   }
 
-  /** For showing a run: `undefined` also if storage does not answer in time. */
+  /** For showing a run: also `undefined` if storage does not answer in time. */
   async forDisplay(run: RunRecord): Promise<Supersession | undefined> {
     const { id, related: { deliveryKey } = {}, retriedBy } = run;
     const { accepted, scope } = this.#deps.invocations;

@@ -30,7 +30,7 @@ const cohortsOf =
   (cohort: Cohort): boolean =>
     isOfOrigin(cohort, filter) && cohort.isRestarted === (filter.restarted ?? cohort.isRestarted);
 
-/** Those of the runs under way that may be among the newest `limit` matches. */
+/** The runs in progress that may be among the newest `limit` matches. */
 export function candidatesAmong(
   runs: readonly Run[],
   filter: RunFilter,

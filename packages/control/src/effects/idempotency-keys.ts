@@ -14,7 +14,7 @@ export interface KeyUse {
   readonly invocation: string;
   /** Names one try of the call, in one attempt of one run. */
   readonly call: string;
-  /** A dry run is given its inputs, so its key proves nothing about a retry, which computes them anew. */
+  /** A dry run is given its inputs, so its key proves nothing about a retry, which computes them again. */
   readonly isByDryRun?: boolean | undefined;
 }
 
@@ -76,7 +76,7 @@ export function keyJudgeOf(
   const telling = [...lasting]
     .filter(({ length }) => length >= TELLING_LENGTH_MIN)
     .toSorted((a, b) => b.length - a.length);
-  /** A retry makes the uncommitted calls again, and computes their results anew. */
+  /** A retry makes the uncommitted calls again, and computes their results again. */
   const fleeting = resultsOf(callsOf(runs, false)).filter(
     (value) => value.length >= RESULT_LENGTH_MIN && !lasting.has(value),
   );

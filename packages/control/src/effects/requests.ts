@@ -17,7 +17,7 @@ interface Sent extends KeyUse {
 
 const nameOf = ({ node, method, url }: Fetch): string => JSON.stringify([node, method, url]);
 
-/** Each request of the run once, however many attempts have got its response. */
+/** Each request of the run once, however many attempts have received its response. */
 function sentBy(traced: TracedRun): Sent[] {
   const { run, events } = traced;
   const segments = committedSegmentsOf(traced);
@@ -60,7 +60,7 @@ function sentBy(traced: TracedRun): Sent[] {
   return sent;
 }
 
-/** The calls that were stopped or lost. A request that was under way then has no event in that attempt. */
+/** The calls that were stopped or lost. A request that was in flight then has no event in that attempt. */
 function interruptedCallsOf(traced: TracedRun): RecordOf<'function.started'>[] {
   const { run, events, silentFunctions } = traced;
   const open = new Map<string, RecordOf<'function.started'>>();
@@ -95,13 +95,13 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   const interrupted = interruptedCallsOf(traced);
   const stopped = interrupted.find(isNewest);
   if (stopped !== undefined)
-    return `${stopped.node} was stopped while it ran, and may have had a request under way.`;
+    return `${stopped.node} was stopped while it ran, and may have had a request in flight.`;
   // The next attempt tells of such a request only if it makes the same one.
   const mark = events
     .filter((event) => event.kind === 'log')
     .find((event) => event.repeatedRequest);
   return mark?.repeatedRequest !== undefined && interrupted.length > 0
-    ? `An abandoned attempt may have had a request to ${mark.repeatedRequest.host} under way.`
+    ? `An abandoned attempt may have had a request to ${mark.repeatedRequest.host} in flight.`
     : undefined;
 }
 

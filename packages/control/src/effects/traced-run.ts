@@ -48,7 +48,7 @@ export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
   return ends.length > 0 && ends.every(saysSo);
 }
 
-/** After a restart of the server a segment counts its attempts from 1 again. These go on counting. */
+/** After a restart of the server a segment counts its attempts from 1 again. These keep counting. */
 export function withCountedAttempts(events: readonly EventRecord[]) {
   const bySegment = new Map<number, { readonly newest: number; readonly offset: number }>();
   const counted = events.map((event) => {
@@ -115,7 +115,7 @@ export function committedSegmentsOf({ run, events }: TracedRun): number {
   return committed;
 }
 
-/** `undefined` for a text that was cut. */
+/** `undefined` for a string that was cut. */
 export function jsonOrNothing(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? '');

@@ -58,7 +58,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
   const { run, events, timeOf } = traced;
   const { id: invocation, isDryRun = false } = run;
   // The writes of a run that is rolled back are listed as those of a failed one.
-  const takenBack = droppedWritesOf(events.filter((event) => !isDrop(event)));
+  const undone = droppedWritesOf(events.filter((event) => !isDrop(event)));
   const isUncommitted = isDryRun || hasRunFailed(run) || events.some(isDrop);
   const writes = events.filter((event) => event.kind === 'cache.write');
   const writesByKey = Map.groupBy(writes, ({ key }) => key);
@@ -74,7 +74,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     const { key, incoming, relation } = merge;
     const write = writesByKey
       .get(key)
-      ?.findLast((one) => coversVersion(incoming, one.version) && !takenBack.has(one));
+      ?.findLast((one) => coversVersion(incoming, one.version) && !undone.has(one));
     const isSuperseded = relation === 'dominated' && merge.lattice === undefined;
     const isOwnValue = isSuperseded || merge.values !== undefined;
     return {
@@ -114,7 +114,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
   const dropped: WriteEffect[] = [];
   for (const ofKey of writesByKey.values()) {
     const current = ofKey.filter(isNewest);
-    const kept = current.filter((write) => !takenBack.has(write));
+    const kept = current.filter((write) => !undone.has(write));
     const unmerged = kept.filter((write) => !isMerged(write));
     // The commit is certain, although the trace lacks its merge.
     const certain = unmerged.findLast(
@@ -125,7 +125,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     const discarded = isUncommitted ? unmerged.filter(({ segment = 1 }) => segment > segments) : [];
     // The write of a failed try is no news once a later try of its call has made it again.
     const lastTries = new Map(current.map((write) => [write.node, write]));
-    const last = discarded.at(-1) ?? [...lastTries.values()].findLast((one) => takenBack.has(one));
+    const last = discarded.at(-1) ?? [...lastTries.values()].findLast((one) => undone.has(one));
     if (last === undefined) continue;
     const amounts = (discarded.length > 0 ? discarded : [last]).flatMap(({ added }) => added ?? []);
     const added = amounts.length === 0 ? undefined : amounts.reduce((sum, amount) => sum + amount);

@@ -1,6 +1,6 @@
 /**
  * The end of a log from its first unread closed group on. Groups that the log would have evicted by now are
- * dropped unopened. Only their totals remain, and the means to tell which runs are under way.
+ * dropped unopened. Only their totals remain, and the means to tell which runs are in progress.
  */
 import { entriesOf, INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -24,7 +24,7 @@ interface Placed {
   readonly group: Group;
   /** The number of its first event. */
   readonly first: number;
-  /** How many runs under way it is kept for. */
+  /** How many runs in progress it is kept for. */
   runs: number;
 }
 
@@ -32,7 +32,7 @@ interface Placed {
 export interface Skipped extends Pick<ClosedEvents, 'reads' | 'merges'> {
   /** The number of the last one. */
   readonly last: number;
-  /** Among them, the starts of runs that go on and the ends of those that the log knew, in order. */
+  /** Among them, the starts of runs that continue and the ends of those that the log knew, in order. */
   readonly outline: readonly (readonly [seq: number, entry: LogEntry])[];
 }
 
@@ -47,7 +47,9 @@ export class ClosedBacklog {
   #oldest = 0;
   readonly #size = { count: 0, length: 0, batches: 0 };
   readonly #totals = new AccessTotals();
-  /** The dropped groups with the start of a run that goes on, and with the end of one that the log knows. */
+  /**
+   * The dropped groups with the start of a run that continues, and with the end of one that the log knows.
+   */
   readonly #begun = new Map<InvocationId, Placed>();
   readonly #ended = new Map<InvocationId, Placed>();
   #begunLength = 0;

@@ -1,8 +1,8 @@
 /**
  * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
  * reader costs the log nothing, and events are parsed only on demand. The events of a run line have a number
- * each, and share its text. Closed groups get their numbers at once, and enter the ring when the log is next
- * read.
+ * each, and share its text. Closed groups get their numbers immediately, and enter the ring when the log is
+ * next read.
  */
 import {
   type CountedRead,
@@ -187,7 +187,7 @@ export class EventLog {
     this.#skipTo(this.#newest);
   }
 
-  /** Empties the ring, and goes on after `seq`. */
+  /** Empties the ring, and continues after `seq`. */
   #skipTo(seq: number): void {
     while (this.#size > 0) this.#dropOldest();
     this.#newest = seq;

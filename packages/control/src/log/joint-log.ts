@@ -22,7 +22,7 @@ import { ReplacedBudget } from './replaced-budget.ts';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
 import { type ClusterView, CONTROLLER, type MachinePeer } from '@stormglass/runtime';
 
-/** Time-out of `whenLogged`: a machine may be stopped, or far behind. */
+/** Timeout of `whenLogged`: a machine may be stopped, or far behind. */
 const WAIT_MS_MAX = 2_000;
 /** A mark divided by this is its round. */
 const MARKS_PER_ROUND = 2 ** 16;
@@ -181,7 +181,7 @@ export class JointLog {
 
   /**
    * Resolves when the log has the events of every invocation that any machine has answered so far, or
-   * after two seconds. On a machine that does not collect, it resolves at once.
+   * after two seconds. On a machine that does not collect, it resolves immediately.
    */
   readonly whenLogged = async (): Promise<void> => {
     if (this.#collecting === undefined) return;

@@ -65,7 +65,7 @@ class Feed {
   /** Ticks at which others waited for this feed, since it last moved. */
   silentTicks = 0;
 
-  /** A feed that waits itself will go on when the one that it waits for is given up. */
+  /** A feed that waits itself will continue when the one that it waits for is given up. */
   get isSilent(): boolean {
     return this.silentTicks >= (this.queue.length === 0 ? SILENT_TICKS : 2 * SILENT_TICKS);
   }

@@ -16,7 +16,7 @@ const ROUND_MS = 20;
 const OVERDUE_MS = 20;
 /** Lengths are in characters. */
 const BATCH_LENGTH_MAX = 256 * 1024;
-const UNDER_WAY_LENGTH_MAX = 2 * MEGABYTE;
+const IN_FLIGHT_LENGTH_MAX = 2 * MEGABYTE;
 const MARK_LENGTH = 32;
 /** Above this backlog traces are thinned, until it has halved. */
 const THIN_LENGTH = 8 * MEGABYTE;
@@ -61,7 +61,7 @@ interface Attempt {
   readonly target: FeedTarget;
   readonly end: (nothing: undefined) => void;
   isOpen: boolean;
-  /** How many of the kept batches are under way, and their length. */
+  /** How many of the kept batches are in flight, and their length. */
   sent: number;
   sentLength: number;
 }
@@ -133,7 +133,7 @@ export class LogFeed {
     this.#send(true);
   }
 
-  /** Resolves when all that was added so far is in the log. It has no time-out. */
+  /** Resolves when all that was added so far is in the log. It has no timeout. */
   async whenLogged(): Promise<void> {
     const newest = this.#kept.at(-1);
     if (newest === undefined) return;
@@ -212,7 +212,7 @@ export class LogFeed {
     for (let batch; (batch = this.#kept[attempt.sent]) !== undefined;) {
       // The controller may need a whole round before it logs any of it.
       const beginsRound = batch.round !== this.#kept[attempt.sent - 1]?.round;
-      if (beginsRound && attempt.sentLength >= UNDER_WAY_LENGTH_MAX) return;
+      if (beginsRound && attempt.sentLength >= IN_FLIGHT_LENGTH_MAX) return;
       if (batch === this.#filling && !withFilling) return;
       if (batch === this.#filling) this.#filling = undefined;
       attempt.sent += 1;

@@ -1,7 +1,7 @@
 /**
- * The history of runs in the simulator and in a server in memory. Like the real one, it shows a run at
- * once, and saves it in the controller's store a moment later. It keeps no events, and its lists filter only
- * by status.
+ * The history of runs in the simulator and in a server in memory. Like the real one, it shows a run
+ * immediately, and saves it in the controller's store a moment later. It keeps no events, and its lists
+ * filter only by status.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type Store, type Timers } from '@stormglass/runtime';
@@ -66,7 +66,7 @@ export class MemoryHistory implements HistoryPort {
     this.runsMax = Infinity;
   }
 
-  /** Also if the run was recalled since. */
+  /** Even if the run was recalled since. */
   hadForgotten(id: InvocationId): boolean {
     return this.hasForgotten(id) || (this.#saved.get(id) ?? Infinity) < this.#recalled;
   }

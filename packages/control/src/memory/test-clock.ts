@@ -19,7 +19,7 @@ interface Waiter {
   readonly isDone: () => boolean;
   /** The time that it asks for. */
   readonly untilUs: number;
-  /** The work that was under way when it began. That may be a mock, which waits for this waiter. */
+  /** The work that was in progress when it began. That may be a mock, which waits for this waiter. */
   readonly earlier: ReadonlySet<object>;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
@@ -27,7 +27,7 @@ interface Waiter {
 
 /** The clock's view of its server. */
 interface Activity {
-  /** Whether a run is under way, and neither suspended nor held by a limit. */
+  /** Whether a run is in progress, and neither suspended nor held by a limit. */
   readonly isBusy: () => boolean;
   /** The next time at which an idle server has something to do, in milliseconds since 1970. */
   readonly nextDueMs: () => Promise<number>;

@@ -71,7 +71,7 @@ export class Calls {
 
   /**
    * Answers the calls and notices of a topic until `signal` aborts, or the returned function is called. The
-   * calls that are under way when it aborts end as if the link had broken.
+   * calls that are in progress when it aborts end as if the link had broken.
    */
   serve<Request, Answer>(
     topic: Topic<Request, Answer>,

@@ -35,7 +35,7 @@ export const NO_DISK: Disk = {
 /** Signs the session tokens that clients get, so that none can be forged. */
 interface TokenSigner {
   readonly sign: (token: string, startedAtMs?: number, isReadOnly?: boolean) => string;
-  /** The token inside; for a bad one, a text that the scheduler refuses. */
+  /** The token inside; for a bad one, a string that the scheduler refuses. */
   readonly verify: (signed: string) => string;
   readonly refusalOf: (signed: string) => Failure | undefined;
 }

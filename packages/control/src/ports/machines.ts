@@ -41,7 +41,7 @@ export interface Machines {
   readonly peers: Peers;
   readonly calls: Calls;
   readonly engine: () => EngineStatus | undefined;
-  /** False until this machine has got its share of the storage nodes, and they all serve. */
+  /** False until this machine has been given its share of the storage nodes, and they all serve. */
   readonly hasShare: () => boolean;
   readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */

@@ -13,7 +13,7 @@ export class PeerUnreachable extends Error {
 
 /** A machine may name itself. Calls, notices and messages to one machine keep their order. */
 export interface Peers {
-  /** Resolves with the handler's result, or rejects with {@link PeerUnreachable}. It has no time-out. */
+  /** Resolves with the handler's result, or rejects with {@link PeerUnreachable}. It has no timeout. */
   readonly call: (machine: MachineId, topic: string, body: unknown) => Promise<unknown>;
   /** Returns false if the link is down. */
   readonly notify: (machine: MachineId, topic: string, body: unknown) => boolean;

@@ -61,7 +61,7 @@ export interface FailurePage {
 
 /** Each query rejects with a `StoreRefusal` if the history cannot be read. */
 export interface RunQueries {
-  /** Those of the ids whose runs are recorded. */
+  /** The ids whose runs are recorded. */
   readonly known: (ids: readonly InvocationId[]) => Promise<readonly InvocationId[]>;
   readonly list: (filter: RunFilter, limit: number) => Promise<RunPage>;
   /** @param others matching runs that count too, and may be recorded as well */

@@ -57,7 +57,7 @@ export function soleMachine(
     calls: new Calls(() => SELF, undefined, ports),
     engine: nothing,
     isStopping: () => isStopping,
-    // The process ends it, once the work under way has ended.
+    // The process ends it, once the work in progress has ended.
     stop: () => void (isStopping = true),
     kill: nothing,
   };

@@ -107,7 +107,7 @@ export type Lineage = z.infer<typeof lineage>;
 /** The other runs that a run's record names, and the keys that it shares with other runs. */
 export const relatedRuns = z.object({
   /**
-   * For a retry: the run that it goes on with, and the first one of their family. A dry run with the keys
+   * For a retry: the run that it continues with, and the first one of their family. A dry run with the keys
    * of a family has only `firstRun`.
    */
   retryOf: z.string().optional(),
@@ -276,7 +276,7 @@ export type WaitEnd = z.infer<typeof waitEnd>;
 /** The runs that a request for an address has chosen. */
 export const chosenRuns = z.array(z.string()).readonly();
 
-/** Failures of one group that need a person, on their way to the failure triggers with these ids. */
+/** Failures of one group that need attention, on their way to the failure triggers with these ids. */
 export const failureNotice = z.object({
   triggers: z.array(z.string()).readonly(),
   group: z.string(),
@@ -288,7 +288,7 @@ export const failureNotice = z.object({
 });
 export type FailureNotice = z.infer<typeof failureNotice>;
 
-/** A reason why a run needs a person, whatever its status. A run has at most one for each type and host. */
+/** A reason why a run needs attention, whatever its status. A run has at most one for each type and host. */
 export const concern = z.object({
   type: z.enum(['repeated-request', 'missed-resume']),
   /** The path of the call. */
@@ -296,7 +296,7 @@ export const concern = z.object({
   message: z.string(),
   /** The message without what differs between the runs of a group. */
   cause: z.string(),
-  /** These two of a `repeated-request` since 1.3.0. The cases are the ids of the judge's findings. */
+  /** These two of a `repeated-request` since 1.3.0. The cases are the ids of the repeat guard's findings. */
   host: z.string().optional(),
   cases: z.array(z.string()).optional(),
   /** As in the mark of a `repeated-request`. Absent up to 1.3.0. */

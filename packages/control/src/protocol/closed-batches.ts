@@ -23,7 +23,7 @@ export const closedEvents = z.object({
   received: z.array(z.object({ machine: z.string(), incarnation: z.number(), mark: z.number() })),
   /** Some events belong to runs that another machine has taken. */
   hasGuests: z.boolean(),
-  /** The runs that begin here and go on, and those that end here and began before. */
+  /** The runs that begin here and continue, and those that end here and began before. */
   begun: z.array(z.string()),
   ended: z.array(z.string()),
   /** Reads by worker, and merges by storage node. */

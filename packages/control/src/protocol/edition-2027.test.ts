@@ -44,7 +44,7 @@ test('the reasons for which a run that has not failed enters To do, and starts a
   ]);
   expect(missedResumeReasons).toEqual([
     'several runs have this name',
-    'no run with this name was under way',
+    'no run with this name was in progress',
     'the run has no such wait',
     'the run had ended',
     'the wait does not take this value',

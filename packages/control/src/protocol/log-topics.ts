@@ -25,7 +25,7 @@ interface Offer {
   readonly replaced: ReplacedValue[];
 }
 
-/** To the controller: an open batch, which it reads at once. Answered with whether it is in the log. */
+/** To the controller: an open batch, which it reads immediately. Answered with whether it is in the log. */
 export const OFFER_BATCH = topic({
   name: 'log.offer',
   request: encoded({

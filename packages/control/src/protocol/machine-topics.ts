@@ -104,7 +104,7 @@ export const WARM_FUNCTIONS = topic({
   timeoutMs: 120_000,
 });
 
-/** Asks a machine to open its endpoints' port, and says whether it goes on trying if that is taken. */
+/** Asks a machine to open its endpoints' port, and says whether it keeps trying if that is taken. */
 export const OPEN_ENDPOINTS = topic({
   name: 'endpoints.open',
   request: z.boolean(),

@@ -11,7 +11,7 @@ import { isTrial, type RunRecord } from './run-record.ts';
 
 export interface Group {
   readonly id: string;
-  /** `succeeded` for a concern, whatever the status of its runs, so that its id stays while they go on. */
+  /** `succeeded` for a concern, whatever the status of its runs, so that its id stays while they continue. */
   readonly status: 'suspended' | 'failed' | 'succeeded';
   readonly concern?: Pick<Concern, 'type' | 'host'> | undefined;
   readonly target: Pick<Program, 'kind' | 'id' | 'name'>;
@@ -94,7 +94,7 @@ export const isRefusedValue = ({
 }: Pick<Failure, 'type' | 'trigger' | 'parameter'>): boolean =>
   type === 'invalid-request' && trigger !== undefined && parameter !== undefined;
 
-/** Whether a run that has ended with this failure needs nobody. A handler that fails needs somebody. */
+/** Whether a run that has ended with this failure needs no action. A handler that fails needs somebody. */
 export const needsNobody = (
   { related, isAccepted }: Pick<RunRecord, 'related' | 'isAccepted'>,
   failure: Pick<Failure, 'type' | 'limit' | 'trigger' | 'parameter'>,

@@ -267,6 +267,6 @@ export const listed = (run: RunRecord): RunRecord => ({
     run.outputField === 'error' ? run.output : [beginningOf(run.output, LISTED_LENGTH_MAX + 1)],
 });
 
-/** The first `length` characters of a text in pieces. */
+/** The first `length` characters of a string in pieces. */
 export const beginningOf = (pieces: readonly string[], length: number): string =>
   pieces.reduce((text, piece) => text + piece.slice(0, length - text.length), '');

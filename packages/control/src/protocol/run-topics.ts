@@ -248,7 +248,7 @@ const handling = z.object({
   values: z.map(z.string(), z.string()).readonly(),
   consistency,
   depth: z.number(),
-  /** That of the last checkpoint. */
+  /** The session token of the last checkpoint. */
   sessionToken: z.string().optional(),
   traceparent: z.string().optional(),
   unrecorded: waiting.unwrap().shape.unrecorded,
@@ -265,7 +265,7 @@ export const REPORT_FAILURES = topic({
   answer: z.literal(true),
 });
 
-/** To the controller: the handler of a synchronous run. Answered when it is durable, also if repeated. */
+/** To the controller: the handler of a synchronous run. Answered when it is durable, even if repeated. */
 export const START_HANDLER = topic({
   name: 'runs.handle',
   request: encoded<Handling, Uint8Array>({
@@ -278,7 +278,7 @@ export const START_HANDLER = topic({
   answer: z.literal(true).optional(),
 });
 
-/** To the controller: a concern of a synchronous run. Answered when it is durable, also if repeated. */
+/** To the controller: a concern of a synchronous run. Answered when it is durable, even if repeated. */
 export const ADD_CONCERN = topic({
   name: 'runs.concern',
   request: z.object({ id: z.string(), concern }),
@@ -308,7 +308,7 @@ const assignment = z.object({
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */
   isCancelled: z.boolean(),
-  /** A deploy may have changed its keys, so it only joins a try that is under way, or gets its answer. */
+  /** A deploy may have changed its keys, so it only joins a try that is in progress, or gets its answer. */
   mustNotStart: z.boolean().optional(),
   /** The controller has responses to requests that it sent before. */
   hasResponses: z.boolean().optional(),

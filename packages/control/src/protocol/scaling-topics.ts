@@ -57,7 +57,7 @@ export type Verdict = z.infer<typeof verdict>;
 /** A machine that hangs must not hold up the others' figures. */
 export const SCALING_TIMEOUT_MS = 750;
 
-/** To a machine, which then begins to count anew. */
+/** To a machine, which then begins to count again. */
 export const GET_REPORT = topic({
   name: 'scaling.report',
   request: z.null(),

@@ -61,13 +61,13 @@ export interface BoundGiven {
   readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
   readonly arguments: unknown;
-  /** That of the earlier run. */
+  /** The level of the earlier run. */
   readonly consistency: ConsistencyLevel | undefined;
 }
 
 const AGAINST_CANCELLATION =
   'The run that this one retries was cancelled, and failed before the cancellation took effect. ' +
-  'This retry goes on with its work all the same.';
+  'This retry continues with its work all the same.';
 
 /** A retry of a family whose newest run has not failed. It starts nothing. */
 interface RedundantRetry {
@@ -198,7 +198,7 @@ function argumentsOf(
   );
 }
 
-/** A retry treats an error response as its endpoint does, also if the run has failed for another reason. */
+/** A retry treats an error response as its endpoint does, even if the run has failed for another reason. */
 function rulesOfRetry({ triggers }: RequestServices, past: PastRun): ResponseRules {
   const trigger = past.trigger === undefined ? undefined : triggers.get(past.trigger);
   return {

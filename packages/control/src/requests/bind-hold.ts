@@ -56,7 +56,7 @@ async function recordedIn(
   return recorded;
 }
 
-/** Each request once, however many attempts have got its response. */
+/** Each request once, however many attempts have received its response. */
 function unsafeRequestsIn(events: TracedRun['events']) {
   const requests = events.flatMap((event) => {
     if (event.kind !== 'fetch.finished' || isSafeRequest(event) || event.notSent !== undefined)

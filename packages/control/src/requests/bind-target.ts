@@ -56,7 +56,7 @@ const requestOf = (
   consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
   sessionToken: options.session,
   store: options.store,
-  // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
+  // A queued invocation keeps the timeout with which it was accepted, even if its DAG changes.
   timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
   trace: options.trace !== 'off',
   keepsResults: options.keepResults,

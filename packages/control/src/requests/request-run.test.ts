@@ -87,7 +87,7 @@ const MOMENTS = [
 test.each(MOMENTS)('a node that is renamed while %s does not pay again: %s', async (...where) => {
   const { answer, called } = await retryDuring(...where, 'charge');
   expect(called.filter((name) => name === 'pay')).toHaveLength(1);
-  // A retry that has fixed the versions before the deploy goes on with them.
+  // A retry that has fixed the versions before the deploy continues with them.
   const isBefore = where.join() === 'submitting,order';
   expect(answer).toMatchObject(
     isBefore ? { ok: true } : { failure: { type: 'retry-does-not-fit' } },

@@ -103,7 +103,7 @@ async function submitHeld(
   const refusal = await runs.sendingDryRuns.add(firstRun, { id, keyNames });
   if (refusal !== undefined) return fail(refusal);
   const answer = await submit(services, bound, caller, id);
-  // The request was refused, or has got the answer of an equal one.
+  // The request was refused, or has received the answer of an equal one.
   if ((await runs.find(id)) === undefined) await runs.sendingDryRuns.remove(firstRun, id);
   return answer;
 }
@@ -164,12 +164,12 @@ async function requestTrial(
   fittings = 1,
 ): Promise<Requested> {
   const bound = await bindRun(services, target, body);
-  // A repeat of the request gets its first answer, also if it could not be bound any more.
+  // A repeat of the request gets its first answer, even if it could not be bound any more.
   if (!bound.ok) return submit(services, bound, caller);
   const request = bound.value;
   if ('newest' in request) return retry(services, request.newest, undefined, caller);
   const answer = await submitTrial(services, request, body, caller);
-  // A retry is fitted anew if a deploy has come between its fitting and its acceptance.
+  // A retry is fitted again if a deploy has come between its fitting and its acceptance.
   const isRefused = !answer.ok && answer.failure.type === 'unavailable';
   return isRefused && isStale(services.catalog, request) && fittings < FITTINGS_MAX
     ? requestTrial(services, target, body, caller, fittings + 1)

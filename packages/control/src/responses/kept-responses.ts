@@ -207,7 +207,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     return readable === undefined ? records : records.map((record) => changeTexts(record, unseal));
   }
 
-  /** On a full disk the run goes on without the record, and its outcome is unknown after a restart. */
+  /** On a full disk the run continues without the record, and its outcome is unknown after a restart. */
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
     await this.saveIntent(id, record);
   }

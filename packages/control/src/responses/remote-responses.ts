@@ -29,7 +29,7 @@ import type { AssignedRuns } from '../runs/assigned-runs.ts';
 import { archivedText, type KeptResponses } from './kept-responses.ts';
 import { archivedRequestText } from './request-record.ts';
 
-/** A run does not time out for the loss of the controller: it goes on, and its record follows later. */
+/** A run does not time out for the loss of the controller: it continues, and its record follows later. */
 const SAVE_WAIT_MS = 1_000;
 
 /** Answers the machines until `signal` aborts. */

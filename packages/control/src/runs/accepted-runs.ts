@@ -220,7 +220,7 @@ export class AcceptedRuns {
   readonly isOnHold = ({ program }: Pick<Run, 'program'>): boolean =>
     this.#deps.holds.isOn(program);
 
-  /** Whether a hold keeps the run's segment from beginning. One that a machine has goes on. */
+  /** Whether a hold keeps the run's segment from beginning. One that a machine has continues. */
   isWaitingOnHold(run: Run): boolean {
     const { state } = run;
     const isUnsent = 'segment' in state && state.segment.machine === undefined;
@@ -250,7 +250,9 @@ export class AcceptedRuns {
     if (hasPrograms || catalog.hasWaitNodes()) await endpoints?.reopen();
   }
 
-  /** Call when the term has ended. The duplicates that wait for a run here then go on as on any machine. */
+  /**
+   * Call when the term has ended. The duplicates that wait for a run here then continue as on any machine.
+   */
   releaseKeys(): void {
     for (const { saved } of this.table.all(true))
       if (saved.request !== undefined)
@@ -295,7 +297,7 @@ export class AcceptedRuns {
     return this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders ?? [];
   }
 
-  /** Whether this is the id of a segment that is under way. */
+  /** Whether this is the id of a segment that is in progress. */
   isDurable(segment: InvocationId): boolean {
     const run = this.table.get(segmentOfId(segment).run);
     return run !== undefined && segmentOf(run) !== undefined && segmentIdOfRun(run) === segment;
@@ -367,7 +369,7 @@ export class AcceptedRuns {
       cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', text });
   }
 
-  /** Lets the runs go on that no hold stops any more, in the order of their acceptance. */
+  /** Lets the runs continue that no hold stops any more, in the order of their acceptance. */
   #release(): void {
     const onHold = this.table.all(true).filter(({ state }) => state.status === 'on-hold');
     for (const { saved } of [...onHold].toSorted((a, b) => a.saved.ordinal - b.saved.ordinal))
@@ -434,7 +436,7 @@ export class AcceptedRuns {
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
       const newest = followed?.ok === true && !isPinned(run) ? followed.value : undefined;
-      // A run that its machine may have already is not bound anew, so it returns before it starts again.
+      // A run that its machine may have already is not bound again, so it returns before it starts again.
       const isUnbound = newest?.program.text !== run.program.text || newest.earlier !== undefined;
       const mustNotStart = !isNew && !isPinned(run) && isUnbound && hasKeysInUse(run, senders);
       const checked = isUnbound ? undefined : newest.checked;
@@ -458,7 +460,7 @@ export class AcceptedRuns {
     const { catalog, history } = this.#deps;
     const { id, ordinal, request, waiting, isDryRun } = run.saved;
     const drafts = request?.definitions;
-    // After a fault the trace goes on from its earlier attempts.
+    // After a fault the trace continues from its earlier attempts.
     const hasBegun = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== undefined;
     const firstBlock = hasBegun ? run.firstBlock : history.addStart(id, ordinal);
     if (earlier !== undefined) {
@@ -637,7 +639,7 @@ export class AcceptedRuns {
     );
   }
 
-  /** A retry must not go on with a mark in place of a secret's value. */
+  /** A retry must not continue with a mark in place of a secret's value. */
   #givenForRetry(run: Run, checkpoint: GivenOutcomes | undefined): ReturnType<typeof keptGiven> {
     const { masking } = this.#deps;
     const { request } = run.saved;
@@ -732,7 +734,7 @@ export class AcceptedRuns {
         },
         replay: (recorded) => recorded,
         join: async () => undefined,
-        isUnderWay: machine !== undefined,
+        isInProgress: machine !== undefined,
       })
       .catch((error: unknown) => succeed(ignoreRefusal(error)));
     const recalled = found.ok ? found.value : failedAnswer(saved, found.failure);

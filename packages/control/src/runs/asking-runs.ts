@@ -9,7 +9,7 @@ import type { RunRecord } from '../protocol/run-record.ts';
 import type { Cohort } from './cohorts.ts';
 
 const PAGE = 500;
-/** After this many changes without a question, reading all runs anew is no dearer. */
+/** After this many changes without a question, reading all runs again is no dearer. */
 const CHANGED_MAX = 20_000;
 
 interface Source {

@@ -23,14 +23,14 @@ import {
 } from '@stormglass/runtime';
 import { ANSWER_LOST, failedAnswer } from './invocation-record.ts';
 
-/** The run cannot go on without its checkpoint, so it has failed for certain. */
+/** The run cannot continue without its checkpoint, so it has failed for certain. */
 const CHECKPOINT_LOST: Failure = {
   type: 'internal',
   detail:
     'It has reached a wait, but its checkpoint was lost with the controller. Check what it wrote.',
 };
 
-/** A fault of the platform, after which the controller chooses the run's versions anew. */
+/** A fault of the platform, after which the controller chooses the run's versions again. */
 const NOT_STARTED: Failure = {
   type: 'unavailable',
   detail: 'A deploy came while the run was on its way to a machine.',
@@ -44,7 +44,7 @@ interface Run {
 
 interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
   readonly marked: Pick<InvocationAnswer, 'marks' | 'openMarks' | 'withdrawn' | 'repeatedRequest'>;
-  /** The idempotency key of that try. After the time-out of a synchronous call, a run has another. */
+  /** The idempotency key of that try. After the timeout of a synchronous call, a run has another. */
   readonly key: string;
 }
 

@@ -217,7 +217,7 @@ export function segmentRequestOf(
       : new Map(Array.from(values.arguments.values(), (parameters) => [target.name, parameters]));
   const given = values.given ?? (program && new Map());
   const bound = { ...request, target, consistency, arguments: args, given };
-  // Without attempts there is nothing to go on from, and the trace begins with the first one.
+  // Without attempts there is nothing to continue from, and the trace begins with the first one.
   const { attempts = 0, failure, lostValidations } = segmentOf(run)?.retry ?? {};
   return {
     ...requestOf(context, segmentIdOfRun(run), bound, request.identity, nominalStartOf(run.saved)),

@@ -51,7 +51,7 @@ export const acceptedBefore = (invocation: InvocationId): Submission => ({
   isReplayed: true,
 });
 
-/** @param answer absent if the run goes on without its caller */
+/** @param answer absent if the run continues without its caller */
 export function submissionOf(id: InvocationId, answer: InvocationAnswer | undefined): Submission {
   if (answer === undefined) return { status: 'accepted', invocation: id };
   const isOwn = answer.invocation === id;
@@ -116,7 +116,7 @@ export class SynchronousCalls {
       if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
     });
     const answer = await pending;
-    // An accepted run that goes on after the call's time-out ends its masking itself.
+    // An accepted run that continues after the call's timeout ends its masking itself.
     if (answer === undefined || segmentOf(this.#accepted.table.get(id)) === undefined)
       masking.endRun(id);
     stopListening?.();
@@ -157,10 +157,10 @@ export class SynchronousCalls {
         while (table.isBusy(id) && table.get(id) === undefined)
           await table.withRun(id, async () => 0);
         const run = table.get(id);
-        const mayGoOn =
+        const mayContinue =
           run !== undefined && isOpenTimeOut(reply) && reply.invocation === id && !hasStreamed;
         // The run must know what the call has sent, or it would send that again unmarked.
-        if (mayGoOn && (await facts?.adopt(id, records)) !== false) {
+        if (mayContinue && (await facts?.adopt(id, records)) !== false) {
           // A free key would let a repeat start a second run beside this one.
           if (isKeyFree) await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
           void this.#accepted.answer(run, reply, 'call-timed-out');

@@ -9,7 +9,7 @@ import type { Concern } from '../protocol/accepted-records.ts';
 const isSameEntry = (a: Concern, b: Concern): boolean =>
   a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
 
-/** @param hasLostCase its message may name a request that needs nobody any more */
+/** @param hasLostCase its message may name a request that needs no action any more */
 function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
   const known = new Set(before.cases);
   const newCases = (added.cases ?? []).filter((one) => !known.has(one));
@@ -29,7 +29,7 @@ function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern 
 
 /**
  * A run has one entry for each type and host. A new case reopens its entry, and one without a case left goes.
- * @param withdrawn the ids of cases that need nobody any more
+ * @param withdrawn the ids of cases that need no action any more
  */
 export function withConcerns(
   before: readonly Concern[],

@@ -1,5 +1,5 @@
 /**
- * Notes why a run needs a person, whatever becomes of it (docs/internals/runs.md#concerns). Any machine
+ * Notes why a run needs attention, whatever becomes of it (docs/internals/runs.md#concerns). Any machine
  * reports a concern, and the controller keeps it beside the run.
  */
 import { groupNodeOf } from '@stormglass/contract';
@@ -121,7 +121,7 @@ export class Concerns {
     }
   }
 
-  /** Keeps the values of secrets out of a text for a concern of this run. */
+  /** Keeps the values of secrets out of a string for a concern of this run. */
   masked(id: InvocationId, text: string): string {
     return String(JSON.parse(this.#deps.masking.inJson(id, JSON.stringify(text))));
   }
@@ -192,7 +192,7 @@ export class Concerns {
   }
 
   /**
-   * Calls `then` once the accepted run's marks are durable: at once without any, never if the term ends
+   * Calls `then` once the accepted run's marks are durable: immediately without any, never if the term ends
    * first.
    */
   afterMarks(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {

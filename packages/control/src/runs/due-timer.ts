@@ -53,7 +53,7 @@ export class DueTimer {
 
   /** Call once the index has a run under this time. */
   note(dueMs: number, line: string): void {
-    // A look that is under way may pass this time without having seen the run.
+    // A look that is in progress may pass this time without having seen the run.
     if (this.#isWaking || dueMs <= (this.#passed?.dueMs ?? -1)) this.#behind.add(line);
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;

@@ -56,12 +56,12 @@ async function withRefusedMark(afterMs: number) {
 }
 
 test.each([
-  ['goes on', 1_000, (same) => same],
+  ['continues', 1_000, (same) => same],
   ['dies before the history has the run', 10, crashAndStart],
   ['dies when the history has the run', 1_000, crashAndStart],
-])('a refused mark becomes a concern if the controller %s', async (_name, afterMs, goOn) => {
+])('a refused mark becomes a concern if the controller %s', async (_name, afterMs, proceed) => {
   const { server, id } = await withRefusedMark(afterMs);
-  const next = await goOn(server);
+  const next = await proceed(server);
   await next.clock.advance(20_000);
   expect((await next.runs.find(id)).concerns).toMatchObject([{ type: 'repeated-request' }]);
   expect(await queueOf(next)).toEqual([]);
@@ -116,7 +116,7 @@ test("a failure that its scheduler has told just before a crash keeps its node a
 const PLANNED = { type: 'function-failed', detail: 'Planned.' } as const;
 const REFUSED = { refusal: 'result-not-kept', wasCutOff: true };
 
-/** Cancels a failed run whose function has got a handler with the port `requests` only afterwards. */
+/** Cancels a failed run whose function now has a handler with the port `requests` only afterwards. */
 async function cancelWithLaterHandler({ catalog, cluster, runs }: MemoryServer, id: string) {
   await putFunction(catalog, 'undo', ['requests']);
   await catalog.putFunction({ ...catalog.functions.find('f'), onFailure: { function: 'undo' } });
@@ -135,7 +135,7 @@ test.each([
     crashAndStart,
     { wasCutOff: false },
   ],
-])('a later handler gets %s', async (_name, hasSent, goOn, outcome) => {
+])('a later handler gets %s', async (_name, hasSent, proceed, outcome) => {
   const host = hostOf((_call, listener) =>
     listener.finished({ status: 'failed', failure: PLANNED }),
   );
@@ -143,7 +143,7 @@ test.each([
   vi.spyOn(server.invocations.accepted, 'hasSent').mockReturnValue(hasSent);
   const id = await accept(server);
   await server.clock.advance(10);
-  expect(await cancelWithLaterHandler(await goOn(server), id)).toEqual(outcome);
+  expect(await cancelWithLaterHandler(await proceed(server), id)).toEqual(outcome);
 });
 
 test('a later handler gets no requests from the trace of a failure that was recalled after a crash', async () => {

@@ -54,7 +54,7 @@ test.each([
   },
 );
 
-test('[SVC21] a new controller awaits a run under way whose arguments no longer fit', async () => {
+test('[SVC21] a new controller awaits a run in progress whose arguments no longer fit', async () => {
   const restarts = await startWithoutWorkers();
   const first = await makeTestService(restarts);
   const submitted = await first.service.submit(requestFor('one'), acceptedIdentity('i'), true);

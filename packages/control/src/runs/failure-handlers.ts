@@ -120,7 +120,7 @@ export class FailureHandlers {
 
   /**
    * Whether nobody takes the open requests of a run on. A failed run without a handler is in *To do*, for its
-   * retry, unless its failure needs nobody.
+   * retry, unless its failure needs no action.
    */
   leavesRequests(
     request: Parameters<FailureHandlers['requestLogOf']>[0],
@@ -178,7 +178,7 @@ export class FailureHandlers {
       requestLog: this.requestLogAfter(run, committed ?? answer),
     };
     const isRefused = isRefusal(answer) && segmentOf(run)?.isTakenOver !== true;
-    // A retry goes on with another's work, and nobody hears of the refusal of a triggered run.
+    // A retry continues with another's work, and nobody hears of the refusal of a triggered run.
     if ((related?.retryOf ?? trigger ?? note) === undefined && isRefused) return undefined;
     const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
     return (

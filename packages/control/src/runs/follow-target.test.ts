@@ -1,4 +1,4 @@
-// The version with which a run goes on after a fault, if its calls have sent requests.
+// The version with which a run continues after a fault, if its calls have sent requests.
 import { expect, test } from 'vitest';
 import { startMemoryServer } from '../memory/memory-server.ts';
 import { putFunction, testOptions } from '../testkit/test-server.ts';

@@ -64,7 +64,7 @@ export class Holds {
     return this.#table.onChange(listener);
   }
 
-  /** That of the whole space comes first. */
+  /** The hold of the whole space comes first. */
   all(): readonly Hold[] {
     return this.#table.sorted().map(([, hold]) => hold);
   }

@@ -116,9 +116,9 @@ const NOT_COUNTING: Failure = {
   type: 'unavailable',
   detail: 'Only the controller takes a run that has limits. Try again.',
 };
-const UNDER_WAY: Failure = {
+const IN_PROGRESS: Failure = {
   type: 'unavailable',
-  detail: 'An equal request is under way. Try again.',
+  detail: 'An equal request is in flight. Try again.',
 };
 
 const isKeptBack = (run: Run | undefined): boolean =>
@@ -154,7 +154,7 @@ export class InvocationService {
     return this.#deps.scopeOfCalls;
   }
 
-  /** The synchronous calls under way on this machine. */
+  /** The synchronous calls in progress on this machine. */
   get calls(): readonly InvocationId[] {
     return this.#calls.ids;
   }
@@ -276,7 +276,7 @@ export class InvocationService {
     }));
   }
 
-  /** Those of the ids that belong to runs which have ended, or are in the queue. */
+  /** The ids that belong to runs which have ended, or are in the queue. */
   async known(ids: readonly InvocationId[]): Promise<ReadonlySet<InvocationId>> {
     // Taken first, because a run leaves the memory for the history.
     const inMemory = ids.filter((id) => this.#isInMemory(id));
@@ -330,9 +330,9 @@ export class InvocationService {
     return run && segmentOf(run) ? this.#recordOf(run) : this.#records.find(id);
   }
 
-  /** Newest first. @param select chooses among the accepted runs under way, whose records are costly */
+  /** Newest first. @param select chooses among the accepted runs in progress, whose records are costly */
   all(select = (runs: readonly Run[]) => runs): readonly InvocationRecord[] {
-    const accepted = select(this.#underWay()).map((run) => this.#recordOf(run));
+    const accepted = select(this.#inProgress()).map((run) => this.#recordOf(run));
     return [...accepted, ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
   }
 
@@ -391,7 +391,7 @@ export class InvocationService {
         }
       }
       const mayWait = this.#mayWait(bound.value);
-      // A retry is saved also if its caller waits, so that a crash cannot lead to a second one.
+      // A retry is saved even if its caller waits, so that a crash cannot lead to a second one.
       const isAccepted = isAsync || mayWait || bound.value.related?.retryOf !== undefined;
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return this.#counted(bound.value, options, fail(refusal));
@@ -500,7 +500,7 @@ export class InvocationService {
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const bySla = savedWith === undefined && draft === undefined && refusalBySla?.(nameOf(target));
     if (bySla) return bySla;
-    if (this.#isLimited && this.#countUnderWay() > SPACE_LIMITS.waitingRuns)
+    if (this.#isLimited && this.#countInProgress() > SPACE_LIMITS.waitingRuns)
       return spaceFull('runs');
     if (!isAccepted) return undefined;
     if (mayWait && !accepted.isLeading) return NOT_LEADING;
@@ -526,7 +526,7 @@ export class InvocationService {
     const { startAtMs, arguments: args, given } = request;
     const saved = savedOf(this.#deps.masking, request, arrival, identity);
     const segment = { ...NEW_SEGMENT, values: { arguments: args, given } };
-    // What the history must not keep has to be known also after a restart, and only `waiting` has it.
+    // What the history must not keep has to be known even after a restart, and only `waiting` has it.
     if (!mayWait && unrecorded === undefined)
       return { saved, program, firstBlock, state: { status: 'queued', segment } };
     const waiting = {
@@ -571,10 +571,12 @@ export class InvocationService {
       : acceptedBefore(answer.invocation);
   }
 
-  /** A request for a 202 learns of the accepted run that has gone on after the time-out of a call, if any. */
+  /**
+   * A request for a 202 learns of the accepted run that has continued after the timeout of a call, if any.
+   */
   async #replayAfter(timeOut: InvocationAnswer, first: RequestIdentity): Promise<Submission> {
     const { key } = identityAfterTimeOut(first);
-    const run = this.#underWay().find(({ saved }) =>
+    const run = this.#inProgress().find(({ saved }) =>
       [first.key, key].includes(saved.request?.identity.key ?? ''),
     );
     if (run !== undefined) return acceptedBefore(run.saved.id);
@@ -595,7 +597,7 @@ export class InvocationService {
       const segment = { ...NEW_SEGMENT, ...segmentOf(run), machine: HERE };
       await this.accepted.accept({ ...run, state: { status: 'running', segment } });
       if (this.#records.find(id) === call) this.#records.delete(id);
-    } else if (!(await this.#exists(id))) throw new StoreRefusal(UNDER_WAY);
+    } else if (!(await this.#exists(id))) throw new StoreRefusal(IN_PROGRESS);
     return acceptedBefore(id);
   }
 
@@ -609,11 +611,11 @@ export class InvocationService {
   }
 
   /** @param withUnsaved adds the runs that are being accepted */
-  #underWay(withUnsaved = false): readonly Run[] {
+  #inProgress(withUnsaved = false): readonly Run[] {
     return [...this.accepted.table.all(withUnsaved)].filter((run) => segmentOf(run) !== undefined);
   }
 
-  #countUnderWay(): number {
-    return this.#calls.size + new Set(this.#underWay(true).map(({ saved }) => saved.id)).size;
+  #countInProgress(): number {
+    return this.#calls.size + new Set(this.#inProgress(true).map(({ saved }) => saved.id)).size;
   }
 }

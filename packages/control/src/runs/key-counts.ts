@@ -38,7 +38,7 @@ function noteBegun(tally: Tally, key: string, wasStored: boolean): void {
 export class KeyCounts {
   readonly #cluster: Pick<ControlCluster, 'ownStore' | 'ports'>;
   readonly #tallies = new Map<string, Tally>();
-  /** By folder, the keys whose write is under way, and whether the store had them before. */
+  /** By folder, the keys whose write is in progress, and whether the store had them before. */
   readonly #writing = new Map<string, Map<string, boolean>>();
 
   constructor(cluster: Pick<ControlCluster, 'ownStore' | 'ports'>) {
@@ -56,7 +56,7 @@ export class KeyCounts {
     this.#tallies.set(folder, { count: 0, pass: undefined });
   }
 
-  /** Forgets the folder if it is known to be empty and has no write under way, and says so. */
+  /** Forgets the folder if it is known to be empty and has no write in progress, and says so. */
   dropIfEmpty(folder: string): boolean {
     const tally = this.#tallies.get(folder);
     const isEmpty = tally?.count === 0 && tally.pass === undefined && !this.#writing.has(folder);

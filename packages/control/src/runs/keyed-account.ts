@@ -1,6 +1,6 @@
 /**
- * The controller's side of the judge (docs/internals/runs.md#accounting): it reads a segment's records at a
- * checkpoint, or at an end that no scheduler has told.
+ * The controller's side of the repeat guard (docs/internals/runs.md#accounting): it reads a segment's records
+ * at a checkpoint, or at an end that no scheduler has told.
  */
 import type { InvocationId } from '@stormglass/core';
 import {

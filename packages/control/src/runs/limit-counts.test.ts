@@ -76,7 +76,7 @@ test('a rate holds in any period, counts a run once, and has a timer only while 
 
 const EACH_SECOND = { runs: 1, perMs: 1_000 };
 
-test('at most so many run at once, and of the others the oldest that fits goes next', () => {
+test('at most so many run concurrently, and of the others the oldest that fits goes next', () => {
   const limits = [{ key: 'k', concurrent: 2 }, { concurrent: 3 }];
   const step = fc.oneof(fc.constantFrom('a', 'b', 'c'), fc.nat(9));
   const property = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
@@ -139,7 +139,7 @@ test('a clock that is set back lengthens no wait for a rate', () => {
   expect([at(2_999), at(3_000)]).toEqual(['', 'a3']);
 });
 
-test('new limits go on with the starts of the rate that has the same key, and at best the same period', () => {
+test('new limits continue with the starts of the rate that has the same key, and at best the same period', () => {
   const old = makeCounts([
     { key: 'k', concurrent: 9 },
     { key: 'k', runs: 9, perMs: 10 },

@@ -90,7 +90,7 @@ export class LimitCounts {
   #sweepAt = SWEPT_MIN;
   #isOpen = false;
 
-  /** @param before the counts of the limits that these replace, whose rates go on */
+  /** @param before the counts of the limits that these replace, whose rates continue */
   constructor(deps: CountsDependencies, limits: readonly RunLimit[], before?: LimitCounts) {
     this.#deps = deps;
     this.limits = limits;

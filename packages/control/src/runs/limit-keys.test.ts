@@ -46,6 +46,6 @@ test('a long value makes a short key, which still tells it from others', () => {
   expect([first === second, first.length < 300]).toEqual([false, true]);
 });
 
-test('a DAG whose node has got no arguments has no key', () => {
+test('a DAG whose node has received no arguments has no key', () => {
   expect(limitKeysOf([{ key: 'take.order' }], 'dag', new Map())).toEqual([undefined]);
 });

@@ -15,11 +15,11 @@ async function start(requestsOf = (_call: number): readonly CloudRequest[] => []
   let calls = 0;
   const host = hostOf((_call, listener) => {
     const value = (calls += 1);
-    const goOn = ([request, ...rest]: readonly CloudRequest[]): void =>
+    const proceed = ([request, ...rest]: readonly CloudRequest[]): void =>
       request === undefined
         ? listener.finished({ status: 'returned', value: `${value}` })
-        : listener.request(request, () => goOn(rest));
-    goOn(requestsOf(value));
+        : listener.request(request, () => proceed(rest));
+    proceed(requestsOf(value));
   });
   const server = await startMemoryServer({ ...testOptions(), clock, host, ...more });
   await putFunction(server.catalog, 'f');

@@ -47,7 +47,7 @@ export class OwnAnswers {
   /** Call when no stored record leads to the segment any more. */
   discard(segment: InvocationId): void {
     const { machines, gateway } = this.#cluster;
-    // In a cluster, a second run may be under way on another machine.
+    // In a cluster, a second run may be in progress on another machine.
     if (!machines.isAlone) return;
     const { key } = acceptedIdentity(segment);
     const state = this.#ofNotes.get(segment);

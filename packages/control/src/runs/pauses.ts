@@ -39,7 +39,7 @@ export function withFault(
 
 export const isGivenUp = ({ pausedMs }: Segment): boolean => pausedMs > PAUSED_MS_MAX;
 
-/** Each further try could send its requests anew. */
+/** Each further try could send its requests again. */
 export const hasLostTooOften = ({ retry }: Segment): boolean =>
   (retry?.lostValidations ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
 

@@ -1,7 +1,7 @@
 /**
  * Fits a retry or a move to a DAG whose nodes have changed (docs/reference/waits.md#a-retry-after-a-change).
- * A node that has committed or sent keeps its outcomes and keys under a new path, and is never called anew by
- * accident.
+ * A node that has committed or sent keeps its outcomes and keys under a new path, and is never called again
+ * by accident.
  */
 import type { Rerun } from '@stormglass/contract';
 import {

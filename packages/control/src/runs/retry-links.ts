@@ -33,7 +33,7 @@ const SEQUEL: Codec<Sequel> = {
 };
 
 export class RetryLinks {
-  /** Those of the retried runs, and of the `cancelled` ones. */
+  /** The sequels of the retried runs, and of the `cancelled` ones. */
   readonly sequels: RunSideRecords<Sequel>;
   /** The runs that were cancelled after they had failed. */
   readonly cancelled: RunSideRecords<true>;

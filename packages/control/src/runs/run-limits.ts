@@ -1,7 +1,7 @@
 /**
  * The `limits` of a space's functions and DAGs, in the controller's memory
  * (docs/internals/runs.md#run-limits). The counts follow the table of runs, as the queue does, so they
- * can be made anew from it at any time.
+ * can be made from scratch from it at any time.
  */
 import type { HeldBy } from '@stormglass/contract';
 import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@stormglass/core';
@@ -208,8 +208,8 @@ export class RunLimits {
   }
 
   /**
-   * A limit of one at a time for each name, for work that is no run yet. `work` begins at once if the name is
-   * free, and is told otherwise.
+   * A limit of one at a time for each name, for work that is no run yet. `work` begins immediately if the
+   * name is free, and is told otherwise.
    */
   async inTurn(name: string, work: (hasWaited: boolean) => Promise<unknown>): Promise<void> {
     this.#lastTurn += 1;

@@ -58,7 +58,7 @@ export function withRunName<T extends Request>(catalog: Catalog, request: T): T 
   if (name !== undefined) return { ...request, name };
   const warning =
     `This run has no name, since "runName" finds none at ${path}. ` +
-    `A name is a text of up to ${RUN_NAME_LENGTH_MAX} characters, or a number.`;
+    `A name is a string of up to ${RUN_NAME_LENGTH_MAX} characters, or a number.`;
   return { ...request, warnings: [...warnings, warning] };
 }
 

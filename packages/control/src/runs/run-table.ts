@@ -1,6 +1,6 @@
 /**
  * The only map of accepted runs. It takes one event of a run at a time, saves what `step` asks for, and then
- * acts. So of a resume, a time-out and a cancellation the first that is saved counts, and no client sees what
+ * acts. So of a resume, a timeout and a cancellation the first that is saved counts, and no client sees what
  * a crash could undo. A suspended run is here only while one of its events is handled.
  */
 import { InFlightMap, type InvocationId } from '@stormglass/core';
@@ -21,7 +21,7 @@ export type Take = (event: RunEvent) => Promise<Step>;
 interface Entry {
   /** `undefined` if the run is suspended, unknown, or not durable yet. */
   run: Run | undefined;
-  /** The run as the write that is under way will leave it. */
+  /** The run as the write that is in progress will leave it. */
   saving: Run | undefined;
   /** The last of the turns that have not ended. */
   turn: Promise<unknown> | undefined;
@@ -65,13 +65,13 @@ export class RunTable {
     return this.#entries.get(id)?.run;
   }
 
-  /** Whether the run is here, or has a turn under way. */
+  /** Whether the run is here, or has a turn in progress. */
   isBusy(id: InvocationId): boolean {
     const entry = this.#entries.get(id);
     return (entry?.run ?? entry?.turn) !== undefined;
   }
 
-  /** The runs that are not suspended. @param withUnsaved adds what their writes under way make of them */
+  /** The runs that are not suspended. @param withUnsaved adds what their writes in progress make of them */
   *all(withUnsaved = false): Generator<Run, undefined> {
     for (const { run, saving } of this.#entries.values()) {
       if (run !== undefined) yield run;
@@ -140,7 +140,7 @@ export class RunTable {
     };
   }
 
-  /** Resolves when the segment under way has ended, or without an answer when the term has. */
+  /** Resolves when the segment in progress has ended, or without an answer when the term has. */
   whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
     const entry = this.#entries.get(id);
     if (entry === undefined || segmentOf(entry.run) === undefined) return undefined;
@@ -181,7 +181,7 @@ export class RunTable {
     const entry = this.#entryOf(id);
     const previous = entry.turn;
     const { promise: turn, resolve } = Promise.withResolvers<void>();
-    // Set before the work begins, which may ask for the next turn at once.
+    // Set before the work begins, which may ask for the next turn immediately.
     entry.turn = turn;
     const done = previous === undefined ? work(entry) : previous.then(() => work(entry));
     const release = (): void => {

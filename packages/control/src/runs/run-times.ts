@@ -12,7 +12,7 @@ export function timesAfter(
   nowMs: number,
   hasCheckpoint: boolean,
 ): AcceptedInvocation['times'] {
-  // A run that is cancelled while it is suspended has no segment under way.
+  // A run that is cancelled while it is suspended has no segment in progress.
   if (waiting?.dueMs !== undefined) return times;
   const isFirst = waiting === undefined || waiting.segment === 1;
   const dueAtMs = isFirst ? (waiting?.startAtMs ?? startedAtMs) : waiting.segmentAtMs;

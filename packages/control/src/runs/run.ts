@@ -13,7 +13,7 @@ import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import type { Retry } from '../protocol/run-record.ts';
 
-/** The segment that is under way. None of this is saved, so a new controller begins it anew. */
+/** The segment that is in progress. None of this is saved, so a new controller begins it again. */
 export interface Segment {
   /** The request's values as they came. The saved ones are sealed, and a secret may change meanwhile. */
   readonly values?: Pick<InvocationRequest, 'arguments' | 'given'> | undefined;
@@ -25,7 +25,7 @@ export interface Segment {
   readonly isRepeated: boolean;
   /** An earlier controller has had it, and may have seen attempts that this one cannot count. */
   readonly isTakenOver?: boolean | undefined;
-  /** Its answer is the time-out of the synchronous call that it began as. */
+  /** Its answer is the timeout of the synchronous call that it began as. */
   readonly isOfCall?: boolean | undefined;
   readonly isCancelled: boolean;
   /** The run that has called `cloud.cancel`. */

@@ -120,7 +120,7 @@ test('each way into the queue leads past the limits', () => {
     expect([name, outline(STATES[name], event, full)]).toEqual([name, expected]);
 });
 
-test('a hold stops each way into the queue, and each time-out', () => {
+test('a hold stops each way into the queue, and each timeout', () => {
   const holding = { ...now, nowMs: NOW + 9, isOnHold: () => true };
   const onHold = waiting({ status: 'on-hold', segment: SEGMENT });
   for (const [run, event, expected] of [
@@ -225,7 +225,7 @@ test('a wait times out at its time and not before, and is on record with that ti
   });
 });
 
-test('a run whose line is crowded stays suspended, and is due at once', () => {
+test('a run whose line is crowded stays suspended, and is due immediately', () => {
   const crowded = { ...now, hasRoom: () => false };
   const { run } = step(waiting({ status: 'suspended' }), resumed(), crowded);
   expect(run).toMatchObject({ state: { status: 'suspended' }, saved: { waiting: { dueMs: NOW } } });
@@ -303,7 +303,7 @@ test.each([
   },
 );
 
-test('[SHIELD1] a shielded segment that is cancelled goes on after a fault, and ends at its checkpoint', () => {
+test('[SHIELD1] a shielded segment that is cancelled continues after a fault, and ends at its checkpoint', () => {
   const shielded = { ...now, isShielded: () => true, settingsOf: () => ({}) };
   for (const status of ['held', 'queued', 'paused']) {
     expect(outline(STATES[status], CANCELLED, shielded)).toMatch(
@@ -321,7 +321,7 @@ test('[SHIELD1] a shielded segment that is cancelled goes on after a fault, and 
 describe('the controller tells the end of a run that it has taken over', () => {
   const takenOver = makeRun({ status: 'recalling', segment: { ...SEGMENT, isTakenOver: true } });
 
-  test('and cancels in the queue, since it may have sent requests', () => {
+  test('when it cancels the run in the queue, since the run may have sent requests', () => {
     const { effects } = after(takenOver, { type: 'recalled', answer: undefined }, CANCELLED);
     expect(effects).toMatchObject([{ type: 'end', isUnreported: true }]);
     expect(after(makeRun(QUEUED), CANCELLED).effects).toMatchObject([{ isUnreported: false }]);

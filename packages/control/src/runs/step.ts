@@ -109,7 +109,7 @@ export type RunEvent =
   | { readonly type: 'answered'; readonly answer: InvocationAnswer }
   /** The synchronous call that the run began as has timed out, and its requests are saved. */
   | { readonly type: 'call-timed-out'; readonly answer: InvocationAnswer }
-  /** The machine that has got the segment has found its answer in storage. */
+  /** The machine that has received the segment has found its answer in storage. */
   | { readonly type: 'recalled-by-machine'; readonly answer: InvocationAnswer }
   /** With `isUnsure`, storage could not be asked. */
   | {
@@ -118,7 +118,7 @@ export type RunEvent =
       readonly isUnsure?: boolean;
     }
   | { readonly type: 'due' }
-  /** The run has got its place under its limits, or those have changed. */
+  /** The run has been given its place under its limits, or those have changed. */
   | { readonly type: 'limited' }
   /** A hold has ended, which may have been the run's last. */
   | { readonly type: 'released' }
@@ -131,7 +131,7 @@ export type RunEvent =
       /** Set if the path names no round. */
       readonly early?: EarlyRule | undefined;
     }
-  /** The run goes on with these versions. `fitted` was made from the run as it is in this turn. */
+  /** The run continues with these versions. `fitted` was made from the run as it is in this turn. */
   | {
       readonly type: 'moved';
       readonly target: InvocationTarget;
@@ -173,10 +173,12 @@ export type Write =
 export type Effect =
   | { readonly type: 'cancel'; readonly machine: MachinePeer }
   | { readonly type: 'recall' }
-  /** The run has got another identity, so the duplicates that wait for its first one get their answer. */
+  /**
+   * The run has been given another identity, so the duplicates that wait for its first one get their answer.
+   */
   | { readonly type: 'unlock' }
   | { readonly type: 'handle'; readonly handler: Run }
-  /** The notice of a failure that needs a person is durable. */
+  /** The notice of a failure that needs attention is durable. */
   | { readonly type: 'tell'; readonly notice: SavedNotice }
   /** Asks for the event `due`. */
   | { readonly type: 'wake'; readonly inMs: number }
@@ -190,7 +192,7 @@ export type Effect =
       readonly first: InvocationAnswer | undefined;
       /** No scheduler has reported this end to the trace. */
       readonly isUnreported: boolean;
-      /** The answer of a cancelled segment that has committed a checkpoint. A retry goes on from there. */
+      /** The answer of a cancelled segment that has committed a checkpoint. A retry continues from there. */
       readonly committed?: InvocationAnswer | undefined;
       /** The last of the answer's `marks`, which are not among the run's entries yet. */
       readonly openMarks?: readonly RequestMark[];
@@ -541,7 +543,7 @@ function cancel(
   if (state.status === 'ended' || hasSavedCancellation(saved)) return { run: before };
   const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true, cancelledBy: caller };
   const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
-  // Only a run that may go on needs its cancellation saved: to a further segment, or behind a shield.
+  // Only a run that may continue needs its cancellation saved: to a further segment, or behind a shield.
   if (!isDurable || !isWaitingRun(saved)) {
     const unsaved = state.status === 'suspended' ? { run: before } : stopped(before);
     if (!isDurable || unsaved.write !== undefined || !mayBeShielded(before, now)) return unsaved;
@@ -667,8 +669,8 @@ function conclude(
 }
 
 /**
- * A synchronous call is excused less than an accepted run, so its time-out is not the outcome of a run with
- * its key. That key stays with the time-out, and the run goes on as after a fault, under another.
+ * A synchronous call is excused less than an accepted run, so its timeout is not the outcome of a run with
+ * its key. That key stays with the timeout, and the run continues as after a fault, under another.
  */
 function afterTimeOutOfCall(
   run: Run,
@@ -754,7 +756,7 @@ function passCheckpoint(
     given: left,
     kept,
   });
-  const { run: next, write, effects = [] } = goOn(run, after, now);
+  const { run: next, write, effects = [] } = proceed(run, after, now);
   return {
     run: next,
     write: { ...write, parts },
@@ -794,18 +796,18 @@ function resume(
   const ends = [end, ...rounds.map(([path]) => ({ ...end, node: path, request: undefined }))];
   if (state.status !== 'suspended')
     return { run: { ...run, saved: resumed }, write: { type: 'record', ends } };
-  const next = goOn(run, resumed, now);
+  const next = proceed(run, resumed, now);
   return { ...next, write: { ...next.write, ends: [...ends, ...(next.write.ends ?? [])] } };
 }
 
 function wake(run: Run, now: StepContext): Step {
   const { saved } = run;
-  const mayGoOn = now.hasRoom(lineOfRun(run)) && !now.isOnHold(run);
-  return isWaitingRun(saved) && mayGoOn ? goOn(run, saved, now) : { run };
+  const mayContinue = now.hasRoom(lineOfRun(run)) && !now.isOnHold(run);
+  return isWaitingRun(saved) && mayContinue ? proceed(run, saved, now) : { run };
 }
 
 /** Queues the next segment if a wait has ended and nothing keeps it back, and otherwise suspends the run. */
-function goOn(
+function proceed(
   run: Run,
   saved: WaitingRun,
   { nowMs, hasRoom, isOnHold }: StepContext,
@@ -817,7 +819,7 @@ function goOn(
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
   const resumed = next?.resumed ?? new Map<string, Resume>();
   const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
-  // An answer whose path names no round has to learn of the time-out too.
+  // An answer whose path names no round has to learn of the timeout too.
   const timedOut = waitsIn(progress.given)
     .filter(([node]) => resumed.get(node)?.by === 'timeout')
     .flatMap(([node, { untilMs, answer }]) =>
@@ -843,7 +845,7 @@ function hasValue(saved: WaitingRun): boolean {
   return kept.keys().some((node) => given.get(node)?.status === 'waiting');
 }
 
-/** A run that has a value for an open wait is due at once, and keeps its place among those that are. */
+/** A run that has a value for an open wait is due immediately, and keeps its place among those that are. */
 function suspended(run: Run, saved: WaitingRun, nowMs: number): Run {
   const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(progressOf(saved).given));
   const wasDue = run.state.status === 'suspended' && isWaitingRun(run.saved) && hasValue(run.saved);

@@ -1,5 +1,5 @@
 /**
- * Remembers for a week what has ended each wait, also after its run has ended. So a repeated resume gets its
+ * Remembers for a week what has ended each wait, even after its run has ended. So a repeated resume gets its
  * first answer, and a late one is told what came first. The runs that a request has chosen by their name are
  * kept as long.
  */
@@ -130,7 +130,7 @@ export class WaitEnds {
     return Math.floor(this.#nowMs() / DAY_MS);
   }
 
-  /** Today, without a jump of the clock that may be taken back. */
+  /** Today, without a jump of the clock that may be reverted. */
   #lastingDay(): number {
     return Math.floor(lastingMsOf(this.#cluster, this.#nowMs()) / DAY_MS);
   }

@@ -75,7 +75,7 @@ export function openWaitsOf(run: WaitingRun, masking: RunMasking, isShort: boole
   });
 }
 
-/** The waits that have got their value, while the segment that takes it has not begun. */
+/** The waits that have received their value, while the segment that takes it has not begun. */
 export function resumedWaitsOf(run: WaitingRun, masking: RunMasking): EndedWait[] {
   const { given, kept } = progressOf(run);
   return waitsIn(given).flatMap(([node, wait]) => {

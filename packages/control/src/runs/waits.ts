@@ -266,7 +266,7 @@ export class Waits {
     );
   }
 
-  /** The waits whose values the run has yet to go on with, as on hold. No trace has their ends so far. */
+  /** The waits whose values the run has yet to continue with, as on hold. No trace has their ends so far. */
   async resumedOf(id: InvocationId): Promise<readonly EndedWait[]> {
     const { table, store } = this.#runs;
     const resumed = await table.withRun(id, async (run) =>

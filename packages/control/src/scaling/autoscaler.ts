@@ -78,7 +78,7 @@ export class Autoscaler {
   readonly #guard = new SlaGuard();
   readonly #inTurn = oneAtATime();
   readonly #machines = new Map<MachineId, Pick<Report, 'threads' | 'pool'>>();
-  /** Those of the periods within the window of the peak, oldest first. */
+  /** The loads of the periods within the window of the peak, oldest first. */
   #loads: (Load & { readonly atMs: number })[] = [];
   #startedAtMs = 0;
   #epoch: number | undefined;

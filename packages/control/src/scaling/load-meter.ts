@@ -105,7 +105,7 @@ export class LoadMeter {
     return subject;
   }
 
-  /** Begins to count anew. */
+  /** Begins to count again. */
   take(): Pick<Report, 'calls' | 'workMs' | 'subjects'> {
     const subjects = Array.from(this.#subjects, ([of, { offered, refused, latencies }]) => ({
       of,

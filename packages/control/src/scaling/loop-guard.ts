@@ -29,7 +29,7 @@ export class LoopGuard {
     this.#queueMs = queueMs;
   }
 
-  /** Counts a call whose body has not been read yet. Returns whether it may go on. */
+  /** Counts a call whose body has not been read yet. Returns whether it may continue. */
   admit(target: string): boolean {
     if (this.#turnSinceMs === undefined) this.#beginTurn(this.#clock.nowMs());
     const taken = this.#taken.get(target) ?? 0;

@@ -35,7 +35,7 @@ export class ScalingPeers {
     return [this.#cluster.machines.self, ...this.#others()];
   }
 
-  /** A late report still reaches `take`, because its machine has begun to count anew. */
+  /** A late report still reaches `take`, because its machine has begun to count again. */
   async gather(take: (machine: MachineId, report: Report) => void): Promise<void> {
     const { machines, ports } = this.#cluster;
     const calls = this.#others().map(async (id) => {

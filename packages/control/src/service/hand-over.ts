@@ -4,7 +4,7 @@
  */
 import type { Machines } from '../ports/machines.ts';
 
-/** Whether another machine could begin a term at once. */
+/** Whether another machine could begin a term immediately. */
 export const hasSuccessor = (machines: Pick<Machines, 'self' | 'view'>): boolean =>
   machines
     .view()

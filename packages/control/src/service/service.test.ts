@@ -16,7 +16,7 @@ function makeServices() {
   return { list, steps, failing };
 }
 
-test('services start in order and stop in reverse, once, also if the stop comes during the start', async () => {
+test('services start in order and stop in reverse, once, even if the stop comes during the start', async () => {
   const { list, steps } = makeServices();
   await Promise.all([list.start(), list.stop(), list.stop(), list.start()]);
   expect(steps.join(', ')).toBe(
@@ -24,7 +24,7 @@ test('services start in order and stop in reverse, once, also if the stop comes 
   );
 });
 
-test('a start that has failed goes on with the service that has failed', async () => {
+test('a start that has failed continues with the service that has failed', async () => {
   const { list, steps, failing } = makeServices();
   failing.add('c');
   await expect(list.start()).rejects.toThrow('c');

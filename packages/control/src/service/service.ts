@@ -23,8 +23,8 @@ export class ServiceList implements Service {
   }
 
   /**
-   * Resolves when all have started. After a failure, another call goes on with the service that has failed.
-   * @param signal ends all services at once, as a crash does
+   * Resolves when all have started. After a failure, another call continues with the service that has failed.
+   * @param signal ends all services immediately, as a crash does
    */
   readonly start = (signal?: AbortSignal): Promise<void> => {
     signal?.addEventListener('abort', () => {
@@ -41,8 +41,8 @@ export class ServiceList implements Service {
   };
 
   /**
-   * Waits for a start that is under way. No service starts afterwards. After a failure, another
-   * call goes on with the service that has failed.
+   * Waits for a start that is in progress. No service starts afterwards. After a failure, another
+   * call continues with the service that has failed.
    */
   readonly stop = (): Promise<void> =>
     this.#inTurn(async () => {

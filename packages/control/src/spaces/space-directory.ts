@@ -47,7 +47,7 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
     this.#eraser = new SpaceEraser(cluster.ports, this.#erasing.signal);
   }
 
-  /** Starts `main` and loads the other records. Interrupted deletes go on in the background. */
+  /** Starts `main` and loads the other records. Interrupted deletes continue in the background. */
   async load(): Promise<void> {
     await this.main.resume();
     const range = { prefix: RECORD_PREFIX, limit: Number.MAX_SAFE_INTEGER };
@@ -128,7 +128,8 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
 
   /**
    * A personal space is abandoned when the last invited person in it has left. Its work stays for the owner
-   * until the class closes. It goes at once if it is empty, or if joining and leaving has piled up too many.
+   * until the class closes. It goes immediately if it is empty, or if joining and leaving has piled up too
+   * many.
    */
   readonly onPersonLeft = async ({ person, name }: PersonDetail): Promise<void> => {
     const isJoined = ({ record }: Space): boolean =>

@@ -25,7 +25,7 @@ export class SpaceEraser {
     this.#signal = signal;
   }
 
-  /** Ends the space's runs at once. Resolves after the first attempt, and never rejects. */
+  /** Ends the space's runs immediately. Resolves after the first attempt, and never rejects. */
   erase(space: SpaceLife<unknown>): Promise<void> {
     const tried = Promise.withResolvers<void>();
     const scope = { timers: this.#ports.timers, signal: this.#signal };

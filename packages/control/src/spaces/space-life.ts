@@ -122,7 +122,7 @@ export abstract class SpaceLife<Services> {
     await this.#managed?.stopSchedules();
     await cancelRuns();
     await Promise.allSettled(this.#uses);
-    // A request that was under way may have started another run.
+    // A request that was in flight may have started another run.
     await cancelRuns();
     await this.close();
   }

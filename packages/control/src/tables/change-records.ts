@@ -11,7 +11,7 @@ export const forgetIntent = z.object({
   keys: z.array(z.string()).readonly(),
   prefixes: z.array(z.string()).readonly(),
   runs: z.array(z.string()).readonly(),
-  /** Those of `runs` that have failed or were cancelled. */
+  /** The ids in `runs` that have failed or were cancelled. */
   failed: z.array(z.string()).readonly(),
 });
 export type ForgetIntent = z.infer<typeof forgetIntent>;
@@ -51,9 +51,9 @@ export const batchIntent = z.object({
   functions: z.array(change.extend({ before: storedFunction.optional() })),
   dags: z.array(change.extend({ before: storedDag.optional() })).optional(),
   keys: z.array(keyChange).readonly(),
-  /** One of the triggers. They are saved last and all at once, so they never need undoing. */
+  /** One of the triggers. They are saved last and atomically, so they never need undoing. */
   trigger: change.optional(),
-  /** A deploy goes on after its triggers, and lists them here instead. One without a digest is deleted. */
+  /** A deploy continues after its triggers, and lists them here instead. One without a digest is deleted. */
   triggers: z.array(change.extend({ before: triggerRecord.optional() })).optional(),
   /** The definitions that a deploy deletes, in that order. */
   deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),

@@ -160,7 +160,7 @@ export class Table<T> {
   }
 
   /**
-   * Saves the changes at once, and resolves when each machine has applied them or has ended. After a
+   * Saves the changes together, and resolves when each machine has applied them or has ended. After a
    * failure nothing has changed.
    * @param decide runs when the earlier changes are over, so what it reads in the table still holds
    */

@@ -1,6 +1,6 @@
 /**
  * A clock that only its test moves. Unlike the kit's `TestClock` it can jump, go back and show its timers, and
- * the work between timers goes on by itself.
+ * the work between timers continues by itself.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { MemoryClock } from '../memory/memory-server.ts';

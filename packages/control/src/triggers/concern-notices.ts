@@ -18,7 +18,7 @@ interface ConcernNoticesDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
-/** A next round often repeats a request at once, and nobody should be woken for that. */
+/** A next round often repeats a request immediately, and nobody should be woken for that. */
 const WITHDRAWAL_MS = 3_000;
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 60_000);
@@ -49,7 +49,7 @@ export class ConcernNotices {
     repeat(scope, () => findUnnotified().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
   }
 
-  /** Tells at the run's end. A run that goes on has a moment to withdraw a `repeated-request`. */
+  /** Tells at the run's end. A run that continues has a moment to withdraw a `repeated-request`. */
   #tellSoon(scope: Scope, id: InvocationId): void {
     const { runs, onBug } = this.#deps;
     if (scope.signal.aborted) return;

@@ -10,7 +10,7 @@ import type * as Croner from 'croner';
 export interface DueTimes {
   /** Set if the schedule is due only once. */
   readonly onlyMs?: number;
-  /** It names no times of day, so it goes on at once when the clock is set back. */
+  /** It names no times of day, so it continues immediately when the clock is set back. */
   readonly isInterval?: boolean;
   /** The first due time after `ms`, if there is one. */
   readonly after: (ms: number) => number | undefined;
@@ -76,7 +76,7 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   const wanted =
     'takes five fields (minute, hour, day, month, weekday), such as "0 7 * * 1-5"; ' +
     `got ${shown(pattern)}.`;
-  // The library would take a text with a colon for a single time.
+  // The library would take a string with a colon for a single time.
   if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
   const { Cron } = must(croner, 'the schedule has been prepared');
   const [minute = '', hour = '', day = '', , weekday = ''] = pattern.trim().split(/\s+/u);

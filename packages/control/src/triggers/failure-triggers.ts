@@ -51,7 +51,7 @@ interface FailureTriggersDependencies {
 
 interface Taken {
   readonly notice: FailureNotice;
-  /** Those of the saved notices that it stands for. */
+  /** The keys of the saved notices that it stands for. */
   readonly keys: string[];
 }
 
@@ -178,7 +178,7 @@ export class FailureTriggers {
     this.#taken.set(name, { notice: { ...notice, count }, keys: all });
   }
 
-  /** One piece of work is under way at a time, so a count does not change while its run is accepted. */
+  /** One piece of work is in progress at a time, so a count does not change while its run is accepted. */
   #workSoon(): void {
     this.#isWanted = true;
     if (this.#working !== undefined || this.#taken.size + this.#groups.size === 0) return;
@@ -282,7 +282,7 @@ export class FailureTriggers {
     const unused: string[] = [];
     for (const [key, { untold, last }] of this.#groups.entries()) {
       const isOver =
-        untold === undefined && !this.#isRecent(last) && !(await this.#isUnderWay(last));
+        untold === undefined && !this.#isRecent(last) && !(await this.#isInProgress(last));
       if (isOver || !enabled.has(triggerIn(key))) unused.push(key);
     }
     await this.#groups.delete(unused);
@@ -294,7 +294,7 @@ export class FailureTriggers {
   }
 
   /** If the run has not ended, its end brings the next look. */
-  async #isUnderWay(last: NotifiedGroup['last']): Promise<boolean> {
+  async #isInProgress(last: NotifiedGroup['last']): Promise<boolean> {
     const { invocations } = this.#deps;
     if (last === undefined) return false;
     const { invocation: id } = last;
@@ -323,7 +323,8 @@ export class FailureTriggers {
     for (const [key, group] of own().toSorted(([, a], [, b]) => a.sinceMs - b.sinceMs)) {
       if (room <= 0 || signal.aborted) break;
       const { untold, last } = group;
-      if (untold === undefined || this.#isRecent(last) || (await this.#isUnderWay(last))) continue;
+      if (untold === undefined || this.#isRecent(last) || (await this.#isInProgress(last)))
+        continue;
       if (!(await this.#run(trigger, key, untold))) return cluster.ports.nowMs() + REFUSED_MS;
       room -= 1;
     }

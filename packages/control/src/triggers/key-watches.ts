@@ -38,7 +38,7 @@ export class KeyWatches {
   }
 
   /**
-   * Sets the watches to those of the saved triggers, after the changes under way.
+   * Sets the watches to those of the saved triggers, after the changes in progress.
    * @param term nothing is sent once it has ended, since the space may be deleted
    */
   trim(term: AbortSignal): void {

@@ -3,7 +3,7 @@
  * three others grow to millions, so the runs that repeat a trigger or a target of their own lineage are
  * counted, for each first cause. A job that divides itself looks like a loop, and so is only slowed at first.
  *
- * The counts are only in memory. A new controller counts anew, from the lineages that the queued runs have.
+ * The counts are only in memory. A new controller counts again, from the lineages that the queued runs have.
  */
 import { type Failure, type InvocationId, segmentOfId, START_LIMITS } from '@stormglass/core';
 import type { ChangeNote, StartNote } from '@stormglass/runtime';

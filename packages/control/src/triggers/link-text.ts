@@ -1,5 +1,5 @@
 /**
- * Finds the signatures of resume links in a text, by their shape alone.
+ * Finds the signatures of resume links in a string, by their shape alone.
  */
 import { RESUME_SEGMENT } from './path-pattern.ts';
 

@@ -110,7 +110,7 @@ function isTooLarge(args: ArgumentMap): boolean {
   return false;
 }
 
-/** A caller's value is always data, also if it looks like `{"$ref": key}`. */
+/** A caller's value is always data, even if it looks like `{"$ref": key}`. */
 export function fillPorts(
   { target, ports }: OpenPorts,
   valueOf: PortValues,

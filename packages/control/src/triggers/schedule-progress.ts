@@ -5,7 +5,7 @@
 import type { Mark } from '../tables/records.ts';
 import type { DueTimes } from './due-times.ts';
 
-/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
+/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts immediately. */
 export const SET_BACK_MS_MAX = 3 * 3_600_000;
 /** Older ones are left to the idempotency records of their runs. */
 const SPANS_MAX = 8;

@@ -246,7 +246,7 @@ test('a due time that the disk refuses is tried again', async () => {
   expect(await server.visit(1.2)).toEqual([1]);
 });
 
-test('after a long set-back no time runs again, also after a restart', async () => {
+test('after a long set-back no time runs again, even after a restart', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);
   await server.visit(1, 2, 3, 4, 5, 6, 7, 8, 1.5);
@@ -256,7 +256,7 @@ test('after a long set-back no time runs again, also after a restart', async () 
   expect(await again.visit(2, 3, 8.5, 9)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
 });
 
-test('a schedule goes on at once when a jump ahead is taken back, and leaves out what has run', async () => {
+test('a schedule continues immediately when a jump ahead is reverted, and leaves out what has run', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);
   await server.visit(1, 2, 9, 10, 2.5);

@@ -2,7 +2,7 @@
  * Starts the runs of a space's schedules. Only the controller does that.
  *
  * A due time's mark and the durable queue's record of its run are saved in one write. So a crash leaves both
- * or neither, and no due time runs twice, also when its idempotency record has long expired.
+ * or neither, and no due time runs twice, even when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -90,7 +90,7 @@ export class Schedules implements ScheduleHooks {
   readonly #leaps = new Map<string, Leap>();
   /** The ends of runs that a due time waits for. */
   readonly #awaited = new WeakSet<Promise<unknown>>();
-  /** Those of them that were seen to wait in the queue, or for another try. */
+  /** The runs that were seen to wait in the queue, or for another try. */
   readonly #heldUp = new WeakSet<Promise<unknown>>();
   readonly #ports: ControlPorts;
   /** Set by `start`. */
@@ -298,15 +298,15 @@ export class Schedules implements ScheduleHooks {
     const { id } = plan.trigger;
     const nowUs = this.#ports.clock.nowUs();
     const leaptFromMs = this.#recentLeapOf(id)?.fromMs ?? Infinity;
-    const isTakenBack = leaptFromMs - nowMs <= CLOCK_JUMP_WAIT_MS;
+    const isReverted = leaptFromMs - nowMs <= CLOCK_JUMP_WAIT_MS;
     const isRare = intervalAt(plan.times, plan.nextMs) > CLOCK_JUMP_WAIT_MS;
     plan.setBackSinceUs ??= nowUs;
-    if (isRare && !isTakenBack && nowUs - plan.setBackSinceUs < CLOCK_JUMP_WAIT_MS * 1_000)
+    if (isRare && !isReverted && nowUs - plan.setBackSinceUs < CLOCK_JUMP_WAIT_MS * 1_000)
       return undefined;
     this.#slowRuns.delete(id);
     this.#leaps.delete(id);
     // It catches up on a time that has come during the jump.
-    const toMs = isRare && isTakenBack ? leaptFromMs : nowMs;
+    const toMs = isRare && isReverted ? leaptFromMs : nowMs;
     return this.#pass(plan, toMs, { progress: movedTo(this.#progressOf(plan.trigger), toMs) });
   }
 

@@ -40,7 +40,7 @@ type Try = Outcome | 'unknown' | 'unordered' | undefined;
 
 /**
  * For each run that a signal names, the run of its family that it has cancelled. A retry of that one comes
- * after the signal, and goes on.
+ * after the signal, and continues.
  */
 type Cancelled = Map<InvocationId, InvocationId>;
 
@@ -49,7 +49,7 @@ type Resume = NonNullable<SignalNote['resume']>;
 /** The reasons for which a resume puts its sender into *To do*. Edition 2027 has exactly these. */
 export const missedResumeReasons = [
   'several runs have this name',
-  'no run with this name was under way',
+  'no run with this name was in progress',
   'the run has no such wait',
   'the run had ended',
   'the wait does not take this value',
@@ -83,7 +83,7 @@ export class Signals {
   readonly #named: NamedRuns;
   readonly #lines: SignalLines;
   readonly #tries = new Set<Promise<unknown>>();
-  /** The resumes under way, each with its sender. */
+  /** The resumes in progress, each with its sender. */
   readonly #resumes = new Map<Promise<unknown>, InvocationId>();
 
   constructor(deps: SignalsDependencies) {
@@ -120,7 +120,7 @@ export class Signals {
   }
 
   /**
-   * Resolves after the first try at the latest. The rest goes on beside the delivery of notes, since the
+   * Resolves after the first try at the latest. The rest continues beside the delivery of notes, since the
    * signal may wait for a start that comes later.
    */
   async take(scope: Scope, note: SignalNote, onDone: () => void): Promise<void> {
@@ -203,7 +203,7 @@ export class Signals {
     if (typeof outcome !== 'object' || outcome.missed === undefined || !hasNoRun) return outcome;
     const earlier = await this.#named.resumedRunAt(address, resume.node);
     if (earlier === undefined)
-      await this.#addConcern(note, resume.node, 'no run with this name was under way');
+      await this.#addConcern(note, resume.node, 'no run with this name was in progress');
     return earlier === undefined || run.ok
       ? outcome
       : this.#asDuplicate(earlier, resume, outcome.missed);
@@ -323,7 +323,7 @@ export class Signals {
     const id =
       cancelled.get(named) ?? (await invocations.accepted.store.retries.familyFrom(named))[0];
     const run = await runs.find(id);
-    // Without a history, a cancelled run may be forgotten at once.
+    // Without a history, a cancelled run may be forgotten immediately.
     if (run === undefined) return cancelled.has(named) ? {} : 'unknown';
     if (run.status === 'cancelled' && (run.retriedBy === undefined || id === cancelled.get(named)))
       return {};

@@ -17,7 +17,7 @@ const canRead = async (store: Pick<Store, 'load'>): Promise<boolean> =>
 const areAllTrue = async (answers: readonly Promise<boolean | undefined>[]): Promise<boolean> =>
   (await Promise.all(answers)).every((answer) => answer === true);
 
-/** Asks without a time-out, since the wait for an answer is the stall that is measured. */
+/** Asks without a timeout, since the wait for an answer is the stall that is measured. */
 const askOthers = (
   { view, self, calls }: Machines,
   question: typeof PROBE,

@@ -315,7 +315,7 @@ export class Triggers {
     const { nowMs, random } = this.#deps.cluster.ports;
     const { name, http, schedule, key, failure, consistency, enabled = true } = body;
     const before = this.get(name);
-    const goesOn =
+    const continues =
       before?.enabled === true &&
       canonicalJson(before.schedule ?? null) === canonicalJson(schedule ?? null);
     return {
@@ -323,7 +323,7 @@ export class Triggers {
       id: before?.id ?? formerId ?? newId(random),
       nonce: newNonce(random),
       savedAtMs: nowMs(),
-      dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
+      dueAfterMs: schedule && (continues ? before.dueAfterMs : nowMs()),
       target: must(this.#referenceTo(body), 'it was checked'),
       http,
       schedule,

@@ -64,7 +64,7 @@ export const cloudMembers = {
   put: {
     type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>',
     description:
-      'Writes. Visible to this session at once, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it. With ttlMs this version is deleted after so many milliseconds.',
+      'Writes. Visible to this session immediately, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it. With ttlMs this version is deleted after so many milliseconds.',
     example: "await cloud.put('user:ann', { city: 'Oslo' })",
     request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },

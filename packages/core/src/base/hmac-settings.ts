@@ -64,7 +64,7 @@ const ALWAYS_PLAIN = /^[\w.-]+$/u;
 /**
  * The data of `cloud.hmac` with the values of the secrets whose placeholders it has, or the message of the
  * error.
- * @param valueOf `undefined` for a text that only has the form of a placeholder
+ * @param valueOf `undefined` for a string that only has the form of a placeholder
  */
 export function hmacData(
   given: string,

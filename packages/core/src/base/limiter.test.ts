@@ -18,7 +18,7 @@ test('a task waits for the one before it, and runs although that one fails', asy
   expect(await results).toMatchObject([{ reason: 'no' }, { value: 3 }]);
 });
 
-/** `entered` gives the names of those who have got a place so far, in that order. */
+/** `entered` gives the names of those who have received a place so far, in that order. */
 function usersOf(limiter: Limiter) {
   const names: string[] = [];
   return {

@@ -30,7 +30,7 @@ export const replacePlaceholders = (
     replace(placeholder, unescapedName(name)),
   );
 
-/** The name in the first placeholder of a text. Its last digits may be lost, as by decoding base64. */
+/** The name in the first placeholder of a string. Its last digits may be lost, as by decoding base64. */
 export function secretNamedIn(text: string): string | undefined {
   const name = /secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{30}/u.exec(text)?.[1];
   return name === undefined ? undefined : unescapedName(name);

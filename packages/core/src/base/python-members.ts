@@ -49,7 +49,7 @@ export const pythonCloudMembers = {
     name: 'put',
     type: '(key: str, value: Any, *, ttl_ms: float | None = None) -> None',
     description:
-      'Writes. Visible to this session at once, to others when the invocation commits. With ttl_ms this version is deleted after so many milliseconds.',
+      'Writes. Visible to this session immediately, to others when the invocation commits. With ttl_ms this version is deleted after so many milliseconds.',
     example: 'cloud.put("user:ann", {"city": "Oslo"})',
   },
   update: {

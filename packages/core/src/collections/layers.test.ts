@@ -61,7 +61,7 @@ test('[LAT14] every version of a layered map has its own entries, in their order
   fc.assert(property, RUNS);
 });
 
-test('[LAT14] a sum looks only at what was added, also if only side branches ask for it', () => {
+test('[LAT14] a sum looks only at what was added, even if only side branches ask for it', () => {
   let looks = 0;
   const countOf = setSum(() => Math.sign((looks += 1)));
   let set: ReadonlySet<string> = new Set(names(0, 5_000));

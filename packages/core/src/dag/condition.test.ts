@@ -61,8 +61,8 @@ test.each([
   ["!('1' <= result)", 2, 'the text "1" with the number 2'],
   ['result >= 500', ' 6e2 ', 'the text " 6e2 " with the number 500'],
   ['result >= 500', '1,200.50', 'the text "1,200.50" with the number 500'],
-  ['1 < result', '1'.repeat(201), 'the number 1 with a text of 201 characters'],
-])('%s cannot order a text and a number', (text, result, values) => {
+  ['1 < result', '1'.repeat(201), 'the number 1 with a string of 201 characters'],
+])('%s cannot order a string and a number', (text, result, values) => {
   const detail = expect.stringContaining(`\`${text}\` compares ${values}.`);
   expect(valueOf(text, result)).toEqual({ type: 'invalid-condition', detail });
 });
@@ -73,7 +73,7 @@ test.each([
   ['500 > result', '', false],
   ['result > 500', '2030-01-31', false],
   ['error.code >= 500', { code: 'BUSY' }, false],
-])('%s is false for a text that spells no number: %j', (text, result, expected) => {
+])('%s is false for a string that spells no number: %j', (text, result, expected) => {
   expect(valueOf(text, result)).toBe(expected);
 });
 

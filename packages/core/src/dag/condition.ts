@@ -86,7 +86,7 @@ const CONTROLS = new Map(Object.entries({ b: '\b', f: '\f', n: '\n', r: '\r', t:
 
 const ERROR_TEXTS: readonly string[] = ['name', 'message', 'code', 'type', 'node'];
 
-/** An error has a `code` as text, also if it was thrown with a number. */
+/** An error has a `code` as text, even if it was thrown with a number. */
 function besideNumber(side: Expression, other: Expression): Expression {
   const isNumber = other.kind === 'constant' && typeof other.value === 'number';
   return isNumber && side.kind === 'path' && side.names.join() === 'error,code'

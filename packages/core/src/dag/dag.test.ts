@@ -29,7 +29,7 @@ test('[DAG1] a valid DAG has no problems, one with the same function at every no
   expect(problems({ nodes: [{ id: '__proto__', function: '__proto__' }], edges: [] })).toEqual([]);
 });
 
-test('[DAG1] every problem is reported at once', () => {
+test('[DAG1] every problem is reported together', () => {
   const body: DagShape = {
     nodes: [
       { id: 'a', function: 'f' },

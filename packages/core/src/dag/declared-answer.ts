@@ -55,7 +55,7 @@ export function checkDeclaredAnswer(
 
 /**
  * The result of a wait with an `answer`.
- * @param value an answer that fits; absent after a time-out
+ * @param value an answer that fits; absent after a timeout
  */
 export function answerResultOf(
   value: EncodedValue | undefined,
@@ -106,7 +106,7 @@ function pathError(members: readonly string[], subject: AnswerSubject, isTested:
   const isText = name !== 'ok' && below.join() === 'length';
   if (fields.includes(name) && (name === 'question' || below.length === 0 || isText))
     return undefined;
-  const what = subject.isTimedOut ? 'After a time-out the result' : 'The result of this wait';
+  const what = subject.isTimedOut ? 'After a timeout the result' : 'The result of this wait';
   return `${what} has no \`${members.join('.')}\`, only ${listText(fields)}`;
 }
 

@@ -44,7 +44,7 @@ interface EditionSettings {
   readonly onMismatch: MismatchRule;
   /** The end of a run that fails while a shield holds back its cancellation. */
   readonly pendingCancellation: 'fail' | 'cancel';
-  /** A failure trigger is also notified of the other runs that need a person. */
+  /** A failure trigger is also notified of the other runs that need attention. */
   readonly toldOfSucceeded: boolean;
   /** A deploy of a declaration that can never take effect. */
   readonly ineffectiveDeclarations: Strictness;
@@ -200,7 +200,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: true,
     texts: [
-      'The trigger is also notified of succeeded runs that need a person.',
+      'The trigger is also notified of succeeded runs that need attention.',
       'The trigger is notified only of failed runs.',
     ],
   },

@@ -65,15 +65,15 @@ const SHOWN_LENGTH_MAX = 200;
 function described(value: unknown): string {
   if (typeof value !== 'string') return `the number ${JSON.stringify(value)}`;
   return value.length > SHOWN_LENGTH_MAX
-    ? `a text of ${value.length} characters`
+    ? `a string of ${value.length} characters`
     : `the text ${JSON.stringify(value)}`;
 }
 
 /**
  * A condition holds if this value is truthy.
  *
- * Fails with `invalid-condition` if it orders a number and a text that spells one. Forms, paths and queries give
- * only text, and `false` would send an order of "900" past the approval of those above 500.
+ * Fails with `invalid-condition` if it orders a number and a string that spells one. Forms, paths and queries
+ * give only text, and `false` would send an order of "900" past the approval of those above 500.
  *
  * @param isDoubtful the texts that fail so. For any other, the comparison is false
  */

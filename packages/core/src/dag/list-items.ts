@@ -132,7 +132,7 @@ export const outlineOf = (
 });
 
 /**
- * The failure of a list in which one item would go on from the outcomes of another. A checkpoint knows an
+ * The failure of a list in which one item would continue from the outcomes of another. A checkpoint knows an
  * item by its position.
  * @param begun the positions of which the checkpoint has outcomes
  */

@@ -122,7 +122,7 @@ export const withCanceller = (failure: Failure, caller: InvocationId | undefined
 export const wasRefused = ({ type }: Failure, attempts: number): boolean =>
   attempts === 0 && type !== 'cancelled' && type !== 'timeout';
 
-/** A run that has ended by an unhandled failure, its time-out or a cancellation. */
+/** A run that has ended by an unhandled failure, its timeout or a cancellation. */
 export interface FailedRun {
   readonly invocation: InvocationId;
   readonly failure: Failure;

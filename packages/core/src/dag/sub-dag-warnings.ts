@@ -1,5 +1,5 @@
 /**
- * Finds the nodes whose sub-DAG does not do what they suggest: its time-out leaves its waits out, or its
+ * Finds the nodes whose sub-DAG does not do what they suggest: its timeout leaves its waits out, or its
  * result changes its shape from run to run (docs/reference/flows.md#warnings).
  */
 import type { DagName, NodeId } from '../base/ids.ts';
@@ -62,12 +62,12 @@ export function subDagWarningsOf(
     if (node.dag === undefined) return [];
     const { id, dag: name, timeoutMs } = node;
     const { waits = false, varyingSinks: sinks } = traitsOf(name) ?? {};
-    const ofTimeout = `does not count the waits in the DAG ${name}, and begins anew after each. To limit a wait,`;
+    const ofTimeout = `does not count the waits in the DAG ${name}, and begins again after each. To limit a wait,`;
     return [
       waits &&
         timeoutMs !== undefined && {
           detail: `"timeoutMs" of ${id} ${ofTimeout} set "timeoutMs" inside its "wait".`,
-          plain: `The time-out of ${id} ${ofTimeout} give the wait a time-out of its own.`,
+          plain: `The timeout of ${id} ${ofTimeout} give the wait a timeout of its own.`,
         },
       sinks !== undefined &&
         isResultUsed(node, outgoing.get(id) ?? []) && {

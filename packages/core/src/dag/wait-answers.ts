@@ -10,7 +10,7 @@ import { type Expression, isTruthy } from './expression.ts';
 import { nodeAtPath } from './waits.ts';
 import { answerFieldOf } from './declared-answer.ts';
 
-/** In rising order of precedence: a part that is tested and also compared with a text is a text. */
+/** In rising order of precedence: a part that is tested and also compared with a string is a string. */
 const KINDS = ['any', 'boolean', 'number', 'text'] as const;
 
 export interface AskedValue {
@@ -29,7 +29,7 @@ export interface WaitAnswers {
   readonly declared?: DeclaredAnswer;
   /** No path begins with another. */
   readonly asked: readonly AskedValue[];
-  /** Set if one boolean decides all conditions. `isTimeoutNo`: a time-out takes the edges of `false`. */
+  /** Set if one boolean decides all conditions. `isTimeoutNo`: a timeout takes the edges of `false`. */
   readonly yesNo?: { readonly path: AskedValue['path']; readonly isTimeoutNo: boolean } | undefined;
 }
 

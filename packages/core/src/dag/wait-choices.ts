@@ -104,7 +104,7 @@ function consequenceOf(
       taken,
       (port) => whole && isPortNeeded(whole, port, signatureOf),
     );
-    // A handler of failures is no consequence of an answer, only of a time-out that fails the wait.
+    // A handler of failures is no consequence of an answer, only of a timeout that fails the wait.
     if (
       incoming.some(
         (edge) =>

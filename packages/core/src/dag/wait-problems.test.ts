@@ -42,7 +42,7 @@ test.each([
   [YES_NO, { when: 'result' }, 'always an object'],
   [YES_NO, { when: 'result != null' }, 'always an object'],
   [YES_NO, { parameter: 'x', value: 'result.reason' }, 'no `reason`'],
-  [YES_NO, { when: 'timeout', parameter: 'x', value: 'result.ok' }, 'After a time-out'],
+  [YES_NO, { when: 'timeout', parameter: 'x', value: 'result.ok' }, 'After a timeout'],
   [{ ...YES_NO, repeat: { while: 'result.later' } }, {}, 'no `later`'],
   [CHOICES, { when: "result.choice != 'rejected'" }, 'never "rejected"'],
   [CHOICES, { when: 'result.ok' }, 'no `ok`'],
@@ -57,7 +57,7 @@ test.each([
   expect(reasonsOf(node, edge)).toEqual([expect.stringContaining(reason)]);
 });
 
-test('saving warns where the null of a time-out takes an edge that asks about a field', () => {
+test('saving warns where the null of a timeout takes an edge that asks about a field', () => {
   const countOf = (node: object, ...whens: string[]) =>
     timeoutWarningsOf(dagWith(node, ...whens.map((when) => ({ when }))), dagOf).length;
   for (const when of ['!result.rejected', "result.decision != 'reject'"]) {
@@ -68,7 +68,7 @@ test('saving warns where the null of a time-out takes an edge that asks about a 
   expect(countOf(YES_NO, '!result.ok')).toBe(0);
 });
 
-test('a time-out and an answer are alternatives, so no warning asks for "required"', () => {
+test('a timeout and an answer are alternatives, so no warning asks for "required"', () => {
   const dag = dagWith(YES_NO, { when: 'else' }, { when: 'timeout' });
   expect(edgeWarningsOf(dag, signaturesOf(functionOf, dagOf))).toEqual([]);
 });

@@ -37,7 +37,7 @@ function schemaErrorIn(text: string | undefined, subject: AnswerSubject, isTeste
 }
 
 function timeoutEdgeError({ id, wait, each }: DagNode): string | undefined {
-  const remedy = "For a call that fails by its time-out, say `error.type == 'timeout'`";
+  const remedy = "For a call that fails by its timeout, say `error.type == 'timeout'`";
   if (wait === undefined)
     return `Only a wait has the edge \`timeout\`, and ${id} is none. ${remedy}`;
   return each === undefined
@@ -78,7 +78,8 @@ export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[]
 }
 
 /**
- * The waits without an `answer` whose time-out passes for one: its `null` takes an edge that asks about a field.
+ * The waits without an `answer` whose timeout passes for one: its `null` takes an edge that asks about a
+ * field.
  * @param dag is valid
  */
 export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {
@@ -101,7 +102,7 @@ export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWar
         return {
           node: node.id,
           detail: `${finding} Declare the wait’s "answer", or give it an edge with "when": "timeout".`,
-          plain: `${finding} Declare the wait’s answer, or give it an edge for its time-out.`,
+          plain: `${finding} Declare the wait’s answer, or give it an edge for its timeout.`,
         };
       });
   });

@@ -42,7 +42,7 @@ test('[CR13] fewer siblings keep their dots, which session tokens name', () => {
   expect(restarted(before)).toEqual(before);
 });
 
-test('[CR13] a put that saw renamed siblings replaces just those, also after further restarts', () => {
+test('[CR13] a put that saw renamed siblings replaces just those, even after further restarts', () => {
   const seen = versionOf(restarted(siblings(100)));
   const later = siblings(100, 100);
   const after = restarted(joinRegisters(restarted(siblings(100), 3), later), 4);

@@ -35,7 +35,7 @@ test('[CR14] an LWW write one tick later survives, and one a tick earlier stays 
   expect(valueOf(joinCopies(gone, put('w3', 11)))).toBe('"w3"');
 });
 
-test('[CR14] LWW puts go on replacing each other after an expiry, with the tags that they were given', () => {
+test('[CR14] LWW puts keep replacing each other after an expiry, with the tags that they were given', () => {
   const gone = expired(put('w1', 10, { expiresAtMs: 100 }));
   const [first, second] = [put('w2', 11, { seen: gone }), put('w3', 12, { seen: gone })];
   const held = joinCopies(joinCopies(gone, first), second);

@@ -98,7 +98,7 @@ function timestampText(timestamp: HybridTimestamp, nowMs: number | undefined): s
 
 /**
  * `359` in a worker's first million, `2M+8` in a later one, or a time.
- * @param nowMs without it, a time always has its date, so that a text which is kept stays true
+ * @param nowMs without it, a time always has its date, so that a string which is kept stays true
  */
 export function writeCountText(writer: WriterId, count: number, nowMs?: number): string {
   if (count === 0) return '0';

@@ -94,7 +94,9 @@ function writtenOf(seen: Capsule | undefined): VectorClock {
   return versionOf(register);
 }
 
-/** An expiry does not count: a key that only LWW writes have met goes on with those, beside its tombstone. */
+/**
+ * An expiry does not count: a key that only LWW writes have met continues with those, beside its tombstone.
+ */
 const namesCausalWriter = (clock: VectorClock): boolean =>
   [...clock.keys()].some((writer) => writer !== LWW_WRITER && writer !== EXPIRY_WRITER);
 

@@ -118,7 +118,7 @@ export class QueryPlan {
     else if (!isReady) this.#failure = indexBuilding(this.query.index);
     if (found?.ok !== true || !isReady) return;
     const range = found.value;
-    // The index was deleted and made anew since the last scan.
+    // The index was deleted and made again since the last scan.
     if (range.tag !== this.#range?.tag) this.#read.clear();
     [this.#range, this.#scanned] = [range, scanned];
     const stored = positions

@@ -1,5 +1,5 @@
 /**
- * The positions that a query asks for in its index, and the cursor from which the next page goes on.
+ * The positions that a query asks for in its index, and the cursor from which the next page continues.
  */
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import { tagOfText } from '../lattice/etag.ts';

@@ -1,5 +1,5 @@
 /**
- * The session with which a run goes on after `cloud.commit()`.
+ * The session with which a run continues after `cloud.commit()`.
  */
 import { levelTraits } from '../base/consistency-level.ts';
 import { seenByKey, startSession } from './session-steps.ts';

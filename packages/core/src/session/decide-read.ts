@@ -68,7 +68,7 @@ import type { Session, SessionRead } from './session.ts';
 type Copy = CapsuleOrAbsent | undefined;
 
 /**
- * The session's own put or delete is served at once, unless the session knows of a version that this
+ * The session's own put or delete is served immediately, unless the session knows of a version that this
  * write did not replace. In that case, and after a merge, the key is read by the rules of the level
  * and the session's write is joined into the result.
  */

@@ -37,7 +37,7 @@ export interface ProtocolStrategies {
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;
   /** Joins sessions at a fan-in, at several sinks, and after overlapping requests (defects 7 and 11). */
   readonly mergeSessions: (sessions: readonly Session[], isOneCall?: boolean) => MergedSessions;
-  /** The session with which an attempt goes on after a failed call. */
+  /** The session with which an attempt continues after a failed call. */
   readonly withoutWritesSince: (before: Session, after: Session) => Session;
   /** The session that a trigger carries. Its read requirements must be transitively closed. */
   readonly sessionOfTrigger: (session: Session) => Session;

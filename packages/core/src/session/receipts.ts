@@ -1,6 +1,6 @@
 /**
- * The receipts in a session: one for each answer to a keyed request that its calls have got. They share the
- * fate of the writes, so a commit has those of exactly the calls that it commits
+ * The receipts in a session: one for each answer to a keyed request that its calls have received. They share
+ * the fate of the writes, so a commit has those of exactly the calls that it commits
  * (docs/internals/runs.md#accounting).
  */
 import { joinEntries, writableMap } from '../collections/grown-map.ts';

@@ -63,7 +63,7 @@ export interface Signal {
   readonly call: { readonly node: string; readonly worker: string };
 }
 
-/** The part of a session that no failed call takes back: all that was read and flushed. */
+/** The part of a session that no failed call undoes: all that was read and flushed. */
 export interface Lasting {
   readonly writes: ReadonlyMap<Key, Capsule>;
   readonly causalContext: Dependencies;

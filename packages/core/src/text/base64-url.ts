@@ -14,7 +14,7 @@ const CODES = Uint8Array.from(ALPHABET, (character) => character.charCodeAt(0));
 /** Lone surrogates have no UTF-8 form; `JSON.stringify` escapes them, so its output is always safe here. */
 export const toBase64Url = (text: string): string => textOfBytes(utf8Of(text));
 
-/** {@link toBase64Url} for a text that arrives in parts. No part may end inside a surrogate pair. */
+/** {@link toBase64Url} for a string that arrives in parts. No part may end inside a surrogate pair. */
 export class Base64UrlWriter {
   #text = '';
   /** Short parts are encoded together: each encoding has a fixed cost. */

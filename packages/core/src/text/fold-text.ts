@@ -3,7 +3,7 @@
 const BEYOND_ASCII = /\P{ASCII}/u;
 
 /**
- * Normalises a text (NFKC) and folds its case, so that a part of a text is still a part of it afterwards.
+ * Normalises a text (NFKC) and folds its case, so that a part of a string is still a part of it afterwards.
  * `ß` becomes `ss`, the final `ς` becomes `σ`, and the Turkish `İ` and `ı` become `i`.
  * Curly quotes become straight ones, because phones and word processors put them in unasked.
  */
@@ -21,7 +21,7 @@ export function foldText(text: string): string {
     .normalize('NFC');
 }
 
-/** The test of a search box. Blanks around the typed text do not count. */
+/** The test of a search box. Spaces around the typed text do not count. */
 export function containing(typed: string): (text: string) => boolean {
   const part = foldText(typed.trim());
   return (text) => part === '' || foldText(text).includes(part);

@@ -104,7 +104,7 @@ class Grammar {
   }
 }
 
-/** The first error of a text that `JSON.parse` has refused. */
+/** The first error of a string that `JSON.parse` has refused. */
 export function findJsonSyntaxError(text: string): JsonSyntaxError {
   const grammar = new Grammar();
   for (let at = endOf(SPACE, text, 0); ;) {

@@ -4,7 +4,7 @@
 import type { Failure, ThrownError } from '../base/failure.ts';
 import { toBase64Url } from './base64-url.ts';
 
-/** A text to replace, and the mark that takes its place. */
+/** A string to replace, and the mark that takes its place. */
 export type Masked = readonly [text: string, mark: string];
 
 const DISTINCT_LENGTH_MIN = 12;
@@ -109,7 +109,7 @@ function cutPlace(text: string, [value, mark]: Masked): Found | undefined {
   return start === -1 ? undefined : { start, end, mark };
 }
 
-/** A text that could occur by chance is replaced only as a whole word. */
+/** A string that could occur by chance is replaced only as a whole word. */
 export class Mask {
   readonly #masked: readonly Masked[];
   readonly #distinct: ReadonlySet<Masked>;

@@ -2,7 +2,7 @@
  * The memory that V8 takes for the characters of a string.
  */
 
-/** V8 answers at once for a string of one byte a character. */
+/** V8 answers immediately for a string of one byte a character. */
 const beyondLatin1 = /[\u0100-\uffff]/;
 
 /** One character beyond Latin-1 makes every character take two bytes. */

@@ -1,5 +1,5 @@
 /**
- * An offset in a text as an editor shows it: "line 3, column 14".
+ * An offset in a string as an editor shows it: "line 3, column 14".
  */
 export function placeIn(text: string, offset: number): string {
   let [line, start] = [1, 0];

@@ -1,4 +1,4 @@
-/** The length of a text in UTF-8. */
+/** The length of a string in UTF-8. */
 export function utf8BytesOf(text: string): number {
   let bytes = text.length;
   for (let at = text.search(/\P{ASCII}/u); at >= 0 && at < text.length; at += 1) {

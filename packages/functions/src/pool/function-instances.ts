@@ -138,7 +138,7 @@ export class FunctionInstances<Call> {
   }
 
   /**
-   * Retires the sandboxes that would hold more instances if they were opened anew.
+   * Retires the sandboxes that would hold more instances if they were opened again.
    *
    * @returns how many sandboxes are retired
    */

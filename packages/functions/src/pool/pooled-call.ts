@@ -67,9 +67,9 @@ export interface Runner {
   readonly returnsAtOnce?: (definition: FunctionDefinition) => boolean;
   makeCall(parts: CallParts): PooledCall;
   makeSandbox(definition: FunctionDefinition, first: PooledCall): Sandbox;
-  /** Opens an instance, and gives it to the call. If its module fails at once, the call is then over. */
+  /** Opens an instance, and gives it to the call. If its module fails immediately, the call is then over. */
   open(active: PooledCall, sandbox: Sandbox): Instance;
-  /** Begins the call in its instance, and sets its time-out. */
+  /** Begins the call in its instance, and sets its timeout. */
   begin(active: PooledCall, instance: Instance): void;
   /** Aborts the signal of a call that is over, since its run was cancelled. */
   abort?(active: PooledCall, instance: Instance): void;

@@ -35,7 +35,7 @@ import { SpareInstances } from './spare-instances.ts';
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
 /** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
 const WAITING_SHARE_MAX = 0.9;
-/** So many instances of a function start at once. Short calls then reuse those, and need no others. */
+/** So many instances of a function start concurrently. Short calls then reuse those, and need no others. */
 const STARTING_MAX = 2;
 
 const SYSTEM_TIME = {
@@ -74,7 +74,7 @@ function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
       ? `Calls of other functions kept the memory of a worker, so it had no room for the function ${name}.`
       : `${instances === 1 ? 'The only instance' : `All ${instances} instances`} of the function ${name} ` +
         'that a worker has room for stayed busy.';
-  const detail = `${cause} Call it again later, or with fewer callers at once.`;
+  const detail = `${cause} Call it again later, or with fewer concurrent callers.`;
   return { type: 'overloaded', detail, function: name };
 }
 

@@ -8,7 +8,7 @@ import type { Sandbox } from './sandbox.ts';
 /** User code can ask for any number of names, which must not fill the worker's memory. */
 const NOTED_MAX = 1_000;
 
-/** Records what the sandbox's code has got for a secret, so that no call after a rotation runs there. */
+/** Records what the sandbox's code has received for a secret, so that no call after a rotation runs there. */
 export function noteSecret(sandbox: Sandbox, name: string, value: string | undefined): void {
   const { secrets } = sandbox;
   // A call from before the rotation and one from after it may share the sandbox.

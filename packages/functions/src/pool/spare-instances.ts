@@ -28,7 +28,7 @@ interface Loading {
   /** The spares that are not ready yet. */
   count: number;
   sendsRequests: boolean;
-  /** That of the last spare, until an instance has loaded. */
+  /** The failure of the last spare, until an instance has loaded. */
   failure: Failure | undefined;
   /** Called when a spare is ready or has failed. */
   readonly listeners: (() => void)[];
@@ -77,8 +77,9 @@ export class SpareInstances {
         done({ hasLoaded, failure });
         return;
       }
-      const isUnderWay = loading.count > 0 || (startsLeft-- > 0 && this.#start(instances, request));
-      if (isUnderWay) loading.listeners.push(() => step(true));
+      const isInProgress =
+        loading.count > 0 || (startsLeft-- > 0 && this.#start(instances, request));
+      if (isInProgress) loading.listeners.push(() => step(true));
       else done({ hasLoaded, failure: noRoom(request) });
     };
     instances.retireOutdated(request.secrets);

@@ -93,7 +93,7 @@ const texts = (...fields: readonly unknown[]): readonly string[] =>
   fields.map((field) => json(field ?? null));
 
 /**
- * A status and its fields, as JSON texts. A value stands in a list, which is empty if the value is absent.
+ * A status and its fields, as JSON texts. A value appears in a list, which is empty if the value is absent.
  * An error has the arguments of Python's `CloudError`.
  */
 export function replyFields(

@@ -762,7 +762,7 @@ def _catch(kind, action):
     expect(sent(f)).toMatchObject([{ method: 'DELETE' }]);
   });
 
-  test("refusals and time-outs are each library's own errors, and say why", async () => {
+  test("refusals and timeouts are each library's own errors, and say why", async () => {
     using f = start(evaluating(head), { answer });
     const caught = (kind: string, action: string) =>
       f.result({ code: `_catch(${kind}, lambda: ${action})` });

@@ -133,7 +133,7 @@ export class PythonCall {
     this.#fetches?.end();
   }
 
-  /** The call's time-out. It names a refused request, which a library may have repeated all that time. */
+  /** The call's timeout. It names a refused request, which a library may have repeated all that time. */
   withRefusal(failure: Failure): Failure {
     const refused = this.#fetches?.refusal;
     return refused === undefined ? failure : { ...failure, detail: `${failure.detail} ${refused}` };

@@ -19,7 +19,7 @@ const FORBIDDEN_METHOD = /^(?:CONNECT|TRACE|TRACK)$/iu;
 /** Responses that nobody has read lie in the worker's memory. */
 const UNREAD_BYTES_MAX = 256 * 2 ** 20;
 const OPEN_MAX = 10_000;
-/** A longer delay would make a timer fire at once. */
+/** A longer delay would make a timer fire immediately. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
 /** Sends the reply to one request of Python. */
@@ -197,8 +197,8 @@ export class PythonFetches {
     }
     clearTimeout(fetch.timer);
     fetch.reader = undefined;
-    const goesOn = outcome.type === 'response' && outcome.isStreamed === true;
-    if (goesOn) {
+    const continues = outcome.type === 'response' && outcome.isStreamed === true;
+    if (continues) {
       fetch.isInBody = true;
       // Whoever closes a stream of events wants its host to stop.
       fetch.needsRecord &&= !EVENTS_TYPE.test(new Map(outcome.headers).get('content-type') ?? '');
@@ -208,7 +208,7 @@ export class PythonFetches {
       const { status, statusText, headers, body, isBase64Encoded } = outcome;
       const bytes = frame.bytes(Buffer.from(body, isBase64Encoded ? 'base64' : 'utf8'));
       const head = isInBody ? null : [status, statusText, headers];
-      return ['"response"', json(head), bytes, json(goesOn)];
+      return ['"response"', json(head), bytes, json(continues)];
     });
   }
 

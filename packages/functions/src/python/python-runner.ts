@@ -54,7 +54,10 @@ function processFailure(definition: FunctionDefinition, end: ProcessEnd): Failur
   }
   return {
     memory: memoryFailure(definition),
-    processes: failure('function-failed', 'had more than 64 processes or 1,024 threads at once'),
+    processes: failure(
+      'function-failed',
+      'had more than 64 processes or 1,024 threads concurrently',
+    ),
     shed: failure(
       'overloaded',
       'was ended, because the Python functions of its machine used more than PYTHON_MEMORY_MB together',
@@ -205,7 +208,7 @@ export class PythonRunner implements Runner {
         if (process.isReady && active?.isOver === false) this.#send(active, process);
       },
       processEnded: (process, end) => {
-        // At once, so that no further call takes the process.
+        // Immediately, so that no further call takes the process.
         instances.discard(process);
         const active = this.#calls.get(process);
         if (active !== undefined)

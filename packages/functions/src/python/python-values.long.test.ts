@@ -99,7 +99,7 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
 
       expect(await f.result({ of: 'qty', qty: 2.5 })).toBe('2.5');
       expect(f.lines).toEqual([
-        expect.stringMatching(/^warn .*qty has got float in place of int/u),
+        expect.stringMatching(/^warn .*qty has received float in place of int/u),
       ]);
     },
   );
@@ -122,12 +122,12 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
     for (const [of, value, text] of given)
       expect(await f.result({ of, [of]: value }, { isOfEndpoint: true }), of).toBe(text);
     expect(f.lines).toEqual([
-      expect.stringMatching(/^warn .*at has got str in place of datetime.*@stormglass.typed/u),
-      expect.stringMatching(/^warn .*order has got dict in place of Order/u),
+      expect.stringMatching(/^warn .*at has received str in place of datetime.*@stormglass.typed/u),
+      expect.stringMatching(/^warn .*order has received dict in place of Order/u),
     ]);
   });
 
-  test('[PY1] without `typed` a text is converted only in the run of an endpoint', async () => {
+  test('[PY1] without `typed` a string is converted only in the run of an endpoint', async () => {
     using f = start(source('', ''));
     const given = [
       ['qty', 3, '3', 0],

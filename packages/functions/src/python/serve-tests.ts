@@ -34,7 +34,7 @@ interface PythonOptions {
   readonly functions: readonly string[];
   readonly indexes: NonNullable<TestCloudOptions['indexes']>;
   readonly consistency: ConsistencyLevel;
-  /** The socket of an earlier test, whose keys this one goes on with. */
+  /** The socket of an earlier test, whose keys this one continues with. */
   readonly after?: string | null;
 }
 

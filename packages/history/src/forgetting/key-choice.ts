@@ -68,7 +68,7 @@ export const LATE_KINDS = ['keys.queried', 'invocation.resumed'] as const;
 export class Touches {
   /** The runs that have read or written one, or asked an index for its values. */
   readonly runs = new Set<InvocationId>();
-  /** Those of the keys that have a past. */
+  /** The keys that have a past. */
   readonly keys = new Set<Key>();
   /** Pairs of any run and one that has resumed it. */
   readonly resumes: (readonly [InvocationId, InvocationId])[] = [];

@@ -29,7 +29,7 @@ export interface SurveyQuery extends KeyChoice {
 export interface Survey {
   readonly touchers: readonly InvocationId[];
   readonly keys: readonly Key[];
-  /** Those of the touchers, of the runs asked for, and of every run that has a link or has failed. */
+  /** The links of the touchers, of the runs asked for, and of every run that has a link or has failed. */
   readonly links: readonly RunLinks[];
   readonly untraced: number;
   /** See {@link Touches}. */
@@ -38,7 +38,7 @@ export interface Survey {
 
 const KEY_FIELD = /"key":("(?:[^"\\]|\\.)*")/gu;
 
-/** Returns a cheap test of whether a text of events may be about one of the keys. */
+/** Returns a cheap test of whether a string of events may be about one of the keys. */
 export function keyFinderOf(choice: KeyChoice): (text: string) => boolean {
   const isChosen = matcherOf(choice);
   const keyIn = (text: string): string =>

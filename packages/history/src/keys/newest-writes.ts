@@ -57,7 +57,7 @@ function recentCommits(
 
 /**
  * The puts that lead without a gap to the stored state, and on to the newest that a cache has: the caches
- * were asked later. Beyond a gap lies an untraced write, or a restart after which versions begin anew.
+ * were asked later. Beyond a gap lies an untraced write, or a restart after which versions begin again.
  */
 function chainTo({ store, caches }: KeyPlaces, commits: readonly Commit[]): readonly Commit[] {
   const follows = (at: number): boolean => {

@@ -51,7 +51,7 @@ test('viewers share one computation a second, and nothing runs without them', as
   expect([first.length, second.length, timers.pending]).toEqual([2, 3, 0]);
 });
 
-test('watching anew asks for no further computation', async () => {
+test('watching again asks for no further computation', async () => {
   const { feed, reads } = start();
   for (let round = 0; round < 5; round += 1) {
     feed.watch(watch, () => undefined)();

@@ -40,7 +40,7 @@ interface Topic {
 
 export class TrafficFeed {
   readonly #deps: TrafficFeedDependencies;
-  /** A topic stays until its next second, so that watching anew cannot ask for more computations. */
+  /** A topic stays until its next second, so that watching again cannot ask for more computations. */
   readonly #topics = new Map<string, Topic>();
 
   constructor(deps: TrafficFeedDependencies) {

@@ -9,7 +9,7 @@ import { eventsWith } from '../store/stored-events.ts';
 /** JSON has no unescaped quotes inside a string, so no text that a function logs can contain this. */
 export const REPEATED_FIELD = '"repeatedRequest":{';
 
-/** The time for reading blocks that no earlier count has read. A later count goes on from there. */
+/** The time for reading blocks that no earlier count has read. A later count continues from there. */
 const COUNTING_MS = 100;
 
 const rememberedByStore = new WeakMap<object, LRUCache<number, readonly InvocationId[]>>();

@@ -1,6 +1,6 @@
 /**
- * Judges many recorded reads at once. Each block with a change of their keys is searched once, however many
- * reads it concerns.
+ * Judges many recorded reads in one pass. Each block with a change of their keys is searched once, however
+ * many reads it concerns.
  */
 import {
   type EventRecord,
@@ -139,7 +139,7 @@ const changesIn = (store: BlockStore, block: number) =>
     keyTextOf,
   );
 
-/** Those of the reads that were stale. */
+/** The reads that were stale. */
 export function staleAmong(
   store: BlockStore,
   reads: readonly RecordedRead[],

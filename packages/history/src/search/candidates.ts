@@ -130,7 +130,7 @@ function byRarest(store: BlockStore, filter: RunFilter, first: number, last: num
 }
 
 /**
- * A key can be rare at one time and common at another, so the way is chosen anew for each stretch of blocks.
+ * A key can be rare at one time and common at another, so the way is chosen again for each stretch of blocks.
  * The stretches grow, so that choosing never costs much more than the search so far.
  */
 function* byStretches(store: BlockStore, filter: RunFilter): Generator<Step> {

@@ -58,7 +58,7 @@ test('each pair of filters finds the runs that meet both, in order, and counts t
   }
 });
 
-test('a read is stale also if its cache missed the write for a whole lease', () => {
+test('a read is stale even if its cache missed the write for a whole lease', () => {
   // A block lasts 100 ms, and has one run.
   const idle = Array.from({ length: 400 }, () => ({ dag: 'd', arguments: {}, reads: [] }));
   const staleFor = REGISTRATION_PACE.leaseMs / 100;

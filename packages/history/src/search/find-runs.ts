@@ -1,5 +1,5 @@
 /**
- * Searches runs, newest first. Blocks are in the order in which runs ended, so the search goes on until no
+ * Searches runs, newest first. Blocks are in the order in which runs ended, so the search continues until no
  * earlier block can have a run that started later than those it has found.
  */
 import type { EventRecord, RunTotal } from '@stormglass/contract';

@@ -7,7 +7,7 @@ import type { BlockStore } from '../store/block-store.ts';
 import { activitiesOf, judgeReads, type NodeActivity } from './node-activity.ts';
 import type { LocatedRun } from '../store/stored-events.ts';
 
-/** Those of the runs in which the node, or without `node` any one, ran as the filter says. */
+/** The runs in which the node, or without `node` any one, ran as the filter says. */
 export function matchingNode(
   store: BlockStore,
   runs: readonly LocatedRun[],

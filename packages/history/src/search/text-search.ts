@@ -7,7 +7,7 @@ import { argumentsLine, inputFieldsOf } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
 import { type Boundaries, maskLinks, type RunFilter, type RunRecord } from '@stormglass/control';
 
-/** Pages show any white space as one blank, and JSON means the same with blanks around its punctuation. */
+/** Pages show any white space as one blank, and JSON means the same with spaces around its punctuation. */
 const comparable = (text: string): string =>
   foldText(text)
     .replaceAll(/\s{2,}|[^\S ]/gu, ' ')

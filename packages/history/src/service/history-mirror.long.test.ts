@@ -87,7 +87,7 @@ function gated(store: Store, isHeld: { scan?: (after?: string) => boolean; save?
   return { held, release: gate.resolve };
 }
 
-test('the next controller has the runs, traces, pins and replaced values, and goes on from them', async () => {
+test('the next controller has the runs, traces, pins and replaced values, and continues from them', async () => {
   const store = memoryStore();
   const first = await open(store);
   const [runA, runB] = [first.run('a'), first.run('b')];
@@ -167,7 +167,7 @@ test('while old blocks are loaded, recent runs are answered and a list waits', a
   expect(await list).toHaveLength(601);
 });
 
-test('the store stays within the budget, also when the next controller has a smaller one', async () => {
+test('the store stays within the budget, even when the next controller has a smaller one', async () => {
   const store = memoryStore();
   const first = await open(store, { bytesMax: 2 * MB });
   const large = () => first.run('k', JSON.stringify(randomBytes(100_000).toString('base64')));

@@ -1,7 +1,7 @@
 /**
  * Keeps a history in the controller's store, so that it outlives the machine. The file is then only an index
- * of the store's records: each opening makes it anew, newest blocks first, while runs are already added. A
- * take-over reads only the first few records. The others follow on demand, or a minute later.
+ * of the store's records: each opening makes it from scratch, newest blocks first, while runs are already
+ * added. A take-over reads only the first few records. The others follow on demand, or a minute later.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
@@ -57,7 +57,7 @@ const firstBlockRead = (method: string, args: readonly unknown[]): number | unde
     : undefined;
 
 const RETRY_MS = 5_000;
-/** The records of each kind that are loaded at once. */
+/** The records of each kind that are loaded at a time. */
 const FIRST_RECORDS = 32;
 /** Until then a take-over has the engine to itself, and a controller that is replaced soon loads no more. */
 const REST_AFTER_MS = 60_000;

@@ -175,8 +175,8 @@ const keyValue = /"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 export const keyTextOf = ({ text }: StoredEvent): string => keyValue.exec(text)?.[1] ?? '';
 
 /**
- * How long a cache may go on serving a version that storage has replaced: its lease, and the grace that
- * storage adds to it at the default time-out of attempts.
+ * How long a cache may keep serving a version that storage has replaced: its lease, and the grace that
+ * storage adds to it at the default timeout of attempts.
  */
 export const STALE_MS_MAX =
   REGISTRATION_PACE.leaseMs + SILENT_ATTEMPT_TIMEOUTS * ATTEMPT_TIMEOUT_MS_DEFAULT;
@@ -201,7 +201,7 @@ export function* eventsOfKey(
   }
 }
 
-/** The longest time-out of a run. Stands in for the age of a run that has not ended. */
+/** The longest timeout of a run. Stands in for the age of a run that has not ended. */
 export const RUN_MS_MAX = 600_000;
 /** A run whose events have not come by then stays unjudged. */
 export const EVENTS_AWAITED_MS = 15_000;

@@ -14,7 +14,7 @@ test.each([[[]], [[3]], [[5_000, 5_000, 1]], [[9_000, 400_000, 2]]])(
   },
 );
 
-test('a text in pieces keeps its place among the others', () => {
+test('a string in pieces keeps its place among the others', () => {
   const [long, short] = ['a'.repeat(9_000), 'b'];
   const chunks = new TextChunks('|');
   chunks.add(long);

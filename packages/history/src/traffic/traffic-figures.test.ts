@@ -426,7 +426,7 @@ test('p95 and the filter of its link leave out the time in waits', () => {
   expect(countRuns(history.store, { targets: [], minMs: 36 }).runs).toBe(2);
 });
 
-test('the newest seconds are judged also when the time for a viewer is up', () => {
+test('the newest seconds are judged even when the time for a viewer is up', () => {
   const history = new History().second([{ puts: true }]);
   history.traffic();
   for (const reads of [2, 3, 4]) history.second([{ puts: true, reads }]);
@@ -543,7 +543,7 @@ test('a second is provisional until late events have had their time, and is then
   expect(history.store.opened).toEqual([]);
 });
 
-test("a draft's figures list an updated key also if ten others are read more", () => {
+test("a draft's figures list an updated key even if ten others are read more", () => {
   const alsoReads = Array.from({ length: 20 }, (_, at) => `price${at % 10}`);
   const run = { puts: true, alsoReads };
   const history = new History().second([run, { ...run, draft: '{}' }]);

@@ -26,7 +26,7 @@ const INTERVALS_MAX = 30;
 const INTERVALS_REMEMBERED_MAX = 4 * INTERVALS_MAX;
 /** The time for judging events, and as much again for the updates of keys. */
 const JUDGING_MS = 1_000;
-/** The time for comparing runs. The next query goes on with the blocks that are left. */
+/** The time for comparing runs. The next query continues with the blocks that are left. */
 const COMPARING_MS = 300;
 
 export interface OverviewQuery {

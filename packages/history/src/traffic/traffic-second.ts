@@ -142,7 +142,7 @@ export class TrafficSecond {
     return this.#awaited.length > 0;
   }
 
-  /** Reads are judged twice: at once, and when the second has settled. */
+  /** Reads are judged twice: immediately, and when the second has settled. */
   needsJudging(nowMs: number): boolean {
     if (this.isSettled || this.#judgedAtMs === nowMs) return false;
     return this.#awaited.length > 0 || this.#ageMs(nowMs) >= SETTLED_MS;

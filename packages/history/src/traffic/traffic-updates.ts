@@ -9,9 +9,9 @@ import { type KeyUpdate, updatesOfKey } from '../marks/key-updates.ts';
 import type { TrafficSecond } from './traffic-second.ts';
 import { isSelected, sampleSizeOf, type SelectedRuns } from './traffic-selection.ts';
 
-/** A later put can bury an update of any age, so a window of this many runs is judged anew each time. */
+/** A later put can bury an update of any age, so a window of this many runs is judged again each time. */
 const REJUDGED_RUNS_MAX = 2_000;
-/** The newest seconds of a larger window that are judged anew. */
+/** The newest seconds of a larger window that are judged again. */
 const REJUDGED_SECONDS = 4;
 /** A viewer's first answers go back this far for seconds that nobody has judged. */
 const CATCH_UP_SECONDS_MAX = 300;
@@ -50,7 +50,7 @@ const runsIn = (seconds: readonly Second[]): number =>
   seconds.reduce((sum, { traced }) => sum + traced, 0);
 const secondOf = ({ atMs }: KeyUpdate): number => Math.floor(atMs / 1_000);
 
-/** Whether two runs were under way at once. Only then can an update be lost to the other. */
+/** Whether two runs were in progress at the same time. Only then can an update be lost to the other. */
 const overlaps = (a: Commit, b: Commit | undefined): boolean =>
   b !== undefined &&
   a.invocation !== b.invocation &&

@@ -60,7 +60,7 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
 export const isPause = (path: string): boolean => path.endsWith(PAUSE);
 
 /**
- * A wait's `answer`, and whether a time-out is more to it than the value `null`. A step's `null` then times
+ * A wait's `answer`, and whether a timeout is more to it than the value `null`. A step's `null` then times
  * it out.
  */
 export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path: string) {
@@ -88,7 +88,7 @@ export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path:
   };
 }
 
-/** The experiment's value, or else each declared answer and a time-out's `null`. */
+/** The experiment's value, or else each declared answer and a timeout's `null`. */
 function resumeValuesOf(stage: Stage, run: Run, path: string): readonly unknown[] {
   const { answer } = waitOf(stage, run, path);
   const chosen = stage.program.resumes.get(waitNameOf(path));

@@ -45,7 +45,7 @@ const deliveredKeys = ({ message }: Envelope): Key[] =>
   (message.type === 'cache.finish' ? message.committed : updatesIn(message)).map(([key]) => key);
 
 export class FootprintRecorder {
-  /** The keys that have changed in storage, or whose update was under way at the start. */
+  /** The keys that have changed in storage, or whose update was in flight at the start. */
   readonly #changedKeys = new Set<Key>();
   /** The keys that were fetched after a change and then used. In a warm cache they could be stale. */
   readonly coldKeys = new Set<Key>();
@@ -103,7 +103,7 @@ export class FootprintRecorder {
   onAdvance(call: GatedCall): void {
     const { run, worker, next } = call;
     if (next === undefined) return;
-    // In a flow a failure may cancel other calls while the run goes on.
+    // In a flow a failure may cancel other calls while the run continues.
     const mayCancel = next.operation === 'fail' && this.#stage.program.hasFlows;
     this.#footprint.add(`run ${run.name}`, mayCancel ? 'write' : 'read');
     if (isMail(next.operation)) this.#footprint.add('mail', 'write');

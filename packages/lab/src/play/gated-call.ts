@@ -208,7 +208,7 @@ export class GatedCall {
     else send();
   }
 
-  /** Only the call's own sleeps count against its time-out, not the steps of others. */
+  /** Only the call's own sleeps count against its timeout, not the steps of others. */
   #onSleep(delayMs: number, answer: (reply: CloudReply) => void, timeOut: () => void): void {
     const untilMs = this.#sleptMs + delayMs;
     const wake = (): void => {

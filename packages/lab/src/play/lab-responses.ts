@@ -37,7 +37,7 @@ export class LabResponses implements FetchService {
     this.#responses = responses;
   }
 
-  /** @param isRunning whether that run still goes on */
+  /** @param isRunning whether that run still continues */
   unanswered(isRunning: (run: string) => boolean): Unanswered[] {
     return [...this.#unanswered].flatMap(([request, run]) => (isRunning(run) ? [request] : []));
   }

@@ -1,6 +1,6 @@
 /**
  * Virtual time in the Lab. Messages and disks move the clock, but timers stand still until a step lets
- * time pass, so waiting for a choice never causes a time-out, a retry or a lease renewal.
+ * time pass, so waiting for a choice never causes a timeout, a retry or a lease renewal.
  */
 import { assert } from '@stormglass/core';
 import type { Clock, Timers } from '@stormglass/runtime';
@@ -38,7 +38,7 @@ export class LabTime {
     };
   }
 
-  /** Notes that a function was started or answered, so that users' code can go on. */
+  /** Notes that a function was started or answered, so that users' code can continue. */
   noteCode(): void {
     this.#isCodeReady = true;
   }

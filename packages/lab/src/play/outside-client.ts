@@ -38,7 +38,7 @@ export class OutsideClient {
     this.#program = program;
   }
 
-  /** Fills storage and caches. Returns the updates that are under way to caches with an older state. */
+  /** Fills storage and caches. Returns the updates that are in flight to caches with an older state. */
   async load(): Promise<Envelope[]> {
     const { stored, cached } = this.#program.data;
     await this.#createIndexes();

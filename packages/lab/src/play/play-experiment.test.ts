@@ -87,7 +87,7 @@ describe('a play', () => {
     expect(played.runs[0]).toMatchObject({ status: 'failed', error: { type: 'function-failed' } });
   });
 
-  test('offers a commit as a step, which a later failure does not take back', async () => {
+  test('offers a commit as a step, which a later failure does not undo', async () => {
     const a = `(cloud) => { await cloud.update('k', () => 1); await cloud.commit(); await cloud.update('l', () => 2); throw new Error('no') }`;
     const played = await finish(experimentOf({ a }));
     expect(linesOf(played.steps)).toContain('main.a@w1 commit');
@@ -174,7 +174,7 @@ describe('messages and faults', () => {
 });
 
 describe('time', () => {
-  test('thousands of steps cause no time-out while a trigger waits', async () => {
+  test('thousands of steps cause no timeout while a trigger waits', async () => {
     const played = await finish(
       chain,
       'main.a@w1 return',
@@ -183,7 +183,7 @@ describe('time', () => {
     expect(played.runs[0]).toMatchObject({ status: 'succeeded', attempts: 1 });
   });
 
-  test('a sleep moves the clock, up to the time-out of its function', async () => {
+  test('a sleep moves the clock, up to the timeout of its function', async () => {
     const sleeper = (delayMs: number) =>
       experimentOf({
         a: `() => { const t = Date.now(); await new Promise((go) => setTimeout(go, ${delayMs})); return Date.now() - t }`,

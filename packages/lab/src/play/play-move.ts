@@ -19,7 +19,7 @@ import type { Run } from './run.ts';
 import type { SignalMove } from './signals.ts';
 import type { Stage } from './stage.ts';
 
-/** Longer than any run's time-out. */
+/** Longer than any run's timeout. */
 const WAIT_MS_MAX = 601_000;
 
 /** @param later the rest of the schedule */

@@ -16,7 +16,7 @@ const functions = {
   tell: `(cloud) => { await cloud.start('book', { n: 7 }); return cloud.resumeUrl('approve') }`,
 };
 
-const approve = { id: 'approve', wait: { timeoutMs: 3 * DAY_MS, prompt: 'Go on?' } };
+const approve = { id: 'approve', wait: { timeoutMs: 3 * DAY_MS, prompt: 'Continue?' } };
 
 const flow = (dag: Omit<ExperimentInput['dag'], 'name'>, rest: Partial<ExperimentInput> = {}) =>
   experimentOf(functions, [], { level: 'lww', dag: { name: 'flow', ...dag }, ...rest });
@@ -42,7 +42,7 @@ const RESUME = 'resume main.approve={"ok":true}';
 describe('a wait in the Lab', () => {
   test('commits a checkpoint, and offers to resume or to let time pass', async () => {
     const { runs, keys, choices, steps } = await play(order, [...TAKE, 'main.book@w2 call']);
-    expect(runs[0]?.waits).toMatchObject([{ node: 'approve', prompt: 'Go on?', question: 0 }]);
+    expect(runs[0]?.waits).toMatchObject([{ node: 'approve', prompt: 'Continue?', question: 0 }]);
     expect(keys.map(({ key }) => key)).toEqual(['n', 'taken']);
     expect(choices.map(({ line }) => line)).toEqual(['resume main.approve=null', 'wait']);
     expect(steps.at(-1)?.reason).toContain('suspended at approve');
@@ -51,7 +51,7 @@ describe('a wait in the Lab', () => {
   test.each([
     ['while suspended', [...TAKE, RESUME]],
     ['before its wait', [RESUME, ...TAKE]],
-  ])('goes on once after a resume %s, and reads its own writes', async (_, lines) => {
+  ])('continues once after a resume %s, and reads its own writes', async (_, lines) => {
     const { runs, steps, records } = await play(order, [...lines, RESUME, 'resume main.take'], 50);
     expect(runs[0]).toMatchObject({ status: 'succeeded', results: { take: 0, book: 1 } });
     expect(steps.slice(3, 5).map(({ reason }) => reason)).toEqual([
@@ -149,7 +149,7 @@ describe('a wait that declares its answer', () => {
       { data: [{ key: 'n', value: 0 }], workers: ['w1'] },
     );
 
-  test('offers each answer and the time-out, and refuses any other value', async () => {
+  test('offers each answer and the timeout, and refuses any other value', async () => {
     const { choices, steps } = await play(asking(['timeout']), [
       'trigger main.approve>book',
       'resume main.approve={"ok":true}',

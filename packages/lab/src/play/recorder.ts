@@ -103,7 +103,7 @@ export class Recorder {
   readonly costs = { messages: 0, carriedBytes: 0 };
   readonly sink: EventSink;
   isTraced = false;
-  /** The number of the step under way. */
+  /** The number of the step in progress. */
   step = 0;
   readonly #indexes: readonly NamedIndex[];
   readonly #requests = new Map<string, OpenRequest>();

@@ -21,7 +21,7 @@ import type { Stage } from './stage.ts';
 export const EARLY_WAKES_MAX = 2;
 
 function stepOf(call: GatedCall, grain: Grain): LabChoice {
-  const move = must(call.move, 'the move of a call that can go on');
+  const move = must(call.move, 'the move of a call that can continue');
   return choiceOf(grain === 'call' ? { ...move, operation: 'call', keys: [] } : move);
 }
 
@@ -96,7 +96,7 @@ function keysToCommit(stage: Stage, { run }: GatedCall): string[] {
   return [...keysWritten(stage, run), ...(store === undefined ? [] : [store])];
 }
 
-/** Whether this is a nested call, and another call of its node is under way. */
+/** Whether this is a nested call, and another call of its node is in progress. */
 const hasSibling = (stage: Stage, call: GatedCall): boolean =>
   isNestedPath(call.node) &&
   stage
@@ -114,7 +114,7 @@ const endsSilently = (stage: Stage, call: GatedCall): boolean =>
     (keysToCommit(stage, call).length === 0 && !stage.program.mayCancel));
 
 /**
- * Two cases in which the last unfinished run goes on without branching: the node that joins its branches,
+ * Two cases in which the last unfinished run continues without branching: the node that joins its branches,
  * for as long as it touches no key that may change from outside; and, at the grain of calls, a later
  * attempt once all outside writes are made.
  */

@@ -14,7 +14,7 @@ import {
   withResume,
 } from '@stormglass/runtime';
 
-/** Only a step `wait` brings a time-out. For every other step, no wait is overdue. */
+/** Only a step `wait` brings a timeout. For every other step, no wait is overdue. */
 const BEFORE_ALL_MS = -Infinity;
 
 export class Segments {
@@ -28,7 +28,7 @@ export class Segments {
   readonly #events: EventSink;
   #progress: Progress = { given: new Map(), kept: new Map() };
   /** Set while the run is suspended. */
-  #goOn: (() => void) | undefined;
+  #proceed: (() => void) | undefined;
 
   constructor(run: InvocationId, events: EventSink) {
     this.#run = run;
@@ -45,7 +45,7 @@ export class Segments {
   }
 
   get isSuspended(): boolean {
-    return this.#goOn !== undefined;
+    return this.#proceed !== undefined;
   }
 
   /** When the first wait of a suspended run times out, in milliseconds since 1970. */
@@ -65,11 +65,11 @@ export class Segments {
     }));
   }
 
-  /** @param goOn starts the next segment, at once if a value was kept for one of the waits */
-  suspend(checkpoint: Progress['given'], attempt: number, goOn: () => void): void {
+  /** @param proceed starts the next segment, immediately if a value was kept for one of the waits */
+  suspend(checkpoint: Progress['given'], attempt: number, proceed: () => void): void {
     this.#progress = atCheckpoint(this.#progress, checkpoint);
     this.checkpoints = [...this.checkpoints, attempt];
-    this.#goOn = goOn;
+    this.#proceed = proceed;
     this.#events.emit({ kind: 'invocation.suspended', invocation: this.id, waits: this.waits });
     this.endWaits(BEFORE_ALL_MS);
   }
@@ -86,7 +86,7 @@ export class Segments {
 
   /** Ends a suspended run, of which no role knows any more. */
   cancel(error: Failure): void {
-    this.#goOn = undefined;
+    this.#proceed = undefined;
     this.#events.emit({
       kind: 'invocation.finished',
       invocation: this.id,
@@ -95,16 +95,16 @@ export class Segments {
     });
   }
 
-  /** Lets a suspended run go on, if one of its waits has a value or is overdue. */
+  /** Lets a suspended run continue, if one of its waits has a value or is overdue. */
   endWaits(nowMs: number): void {
-    const goOn = this.#goOn;
-    const next = goOn && nextSegment(this.#progress, nowMs);
-    if (goOn === undefined || next === undefined) return;
+    const proceed = this.#proceed;
+    const next = proceed && nextSegment(this.#progress, nowMs);
+    if (proceed === undefined || next === undefined) return;
     this.#progress = next;
-    this.#goOn = undefined;
+    this.#proceed = undefined;
     this.number += 1;
     for (const [node, { by, caller }] of next.resumed)
       this.#events.emit({ kind: 'invocation.resumed', invocation: this.id, node, by, caller });
-    goOn();
+    proceed();
   }
 }

@@ -113,7 +113,7 @@ export class Stage {
     return this.runs.find((run) => run.name === name);
   }
 
-  /** The calls under way, oldest first. */
+  /** The calls in progress, oldest first. */
   calls(): GatedCall[] {
     return this.#calls.filter(
       ({ isOver, run, attempt, invocation }) => !isOver && run.isRunning(attempt, invocation),

@@ -17,7 +17,7 @@ interface Callees {
 
 /**
  * The Lab chooses the level of every run, except that of a handler whose DAG has its own. `consistency` also
- * tells a saved test whether the DAG has got another level since.
+ * tells a saved test whether the DAG now has another level since.
  */
 const labDagOf = (
   name: string,

@@ -1,6 +1,6 @@
 /**
- * Searches each pairing for every offered anomaly at once, and each find at the other levels. All pairings
- * get a short look before any is searched to its end, so that a harmless rival delays no find.
+ * Searches each pairing for every offered anomaly in one pass, and each find at the other levels. All
+ * pairings get a short look before any is searched to its end, so that a harmless rival delays no find.
  */
 import {
   type AnomalyName,
@@ -40,7 +40,7 @@ export interface Trial {
   readonly pairing: Pairing;
   /** The latest search for the anomalies that are not found yet. */
   readonly result?: SearchResult | undefined;
-  /** The search that made the first find, also if another race tells it. */
+  /** The search that made the first find, even if another race tells it. */
   readonly find?: SearchResult | undefined;
   readonly problem?: string | undefined;
 }

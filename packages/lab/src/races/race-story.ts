@@ -169,7 +169,7 @@ const tellers: Readonly<Record<AnomalyName, Teller>> = {
       return say`${program(lost.run)} ${describeAccess(lost)}${at(lost)}, and that write is lost.`;
     const [first, second, both] = pair(lost, winner);
     return areAlike(lost, winner)
-      ? say`${both} both ${describeAccess(lost, true)}${at(lost, winner)} at once, and only one write is kept.`
+      ? say`${both} both ${describeAccess(lost, true)}${at(lost, winner)} concurrently, and only one write is kept.`
       : say`${first} ${describeAccess(lost)}${at(lost)} while ${second} ${describeAccess(winner)}${at(winner)}, and ${code(valueText(lost.value))} is lost.`;
   },
   olderRead: ([first, second], names) =>

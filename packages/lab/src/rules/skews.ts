@@ -58,7 +58,7 @@ function misses(read: Operation, write: Operation): boolean {
   return !coversVersion(read.version, write.version);
 }
 
-/** A run may also write first, then list, and fail if it is not alone. So its commit rests on that list. */
+/** A run may also write first, then list, and fail if it is not alone. So its commit depends on that list. */
 const restsOn = (write: Operation, read: Operation, other: Operation): boolean =>
   write.session.has(read) ||
   (read.operation === 'list' &&

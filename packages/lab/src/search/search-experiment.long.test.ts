@@ -160,7 +160,7 @@ describe('a rule of one’s own', () => {
   });
 });
 
-test('without a grain, a search that finds nothing among calls goes on with accesses', async () => {
+test('without a grain, a search that finds nothing among calls continues with accesses', async () => {
   const rule = ruleOf('keys.k === 2');
   expect(await search(increments, { rule, grain: 'call' })).toMatchObject({
     grain: 'call',

@@ -122,7 +122,7 @@ export class Setups {
 
   /**
    * The setup whose interleavings include those of all others with this placement: a late notice may still
-   * come at once, and a warm cache that has had all updates of a key reads what a cold one would fetch.
+   * come immediately, and a warm cache that has had all updates of a key reads what a cold one would fetch.
    */
   widest(placements: Placements): LabSetup {
     return {

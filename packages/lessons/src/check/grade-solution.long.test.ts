@@ -135,7 +135,7 @@ test('an exported list returns each solution unchanged, whatever it contains', (
 });
 
 test.each<[string, (list: string) => string]>([
-  ['blanks at the ends of its lines', (list) => list.replaceAll('\n', ' \n')],
+  ['spaces at the ends of its lines', (list) => list.replaceAll('\n', ' \n')],
   ['a title above it', (list) => `\nWeek 3\n${list}`],
   ['other line ends', (list) => list.replaceAll('\n', '\r')],
 ])('an exported list with %s keeps its people apart', (_name, edit) => {

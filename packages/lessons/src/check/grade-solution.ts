@@ -11,7 +11,7 @@ import type { SearchProgress } from '../story/search-result.ts';
 import { remarksOnRunsAlone } from './runs-alone.ts';
 import { findAssumptions, scopeWords, searchSolution } from './task-scope.ts';
 
-/** The limit of a command, which cannot ask whether to go on. */
+/** The limit of a command, which cannot ask whether to continue. */
 export const UNATTENDED_INTERLEAVINGS_MAX = 20_000;
 
 export function overBudgetWords({ ways, waysTotal }: SearchProgress): string {

@@ -118,7 +118,7 @@ export function assumptionWords({ kind, run, key }: Assumption): string {
   const person = capitalized(run);
   if (kind === 'warm') return `nobody has left a stale copy of ${key} on ${person}'s worker`;
   return kind === 'late'
-    ? `${person}'s worker hears at once of its own writes to ${key}`
+    ? `${person}'s worker hears immediately of its own writes to ${key}`
     : `no update of ${key} reaches ${person}'s worker`;
 }
 

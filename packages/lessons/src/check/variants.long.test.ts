@@ -91,7 +91,7 @@ test.each([
   expect(problems).toContainEqual({ line, detail: expect.stringContaining(detail) });
 });
 
-test('a search stops at its limit, and goes on without playing an interleaving again', async () => {
+test('a search stops at its limit, and continues without playing an interleaving again', async () => {
   const played = new Map();
   const search = (interleavingsMax: number) =>
     gradeSolution(taskOf(4), textOf('ann@E count aboard 1; ben@F count aboard 1'), {

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { formatSolutionList } from '../solution/solution-list.ts';
 import { edited, lessonNumbered } from '../testkit/shipped.ts';
 
-/** Runs the command as npm does for a user who stands in a folder with these files. */
+/** Runs the command as npm does for a user who is in a folder with these files. */
 function run(command: string, files: Record<string, string | Buffer> = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'course '));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -86,7 +86,7 @@ test('grade ends with 1 for a solution that holds with a remark', () => {
   expect(status).toBe(1);
 });
 
-test('grade goes on after files that it cannot read, and tells equal names apart', () => {
+test('grade continues after files that it cannot read, and tells equal names apart', () => {
   const { status, stdout } = run('grade 6 gone.txt in', {
     'in/.DS_Store': '',
     'in/auk/task.docx': 'PK\u0003\u0004',

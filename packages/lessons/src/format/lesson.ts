@@ -46,7 +46,7 @@ export interface StatedClaim extends Claim {
 
 /** A `schedule` block. */
 export interface StoryPart {
-  /** The level of the new story that this block begins. Without it, the last story goes on. */
+  /** The level of the new story that this block begins. Without it, the last story continues. */
   readonly begins?: ConsistencyLevel;
   readonly lines: readonly StoryLine[];
   /** True when the whole story is over. */

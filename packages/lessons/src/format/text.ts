@@ -33,7 +33,7 @@ export const untrimmedLinesOf = (text: string): readonly Line[] =>
     .split(/\r\r\n|\r\n|[\r\n\u2028\u2029]/u)
     .map((line, index) => ({ text: line, lineNumber: index + 1 }));
 
-/** {@link untrimmedLinesOf} without trailing blanks. */
+/** {@link untrimmedLinesOf} without trailing whitespace. */
 export const linesOf = (file: string): readonly Line[] =>
   untrimmedLinesOf(file).map(({ text, lineNumber }) => ({ text: text.trimEnd(), lineNumber }));
 
@@ -64,7 +64,7 @@ export function levelNamed(name: string): ConsistencyLevel | undefined {
 export const unknownLevel = (name: string): string =>
   `There is no level ${quoted(name)}. Use one of ${allLevels.join(', ')}.`;
 
-/** The first 16 hex digits of the SHA-256 of a file, or of a text in UTF-8. */
+/** The first 16 hex digits of the SHA-256 of a file, or of a string in UTF-8. */
 export const digestOf = (content: string | Uint8Array): string =>
   bytesToHex(sha256(typeof content === 'string' ? utf8ToBytes(content) : content)).slice(0, 16);
 

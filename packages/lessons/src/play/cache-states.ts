@@ -61,12 +61,12 @@ function usesIn(story: readonly Line[]): Use[] {
     if (line.kind === 'warm')
       return line.keys.map((key) => ({ run: '', worker: line.worker, key, at, fillsCache: true }));
     if (line.kind !== 'crash') return [];
-    // A run that is under way restarts, with the first live worker in place of the dead one.
-    const isUnderWay = ({ run }: RunLine): boolean =>
+    // A run that is in progress restarts, with the first live worker in place of the dead one.
+    const isInProgress = ({ run }: RunLine): boolean =>
       story.slice(at).some((later) => later.kind === 'run' && later.run === run);
     const spare = workers.toSorted().find((worker) => worker !== line.worker);
     return steps
-      .filter((step) => story.indexOf(step) < at && isUnderWay(step))
+      .filter((step) => story.indexOf(step) < at && isInProgress(step))
       .flatMap((step) => usesOf(step, at, step.worker === line.worker ? spare : step.worker));
   });
 }

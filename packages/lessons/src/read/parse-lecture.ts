@@ -37,7 +37,7 @@ const isLink = (inline: Inline) => inline.kind === 'link';
 const isUnderlined = ({ type, token }: MarkdownNode): boolean =>
   type === 'heading' && token.markup === '-';
 
-/** Without `intro=1`, a text that is followed by a link is a slide, as it was in 1.3.0. */
+/** Without `intro=1`, text that is followed by a link is a slide, as it was in 1.3.0. */
 function asksForIntro(node: MarkdownNode): boolean {
   const [opening] = node.type === 'paragraph' ? inlinesIn(node) : [];
   return opening?.kind === 'link' && isIntroducedLink(opening.href);
@@ -115,11 +115,11 @@ function readItem(
       ? [opening, ...inlines.filter(isLink)].map(({ href }) => href)
       : [];
   if (first === undefined)
-    report(lineNumber, `The item ${quoted(title)} is empty. Add a link or a text.`);
+    report(lineNumber, `The item ${quoted(title)} is empty. Add a link or text.`);
   if (hrefs.length > 0 && second !== undefined)
     report(
       second.lineNumber,
-      'An item has links or a text. Begin a note with "> ", or begin another item.',
+      'An item has links or text. Begin a note with "> ", or begin another item.',
     );
   return {
     title: title.replace(MINUTES, ''),

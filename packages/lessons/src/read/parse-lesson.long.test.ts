@@ -236,9 +236,9 @@ test('prose has bold, italic, code and lists', () => {
 
 test('prose has headings, tables, quotes and links', () => {
   expect(
-    proseOf('### At once\n| a | b |\n|-|-:|\n| 1\\|2 | &lt; |\n> [c][d]\n\n[d]: /lab'),
+    proseOf('### Immediately\n| a | b |\n|-|-:|\n| 1\\|2 | &lt; |\n> [c][d]\n\n[d]: /lab'),
   ).toEqual([
-    { kind: 'heading', depth: 3, children: [plain('At once')] },
+    { kind: 'heading', depth: 3, children: [plain('Immediately')] },
     {
       kind: 'table',
       alignments: ['left', 'right'],

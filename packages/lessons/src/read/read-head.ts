@@ -28,7 +28,7 @@ const lectureFields = new Set(['lecture', 'title', 'goal', 'language']);
 const FIELD = /^([\w-]+)\s*:\s*(.*)$/u;
 const isRemark = (text: string): boolean => /^\s*(?:$|#)/u.test(text);
 
-/** Every value is a text, so that `id: 007` and `language: no` stay as they are. */
+/** Every value is a string, so that `id: 007` and `language: no` stay as they are. */
 function parseYaml(texts: readonly string[]) {
   const lineCounter = new LineCounter();
   const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter };
@@ -105,7 +105,7 @@ function readFields(
     const [pattern, form] = forms.get(name) ?? [];
     if (fields.has(name)) report(lineNumber, `The head has "${name}" twice. Remove one.`);
     else if (value === undefined)
-      report(lineNumber, `"${name}" must be a text. Put its value in quotes.`);
+      report(lineNumber, `"${name}" must be a string. Put its value in quotes.`);
     else if (pattern?.test(value) === false)
       report(lineNumber, `"${name}" cannot be ${quoted(value)}. Write ${form}.`);
     fields.set(name, value ?? '?');

@@ -64,7 +64,7 @@ export function readInlines(tokens: readonly Token[]): readonly Inline[] {
 export const inlinesIn = ({ token, children }: MarkdownNode): readonly Inline[] =>
   readInlines((children[0]?.token ?? token).children ?? []);
 
-/** Reads one line of Markdown that stands in the head or in a block. */
+/** Reads one line of Markdown that appears in the head or in a block. */
 export const readPhrase = (text: string): Prose => paragraphOf(readInlines(parseInline(text)));
 
 export const isList = ({ type }: MarkdownNode): boolean => type.endsWith('_list');

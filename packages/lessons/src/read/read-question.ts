@@ -47,8 +47,8 @@ function reportJoined(items: readonly MarkdownNode[], fileWidth: number, report:
   const areAllFull = single.every((item) => isWrapped(firstLinesOf(item), fileWidth));
   for (const item of single) {
     const lines = firstLinesOf(item);
-    const goesOn = isWrapped(lines, width) && /^\s*\p{Ll}/u.test(lines[1]?.text ?? '');
-    if (!areAllFull && !goesOn) continue;
+    const continues = isWrapped(lines, width) && /^\s*\p{Ll}/u.test(lines[1]?.text ?? '');
+    if (!areAllFull && !continues) continue;
     const detail = 'It is not clear where this answer ends. Put an empty line before its reason.';
     report(item.lineNumber, detail, 'flaw');
   }

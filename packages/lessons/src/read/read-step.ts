@@ -56,7 +56,7 @@ function readSchedule(block: Block, report: Report): StoryPart {
   if (match === null) {
     report(
       block.lineNumber,
-      'Write "schedule new LEVEL" to begin a story, or "schedule" to go on.',
+      'Write "schedule new LEVEL" to begin a story, or "schedule" to continue.',
     );
   }
   return { begins: readLevel(match?.[1] ?? 'lww', block.lineNumber, report), ...part };

@@ -7,7 +7,7 @@ import type { RefusedSolution } from './apply-solution.ts';
 
 export type Grade =
   | RefusedSolution
-  /** The search reached its limit, and would go on with a higher one. */
+  /** The search reached its limit, and would continue with a higher one. */
   | { readonly verdict: 'unreadable'; readonly reason: string; readonly stoppedAt: SearchProgress }
   | (Exclude<SearchResult, { verdict: 'over-budget' }> & {
       readonly level: ConsistencyLevel;

@@ -2,7 +2,7 @@
  * The progress and result of a search over the interleavings of a program, as plain data.
  */
 
-/** The interleavings that a search plays unless it is told to go on. */
+/** The interleavings that a search plays unless it is told to continue. */
 export const INTERLEAVINGS_MAX = 2_000;
 
 export interface SearchProgress {

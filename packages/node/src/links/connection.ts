@@ -36,7 +36,7 @@ export class Connection<Frame> {
   #isOpen = true;
   #reason = 'The other end closed the connection';
 
-  /** Starts reading at once. The stream may still be connecting. */
+  /** Starts reading immediately. The stream may still be connecting. */
   constructor(
     stream: Duplex,
     listener: ConnectionListener<Frame>,

@@ -82,7 +82,7 @@ const events: readonly TimedEvent[] = [
       attempt: 1,
       worker: 'w1',
       level: 'info',
-      text: 'two\nlines and blanks, \u2028 \u{1F300} \uD800',
+      text: 'two\nlines and spaces, \u2028 \u{1F300} \uD800',
     },
   },
 ];
@@ -105,7 +105,7 @@ test.each([
   ['nothing', '', 1],
   ['no time', 'x log i1 {}', 1],
   ['no such kind', '1 toString i1 {}', 1],
-  ['a line that breaks off', '1 log i1', 1],
+  ['a line that is cut short', '1 log i1', 1],
   ['a version that was never sent', '1 run-line i1 {"events":"*","fields":[]}\t0', 1],
   ['a number beyond the limit', '1 run-line i1 {"events":"*","fields":[]}\t9999"key":"k"', 1],
   ['too many events', `1 run-line i1 {"events":"${'s'.repeat(20_000)}"}`, 1],

@@ -45,7 +45,7 @@ export const BACKLOG_LENGTH_MAX = 16 * 1024 * 1024;
 const BACKLOG_LENGTH_HARD_MAX = 2 * BACKLOG_LENGTH_MAX;
 /** Estimated length of an event that is not encoded yet, in characters, besides the text of a log line. */
 const ESTIMATED_LENGTH = 300;
-/** A batch of this estimated length is sent at once: a whole turn's events may not fit into a frame. */
+/** A batch of this estimated length is sent immediately: a whole turn's events may not fit into a frame. */
 const BATCH_LENGTH_MAX = 1024 * 1024;
 
 /** High-volume kinds, dropped first when the server lags. The others are bounded per call. */

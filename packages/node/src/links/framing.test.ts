@@ -83,7 +83,7 @@ test('a field that is undefined or missing arrives as undefined', () => {
 });
 
 test('a decoded frame shares no memory with its chunk', () => {
-  const frame = { text: 'a text of some length', bytes: new Uint8Array([1, 2, 3]) };
+  const frame = { text: 'a string of some length', bytes: new Uint8Array([1, 2, 3]) };
   const chunk = Buffer.from(new FrameEncoder().encode(frame));
   const decoder = new FrameDecoder();
   const [received] = decoder.decode(chunk);
@@ -92,7 +92,7 @@ test('a decoded frame shares no memory with its chunk', () => {
   expect(received).toMatchObject({ bytes: new Uint8Array([1, 2, 3]) });
 });
 
-test('a frame over the limit is refused with both numbers, and the link goes on', () => {
+test('a frame over the limit is refused with both numbers, and the link continues', () => {
   const encoder = new FrameEncoder(1_000);
   const decoder = new FrameDecoder(1_000);
   expect(decoder.decode(encoder.encode({ old: 1 }))).toEqual([{ old: 1 }]);

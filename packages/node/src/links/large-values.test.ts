@@ -47,7 +47,7 @@ test.each([
     const capsule = message.session.writes.get('k');
     atServer.add(valueOf(capsule));
     server.sendMessage('cache/w1', updateOf(capsule));
-    // Under another key the value has no number, so large frames cross in both directions at once.
+    // Under another key the value has no number, so large frames cross in both directions concurrently.
     server.sendMessage('cache/w1', { ...updateOf(capsule), key: 'other' });
   });
   const worker = linkOf(far, 'worker', atWorker, ({ message }) =>
@@ -69,7 +69,7 @@ test.each([
   expect(await atWorker.digests).toEqual(sent.flatMap((digest) => [digest, digest]));
 });
 
-test('large and small values cross between two machines whole, in both directions at once', async () => {
+test('large and small values cross between two machines whole, in both directions concurrently', async () => {
   const machines = await Promise.all(
     ['m1', 'm2'].map(async (id) => {
       const links = await MachineLinks.listen({

@@ -36,7 +36,7 @@ export interface LinkOptions {
 
 /**
  * The size of a push or of mail, whose senders hold back when the backlog is large. Other frames belong to
- * invocations under way, which keep their values in memory anyway.
+ * invocations in progress, which keep their values in memory anyway.
  */
 function payloadBytes(message: RoleMessage): number {
   switch (message.type) {

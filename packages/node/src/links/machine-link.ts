@@ -52,7 +52,7 @@ export class MachineLink extends Connection<MachineFrame> {
     return this.#silentPings >= SILENT_PINGS_MAX / 2;
   }
 
-  /** Sends the buffered frames and closes, also if the other end does not read them. */
+  /** Sends the buffered frames and closes, even if the other end does not read them. */
   override end(reason: string): void {
     super.end(reason);
     const timer = setTimeout(() => this.close(reason), END_MS_MAX);

@@ -176,7 +176,7 @@ test.each(['m1', 'm2'])(
   },
 );
 
-test('[PEER1] who lacks the key is refused, and the members go on', async () => {
+test('[PEER1] who lacks the key is refused, and the members continue', async () => {
   const [a, b] = await pair();
   const outsider = await machine('m1', { incarnation: 2, key: 'cd'.repeat(32) });
   outsider.links.setPeers([b.peer]);

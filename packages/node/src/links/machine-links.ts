@@ -184,7 +184,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     this.#acceptors.set(purpose, accept);
   };
 
-  /** Sends what is buffered, and closes everything. Calls under way fail; no listener is called again. */
+  /** Sends what is buffered, and closes everything. Calls in progress fail; no listener is called again. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

@@ -30,7 +30,7 @@ import type { Link } from './link.ts';
 
 /** Events are logged after this delay, so that replies go first. Viewers do not notice it. */
 const LOG_DELAY_MS = 5;
-/** Time-out of `whenLogged`: a worker that is computing can hold its events back for a long time. */
+/** Timeout of `whenLogged`: a worker that is computing can hold its events back for a long time. */
 const LOG_WAIT_MS_MAX = 2_000;
 /** A worker's events are acknowledged in steps of this many characters. */
 const ACK_LENGTH_STEP = BACKLOG_LENGTH_MAX / 16;

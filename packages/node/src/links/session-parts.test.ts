@@ -92,7 +92,7 @@ test('a flush fills the socket with parts, and a link that ends sends the rest',
   await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual([5_000, 1]);
 });
 
-test('nothing is sent of a session with too many characters, and the link goes on', async () => {
+test('nothing is sent of a session with too many characters, and the link continues', async () => {
   const { seen, sender } = await linked();
   sender.send(sinkOf(65, 'a'.repeat(2 ** 20)));
   sender.send(sinkOf(1, '1'));
@@ -101,7 +101,7 @@ test('nothing is sent of a session with too many characters, and the link goes o
   expect(seen).toMatchObject({ refused: [expect.any(FrameTooLarge)], framesOnWire: 2 });
 });
 
-test('the parts of a session with too many bytes are discarded, and the link goes on', async () => {
+test('the parts of a session with too many bytes are discarded, and the link continues', async () => {
   const { seen, sender } = await linked();
   const megabytesOf = (at: number) => (at === 2 ? 63 : 1);
   sender.send(sinkOf(3, (at) => '€'.repeat((megabytesOf(at) * 2 ** 20) / 3)));

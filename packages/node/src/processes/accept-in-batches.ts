@@ -37,7 +37,8 @@ function acceptWaiting(server: Server & Internals, accept: Accept): void {
 }
 
 /**
- * For an HTTP server. Resolves with whether batches have begun; without the binding, Node goes on as it does.
+ * For an HTTP server. Resolves with whether batches have begun; without the binding, Node continues as it
+ * does.
  */
 export async function acceptInBatches(server: Server): Promise<boolean> {
   if (process.platform !== 'linux') return false;

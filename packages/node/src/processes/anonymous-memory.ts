@@ -1,6 +1,6 @@
 /**
  * The measure of a process's memory. The resident size would also count the pages of mapped stores, which
- * are page cache that the system takes back when it needs them.
+ * are page cache that the system reclaims when it needs them.
  */
 import { readFileSync } from 'node:fs';
 

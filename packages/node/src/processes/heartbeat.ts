@@ -37,7 +37,7 @@ export interface HeartbeatOptions {
   readonly serverClock?: ServerClock | undefined;
   /** Pings pass its result on. */
   readonly clusterProtocol?: (() => number) | undefined;
-  /** Called for a worker that has exceeded a time-out at two checks in a row. */
+  /** Called for a worker that has exceeded a timeout at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
 
@@ -72,7 +72,7 @@ export class Heartbeat {
     this.#answers.get(number)?.();
   }
 
-  /** Resolves when all workers have replied, or at the time-out; busy workers keep their old statistics. */
+  /** Resolves when all workers have replied, or at the timeout; busy workers keep their old statistics. */
   async refresh(): Promise<void> {
     const pings = [...this.#options.workers.values()].flatMap(({ connection }) =>
       connection === undefined ? [] : [this.#ping(connection)],
@@ -103,7 +103,7 @@ export class Heartbeat {
   #beat(): void {
     const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
-    // Only a reading notices a jump, and a call that is under way may cause none.
+    // Only a reading notices a jump, and a call that is in progress may cause none.
     this.#options.serverClock?.wallMs();
     const clockSetting = this.#options.timekeeper?.setting;
     const clusterProtocol = this.#options.clusterProtocol?.();

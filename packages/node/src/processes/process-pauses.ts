@@ -18,7 +18,7 @@ export const processPauseUs = (): number => meter?.() ?? 0;
  */
 export const delayedMs = (): number => tick.delayedMs + Math.max(0, performance.now() - tick.dueMs);
 
-/** For the time-outs of what the server does for a function. */
+/** For the timeouts of what the server does for a function. */
 export const nodeRunningTimers: Timers = runningTimers({
   clock: systemClock(monotonicNs()),
   timers: nodeTimers,

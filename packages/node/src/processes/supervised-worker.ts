@@ -48,7 +48,7 @@ export interface Connection {
   readonly peer: Peer | undefined;
   readonly sinceMs: number;
   computing: ComputingCall | undefined;
-  /** The worker had exceeded a heartbeat time-out at the previous check. */
+  /** The worker had exceeded a heartbeat timeout at the previous check. */
   isSuspect: boolean;
 }
 

@@ -264,7 +264,7 @@ test('a worker’s exit report names the call that brought it down', async () =>
   expect(lines.at(-1)).toContain('It was ended by SIGKILL: too long"');
 });
 
-test('a drained worker goes on until it is stopped, and is not replaced', async () => {
+test('a drained worker continues until it is stopped, and is not replaced', async () => {
   const { supervisor, reports, answers, events, sendCommand } = await startCluster(2);
   const { pid } = supervisor.workers()[0]!;
   expect(supervisor.drainWorker('w1')).toBe(true);

@@ -44,7 +44,7 @@ test('[POOL5] a call that was cancelled while the thread was blocked does not be
   expect(log).toEqual(['a', '500', 'end c', 'b', 'c']);
 });
 
-test('[POOL5] a cancellation is heard also if the first read ends before it', () => {
+test('[POOL5] a cancellation is heard even if the first read ends before it', () => {
   let hasUnread = true;
   const { inbox, log, read } = newScene(() => hasUnread);
   for (const frame of [begin('500'), begin('a')]) inbox.receive(frame);
@@ -55,7 +55,7 @@ test('[POOL5] a cancellation is heard also if the first read ends before it', ()
   expect(log).toEqual(['500', 'end a', 'a']);
 });
 
-test('[POOL5] messages are delivered also while there is always more to read', () => {
+test('[POOL5] messages are delivered even while there is always more to read', () => {
   const { inbox, log, read } = newScene(() => true);
   for (const frame of [begin('500'), begin('a')]) inbox.receive(frame);
   for (let reads = 0; reads < 10; reads += 1) read();

@@ -10,7 +10,7 @@ type Texts = ReadonlyMap<string, string>;
 
 export interface CodeToCheck {
   readonly texts: Texts;
-  /** Those of all the function's files. */
+  /** The paths of all the function's files. */
   readonly paths: readonly string[];
   /** The name of the function to call, if its parameters are ports. */
   readonly withPorts: string | undefined;

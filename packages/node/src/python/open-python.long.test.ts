@@ -159,7 +159,7 @@ describe.skipIf(withoutPython[0])('with Python', () => {
     ]);
   });
 
-  test('a wheel must have one of its locked hashes, also if its version is installed', async () => {
+  test('a wheel must have one of its locked hashes, even if its version is installed', async () => {
     const { index, lock, environmentOf } = await withIndex();
     const build = (text: string) => {
       buildWheels(python, index.wheels, [['demo', '1.0', { 'demo.py': text }]]);

@@ -79,7 +79,7 @@ export class PackageResolver {
   readonly #chooseInTurn = fewAtATime(CHOICES_AT_ONCE);
   /** The folders of a function's wheels, by the text of its pins. */
   readonly #provided = new Map<string, Promise<Result<readonly string[]>>>();
-  /** The locks under way, since the functions of a folder often have the same requirements. */
+  /** The locks in progress, since the functions of a folder often have the same requirements. */
   readonly #locking = new Map<string, Promise<Result<Locked>>>();
 
   constructor(interpreter: Interpreter, store: WheelStore, isOffline: boolean) {

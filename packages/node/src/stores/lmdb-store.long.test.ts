@@ -75,7 +75,7 @@ const failingWriter = `
   await store.close();
 `;
 
-test('a commit that fails is refused, and the store goes on and closes', async ({ skip }) => {
+test('a commit that fails is refused, and the store continues and closes', async ({ skip }) => {
   skip(spawnSync('prlimit').status !== 0);
   const { stdout, status } = spawnSync(
     process.execPath,

@@ -158,7 +158,7 @@ export class LocalPostgres {
   }
 
   /**
-   * SIGINT shuts down in order, SIGQUIT at once, and SIGKILL is a crash. Resolves when the server has
+   * SIGINT shuts down in order, SIGQUIT immediately, and SIGKILL is a crash. Resolves when the server has
    * ended.
    */
   async stop(signal: 'SIGINT' | 'SIGQUIT' | 'SIGKILL' = 'SIGINT'): Promise<void> {

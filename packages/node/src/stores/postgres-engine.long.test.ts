@@ -144,7 +144,7 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     await expect.poll(() => engine.status().hasStatistics).toBe(false);
   });
 
-  test('a full disk is a refusal without effect, and the engine goes on', async () => {
+  test('a full disk is a refusal without effect, and the engine continues', async () => {
     const { url, schema } = await emptyEngine();
     const engine = await openInTerm(url);
     await postgres.query(`

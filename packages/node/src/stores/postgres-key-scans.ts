@@ -1,6 +1,6 @@
 /**
- * Scans of keys on PostgreSQL. A query or a list asks all of a machine's stores for one range at once, so
- * equal scans of one turn share a statement.
+ * Scans of keys on PostgreSQL. A query or a list asks all of a machine's stores for one range at the same
+ * time, so equal scans of one turn share a statement.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { must } from '@stormglass/core';

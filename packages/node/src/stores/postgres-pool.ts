@@ -111,7 +111,7 @@ export class PostgresPool {
     }
   }
 
-  /** Statements under way fail with an unknown outcome. */
+  /** Statements in flight fail with an unknown outcome. */
   close(): void {
     this.#isClosed = true;
     clearTimeout(this.#timer);
@@ -172,7 +172,7 @@ export class PostgresPool {
     else connection.close();
   }
 
-  /** Statements under way keep their own deadlines: a late beat must not undo a large save. */
+  /** Statements in flight keep their own deadlines: a late beat must not undo a large save. */
   #doubt(session: Session, reason: string): void {
     if (session !== this.#session) return;
     this.#log.warn({ host: session.host.name, reason }, "lost the engine's primary");

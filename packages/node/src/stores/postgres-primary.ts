@@ -236,7 +236,7 @@ async function refuseRivals(first: Primary, probes: readonly Promise<Primary>[])
   );
 }
 
-/** Asks all hosts at once. Rejects with {@link EngineRefused}. A start also creates the tables. */
+/** Asks all hosts concurrently. Rejects with {@link EngineRefused}. A start also creates the tables. */
 export async function findPrimary(target: PostgresTarget, isStart: boolean): Promise<Primary> {
   const probes = target.hosts.map((host) => probe(target, host, isStart));
   const primary = await Promise.any(probes).catch((error: unknown) => {

@@ -75,7 +75,7 @@ function byName(headers: HeaderList): Record<string, string> {
 
 const POOL_OPTIONS = {
   allowH2: false,
-  // The request's signal is its only time-out.
+  // The request's signal is its only timeout.
   headersTimeout: 0,
   bodyTimeout: 0,
   keepAliveMaxTimeout: IDLE_MS_MAX,
@@ -111,7 +111,7 @@ export class Connections {
   readonly #requestsMax: number;
   readonly #slots: Limiter;
   readonly #slotsByOrigin: Limiter;
-  #underWay = 0;
+  #inProgress = 0;
   #sockets = 0;
   #isClosed = false;
 
@@ -121,7 +121,7 @@ export class Connections {
     this.#slotsByOrigin = new Limiter(Math.floor(requestsMax * ORIGIN_SHARE));
   }
 
-  /** Waits while too many requests are under way. */
+  /** Waits while too many requests are in flight. */
   async send(exchange: Exchange): Promise<Incoming> {
     const { signal } = exchange;
     const release = await this.#acquire(exchange);
@@ -171,9 +171,9 @@ export class Connections {
       this.#slotsByOrigin.leave(origin);
       throw error;
     }
-    this.#underWay += 1;
+    this.#inProgress += 1;
     return () => {
-      this.#underWay -= 1;
+      this.#inProgress -= 1;
       this.#slotsByOrigin.leave(origin);
       this.#slots.leave();
     };
@@ -183,7 +183,7 @@ export class Connections {
     if (this.#isClosed) throw new Error('The server stops');
     const { method, path, query, headers, body = null, signal } = exchange;
     // Idle connections are sockets too, so with many of them each is closed after its request.
-    const isCrowded = Math.max(this.#sockets, this.#underWay) > this.#requestsMax / 2;
+    const isCrowded = Math.max(this.#sockets, this.#inProgress) > this.#requestsMax / 2;
     return this.#poolOf(exchange)
       .compose(tellingOfStart(exchange.onSending))
       .request({

@@ -22,7 +22,10 @@ export const SYSTEM_NAME_FILES: NameFilePaths = {
 
 type Lines = readonly (readonly string[])[];
 
-/** Gives what `parse` makes of the words of each line, anew when the file has changed. A missing file is empty. */
+/**
+ * Gives what `parse` makes of the words of each line, again when the file has changed. A missing file is
+ * empty.
+ */
 function following<T>(path: string, parse: (lines: Lines) => T): () => T {
   let known: { readonly stamp: string; readonly value: T } | undefined;
   return () => {

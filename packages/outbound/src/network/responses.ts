@@ -124,7 +124,7 @@ async function wholeIfPrompt(
   } finally {
     clearTimeout(timer);
   }
-  // The body may break off before the next read, which then throws.
+  // The body may be interrupted before the next read, which then throws.
   next.catch(() => undefined);
   return (async function* () {
     if (first.length > 0) yield Buffer.concat(first.splice(0));

@@ -50,7 +50,7 @@ export interface SenderOptions {
   readonly ownPort: () => number | undefined;
   /** The addresses of a name. By default a {@link NameResolver} gives them. */
   readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
-  /** Requests under way; further ones wait. By default it follows from the limit on open files. */
+  /** Requests in flight; further ones wait. By default it follows from the limit on open files. */
   readonly requestsMax?: number | undefined;
   readonly proxies?: ProxySettings | undefined;
 }

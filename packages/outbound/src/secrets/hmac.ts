@@ -11,7 +11,7 @@ const failed = (message: string): FetchError => new FetchError('fetch-failed', m
 /**
  * Throws a {@link FetchError} that says what is wrong.
  * @param valueOf the value of a secret; throws if there is none
- * @param placeholderOf finds the secrets in the data, which stands for a text with their values
+ * @param placeholderOf finds the secrets in the data, which stands for a string with their values
  */
 export function hmacOf(
   { secret, text, isBase64Encoded = false, options }: HmacRequest,

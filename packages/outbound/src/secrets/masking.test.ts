@@ -53,7 +53,7 @@ test.each(['secret', 'credential'])('a %s is masked in each text that is not har
 const SIGNED = { credentials: [MARKED], bodies: false };
 const logLine = { kind: 'function.log', invocation: 'i1', text: `token ${MARKED}` };
 
-test('the late events of a run are masked for 30 seconds, and for as long as it goes on again', () => {
+test('the late events of a run are masked for 30 seconds, and for as long as it continues again', () => {
   let nowMs = 0;
   const masking = new Masking({ opened: () => [], placeholderOf: String }, () => nowMs);
   const isMaskedAt = (atMs) => {
@@ -113,7 +113,7 @@ test('a body that is too long to search for the credentials is left out', () => 
   expect(masking.inArguments('i1', bodies[1])).toEqual(argumentsOf('"[not kept]"'));
 });
 
-test('a text that is cut inside a credential does not show its start, in any segment', () => {
+test('a string that is cut inside a credential does not show its start, in any segment', () => {
   const masking = plainMasking();
   masking.beginRun('i1', SIGNED);
   const cut = `token ${MARKED.slice(0, 12)}…`;

@@ -105,7 +105,7 @@ function maskFields(
 ): unknown {
   if (typeof value === 'string') {
     if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
-    // A retry must not go on with masked values.
+    // A retry must not continue with masked values.
     if (field === 'given' || field === 'requestLog') return '';
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
     const hide = (whole: string): string =>
@@ -301,7 +301,7 @@ export class Masking implements RunMasking {
       if (!opened.ok) continue;
       const { value } = opened;
       if (isReadable) readable.set(name, value);
-      // Where functions cannot read such a value, it stands in their data only by chance.
+      // Where functions cannot read such a value, it appears in their data only by chance.
       else if (!isDistinct(value)) continue;
       this.#known.delete(value);
       this.#known.set(value, name);

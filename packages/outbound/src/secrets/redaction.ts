@@ -203,7 +203,7 @@ export function redact(
 /** More than `isWholeWord` looks back. */
 const CONTEXT_LENGTH = 16;
 
-/** Like {@link redact}, for a text that comes in parts. It holds back an end that may begin a value. */
+/** Like {@link redact}, for a string that comes in parts. It holds back an end that may begin a value. */
 export class StreamRedactor {
   readonly #hidden: readonly HiddenValue[];
   readonly #lengthMax: number;

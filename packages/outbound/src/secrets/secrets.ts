@@ -173,7 +173,7 @@ export class Secrets {
     return opened;
   };
 
-  /** Whether a text with the form of a placeholder is that of one of these secrets. */
+  /** Whether a string with the form of a placeholder is that of one of these secrets. */
   hasPlaceholder(text: string): boolean {
     // A body may name one secret very often, and each signature takes time.
     const signed = new Map<string, string>();

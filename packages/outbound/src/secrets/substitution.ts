@@ -17,7 +17,7 @@ export interface Parts {
   readonly body: string | Uint8Array | undefined;
 }
 
-/** `undefined` leaves a text that only has the form of a placeholder. May throw a {@link FetchError}. */
+/** `undefined` leaves a string that only has the form of a placeholder. May throw a {@link FetchError}. */
 export type ValueOf = (placeholder: string, name: string) => string | undefined;
 
 type Encode = (value: string, name: string) => string;

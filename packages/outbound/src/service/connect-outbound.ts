@@ -48,7 +48,7 @@ function streamedOutcomeOf(response: OutboundResponse, bytes = response.body.len
   return outcome.type === 'error' ? outcome : { ...outcome, bytes, isStreamed: true };
 }
 
-/** Resolves at the body's end. `open` gets the response at once if it streams. */
+/** Resolves at the body's end. `open` gets the response immediately if it streams. */
 async function follow(
   sent: OutboundResult<OutboundResponse>,
   limits: OutboundLimits,

@@ -35,7 +35,7 @@ class Bytes {
 }
 
 export class ReadAhead {
-  /** Resolves when the host has sent all, or the body has broken off. */
+  /** Resolves when the host has sent all, or the body has been interrupted. */
   readonly ended: Promise<OutboundResult<Ending>>;
   readonly #limits: OutboundLimits;
   readonly #unread = new Bytes();

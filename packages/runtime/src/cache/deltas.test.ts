@@ -109,7 +109,7 @@ test('[CACHE41] a renewal does not let a merge build on a push that lacks what a
   expect(valueOf(session.writes.get('k')!)).toBe('11');
 });
 
-test('[CACHE41] nor does a causal put, whose writer’s last put may still be at a replica', () => {
+test('[CACHE41] a causal put does not build on a push that lacks a replica’s writes, since its writer’s last put may still be at a replica', () => {
   const stage = new CacheStage({ registration: 1 });
   const put = { type: 'put', value: '1' } as const;
   const pushed = new CacheStage();
@@ -122,7 +122,7 @@ test('[CACHE41] nor does a causal put, whose writer’s last put may still be at
   expect(stage.take('cache.write-result')).toHaveLength(1);
 });
 
-test('[CACHE41] nor does a merge whose key was evicted and pushed while it waited for its turn', () => {
+test('[CACHE41] a merge does not build on an incomplete push of a key that was evicted while the merge waited', () => {
   const stage = new CacheStage({ registration: 1 });
   const merge = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
   // One call more than the key's queue admits beside the first writer.

@@ -80,7 +80,7 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
   const startedUs = ports.clock.nowUs();
   for (const key of [...awaited]) {
     const localBefore = state.localOf(key, versions.peek(key), session.level);
-    fetches.addAnew(
+    fetches.addAgain(
       key,
       (arrival, failure) => onFetched(key, { startedUs, localBefore, arrival }, failure),
       message.trace,

@@ -4,7 +4,7 @@
  *
  * Concurrent writes become siblings, and every later clock must name all their writers. So a call waits
  * briefly for the one before it, and then reads its write. Calls of other functions never wait, and
- * long-running writers stop holding up the queue after a time-out. An attempt has a place in one queue at
+ * long-running writers stop holding up the queue after a timeout. An attempt has a place in one queue at
  * most, so attempts never wait for each other in a cycle.
  */
 import {

@@ -11,8 +11,8 @@ const PUSHES_MAX = 2;
 /** Dropped keys that are remembered. A put fetches an older one again. */
 const DROPPED_MAX = 10_000;
 /**
- * Dropped keys are forgotten after at most this time. Such a key may have got a causal write, which a put
- * replaces only if the cache holds it.
+ * Dropped keys are forgotten after at most this time. Such a key may have received a causal write, which a
+ * put replaces only if the cache holds it.
  */
 const DROPPED_US_MAX = 60_000_000;
 

@@ -112,7 +112,7 @@ test.each([
   ['added to', ADD],
   ['merged into', INSERT],
 ] as const)(
-  '[CACHE4] a key that many have %s at once gains no writer ids from later serial writes',
+  '[CACHE4] a key that many have %s concurrently gains no writer ids from later serial writes',
   (_, operation) => {
     const cache = new Writers();
     const atOnce = Array.from({ length: 20 }, (_index, caller) =>
@@ -422,7 +422,7 @@ test('[CACHE29] blind puts that waited for one fetch do not all write together',
   expect(cache.take('cache.write-result')).toHaveLength(13);
 });
 
-test('[CACHE29] a queued call writes a key that is not contended at once', () => {
+test('[CACHE29] a queued call writes a key that is not contended immediately', () => {
   const cache = new Writers();
   for (let call = 0; call < 13; call += 1) cache.invoke('hot', PUT);
   const session = cache.session('causal', 'late');

@@ -144,7 +144,7 @@ export class WriterSlots {
   }
 
   /**
-   * Takes back the dots of an attempt's dropped write, so that its slots serve the next call.
+   * Undoes the dots of an attempt's dropped write, so that its slots serve the next call.
    * @param kept the version of the session's write without it
    */
   drop(attempt: object, key: Key, dropped: VectorClock, kept: VectorClock): void {

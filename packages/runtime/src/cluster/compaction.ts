@@ -17,7 +17,7 @@ export interface Compacted {
 
 /** A cluster's compactions, as one of its servers sees them. */
 export interface Compactor {
-  /** Begins a compaction, or joins the one that is under way. */
+  /** Begins a compaction, or joins the one that is in progress. */
   readonly compact: () => Promise<Result<Compacted>>;
   readonly generation: () => number;
   /** The longest attempt of this server's own scheduler. */
@@ -60,7 +60,9 @@ export class CallPause {
     return this.#current?.isRenewing === true;
   }
 
-  /** Resolves when this server holds no version and has no write under way. A second call joins the first. */
+  /**
+   * Resolves when this server holds no version and has no write in progress. A second call joins the first.
+   */
   begin(): Promise<void> {
     this.#current ??= { sinceUs: this.#options.clock.nowUs(), rest: this.#comeToRest() };
     return this.#current.rest;

@@ -285,7 +285,7 @@ class ClusterMachine implements Machine {
     const leave = async (): Promise<void> => {
       await Promise.race([this.#roles?.flush(), this.#closed.promise]);
       if (this.#isClosed) return;
-      // First, because the others take over at once and do not wait for this machine's lease.
+      // First, because the others take over immediately and do not wait for this machine's lease.
       this.#closeRoles();
       await this.#membership?.leave();
       this.#end(end);

@@ -1,4 +1,4 @@
-// Keys that expire while machines come and go, on the twin of the engine.
+// Keys that expire while machines come and go, on the in-memory fake of PostgreSQL.
 import { hasValue, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { EXPIRY_PREFIX } from '../storage/records/store-key.ts';

@@ -1,4 +1,4 @@
-// Calls that touch n keys cost O(n), also when their requests overlap or the keys have siblings.
+// Calls that touch n keys cost O(n), even when their requests overlap or the keys have siblings.
 import {
   clockOf,
   type ConsistencyLevel,

@@ -88,7 +88,7 @@ const invoke = (scheduler: Scheduler, invocation: string, keys: number): void =>
     trace: false,
   });
 
-test('[SCHED9] a very long session begins at once, and ends in turns of its own', async () => {
+test('[SCHED9] a very long session begins immediately, and ends in turns of its own', async () => {
   const { stage, scheduler } = await started();
   const begun = (): readonly string[] =>
     stage.take('executor.start').map(({ session }) => session.invocation);

@@ -1,4 +1,4 @@
-// Compactions of machines that fail and join meanwhile, on the twin of the engine.
+// Compactions of machines that fail and join meanwhile, on the in-memory fake of PostgreSQL.
 import { expect, test } from 'vitest';
 import { readClusterState } from '../membership/cluster-state.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';

@@ -35,7 +35,7 @@ export class MachineCompaction {
     return this.#request !== undefined && this.#pausedIn === undefined;
   }
 
-  /** Begins a compaction, or joins the one that is under way. */
+  /** Begins a compaction, or joins the one that is in progress. */
   request(): Promise<Result<Compacted>> {
     this.#request ??= Promise.withResolvers();
     this.#options.hurry();

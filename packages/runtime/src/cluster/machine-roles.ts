@@ -45,7 +45,7 @@ import { HeldNodes } from './held-nodes.ts';
 import { withLocalEvents } from './local-events.ts';
 import { MachineCompaction } from './machine-compaction.ts';
 import type { Bootstrap, MachineOptions, ReadyMachine } from './machine.ts';
-import { startStorageAnew } from './server-roles.ts';
+import { startStorageFromScratch } from './server-roles.ts';
 import { TimeSharing } from './time-sharing.ts';
 
 interface MachineRolesOptions {
@@ -278,7 +278,7 @@ export class MachineRoles {
     const { generation } = this.#state;
     const [bootstrap] = await Promise.all([
       machine.bootstrapGeneration(this.#openController(), generation),
-      startStorageAnew(nodes, generation, { hasEngine: true }),
+      startStorageFromScratch(nodes, generation, { hasEngine: true }),
     ]);
     this.#bootstrap = bootstrap;
     hurry();

@@ -1,4 +1,4 @@
-// Machines that join, fail and leave, on the twin of the engine.
+// Machines that join, fail and leave, on the in-memory fake of PostgreSQL.
 import { describe, expect, test } from 'vitest';
 import { memberlessState, readClusterState, stateText } from '../membership/cluster-state.ts';
 import { CONTROLLER } from '../ports/engine.ts';
@@ -203,7 +203,7 @@ describe('joining', () => {
     expect(joiner.ready.client.registry.functions()).toMatchObject([{ name: 'f' }]);
   });
 
-  test('[MEMBER2] the first machine after an import goes on from its generation and terms', async () => {
+  test('[MEMBER2] the first machine after an import continues from its generation and terms', async () => {
     const stage = new MachineStage();
     const state = memberlessState({ storageNodes: 2, generation: 8, term: 1, isImporting: false });
     const moved = Object.keys(state.stores).map((store) => ({ store, term: 1 }));
@@ -215,7 +215,7 @@ describe('joining', () => {
 });
 
 describe('failures', () => {
-  test("[MEMBER4] a dead machine's nodes and controller move after the lease, and waiting requests go on at once", async () => {
+  test("[MEMBER4] a dead machine's nodes and controller move after the lease, and waiting requests continue immediately", async () => {
     const { stage, a, b, c } = await threeMachines();
     const key = keyAt(a);
     await put(stage, a, key, '7654');
@@ -434,7 +434,7 @@ describe('saves and reads that do not get through', () => {
     await stage.advance(18_000);
     // The idle machines know it from their trial saves.
     for (const { conditions } of [a, b, c])
-      expect(conditions.get('engine-unreachable')).toContain('saves (Lock time-out)');
+      expect(conditions.get('engine-unreachable')).toContain('saves (Lock timeout)');
     expect(a.machine.waits().storageMs).toBe(27_000);
     expect(b.machine.waits().engineMs).toBeCloseTo(27_000, -1);
     for (const machine of [a, b, c]) machine.isSavingBlocked = false;

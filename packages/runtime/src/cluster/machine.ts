@@ -132,7 +132,7 @@ export interface Machine {
   readonly waits: () => MachineWaits;
   /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
   readonly isRunning: (id: InvocationId) => boolean;
-  /** Whether it reaches none of the other machines, which go on without it. */
+  /** Whether it reaches none of the other machines, which continue without it. */
   readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;

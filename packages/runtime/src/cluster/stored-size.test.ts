@@ -1,4 +1,4 @@
-// A start, a join and a take-over read what is under way, and not what is stored.
+// A start, a join and a take-over read what is in progress, and not what is stored.
 import { expect, test } from 'vitest';
 import type { Gateway } from '../gateway/gateway.ts';
 import { TALLY_KEY } from '../storage/records/tally-record.ts';

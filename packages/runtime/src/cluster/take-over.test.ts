@@ -1,4 +1,4 @@
-// Writes while storage nodes move between machines, on the twin of the engine.
+// Writes while storage nodes move between machines, on the in-memory fake of PostgreSQL.
 import { type Result, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { KeyWrite } from '../gateway/key-writer.ts';
@@ -163,12 +163,12 @@ describe('conditions through two machines (C5)', () => {
     },
   );
 
-  test.each(['at once', 'between its look-up and its read'])(
+  test.each(['immediately', 'between its look-up and its read'])(
     '[GATE4] a conditional write that another machine commits %s is replayed',
     async (moment) => {
       const { stage, a, b, c } = await threeMachines();
       const keyWrite = { key: keyAt(b), value: '1', precondition: IF_ABSENT };
-      a.loses = (_to, { type }) => moment !== 'at once' && type === 'storage.get-result';
+      a.loses = (_to, { type }) => moment !== 'immediately' && type === 'storage.get-result';
       const both = [a, c].map(({ ready }) => ready.client.write(keyWrite, identityAt(b)));
       await stage.advance(100);
       a.loses = () => false;

@@ -1,6 +1,6 @@
 /**
  * Tells the other machines this machine's time when it commits, ahead of the commit. A write that begins
- * after the answer then has a later timestamp on every machine, also if a clock has changed its rate since
+ * after the answer then has a later timestamp on every machine, even if a clock has changed its rate since
  * the last heartbeat (ADR 46).
  */
 import type { MachineId } from '@stormglass/core';

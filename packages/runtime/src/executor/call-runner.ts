@@ -55,7 +55,7 @@ import type { Call, LocalAttempt, Nesting } from './attempt/local-attempt.ts';
 import { Mailbox } from './attempt/mailbox.ts';
 import type { Messenger } from './cloud/messenger.ts';
 import type { OutboundCalls } from './cloud/outbound-calls.ts';
-import { stallsIn, type TimeOuts } from './attempt/time-outs.ts';
+import { stallsIn, type Timeouts } from './attempt/timeouts.ts';
 import { TraceBudget } from './attempt/trace-budget.ts';
 import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
@@ -81,7 +81,7 @@ interface CallRunnerOptions {
   readonly outbound: OutboundCalls;
   /** Tells the server a result for the log of the run's requests. */
   readonly onReturned: (call: Call, value: EncodedValue | undefined, then: () => void) => void;
-  readonly timeOuts: TimeOuts;
+  readonly timeOuts: Timeouts;
   readonly strategies: ProtocolStrategies;
 }
 
@@ -93,7 +93,7 @@ export interface CallSpec {
   readonly timer: CallTimer;
   /** Replaces the definition's. */
   readonly timeoutMs?: number | undefined;
-  /** Whether the attempt may go on after a failure of the call. */
+  /** Whether the attempt may continue after a failure of the call. */
   readonly mayDrop: boolean;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
@@ -130,7 +130,7 @@ interface Run {
   beganUs: number;
   /** The function has waited for the answer to a request other than a sleep. */
   hasWaited: boolean;
-  /** Set while its time-out awaits the scheduler. */
+  /** Set while its timeout awaits the scheduler. */
   abortTimeOut: Abort | undefined;
 }
 
@@ -311,7 +311,7 @@ export class CallRunner {
   #endUncalled(run: Run, outcome: CallOutcome, session: Session): void {
     const isAborted = run.isOver;
     run.isOver = true;
-    // The run may go on, and then its end does not name this failure.
+    // The run may continue, and then its end does not name this failure.
     if (outcome.status === 'failed' && session.lasting !== undefined && !isAborted) {
       const { ports, worker, executor } = this.#options;
       const { local, spec } = run;
@@ -444,7 +444,7 @@ export class CallRunner {
     return { id, arguments: values, leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1_000) };
   }
 
-  /** Most requests are answered at once, and those read no clock. */
+  /** Most requests are answered immediately, and those read no clock. */
   #onRequest(
     run: Run,
     call: Call,
@@ -490,12 +490,12 @@ export class CallRunner {
     } else if (outcome.status === 'returned') {
       const { stream } = call;
       const returned = stream ? { ...outcome, value: stream.resultOf(outcome.value) } : outcome;
-      const goOn = (): void => this.#onReturned(run, call, returned);
+      const proceed = (): void => this.#onReturned(run, call, returned);
       this.#cloud.whenWritten(call, (refused) => {
         if (refused !== undefined) this.#fail(run, call, refused);
         else if (call.hasSent && local.start.tellsResults)
-          this.#options.onReturned(call, returned.value, goOn);
-        else goOn();
+          this.#options.onReturned(call, returned.value, proceed);
+        else proceed();
       });
     } else if (isLost(outcome)) {
       this.#close(call, outcome, false);
@@ -518,7 +518,7 @@ export class CallRunner {
       spanUs + DEADLINE_SLACK_US < definition.timeoutMs * 1_000 &&
       beforeUs >= PROCESS_PAUSE_MS_MIN * 1_000;
     const mayHaveWaited = run.hasWaited || isLate;
-    // The host notices a time-out late if another call blocks the thread.
+    // The host notices a timeout late if another call blocks the thread.
     const blockedUs = spanUs - timer.instanceWaitUs() - definition.timeoutMs * 1_000;
     const heldUs = Math.max(
       stallsIn(local),
@@ -546,7 +546,7 @@ export class CallRunner {
     });
   }
 
-  /** A time-out is not the function's if storage has stalled the call for most of its time. */
+  /** A timeout is not the function's if storage has stalled the call for most of its time. */
   #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
     if (failure.type !== 'timeout') return failure;
     const stalledUs = timer.functionStalledUs();
@@ -582,9 +582,9 @@ export class CallRunner {
       this.#end(call, traced, outcome);
       return;
     }
-    // A flush that is under way may still take effect, and a late reply may hold a pin or a writer slot.
+    // A flush that is in progress may still take effect, and a late reply may hold a pin or a writer slot.
     this.#settle(run, call, () => {
-      // A request that has asked for a restart gets no reply, so the failure may be only its time-out.
+      // A request that has asked for a restart gets no reply, so the failure may be only its timeout.
       if (call.local.hasReported) this.#end(call, traced, STOPPED);
       else if (!run.spec.mayDrop) this.#end(call, traced, outcome);
       else if (this.#runs.has(call)) {
@@ -627,7 +627,10 @@ export class CallRunner {
     if (traced.status !== 'cancelled')
       outbound.traceUnanswered(call, type === 'timeout' || type === 'unavailable');
     if (traced.status !== 'returned' && call.stream?.bytes !== undefined)
-      call.traceBudget?.log('warn', `The response broke off after ${call.stream.bytes} bytes.`);
+      call.traceBudget?.log(
+        'warn',
+        `The response was interrupted after ${call.stream.bytes} bytes.`,
+      );
     call.traceBudget?.close();
     const { untraced, cancelSettling, spec } = this.#runs.get(call) ?? {};
     const isComplete = traced.status !== 'cancelled' && !isLost(traced);

@@ -173,7 +173,7 @@ function pipelinedCall() {
   return { stage, call, replies, put, write };
 }
 
-test('[EXEC8] pipelined puts are answered at once, and take effect before the read that follows', () => {
+test('[EXEC8] pipelined puts are answered immediately, and take effect before the read that follows', () => {
   const { stage, call, replies, put, write } = pipelinedCall();
   put('a');
   put('b');
@@ -328,7 +328,7 @@ const HERE = { worker: 'w1', executor: 'w1/e1' };
 const THROWN = { status: 'failed', failure: { type: 'function-failed', detail: 'no' } } as const;
 const argumentsOf = (value: string) => new Map([['f', new Map([['x', { value }]])]]);
 
-/** Both nodes are here, traced, and return at once. */
+/** Both nodes are here, traced, and return synchronously. */
 function startHere(x: string, more: Parameters<ExecutorStage['start']>[0] = {}): ExecutorStage {
   const stage = new ExecutorStage('w1', 'lww');
   const schedule = new Map(['f', 'g'].map((node) => [node, HERE]));

@@ -102,7 +102,7 @@ export class NodeRunner {
   /** @param triggers by upstream node; empty for a source */
   start(local: LocalAttempt, node: NodeId, triggers: Triggers): void {
     if (local.isCancelled) return;
-    local.underWay.add(node);
+    local.inProgress.add(node);
     if (triggers.size === 0) {
       this.#startSource(local, node, triggers);
       return;
@@ -274,7 +274,7 @@ export class NodeRunner {
   }
 
   #finish(local: LocalAttempt, node: NodeId): void {
-    local.underWay.delete(node);
+    local.inProgress.delete(node);
     this.#countDown(local);
   }
 

@@ -55,7 +55,7 @@ test('[EXEC9] no further batch is asked about after one that was mostly unstable
   expect(keysPassedOn(stage)).toHaveLength(MANY_KEYS.length - 1);
 });
 
-test('[EXEC9] a small session begins at once', () => {
+test('[EXEC9] a small session begins immediately', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, KEYS.slice(0, 32));
   expect(stage.take('storage.stability')).toEqual([]);

@@ -480,7 +480,7 @@ export class ClusterCalls {
   }
 
   /**
-   * The record of an idempotency key. While its answer is provisional and its run goes on, this waits. If
+   * The record of an idempotency key. While its answer is provisional and its run continues, this waits. If
    * that run is lost, this makes the answer final, so that the run can commit nothing more.
    */
   async recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {

@@ -57,20 +57,20 @@ export class Gateway extends SpaceGateway implements Role {
 
   /**
    * The invocations of all spaces that were sent and are not answered yet. A scheduler has one gateway, so
-   * it has at most this many under way.
+   * it has at most this many in flight.
    */
   get unansweredInvocations(): number {
     return this.#calls.unansweredInvocations;
   }
 
-  /** How an invocation is traced, while it is under way on this machine. */
+  /** How an invocation is traced, while it is in progress on this machine. */
   tracingOf(
     invocation: InvocationId,
   ): Pick<MessageOf<'scheduler.invoke'>, 'trace' | 'traceparent'> | undefined {
     return this.#calls.invoking.get(invocation);
   }
 
-  /** The space of an invocation that is under way on this machine. Any other counts as one of `main`. */
+  /** The space of an invocation that is in progress on this machine. Any other counts as one of `main`. */
   spaceOfRun(invocation: InvocationId): SpaceId {
     return this.#calls.invoking.get(invocation)?.space ?? MAIN_SPACE;
   }
@@ -90,7 +90,7 @@ export class Gateway extends SpaceGateway implements Role {
     this.#calls.countRefused(target);
   }
 
-  /** Holds the puts and deletes of all spaces. Resolves when those under way are answered. */
+  /** Holds the puts and deletes of all spaces. Resolves when those in flight are answered. */
   pauseWrites(): Promise<void> {
     return this.#calls.keys.pause();
   }

@@ -29,11 +29,11 @@ export class Intents {
   readonly #interrupted = new Set<Sent>();
   /** By node and item, the keys of the safe requests that have been answered and are not settled. */
   readonly #open = new Map<string, Map<string, Set<string>>>();
-  /** Safe requests that an answered unsafe request rests on. A new attempt must get the same responses. */
+  /** Safe requests that an answered unsafe request depends on. A new attempt must get the same responses. */
   readonly #settled = new Set<string>();
-  readonly #askedAnew = new Set<string>();
+  readonly #askedAgain = new Set<string>();
 
-  /** A call has got the response to a safe request. */
+  /** A call has received the response to a safe request. */
   noteSafe(path: string, key: string): void {
     if (this.#settled.has(key)) return;
     const items = this.#open.get(topNodeOf(path)) ?? new Map<string, Set<string>>();
@@ -62,19 +62,19 @@ export class Intents {
     for (const key of this.#sent.get(ordinal)?.after ?? []) this.#settled.add(key);
   }
 
-  /** Returns the keys of the safe requests that have to be sent anew. */
+  /** Returns the keys of the safe requests that have to be sent again. */
   noteInterrupted(ordinal: number): readonly string[] {
     const sent = this.#sent.get(ordinal);
     if (sent === undefined) return [];
     this.#interrupted.add(sent);
-    for (const key of sent.after) this.#askedAnew.add(key);
+    for (const key of sent.after) this.#askedAgain.add(key);
     return sent.after;
   }
 
   /** A new attempt makes its safe requests again, or others. */
   beginAttempt(): void {
     this.#open.clear();
-    for (const key of this.#askedAnew) this.#settled.delete(key);
+    for (const key of this.#askedAgain) this.#settled.delete(key);
   }
 
   interruptedOf(path: string): InterruptedRequest[] {
@@ -93,10 +93,10 @@ export class Intents {
     return [...this.#interrupted].filter(({ ordinal }) => !this.isObsolete(ordinal));
   }
 
-  /** Whether the run has asked its service anew after this request, and has then sent none in its place. */
+  /** Whether the run has asked its service again after this request, and has then sent none in its place. */
   isObsolete(ordinal: number): boolean {
     const sent = this.#sent.get(ordinal);
-    if (sent?.after.some((key) => this.#askedAnew.has(key)) !== true) return false;
+    if (sent?.after.some((key) => this.#askedAgain.has(key)) !== true) return false;
     return !this.#sent
       .values()
       .some((later) => later.ordinal > ordinal && takesPlaceOf(later, sent));

@@ -119,7 +119,7 @@ export class KeyWriter {
     this.#lastCounter = machine === undefined ? 0 : incarnation * COUNTS_PER_INCARNATION;
   }
 
-  /** Holds new writes until {@link resume}. Resolves when those under way are answered. */
+  /** Holds new writes until {@link resume}. Resolves when those in flight are answered. */
   async pause(): Promise<void> {
     this.#pause ??= Promise.withResolvers();
     await Promise.allSettled(this.#open);

@@ -1,6 +1,6 @@
 /**
  * Answers the `fetch`, `cloud.hmac` and `cloud.resumeUrl` of the functions that run on this machine. The
- * scheduler passes each on, so only attempts that are under way get here.
+ * scheduler passes each on, so only attempts that are in progress get here.
  */
 import { fullestOf, type Usage } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
@@ -143,7 +143,7 @@ export class OutboundRequests {
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
     const results = Promise.all([
-      // First, since it makes the judge, which knows which of the abandoned requests are keyed.
+      // First, since it makes the repeat guard, which knows which of the abandoned requests are keyed.
       end.judged && run?.judgeEnd(end.judged, attempt),
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),

@@ -1,6 +1,6 @@
 /**
  * The requests of a synchronous call that an equal request may turn into an accepted run. No keeper saves
- * those of a call, so they stay here, for the run that goes on after the call's time-out.
+ * those of a call, so they stay here, for the run that continues after the call's timeout.
  */
 import type { ResponseKeeper, ResponseRecord } from '../ports/fetch-service.ts';
 

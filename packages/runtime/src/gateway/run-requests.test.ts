@@ -76,7 +76,7 @@ function world(refusal?: Failure) {
   return { play, refusals };
 }
 
-test('[LEAVE4] only the safe requests that led up to an unknown outcome are sent anew', async () => {
+test('[LEAVE4] only the safe requests that led up to an unknown outcome are sent again', async () => {
   const { play } = world();
   const asked = [
     'other GET o',

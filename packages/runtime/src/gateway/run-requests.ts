@@ -52,9 +52,9 @@ type Answer = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 interface Entry {
   readonly ordinal: number;
   readonly outcome: Promise<FetchOutcome>;
-  /** Set while the request is under way. */
+  /** Set while the request is in flight. */
   readonly abort?: () => void;
-  /** Set while a request is under way whose response may stream. */
+  /** Set while a request is in flight whose response may stream. */
   readonly opened?: Promise<OpenResponse> | undefined;
   /** A call has taken a part of the streamed body. */
   isRead?: true;
@@ -75,12 +75,12 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
-  /** An intent cannot be saved, so the run cannot go on for now. */
+  /** An intent cannot be saved, so the run cannot continue for now. */
   readonly onRefused: (failure: Failure) => void;
   /** Keeps telling `requester` that it waits for a save. A new attempt may take its place meanwhile. */
   readonly tellOfSave: (saved: Promise<unknown>, requester: () => Requester | undefined) => void;
   readonly timers: Timers;
-  /** Tells a call that its request has not left so far, since it does not fit, or that it goes on. */
+  /** Tells a call that its request has not left so far, since it does not fit, or that it continues. */
   readonly tellKeptBack: (requester: Requester, isKeptBack: boolean) => void;
   /** The attempt has to restart, since one of its calls has reused the response to another. */
   readonly onWrongReuse: (attempt: number) => void;
@@ -145,12 +145,12 @@ export class RunRequests {
   readonly #sent = new SentLists();
   readonly #requests = new SentRequests();
   #savedShield: Promise<boolean> | undefined;
-  /** The records from before, until the judge has them. */
+  /** The records from before, until the repeat guard has them. */
   #saved: readonly ResponseRecord[] = [];
   /** Only a run with keyed requests has one. */
   #judge: RepeatGuard | undefined;
   #lookups = new PrecedingLookups();
-  /** The fetches that wait for the judge, like `#unanswered`. */
+  /** The fetches that wait for the repeat guard, like `#unanswered`. */
   readonly #keptBack = new Set<string>();
   /** By call, the last attempt that has been notified of its interrupted requests. */
   readonly #notifiedIn = new Map<string, number>();
@@ -174,7 +174,9 @@ export class RunRequests {
     return this.#bytes;
   }
 
-  /** Resolves with `undefined` if the run is cut short: a call that has missed its cancel must not go on. */
+  /**
+   * Resolves with `undefined` if the run is cut short: a call that has missed its cancel must not continue.
+   */
   async fetch(asked: Asked, fetch: Fetch): Promise<Answer | undefined> {
     await this.#loaded;
     // The keeper may have given up on the records.
@@ -270,7 +272,9 @@ export class RunRequests {
     return { attempt, node: this.#judge.placeOf(node, keyed) };
   }
 
-  /** Resolves with whether the request is still wanted. `undefined` if it need not wait for the judge. */
+  /**
+   * Resolves with whether the request is still wanted. `undefined` if it need not wait for the repeat guard.
+   */
   #keepBack(asked: Asked, keyed: KeyedRequest, key: string): Promise<boolean> | undefined {
     if (asked.hold !== undefined || this.#entries.has(key)) return undefined;
     const { tellKeptBack } = this.#options;
@@ -405,7 +409,9 @@ export class RunRequests {
     return saving ?? true;
   }
 
-  /** Resolves when the result of the call at this path is as durable as the responses that it has got. */
+  /**
+   * Resolves when the result of the call at this path is as durable as the responses that it has received.
+   */
   async noteReturned(node: string, value: string): Promise<void> {
     const { keeper, invocation } = this.#options;
     const record = {
@@ -446,7 +452,7 @@ export class RunRequests {
     this.#counts.set(equals, (this.#counts.get(equals) ?? 1) - 1);
   }
 
-  /** Requests that the function has not awaited go on, unless the run was cut short or has read a part. */
+  /** Requests that the function has not awaited continue, unless the run was cut short or has read a part. */
   end({
     isCutShort,
     isPaused = false,
@@ -463,7 +469,10 @@ export class RunRequests {
     }
   }
 
-  /** The unsafe requests that may have been repeated: those of earlier attempts that the last has not got. */
+  /**
+   * The unsafe requests that may have been repeated: those of earlier attempts that the last has not
+   * received.
+   */
   async abandonedBy(attempt: number): Promise<MessageOf<'scheduler.outbound-ended'>['abandoned']> {
     await this.#loaded;
     const isKeyed = (ordinal: number): boolean =>
@@ -601,7 +610,7 @@ export class RunRequests {
       if (trace) keeper?.archiveRequest(invocation, `${ordinal}`, fetch);
       void sent.opened?.then((open) => {
         head = open.head;
-        // The call goes on with the head, and may end before the body does.
+        // The call continues with the head, and may end before the body does.
         if (keyed !== undefined) this.#judge?.requests.noteOutcome(ordinal, head, entry.isUnheard);
         return opened.resolve(open);
       });
@@ -660,7 +669,7 @@ export class RunRequests {
     return entry;
   }
 
-  /** The judge may reuse only a response that is recorded, and so within the run's budget. */
+  /** The repeat guard may reuse only a response that is recorded, and so within the run's budget. */
   #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome): void {
     const isKept = received.type === 'error' || this.#entries.get(key)?.isWhole === true;
     const outcome = isKept ? received : ({ ...received, isStreamed: true } as const);
@@ -705,7 +714,7 @@ export class RunRequests {
     });
   }
 
-  /** Resolves with whether the record is durable. If it is not, the run cannot go on. */
+  /** Resolves with whether the record is durable. If it is not, the run cannot continue. */
   #saveFirst(record: ResponseRecord, forget?: () => void): Promise<boolean> | undefined {
     const { keeper, invocation, onRefused } = this.#options;
     return keeper?.saveIntent(invocation, record).then((refusal) => {

@@ -119,7 +119,7 @@ export class SpaceGateway {
 
   /**
    * The record of an idempotency key. Rejects with a {@link StoreRefusal} if that is damaged.
-   * @param invocation its own record is found also when that has expired
+   * @param invocation its own record is found even when that has expired
    */
   recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     return this.#calls.recall(this.#qualify(key), invocation);

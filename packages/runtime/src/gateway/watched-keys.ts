@@ -52,7 +52,7 @@ interface WatchedKey {
   readonly joining: Map<WatchListener, number>;
   tag: string | undefined;
   reads: number;
-  /** A read, or the pause after it, is under way. */
+  /** A read, or the pause after it, is in progress. */
   isBusy: boolean;
   /** The key may have changed since the last read began. */
   isStale: boolean;

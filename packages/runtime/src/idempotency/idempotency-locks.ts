@@ -19,7 +19,7 @@ interface Handlers<T> {
   /** Answers a duplicate while the first request still runs. By default the duplicate waits. */
   readonly join?: ((running: InvocationId) => Promise<T>) | undefined;
   /** The request is known to run on a machine, which will give its answer. So no record is waited for. */
-  readonly isUnderWay?: boolean | undefined;
+  readonly isInProgress?: boolean | undefined;
 }
 
 interface Lock {
@@ -51,7 +51,7 @@ export class IdempotencyLocks {
   ): Promise<Result<T>> {
     const { key } = identity;
     const isFirst = !this.#locks.has(key);
-    const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation, handlers.isUnderWay);
+    const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation, handlers.isInProgress);
     const recorded = await lock.recorded;
     if (isFirst) {
       if (recorded === undefined) return handlers.run();
@@ -77,8 +77,8 @@ export class IdempotencyLocks {
     lock?.released.resolve(answer);
   }
 
-  #acquire(identity: RequestIdentity, invocation: InvocationId, isUnderWay = false): Lock {
-    const recorded = isUnderWay
+  #acquire(identity: RequestIdentity, invocation: InvocationId, isInProgress = false): Lock {
+    const recorded = isInProgress
       ? Promise.resolve(undefined)
       : this.#lookUp(identity.key, invocation);
     const lock: Lock = { identity, invocation, recorded, released: Promise.withResolvers() };

@@ -6,7 +6,9 @@ export class IdempotencyQueue {
   /** The first entry of each queue is running. */
   readonly #queues = new Map<string, (() => void)[]>();
 
-  /** Runs `task` after the key's earlier tasks, at once if there are none. It must end with {@link leave}. */
+  /**
+   * Runs `task` after the key's earlier tasks, immediately if there are none. It must end with {@link leave}.
+   */
   take(key: string, task: () => void): void {
     const queue = this.#queues.get(key);
     if (queue !== undefined) {

@@ -74,7 +74,7 @@ export const alreadyResumed = (node: string, why: string): Failure => ({
 });
 
 /**
- * Keeps the value for a wait. The first value counts, and none after the time-out.
+ * Keeps the value for a wait. The first value counts, and none after the timeout.
  * @param nowMs milliseconds since 1970
  */
 export function withResume(

@@ -55,10 +55,10 @@ export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
   digests: new Map(),
 });
 
-const AFTER_TIME_OUT = '\nafter a time-out';
+const AFTER_TIME_OUT = '\nafter a timeout';
 
 /**
- * The identity under which an accepted run goes on once a synchronous call has recorded its time-out under
+ * The identity under which an accepted run continues once a synchronous call has recorded its timeout under
  * their common key. It follows from that key, so that only one of several such runs takes effect.
  */
 export const identityAfterTimeOut = ({ key, digests }: RequestIdentity): RequestIdentity => ({

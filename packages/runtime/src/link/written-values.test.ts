@@ -1,4 +1,4 @@
-// Both directions of a worker's link at once, with frames that are under way in each.
+// Both directions of a worker's link concurrently, with frames that are in flight in each.
 import { EMPTY_CLOCK, emptySession, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -42,11 +42,11 @@ test('[WIRE5] frames decode to themselves, however those of both directions cros
   const property = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
     const [worker, server] = ['worker', 'server'].map((side) => ({
       ...linkCodec(side, true, limits),
-      underWay: [],
+      inProgress: [],
     }));
     const deliver = (from) => {
       const { decoder } = from === worker ? server : worker;
-      const [wires = [], expected = []] = from.underWay.shift() ?? [];
+      const [wires = [], expected = []] = from.inProgress.shift() ?? [];
       expect(wires.flatMap((wire) => decoder.decode(wire) ?? [])).toEqual(expected);
     };
     for (const action of steps) {
@@ -58,9 +58,9 @@ test('[WIRE5] frames decode to themselves, however those of both directions cros
       const wire = from.encoder.encode(action.sent);
       const wires = wire instanceof FrameParts ? [...wire.frames] : [wire];
       if (action.isRefused) wires.splice(-1, 1, from.encoder.reset());
-      from.underWay.push([structuredClone(wires), action.isRefused ? [] : [action.sent]]);
+      from.inProgress.push([structuredClone(wires), action.isRefused ? [] : [action.sent]]);
     }
-    for (const from of [worker, server]) while (from.underWay.length > 0) deliver(from);
+    for (const from of [worker, server]) while (from.inProgress.length > 0) deliver(from);
   });
   fc.assert(property, { numRuns: 100 });
 });

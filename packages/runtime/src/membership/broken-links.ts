@@ -1,6 +1,6 @@
 /**
  * Decides which of two members has to leave when both reach the engine but not each other. Both judge by
- * the same reports, so they come to the same result. A joining member stays, and goes on trying.
+ * the same reports, so they come to the same result. A joining member stays, and keeps trying.
  */
 import { ISOLATED_MS_MAX, LINK_DOWN_MS_MAX, LINK_DOWN_MS_REPORTED } from '../limits.ts';
 import type { MemberId } from '../ports/engine.ts';

@@ -65,7 +65,7 @@ const storedState = z.object({
   generation: z.number(),
   /** The generation that the last compaction has begun. No write from before it counts. */
   compactedTo: z.number().optional(),
-  /** Present while a compaction is under way. */
+  /** Present while a compaction is in progress. */
   compaction: z
     .object({
       step: z.enum(['pausing', 'settling', 'starting']),
@@ -196,7 +196,7 @@ const report = z.object({
   python: z.string().optional(),
   /** It has done the step of a compaction that the state had in this epoch, with the nodes held then. */
   compactedEpoch: z.number().optional(),
-  /** The storage nodes whose take-over has lasted for a second, and goes on. */
+  /** The storage nodes whose take-over has lasted for a second, and continues. */
   takingOver: z.array(z.string()).readonly().optional(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),

@@ -11,7 +11,7 @@ export interface MachineView extends MachinePeer {
   /** Its host has not built its app yet. */
   readonly isStarting?: boolean | undefined;
   readonly release: string;
-  /** The invocations under way at its scheduler, by its last beat. */
+  /** The invocations in progress at its scheduler, by its last beat. */
   readonly running: number;
   /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
   readonly busy: number;

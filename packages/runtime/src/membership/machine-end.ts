@@ -1,5 +1,5 @@
 /**
- * Why a machine cannot join or go on.
+ * Why a machine cannot join or continue.
  */
 
 export interface MachineEnd {

@@ -1,6 +1,6 @@
 /**
  * The membership role: one machine's beats, and the changes that it makes to the cluster's state
- * (docs/internals/machines.md#machines). It has one statement under way at a time, so it sees the states in
+ * (docs/internals/machines.md#machines). It has one statement in flight at a time, so it sees the states in
  * order.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
@@ -95,7 +95,7 @@ export class Membership {
   #reports: Reports = new Map();
   #lastBeat = -1;
   #lastRead: { readonly view: EngineView; readonly reading: StateReading } | undefined;
-  /** `undefined` while a round is under way. */
+  /** `undefined` while a round is in progress. */
   #cancelRound: Cancel | undefined;
   /** The engine went back to before this machine joined, and another has its id and incarnation now. */
   #isSupplanted = false;
@@ -133,7 +133,7 @@ export class Membership {
     this.#scheduleRound(0);
   }
 
-  /** Beats at once, to learn of a change or to make one. */
+  /** Beats immediately, to learn of a change or to make one. */
   hurry(): void {
     if (this.#isClosed || this.#isHurried) return;
     this.#isHurried = true;
@@ -216,7 +216,7 @@ export class Membership {
     if (!this.#isClosed) this.#scheduleRound(Math.max(0, Math.ceil(nextMs - monotonicMs())));
   }
 
-  /** Resolves to `undefined` if the machine does not go on. */
+  /** Resolves to `undefined` if the machine does not continue. */
   async #beat(sentMs: number): Promise<EngineView | undefined> {
     const { engine, self, monotonicMs, timekeeper } = this.#options;
     const unlinked = this.#others()

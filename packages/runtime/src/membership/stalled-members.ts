@@ -45,7 +45,7 @@ export class StalledMembers {
 
   /** Call before this machine takes over from a member that has ended. */
   onOtherEnded(): void {
-    // A stall that is under way keeps its verdict.
+    // A stall that is in progress keeps its verdict.
     if (this.#options.stall() === undefined) this.#otherEndedAtMs = this.#options.monotonicMs();
   }
 

@@ -76,7 +76,7 @@ export function withEnded(state: ClusterState, ids: readonly MachineId[]): Clust
   return { ...rest, settling };
 }
 
-/** Frees the numbers whose last owner can have no write under way at any storage node. */
+/** Frees the numbers whose last owner can have no write in progress at any storage node. */
 export function withFreed(state: ClusterState, reports: Reports): ClusterState {
   const hasSettled = (node: StorageId, endedEpoch: number): boolean => {
     const { machine, sinceEpoch } = tenureOf(state, node);

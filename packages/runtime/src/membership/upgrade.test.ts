@@ -50,7 +50,7 @@ test.for([PROTOCOL_VERSION_MIN])(
 );
 
 test.for([PROTOCOL_VERSION_MIN, 19])(
-  '[MEMBER14] it rises at once if the members of %i are all dead',
+  '[MEMBER14] it rises immediately if the members of %i are all dead',
   async (protocol) => {
     const stage = new MachineStage();
     (await stage.start()).kill();

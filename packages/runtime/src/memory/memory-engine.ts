@@ -1,6 +1,6 @@
 /**
- * The Engine port without a database: the twin of PostgreSQL, for tests and the simulator. Each statement
- * takes effect when it is called.
+ * The Engine port without a database: the in-memory fake of PostgreSQL, for tests and the simulator. Each
+ * statement takes effect when it is called.
  */
 import { assert } from '@stormglass/core';
 import type {

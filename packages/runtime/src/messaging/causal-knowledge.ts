@@ -85,7 +85,7 @@ export class SentCauses {
     return delta.size === 0 ? undefined : delta;
   }
 
-  /** Takes back a result of `next` whose frame was not sent, so that the next frame carries it. */
+  /** Undoes a result of `next` whose frame was not sent, so that the next frame carries it. */
   markUnsent(causes: Causes): void {
     for (const source of causes.keys()) this.#sent.delete(source);
     this.#revision = 0;

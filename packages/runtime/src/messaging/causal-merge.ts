@@ -86,7 +86,7 @@ export class CausalMerge<Entry = LogEntry> {
   /** Adds the next events of an open source. `first` is the number of events that it emitted before. */
   offer(source: Source, first: number, events: readonly Entry[], causes?: Causes): void {
     const state = must(this.#sources.get(source), `${source} is not open`);
-    assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
+    assert(first === state.offered, `${source} continues at ${first} instead of ${state.offered}`);
     state.offered += events.length;
     this.#enqueue(state, { events, causes, admitted: 0 });
   }

@@ -1,8 +1,8 @@
 /**
  * Request and reply over a transport that may lose, repeat and reorder messages: request numbers,
- * retries, time-outs and late replies.
+ * retries, timeouts and late replies.
  *
- * A request ends exactly once: by its first reply, by its time-out, or by `cancel` or `close`. A request
+ * A request ends exactly once: by its first reply, by its timeout, or by `cancel` or `close`. A request
  * without `retryMs` and `timeoutMs` sets no timer.
  *
  * A slow answer is no sign of loss, and copies would only slow it further. So over a lossless transport a

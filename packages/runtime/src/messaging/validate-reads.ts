@@ -20,7 +20,7 @@ export const ownerOfRead = (ring: Ownership, name: Key): StorageId =>
 /** Sends `storage.validate` until it is answered. `then` may run before this returns. */
 type Ask = (owner: StorageId, reads: Dependencies, then: (failure?: Failure) => void) => void;
 
-/** Asks the owners of all keys at once. `done` gets the first refusal, when all have answered. */
+/** Asks the owners of all keys concurrently. `done` gets the first refusal, when all have answered. */
 export function validateReads(
   reads: Dependencies | undefined,
   { ownerOf, ask }: { readonly ownerOf: (key: Key) => StorageId; readonly ask: Ask },

@@ -25,7 +25,7 @@ const snapshotOf = ({ machines, demand, peakDemand = demand, storageDemand = 0, 
 });
 const plan = (state, limits = {}) => planCluster(snapshotOf(state), { ...LIMITS, ...limits });
 
-test('a fourfold load gets all its machines at once, for the busier of workers and storage', () => {
+test('a fourfold load gets all its machines together, for the busier of workers and storage', () => {
   expect(plan({ machines: 3, demand: 32 })).toMatchObject({
     wanted: 12,
     actions: [{ type: 'machines', add: 9, why: expect.stringContaining('Workers are 267 % busy') }],

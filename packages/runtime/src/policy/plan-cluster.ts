@@ -50,7 +50,7 @@ export interface ClusterSnapshot {
   readonly machines: number;
   /** The result of the last plan; before the first, `machines`. */
   readonly wanted: number;
-  /** The time that the peaks cover. It begins anew with each controller. */
+  /** The time that the peaks cover. It begins again with each controller. */
   readonly measuredMs: number;
   readonly workers: Pool;
   readonly storage: Pool;
@@ -66,7 +66,7 @@ export interface ScalingLimits {
 
 export interface ClusterPlan {
   readonly wanted: number;
-  /** One sentence, also if nothing changes. */
+  /** One sentence, even if nothing changes. */
   readonly why: string;
   /** Empty, or the change of `wanted`. */
   readonly actions: readonly {
@@ -200,7 +200,7 @@ function unmetOf(
   ];
 }
 
-/** Adds all the machines that the load needs at once, and removes a tenth of them a round. */
+/** Adds all the machines that the load needs together, and removes a tenth of them a round. */
 export function planCluster(snapshot: ClusterSnapshot, limits: ScalingLimits): ClusterPlan {
   const need = needOf(snapshot);
   const { wanted, why } = decide(snapshot, limits, need);

@@ -20,7 +20,7 @@ export interface Clock {
 
 /**
  * The latest time that it may be, in milliseconds since 1970. A life that begins now counts from it, so that
- * it is whole whether a jump lasts or not. It goes back when a jump is taken back.
+ * it is whole whether a jump lasts or not. It goes back when a jump is reverted.
  */
 export const latestMsOf = (clock: Pick<Clock, 'wallMs' | 'jumpedAheadMs'>): number =>
   // In this order, the end of a wait between the two readings does not count the jump twice.

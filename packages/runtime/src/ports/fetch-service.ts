@@ -27,7 +27,7 @@ export interface FetchOrigin {
 export interface OpenResponse {
   /** It says `isStreamed`, and has no body. */
   readonly head: FetchOutcome;
-  /** The next bytes as an outcome that says `isStreamed`; `undefined` at the end, also after an error. */
+  /** The next bytes as an outcome that says `isStreamed`; `undefined` at the end, even after an error. */
   readonly read: () => Promise<FetchOutcome | undefined>;
   /** Takes the rest without waiting for reads, up to the size of a whole response. */
   readonly drain: () => void;
@@ -61,7 +61,7 @@ export interface FetchService {
       ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
   readonly isHarmless?: Outbound['isHarmless'];
-  /** A text that only equal requests share. The `boundary` is left out of the body's delimiters. */
+  /** A string that only equal requests share. The `boundary` is left out of the body's delimiters. */
   readonly digest: (request: FetchRequest, boundary?: string) => string;
 }
 

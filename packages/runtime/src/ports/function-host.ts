@@ -55,11 +55,13 @@ export type Chunk =
   | { readonly kind: 'event'; readonly value: EncodedValue }
   | { readonly kind: 'bytes'; readonly base64: string }
   /**
-   * Answered with `true` once the caller has hung up, and at once with `false` if the call cannot stream.
+   * Answered with `true` once the caller has hung up, and immediately with `false` if the call cannot stream.
    * A call asks this once, at any time. It may wait beside other chunks.
    */
   | { readonly kind: 'hang-up' }
-  /** Commits the writes so far and sends the whole response, while the call goes on. `false` if it cannot. */
+  /**
+   * Commits the writes so far and sends the whole response, while the call continues. `false` if it cannot.
+   */
   | { readonly kind: 'response'; readonly response: EncodedValue };
 
 type MethodRequest = RequestsWith<{
@@ -115,7 +117,7 @@ type MethodRequest = RequestsWith<{
   cancel: { readonly run: string | RunAddress; readonly takesFailed?: true };
   /** Answered as `done`. */
   watch: { readonly keys: readonly Key[] };
-  /** Answered as `done` after this time, never at once. */
+  /** Answered as `done` after this time, never immediately. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
   hmac: HmacRequest;
@@ -158,7 +160,7 @@ export type Outcome =
   /**
    * The type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or that of
    * an uncaught refusal. It is `unavailable` if another call broke the shared isolate; this call may then
-   * run again. `processPauseUs`: a time-out has come this much too early, because the process was paused while
+   * run again. `processPauseUs`: a timeout has come this much too early, because the process was paused while
    * the call computed.
    */
   | { readonly status: 'failed'; readonly failure: Failure; readonly processPauseUs?: number }
@@ -190,14 +192,14 @@ export interface FunctionCall {
   readonly isOfEndpoint?: boolean | undefined;
   /** The function gets these in place of their placeholders. */
   readonly secrets?: ReadableSecrets | undefined;
-  /** Time until the invocation's deadline; caps the function's own time-out. */
+  /** Time until the invocation's deadline; caps the function's own timeout. */
   readonly leftMs?: number | undefined;
   /**
    * The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for
    * those.
    */
   readonly callers?: number | undefined;
-  /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
+  /** Longest uninterrupted computation before the call is cut off. By default only the timeout applies. */
   readonly sliceMs?: number | undefined;
   /** Called if the call waits without a request: in Python's `time.sleep`, or despite a `next`. */
   readonly onWait?: (() => void) | undefined;

@@ -68,7 +68,7 @@ export const orderOf = ({ isDescending }: KeyBounds): ((a: string, b: string) =>
 export const keysWithin = (bounds: KeyBounds, keys: Iterable<string>): string[] =>
   [...keys].filter((key) => isWithin(bounds, key)).toSorted(orderOf(bounds));
 
-/** The bounds of the scan that goes on behind a key. */
+/** The bounds of the scan that continues behind a key. */
 export const boundsBehind = <Bounds extends KeyBounds>(bounds: Bounds, last: string): Bounds =>
   bounds.isDescending === true ? { ...bounds, before: last } : { ...bounds, after: last };
 

@@ -9,7 +9,7 @@ import { failure } from './values/failure.ts';
 const envelope = { request: z.number(), from: z.string(), key: z.string() };
 const ofTenure = { ...envelope, tenure: z.string() };
 
-/** Asks a key's owner about its replicas, or changes them. Answered once no change is under way. */
+/** Asks a key's owner about its replicas, or changes them. Answered once no change is in progress. */
 const storageReplicas = z.object({
   type: z.literal('storage.replicas'),
   ...envelope,

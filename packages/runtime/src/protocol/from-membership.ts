@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 
-/** To the membership role of every other machine, which then beats at once. */
+/** To the membership role of every other machine, which then beats immediately. */
 const machineChanged = z.object({ type: z.literal('machine.changed'), epoch: z.number() });
 
 /**

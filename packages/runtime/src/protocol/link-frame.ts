@@ -286,7 +286,7 @@ function typeOfSchema(schema: z.core.$ZodType): unknown {
 const fieldOf = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 
-/** Compiles each frame type's schema on first use; compiling all at once blocks for about 200 ms. */
+/** Compiles each frame type's schema on first use; compiling all together blocks for about 200 ms. */
 export function schemaOfFrame(received: unknown): z.ZodType<WireFrame> {
   const type = fieldOf(received, 'type');
   const compiled =

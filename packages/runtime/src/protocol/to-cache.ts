@@ -86,7 +86,7 @@ const cacheWriteRequest = z.object({
   write: writeOperation,
 });
 
-/** The attempt goes on without these writes. `kept` is the version of the session's write that stays. */
+/** The attempt continues without these writes. `kept` is the version of the session's write that stays. */
 const cacheDrop = z.object({
   type: z.literal('cache.drop'),
   invocation: z.string(),
@@ -94,7 +94,7 @@ const cacheDrop = z.object({
   versions: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
 });
 
-/** `cloud.commit()` has made these writes durable. The attempt goes on with a new session, and no pins. */
+/** `cloud.commit()` has made these writes durable. The attempt continues with a new session, and no pins. */
 const cacheCommitted = z.object({
   type: z.literal('cache.committed'),
   invocation: z.string(),

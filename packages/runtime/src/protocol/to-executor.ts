@@ -41,7 +41,7 @@ export type ArgumentMap = z.infer<typeof argumentMap>;
 
 /**
  * Starts an attempt on each participating executor. It has the whole schedule, so nodes trigger each other
- * directly. Source nodes placed on the recipient start at once.
+ * directly. Source nodes placed on the recipient start immediately.
  */
 const executorStart = z.object({
   type: z.literal('executor.start'),
@@ -69,7 +69,7 @@ const executorStart = z.object({
   timeoutMs: z.number(),
   /**
    * The time slice. A function that computes for longer without yielding is cut off, and the attempt
-   * restarts on a dedicated worker. If absent, only the function's time-out applies.
+   * restarts on a dedicated worker. If absent, only the function's timeout applies.
    */
   sliceMs: z.number().optional(),
   /** The calls run one after another, because an earlier attempt put a validated key side by side. */
@@ -176,7 +176,7 @@ const executorShare = z.object({
   shares: z.number(),
   /** JSON texts. */
   items: z.array(z.string()),
-  /** Those of the whole list, if its items may send keys that follow positions. */
+  /** The digests of the whole list, if its items may send keys that follow positions. */
   digests: z.string().optional(),
   /** How many of them run side by side. */
   chains: z.number(),
@@ -361,7 +361,7 @@ const executorFetched = z.object({
   failure: failure.optional(),
 });
 
-/** A fetch that does not fit an earlier request has not left so far, or goes on after all. */
+/** A fetch that does not fit an earlier request has not left so far, or continues after all. */
 const executorKeptBack = z.object({
   type: z.literal('executor.kept-back'),
   request: z.number(),

@@ -128,7 +128,7 @@ const outbound = z.object({
    * With an unsafe request that needs an intent: the nodes of its DAG whose calls may have led up to it.
    */
   before: z.array(z.string()).readonly().optional(),
-  /** That of the run. */
+  /** The hold of the run. */
   hold: hold.optional(),
   /** With a fetch, once the run or one before it has made a keyed request. */
   judge: judgeTerms.optional(),
@@ -150,7 +150,7 @@ const outboundEnd = z.object({
       isDryRun: z.boolean(),
     })
     .optional(),
-  /** It was cancelled or has timed out, so its requests under way end too. */
+  /** It was cancelled or has timed out, so its requests in flight end too. */
   isCutShort: z.boolean(),
   /** The server will send it again, so a request that has not left yet is dropped. */
   isPaused: z.boolean().optional(),

@@ -115,8 +115,9 @@ const schedulerEffect = z.object({
 });
 
 /**
- * A call's `fetch` or `cloud.hmac`. It goes on to the gateway as `outbound`, unless the attempt has ended or
- * is moved instead. Sent once: the link from a worker to its server loses nothing while the worker lives.
+ * A call's `fetch` or `cloud.hmac`. It is forwarded to the gateway as `outbound`, unless the attempt has
+ * ended or is moved instead. Sent once: the link from a worker to its server loses nothing while the worker
+ * lives.
  */
 const schedulerOutbound = z.object({
   type: z.literal('scheduler.outbound'),
@@ -270,7 +271,7 @@ const schedulerStarted = z.object({
   executor: z.string(),
   /** This is the report for `reportsWait`. */
   isWaiting: z.boolean().optional(),
-  /** This is the report for `predecessor`: the versions of the early values that the attempt has got. */
+  /** This is the report for `predecessor`: the versions of the early values that the attempt has received. */
   earlyVersions: dependencies.optional(),
 });
 
@@ -354,7 +355,7 @@ const schedulerSubscribe = z.object({
   type: z.literal('scheduler.subscribe'),
   request: z.number(),
   from: z.string(),
-  /** The sender has subscribed already, and only waits for the loading and the changes under way. */
+  /** The sender has subscribed already, and only waits for the loading and the changes in progress. */
   isAgain: z.boolean().optional(),
 });
 
@@ -461,7 +462,7 @@ const schedulerInvoke = z.object({
   sharesKey: z.boolean().optional(),
   /** The sender saves the checkpoint, so a read-only segment that reaches one gets no idempotency record. */
   savesCheckpoint: z.boolean().optional(),
-  /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
+  /** The numbers of attempts continue after these, since workers ignore an attempt that has ended. */
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */
   hasResponses: z.boolean().optional(),
@@ -470,7 +471,7 @@ const schedulerInvoke = z.object({
   /** The path of a shielded node that an earlier try has begun. */
   shield: z.string().optional(),
   /**
-   * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
+   * No caller waits for the run. The queue never refuses it, and its timeout does not count its wait there.
    */
   isAccepted: z.boolean().optional(),
   /** So many calls of this target has the sender refused by itself, after `fullForMs`, since its last one. */

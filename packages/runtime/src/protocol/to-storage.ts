@@ -87,7 +87,7 @@ const writeCondition = z.object({
   ifVersion: vectorClock.optional(),
   /** With `validatedBy`: the run cannot restart, so no lock of a range refuses it. */
   isFinal: z.boolean().optional(),
-  /** With `validatedBy`: something has left the run that rests on its locks, so they outlast the save. */
+  /** With `validatedBy`: something has left the run that depends on its locks, so they outlast the save. */
   keepsLocks: z.boolean().optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
@@ -269,7 +269,7 @@ const storageRecall = z.object({
   request: z.number(),
   from: z.string(),
   key: z.string(),
-  /** This invocation's own record is found also when it has expired. */
+  /** This invocation's own record is found even when it has expired. */
   invocation: z.string().optional(),
 });
 

@@ -106,7 +106,7 @@ export interface StorageNodeOptions {
   readonly holderOf?: HolderOf | undefined;
   /** Writes of user keys have become durable here. Gossip does not count. */
   readonly onMerges?: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
-  /** The disk may have lost bytes: the node must not go on. */
+  /** The disk may have lost bytes: the node must not continue. */
   readonly onStoreFailure: (cause: unknown) => void;
 }
 

@@ -334,7 +334,7 @@ test('[STO10] an evicted value is reloaded, and a pending one is never evicted',
   expect(node.keys).toBe(1);
 });
 
-test('[STO10] a push that a cache missed is repeated also when the value has left the memory', async () => {
+test('[STO10] a push that a cache missed is repeated even when the value has left the memory', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(get(1, 'k'));
@@ -365,7 +365,7 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
   });
   const first = nodeOn(stage, 's1', store, ring);
   await first.term.recover();
-  await first.term.startAnew(1);
+  await first.term.startFromScratch(1);
   first.receive(
     merge(
       1,
@@ -389,7 +389,7 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
 
   const second = nodeOn(stage, 's1', store, ring, 2);
   await second.term.recover();
-  await second.term.startAnew(2);
+  await second.term.startFromScratch(2);
   second.receive(get(5, 'b'));
   expect((await taken(stage, 'storage.get-result')).found).toBe('absent');
   await vi.waitFor(async () => expect(await store.count('!deleted/')).toBe(0));
@@ -479,7 +479,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   const stage = new RoleStage();
   const first = nodeOn(stage, 's1', store, ring);
   await first.term.recover();
-  await first.term.startAnew(1);
+  await first.term.startFromScratch(1);
   first.receive(merge(1, [[here, counter(5)]]));
   await taken(stage, 'storage.write-result');
   first.close();
@@ -493,7 +493,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   };
   const second = nodeOn(stage, 's1', dying, ring, 2);
   await second.term.recover();
-  await second.term.startAnew(2);
+  await second.term.startFromScratch(2);
   second.receive(get(2, here));
   const { found } = await taken(stage, 'storage.get-result');
   const base = found as Extract<Capsule, { kind: 'counter' }>;
@@ -538,7 +538,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   fourth.receive(done(await taken(stage, 'storage.merge'), 'storage/s2'));
   await fourth.term.whenIdle();
   expect(await store.count('!commit/')).toBe(0);
-  await fourth.term.startAnew(4);
+  await fourth.term.startFromScratch(4);
   expect(await totalAt(fourth)).toBe('7');
 });
 
@@ -548,7 +548,7 @@ test('[STO12] after a cluster start no value has dependencies, even following a 
   const stage = new RoleStage();
   const first = nodeOn(stage, 's1', store, ring);
   await first.term.recover();
-  await first.term.startAnew(1);
+  await first.term.startFromScratch(1);
   const dependencies = new Map([['l', clockOf([['w1.1', 1]])]]);
   const context = EMPTY_CLOCK;
   const common = { timestamp: 11, context, dependencies };
@@ -564,7 +564,7 @@ test('[STO12] after a cluster start no value has dependencies, even following a 
   second.receive(get(3, 'k'));
   const { found: recovered } = await taken(stage, 'storage.get-result');
   expect(dependenciesOf(recovered as Capsule)).toEqual(dependencies);
-  await second.term.startAnew(2);
+  await second.term.startFromScratch(2);
   second.receive(get(4, 'k'));
   const { found } = await taken(stage, 'storage.get-result');
   expect(siblingsOf(found as Capsule)).toHaveLength(2);
@@ -577,7 +577,7 @@ test('[STO14] dependencies of a sibling are stored once, however often other sib
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', store, ring);
   await node.term.recover();
-  await node.term.startAnew(1);
+  await node.term.startFromScratch(1);
   const dependingOn = (l: number) => new Map([['l', clockOf([['w3.1', l]])]]);
   const stays = { writer: 'w1.1', timestamp: 10, context: EMPTY_CLOCK, value: '"stays"' };
   node.receive(merge(1, [['k', registerOf({ ...stays, dependencies: dependingOn(1) })]]));
@@ -620,7 +620,7 @@ test('[STO20] a registration gets one large value, and the other outdated keys a
   expect([newer.map(([key]) => key), postponedKeys]).toEqual([['a'], ['b', 'c']]);
 });
 
-test('a lone write is saved at once; writes that waited share a save with those of the same turn', async () => {
+test('a lone write is saved immediately; writes that waited share a save with those of the same turn', async () => {
   const stage = new RoleStage();
   const turnEnds: (() => void)[] = [];
   vi.spyOn(stage.ports.timers, 'atTurnEnd').mockImplementation((step) => void turnEnds.push(step));

@@ -18,7 +18,7 @@ const timers: Timers = {
   atTurnEnd: (step) => void setImmediate(step),
 };
 
-/** `position` is store, term and batch; a key without a text is removed. */
+/** `position` is store, term and batch; a key without a string is removed. */
 export function batchOf(
   [store, term, batch]: readonly [string, number, number],
   texts: Readonly<Record<string, string | undefined>>,
@@ -106,7 +106,7 @@ export function describeEngineContract(name: string, open: OpenEngine): void {
       expect(await keysOf(2, 'p/c')).toEqual([1]);
     });
 
-    test('equal scans of several stores at once each get their own keys and term', async () => {
+    test('equal scans of several stores concurrently each get their own keys and term', async () => {
       const engine = await openEngine();
       await move(engine, 1, 's1');
       await move(engine, 2, 's2');

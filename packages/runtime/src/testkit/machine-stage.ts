@@ -1,6 +1,6 @@
 /**
- * Machines without workers on one twin of the engine, with fake links and a fake clock. Statements and
- * messages take no time, unless a test holds them back.
+ * Machines without workers on one in-memory fake of PostgreSQL, with fake links and a fake clock. Statements
+ * and messages take no time, unless a test holds them back.
  */
 import { must } from '@stormglass/core';
 import { createMachine } from '../cluster/create-machine.ts';
@@ -87,7 +87,7 @@ export class MachineStage {
   #draws = 0;
   #eras = 0;
 
-  /** Begins to start a machine; {@link advance} lets it go on. */
+  /** Begins to start a machine; {@link advance} lets it continue. */
   launch(options: Partial<MachineOptions> = {}): StagedMachine {
     const staged = new StagedMachine();
     const count = this.#machines.push(staged);
@@ -118,7 +118,7 @@ export class MachineStage {
       },
       ...options,
       bootstrapGeneration: (...given) => {
-        timekeeper.goOnFrom({ watermarkMs: 0 });
+        timekeeper.continueFrom({ watermarkMs: 0 });
         return (
           options.bootstrapGeneration?.(...given) ??
           Promise.resolve({ era: `era${(this.#eras += 1)}`, shared: '' })
@@ -211,7 +211,7 @@ export class MachineStage {
       change: (change) => run((engine) => engine.change(change)),
       save: (batches) =>
         staged.isSavingBlocked
-          ? Promise.reject(new EngineFailure('no-effect', 'Lock time-out', { isAnswer: true }))
+          ? Promise.reject(new EngineFailure('no-effect', 'Lock timeout', { isAnswer: true }))
           : onRecords((engine) => engine.save(batches)),
       load: (keys) => onRecords((engine) => engine.load(keys)),
       scan: (store, range) => run((engine) => engine.scan(store, range)),

@@ -1,10 +1,10 @@
 /**
- * Plays a script of keyed requests against the judge, and returns the script with what really happened after
- * each `->`. So a test compares a script with its own play.
+ * Plays a script of keyed requests against the repeat guard, and returns the script with what really happened
+ * after each `->`. So a test compares a script with its own play.
  *
  *     key=k0 body=ann -> sent, 201   A request. `k0`, `k1`… are texts of `cloud.invocation.key`. After the
  *                                    comma is its outcome: a status, `303 404` for a redirect, `lost`,
- *                                    `forbidden`, or `…` while it is under way
+ *                                    `forbidden`, or `…` while it is in flight
  *     by=pay~1                       Its call, by default `pay`. `retried=pay` lies in a node with `retry`
  *     shown, dropped                 Its key is in the body too. Its call's writes are dropped
  *     after=/ann, keys=own, to=llm   The lookup before it, `idempotencyKeys`, and its host. `llm` is harmless

@@ -13,7 +13,7 @@ export function startScheduler(
   workers: number,
   workersMax = 6,
   options?: Pick<SchedulerOptions, 'labels' | 'openBorrowing' | 'queueMs' | 'hadOutageSince'> & {
-    /** The executors do not report that they have got to an attempt. */
+    /** The executors do not report that they have reached an attempt. */
     readonly isSilent?: boolean;
     readonly cores?: number;
   },
@@ -57,7 +57,10 @@ export function startScheduler(
       status: 'joined',
     });
   for (let number = 1; number <= workers; number += 1) join(`w${number}`);
-  /** Each executor says at once that it has got to an attempt, if it is asked, as if the call had to wait. */
+  /**
+   * Each executor says immediately that it has reached an attempt, if it is asked, as if the call had to
+   * wait.
+   */
   function takeStarts(): MessageOf<'executor.start'>[] {
     const starts = stage.take('executor.start');
     if (starts.length === 0 || options?.isSilent === true) return starts;

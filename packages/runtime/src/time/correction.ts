@@ -13,7 +13,7 @@ export const FOLLOWING: Correction = { status: 'following' };
 export const remainderOf = (errorMs: number, elapsedMs: number): number =>
   Math.sign(errorMs) * Math.max(0, Math.abs(errorMs) - SLEW * Math.max(0, elapsedMs));
 
-/** A clock that is behind steps ahead at once. */
+/** A clock that is behind steps ahead immediately. */
 export const catchingUp = (leadMs: number, sinceMs: number): Correction =>
   leadMs > 0 ? { status: 'slowing', leadMs, sinceMs } : FOLLOWING;
 
@@ -36,7 +36,7 @@ export function leadAt(correction: Correction, nowMs: number): number {
   return reached.status === 'following' ? 0 : reached.leadMs;
 }
 
-/** The correction from now on with another lead. A wait goes on. */
+/** The correction from now on with another lead. A wait continues. */
 export function withLead(correction: Correction, nowMs: number, leadMs: number): Correction {
   const reached = correctionAt(correction, nowMs);
   return reached.status === 'waiting' ? { ...reached, leadMs } : catchingUp(leadMs, nowMs);

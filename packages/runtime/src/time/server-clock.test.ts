@@ -71,11 +71,11 @@ test.each([
   [{ watermarkMs: START_MS - HOUR_MS }, START_MS],
   [{ watermarkMs: START_MS - HOUR_MS, wasWaiting: true }, START_MS - HOUR_MS],
   [{ watermarkMs: START_MS + HOUR_MS }, START_MS + HOUR_MS],
-])('a start after %o goes on from the right time', (saved, wallMs) => {
+])('a start after %o continues from the right time', (saved, wallMs) => {
   expect(setUp(saved).clock.wallMs()).toBe(wallMs);
 });
 
-test('a jump that is taken back after a restart leaves only the downtime, which counts soon', () => {
+test('a jump that is reverted after a restart leaves only the downtime, which counts soon', () => {
   const { time, clock, trueMs } = setUp({ watermarkMs: START_MS - 2 * HOUR_MS, wasWaiting: true });
   time.setByMs = -HOUR_MS;
   clock.wallMs();

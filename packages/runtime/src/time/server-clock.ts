@@ -38,7 +38,7 @@ export class ServerClock implements Clock {
     this.nowUs = options.nowUs;
     this.keeper = new Timekeeper(options.monotonicMs, options.startedAtMs, options.waitMs);
     this.#read();
-    this.keeper.goOnFrom(options.saved);
+    this.keeper.continueFrom(options.saved);
   }
 
   /** The listener is called before any reader gets the new time. `byMs` is negative for a jump back. */

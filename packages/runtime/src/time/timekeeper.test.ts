@@ -39,7 +39,7 @@ function setUp() {
       }
   };
   const bootstrapper = add();
-  bootstrapper.goOnFrom({ watermarkMs: 0 });
+  bootstrapper.continueFrom({ watermarkMs: 0 });
   return { time, founder: bootstrapper, engineMs, beat, add, pass };
 }
 
@@ -58,7 +58,7 @@ test('machines agree at every moment, whatever the engine says and whenever they
   const lastsMs = fc.constantFrom(1_500, 4_000, 15_000, 30_000);
   fc.assert(
     fc.property(
-      fc.record({ byMs, lastsMs, isTakenBack: fc.boolean(), joinsMs: lastsMs }),
+      fc.record({ byMs, lastsMs, isReverted: fc.boolean(), joinsMs: lastsMs }),
       (jump) => {
         const { time, founder: bootstrapper, add, pass } = setUp();
         const all = [bootstrapper, add()];
@@ -83,7 +83,7 @@ test('machines agree at every moment, whatever the engine says and whenever they
         pass(2_000, look);
         step(jump.byMs);
         pass(jump.lastsMs, look);
-        if (jump.isTakenBack && jump.lastsMs < 10_000) step(-jump.byMs);
+        if (jump.isReverted && jump.lastsMs < 10_000) step(-jump.byMs);
         pass(jump.joinsMs, look);
         all.push(add());
         pass(25_000, look);
@@ -93,7 +93,7 @@ test('machines agree at every moment, whatever the engine says and whenever they
     {
       numRuns: 45,
       examples: [1, 5, -5, 6, -6].map((ms) => [
-        { byMs: ms, lastsMs: 1_500, isTakenBack: true, joinsMs: 1_500 },
+        { byMs: ms, lastsMs: 1_500, isReverted: true, joinsMs: 1_500 },
       ]),
     },
   );
@@ -131,7 +131,7 @@ function threeMachines() {
         reports.set(keeper, keeper.report());
         keeper.read(clocksMs[0] - 0.2 - (steps % 7) / 10, 1);
         keeper.countFrom(ORIGIN_MS);
-        if (at === 0 && !keeper.hasStarted) keeper.goOnFrom({ watermarkMs: 0 });
+        if (at === 0 && !keeper.hasStarted) keeper.continueFrom({ watermarkMs: 0 });
         keeper.agreeWith(
           [...reports].flatMap(([other, one]) => (other !== keeper && one) || []),
           2_000,

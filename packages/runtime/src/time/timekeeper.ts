@@ -5,7 +5,7 @@
  * The *source* is the clock to follow: the system's, or the engine's. `wallMs` is the source plus a *lead*,
  * which is 0 while all is well. `wallMs` never goes back.
  *
- * - **The source jumps.** `wallMs` goes on as before, so a jump that is taken back leaves no trace. Once the
+ * - **The source jumps.** `wallMs` continues as before, so a jump that is reverted leaves no trace. Once the
  *   jump has lasted, `wallMs` steps ahead or slows down (`correction.ts`).
  * - **The source or the monotonic clock runs fast or slow.** Three readings give the rate
  *   (`source-estimate.ts`). Until then the readings count as small jumps.
@@ -116,7 +116,7 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * Whether it has gone on from the saved time, or from the members'. Until then `wallMs` is 0, so nothing
+   * Whether it has continued from the saved time, or from the members'. Until then `wallMs` is 0, so nothing
    * expires.
    */
   get hasStarted(): boolean {
@@ -139,7 +139,7 @@ export class Timekeeper implements Clock {
   readonly jumpedAheadMs = (): number =>
     this.#hasStarted ? Math.max(0, -this.#leadMs()) : this.sourceMs();
 
-  /** Never jumps, because leases and time-outs are measured with it. */
+  /** Never jumps, because leases and timeouts are measured with it. */
   readonly nowUs = (): number => {
     const { source, originMs, elapsedLeadMs } = this.#setting;
     const passedMs = source.rate * (this.#monotonicMs() - source.atMs);
@@ -190,9 +190,9 @@ export class Timekeeper implements Clock {
 
   /**
    * For a server, or the bootstrapping machine of a generation. The time since the watermark may be a
-   * downtime of any length, so the source counts at once, unless it was in doubt before.
+   * downtime of any length, so the source counts immediately, unless it was in doubt before.
    */
-  goOnFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {
+  continueFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {
     const nowMs = this.sourceMs();
     const leadMs = Math.max(watermarkMs, this.#lastWallMs) - nowMs;
     const waits = leadMs < 0 && (wasWaiting || nowMs >= WALL_MS_MAX);
@@ -265,7 +265,7 @@ export class Timekeeper implements Clock {
   /** For a machine that joins while no report fits, as when the source jumps at every reading. */
   startRoughlyWith(reports: readonly TimeReport[]): void {
     const watermarkMs = Math.max(0, ...reports.map(({ sourceMs, leadMs }) => sourceMs + leadMs));
-    this.goOnFrom({ watermarkMs, wasWaiting: reports.length > 0 });
+    this.continueFrom({ watermarkMs, wasWaiting: reports.length > 0 });
   }
 
   adopt(setting: ClockSetting): void {
@@ -304,8 +304,8 @@ export class Timekeeper implements Clock {
       this.#monotonicMs() < this.#startWaitsUntilMs && leadMs < 0 && byMs < -CLOCK_OFF_MS_MIN;
     const untilMs = this.#endOfWait(nowMs, isDowntime || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN);
     // Small jumps do not prolong a wait, or a clock that is set every minute would never be followed.
-    const goesOn = before.status === 'waiting' && Math.abs(byMs) <= CLOCK_OFF_MS_MIN;
-    const endsMs = goesOn && untilMs < NEVER_MS ? [before.untilMs + byMs] : [];
+    const continues = before.status === 'waiting' && Math.abs(byMs) <= CLOCK_OFF_MS_MIN;
+    const endsMs = continues && untilMs < NEVER_MS ? [before.untilMs + byMs] : [];
     return { status: 'waiting', leadMs, untilMs: Math.min(untilMs, ...endsMs) };
   }
 

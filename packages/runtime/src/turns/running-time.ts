@@ -1,6 +1,6 @@
 /**
  * Running time is a process's time without its pauses (docs/internals/scheduling.md#process-pauses). The
- * time-outs and timers of functions use it. Leases must not, since other processes go on meanwhile.
+ * timeouts and timers of functions use it. Leases must not, since other processes continue meanwhile.
  */
 import { PROCESS_PAUSE_MS_MIN } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';

@@ -36,7 +36,7 @@ export class StepQueue {
     });
   }
 
-  /** Runs `action` at once if no step is left, and otherwise as a step. */
+  /** Runs `action` immediately if no step is left, and otherwise as a step. */
   afterSteps(action: () => void): void {
     if (!this.#isStepOpen && this.length === 0) action();
     else this.addAction(action);
@@ -48,7 +48,7 @@ export class StepQueue {
     this.#reversed = [];
   }
 
-  /** A loop, because most steps end at once and recursion would exhaust the stack. */
+  /** A loop, because most steps end synchronously and recursion would exhaust the stack. */
   #run(): void {
     if (this.#isRunning) return;
     this.#isRunning = true;

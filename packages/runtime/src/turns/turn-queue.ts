@@ -87,7 +87,7 @@ export class TurnQueue {
   }
 
   #beginSlice(): number {
-    // The queue's turn ends the slice, also if there is no job.
+    // The queue's turn ends the slice, even if there is no job.
     if (this.#sliceEndMs === undefined) this.#setTurn();
     return (this.#sliceEndMs ??= this.#loop.performance.now() + SLICE_MS);
   }
@@ -126,7 +126,7 @@ export class TurnQueue {
   }
 
   #step(job: Job, due: Iterator<Job, undefined>): void {
-    // Set first, so that the queue goes on if the step throws.
+    // Set first, so that the queue continues if the step throws.
     this.#afterContinuations(() => {
       if (this.#jobs.has(job) && !this.isSliceOver()) this.#step(job, due);
       else this.#runNext(due);

@@ -53,7 +53,7 @@ export function checkAccepted(history: SimHistory, meet: Meet = UNCOUNTED): read
     const calledUs = calls.find((call) => call.name === name)?.atUs ?? Infinity;
     const endedUs = saves.find(({ keys }) => keys.includes(HISTORY_PREFIX + run))?.atUs ?? 0;
     meet(
-      'a 202 outlasts a process pause beyond its time-out',
+      'a 202 outlasts a process pause beyond its timeout',
       processPauses.some(
         (processPause) => calledUs <= processPause.atUs && processPause.atUs < endedUs,
       ),

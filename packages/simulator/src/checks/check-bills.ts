@@ -1,6 +1,6 @@
 /**
  * The promise of a list's keys (docs/reference/effects.md#lists): within a family, a key goes to one item,
- * and an item has one key. An item goes on only from its own checkpoint.
+ * and an item has one key. An item continues only from its own checkpoint.
  */
 import type { SimHistory } from '../history/history.ts';
 import { mixUpKeyOf } from '../schedule/bill-step.ts';
@@ -46,7 +46,7 @@ export function checkBills(
       wrong.push('was refused a retry that moves no item of its arguments');
     const mixUp = effects?.values.get(mixUpKeyOf(name));
     if (mixUp !== undefined)
-      wrong.push(`has gone on from the checkpoint of another item: ${mixUp}`);
+      wrong.push(`has continued from the checkpoint of another item: ${mixUp}`);
     meet('a retry that moves the items of its checkpoint starts no run', isRefusedAtOnce);
     const pathsOf = Map.groupBy(bills, ({ customer }) => customer)
       .values()

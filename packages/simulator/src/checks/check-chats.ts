@@ -20,7 +20,7 @@ interface Message {
   /** `taken`: answered with 202, or committed, before the next turn began. */
   readonly disposition: 'taken' | 'refused' | 'unknown';
   /**
-   * Its request was refused, or its sender needs a person. `undefined` if the history has lost the sender.
+   * Its request was refused, or its sender needs attention. `undefined` if the history has lost the sender.
    */
   readonly isTold: boolean | undefined;
 }
@@ -68,9 +68,9 @@ function* wrongMessages(
   const mayLackRuns = history.some(({ kind }) => kind === 'history-full');
   for (const { turn, disposition, isTold } of messages) {
     const times = heard.filter((one) => one === turn).length;
-    if (times > 1) yield `has got the message ${turn} ${times} times`;
+    if (times > 1) yield `has received the message ${turn} ${times} times`;
     if (times > 0 && disposition === 'refused')
-      yield `has got the message ${turn}, which was refused`;
+      yield `has received the message ${turn}, which was refused`;
     if (
       times === 0 &&
       disposition === 'taken' &&
@@ -78,7 +78,7 @@ function* wrongMessages(
       !hasLeftValues &&
       !mayLackRuns
     )
-      yield `has not got the message ${turn}, and nobody was told`;
+      yield `has not received the message ${turn}, and nobody was told`;
     meet('a resume for no run or for several is told of', times === 0 && isTold === true);
   }
   const isTaken = (turn: number): boolean =>
@@ -86,7 +86,7 @@ function* wrongMessages(
   for (const log of logs) {
     const taken = log.heard.filter(isTaken);
     if (taken.some((turn, at) => turn < (taken[at - 1] ?? 0)))
-      yield `has got its messages in the order ${taken.join(', ')}`;
+      yield `has received its messages in the order ${taken.join(', ')}`;
     const [first] = taken;
     const isAlone = turns.filter(({ starts }) => starts).length === 1;
     // While the only run takes a later message, none since its start can have found it absent. A run has no
@@ -97,7 +97,7 @@ function* wrongMessages(
         turn >= log.turn && turn < until && disposition !== 'unknown' && !log.heard.includes(turn),
     );
     if (isAlone && passed !== undefined)
-      yield `has not got the message ${passed.turn}, which followed its start`;
+      yield `has not received the message ${passed.turn}, which followed its start`;
     const isOfOneCommit = turns[log.turn]?.by === 'function' && first === log.turn;
     meet('a resume by name reaches the start of its own commit', isOfOneCommit);
     meet(

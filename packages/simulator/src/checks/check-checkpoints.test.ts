@@ -23,9 +23,9 @@ function alarmsOf({ shown = [10], written = 20, ends = 1, status = 'succeeded' }
   return checkCheckpoints(history, { clients: [[step]] }).map(({ sentence }) => sentence);
 }
 
-test('[SVC23] a run goes on from the checkpoint that was shown, and from the try that has written', () => {
+test('[SVC23] a run continues from the checkpoint that was shown, and from the try that has written', () => {
   expect(alarmsOf({})).toEqual([]);
-  expect(alarmsOf({ shown: [9] })).toEqual([expect.stringContaining('gone on with another')]);
+  expect(alarmsOf({ shown: [9] })).toEqual([expect.stringContaining('continued with another')]);
   expect(alarmsOf({ written: 19 })).toEqual([expect.stringContaining('has not taken effect')]);
 });
 

@@ -43,9 +43,9 @@ function* wrongRun(
   for (const [at, { writes }] of nodes.entries()) {
     const times = new Set(trails.flatMap((trail) => trail[at] ?? []));
     const [time = valueAt(at)] = times;
-    if (times.size > 1) yield `has shown the checkpoint of node ${at}, and gone on with another`;
+    if (times.size > 1) yield `has shown the checkpoint of node ${at}, and continued with another`;
     else if (writes && time !== valueAt(at))
-      yield `has gone on with a result of node ${at} whose write has not taken effect`;
+      yield `has continued with a result of node ${at} whose write has not taken effect`;
   }
 
   const ends = Number(valueAt('ends'));

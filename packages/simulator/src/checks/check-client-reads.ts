@@ -34,7 +34,7 @@ interface Request extends Pick<AskedEntry, 'write'> {
   readonly index: number;
   /** The number of starts before it. */
   readonly starts: number;
-  /** The writes that storage has got and that may be its own. */
+  /** The writes that storage has received and that may be its own. */
   readonly sent: (OpenWrite & { readonly isCertain: boolean })[];
 }
 
@@ -50,7 +50,7 @@ class ClientReads {
   readonly #requests = new Map<number, Request>();
   /** By `invocation.attempt`. */
   readonly #attempts = new Map<string, (OpenWrite & { readonly node: string })[]>();
-  /** The ids of the clients' writes that storage has got. */
+  /** The ids of the clients' writes that storage has received. */
   readonly #arrived = new Set<string>();
 
   constructor(clientWrites: ClientWrites) {
@@ -135,7 +135,7 @@ class ClientReads {
     }
     // A delete of a key without a value sends nothing.
     if (asked.sent.length > 0 || asked.write?.value === null) return [];
-    const sentence = `Client ${client} was told that its put of ${key} is stored, which no storage node had got`;
+    const sentence = `Client ${client} was told that its put of ${key} is stored, which no storage node had received`;
     return [{ kind: 'lost-write', key, sentence }];
   }
 
@@ -153,7 +153,7 @@ class ClientReads {
         const value = generation.formOf(found, later > 0);
         const reason = generation.whyStale(value, asked.index);
         if (reason === undefined && value !== undefined)
-          generation.tell(index, `client ${client} had got`, value);
+          generation.tell(index, `client ${client} had received`, value);
         return reason;
       });
     if (reasons.includes(undefined)) return [];

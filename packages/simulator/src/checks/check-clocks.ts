@@ -15,7 +15,7 @@ const LAST = JSON.stringify('last');
 interface Jump {
   readonly atUs: number;
   readonly byMs: number;
-  /** When it was taken back; `Infinity` if it has lasted. */
+  /** When it was reverted; `Infinity` if it has lasted. */
   readonly untilUs: number;
 }
 

@@ -49,7 +49,7 @@ function sentencesOf(
   return checkDeploys(history, { clients: [[step]] }).map(({ sentence }) => sentence);
 }
 
-test('[MOVE1] a moved run goes on with the new DAG, and repeats nothing', () => {
+test('[MOVE1] a moved run continues with the new DAG, and repeats nothing', () => {
   const moved = [asked(20, 'move')];
   expect(sentencesOf(moved)).toEqual([]);
   expect(sentencesOf([], { version: 1 })).toEqual([]);

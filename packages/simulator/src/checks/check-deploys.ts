@@ -46,12 +46,12 @@ function* wrongMoves(facts: Facts, name: string, fails: boolean): Generator<stri
   if (first !== 1 || (last ?? 0) > 1 || (mustShip && last !== 1))
     yield `has committed its first node ${first} times, and its last ${last} times`;
   if (moved !== undefined && last === 1 && seen.version !== 2)
-    yield 'was moved, and has gone on with the old DAG';
+    yield 'was moved, and has continued with the old DAG';
   if (links.some(({ outcome }) => outcome === 'unknown-node'))
     yield 'does not answer to the first path of its wait';
   if (!fails && links.some(isOk) && seen.answer !== 'yes') yield 'has lost the value of its resume';
   const resumed = links.find(isOk);
-  meet('a moved run goes on with the new DAG', moved !== undefined && last === 1);
+  meet('a moved run continues with the new DAG', moved !== undefined && last === 1);
   meet(
     'a renamed wait answers to its old path',
     step.isRenamed && moved !== undefined && resumed !== undefined && moved.atUs <= resumed.sinceUs,

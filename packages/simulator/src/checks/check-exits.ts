@@ -104,7 +104,7 @@ function violationsOfStep(
         broken('exit-effect', `has failed without its handler`);
     }
     if (run.commits && firstExit !== undefined && credits === 0)
-      broken('unpaid-exit', 'has gone on after cloud.commit(), and its credit is not taken');
+      broken('unpaid-exit', 'has continued after cloud.commit(), and its credit is not taken');
     if (retry === 'retry-does-not-fit' && credits === 0)
       broken('refused-retry', 'was refused its retry, although it has committed nothing');
     if (isCalledAfter === true && run.commits)

@@ -75,12 +75,12 @@ function* spuriousHolds(all: Turns): Iterable<string> {
         turn.manner === 'triggered' || turn.manner === 'told',
       );
       meet('a held run can be cancelled', turn.status === 'cancelled' && turn.first.length === 0);
-      const isUnderWay = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);
+      const isInProgress = (one: Turn) => shownOf(look, one) !== undefined && !isHeld(look, one);
       meet(
         'held runs do not delay those of other values',
         turns
           .slice(turns.indexOf(turn))
-          .some((other) => other.count !== turn.count && isUnderWay(other)),
+          .some((other) => other.count !== turn.count && isInProgress(other)),
       );
     }
 }
@@ -92,11 +92,11 @@ function* resumedFirst(all: Turns): Iterable<string> {
   for (const look of looksOf(all)) {
     const held = turns.filter((turn) => isHeld(look, turn));
     for (const resumed of held.filter((turn) => shownOf(look, turn)?.isResumed)) {
-      const goesOnUs = resumed.last.find((atUs) => atUs > look.atUs) ?? -Infinity;
+      const continuesUs = resumed.last.find((atUs) => atUs > look.atUs) ?? -Infinity;
       for (const other of held.filter((turn) => shownOf(look, turn)?.isResumed === false)) {
         const beginsUs = other.first.find((atUs) => atUs > look.atUs) ?? Infinity;
         if (!sharesCount(limit, resumed, other)) continue;
-        if (beginsUs < Math.min(goesOnUs, liftedUs))
+        if (beginsUs < Math.min(continuesUs, liftedUs))
           yield `has begun ${other.name} before the resumed ${resumed.name}`;
         meet('a resumed run is first in line');
       }

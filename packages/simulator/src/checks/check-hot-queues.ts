@@ -62,7 +62,7 @@ export function checkHotQueues(
   const violations: Violation[] = [];
   for (const { invocation, what, labels } of history.flatMap(outputsIn)) {
     const lost = labels.find((label, at) => label !== '' && lists[at]?.includes(label) !== true);
-    const sentence = `The ${what} of ${invocation} rests on the write of ${lost}, which is lost`;
+    const sentence = `The ${what} of ${invocation} depends on the write of ${lost}, which is lost`;
     if (lost !== undefined) violations.push({ kind: 'left-early', sentence });
   }
   for (const step of steps) {

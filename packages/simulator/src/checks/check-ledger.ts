@@ -60,7 +60,7 @@ export function checkLedger(history: SimHistory, scenario: Scenario): readonly V
   return violations;
 }
 
-/** A ticket is paid if its attempt has got the response to a payment of that call, for that ticket. */
+/** A ticket is paid if its attempt has received the response to a payment of that call, for that ticket. */
 function drawnIn(history: SimHistory, scenario: Scenario, ordered: Ordered): readonly Drawn[] {
   const payments = new Map(
     history.flatMap((entry) =>

@@ -62,7 +62,7 @@ const look = (runs: object[], before?: string) => ({
 });
 
 test('[SVC22] the runs of a key take turns, and only a segment that was lost may seem to overlap', () => {
-  const [kept, both] = [{ ...SLOT, whileSuspended: true }, ['has run x/0 and x/1 at once']];
+  const [kept, both] = [{ ...SLOT, whileSuspended: true }, ['has run x/0 and x/1 concurrently']];
   expect(judged(SLOT, [at(0), at(20)])).toEqual([]);
   expect(judged(kept, [at(0), at(20)])).toEqual(both);
   expect(judged(SLOT, [at(0), at(105, 300)])).toEqual(both);
@@ -94,7 +94,7 @@ test('[CAP2] only a change of controller excuses a stale read', () => {
   expect([readOf(['x/0/first']), readOf([], NEW_TERM)]).toEqual([[], []]);
 });
 
-test('[CAP3] only a new controller begins a rate anew', () => {
+test('[CAP3] only a new controller begins a rate again', () => {
   expect(judged(RATE, [at(0), at(60)])).toEqual([
     'has begun 2 runs in 60 ms, from x/0 on',
     'has begun 2 runs in 60 ms, from x/1 on',
@@ -187,7 +187,7 @@ test.each(['scheduled', 'triggered', 'told'])(
     const ended = [{ kind: 'looked-up', name: 'x/1', status: 'succeeded', isLast: true }];
     expect(judged(SLOT, [at(0), { manner, ...at(20) }], ended)).toEqual([]);
     expect(judged(SLOT, [at(0), { manner, ...at(5, 200) }], ended)).toEqual([
-      'has run x/0 and x/1 at once',
+      'has run x/0 and x/1 concurrently',
     ]);
     expect(judged(SLOT, [at(0), { manner }])).toEqual(['has never run x/1']);
   },
@@ -251,7 +251,7 @@ test('[CAP13] a hand-over excuses no overlap with a call', () => {
   const handOver = [...NEW_TERM, { kind: 'hand-over', atUs: 2_000 }];
   const call = { manner: 'beside', ...at(0) };
   expect(judged(SLOT, [call, at(20)], handOver)).toEqual([]);
-  expect(judged(SLOT, [call, at(5, 200)], handOver)).toEqual(['has run x/0 and x/1 at once']);
+  expect(judged(SLOT, [call, at(5, 200)], handOver)).toEqual(['has run x/0 and x/1 concurrently']);
 });
 
 test('[FULL1] [SIM28] only a full queue refuses a 202 without a fault', () => {

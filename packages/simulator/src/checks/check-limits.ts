@@ -34,7 +34,7 @@ function* overlaps({ step, history, turns, liftedUs, meet }: Turns): Iterable<st
       );
       const beside = others.filter(({ span: [from, until] }) => from <= span[0] && span[0] < until);
       if (beside.length >= (limit.concurrent ?? Infinity))
-        yield `has run ${beside.map((one) => one.turn.name).join(' and ')} and ${turn.name} at once`;
+        yield `has run ${beside.map((one) => one.turn.name).join(' and ')} and ${turn.name} concurrently`;
       const isDuring = (atUs: number): boolean => span[0] < atUs && atUs < span[1];
       meet(
         'a call keeps its place when its controller hands over',
@@ -169,7 +169,7 @@ function* unfinished({ step, history, all, final, meet }: Turns): Iterable<strin
     const isLeft = (entry: SimHistory[number]): boolean =>
       entry.kind === 'looked-up' && entry.name === name && entry.status === 'suspended';
     const isResumed = step.finally === 'resumes all' && status === 'succeeded';
-    meet('a resume that finds its line crowded goes on', isResumed && history.some(isLeft));
+    meet('a resume that finds its line crowded continues', isResumed && history.some(isLeft));
   }
 }
 

@@ -15,13 +15,13 @@ import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
 
 /**
- * After the end of a fault, a single server may need the time-out of an attempt and then that of a request to
+ * After the end of a fault, a single server may need the timeout of an attempt and then that of a request to
  * storage. Machines may first need a lease to end a member, and as long again for its take-over.
  */
 const RECOVERY_MS = { single: 8_000, machines: 12_000 };
 /** A request to a cluster at rest meets only the delays of the network and the disks. */
 const PROBE_MS_MAX = 5_000;
-/** Slow messages alone may use up a time-out below this. */
+/** Slow messages alone may use up a timeout below this. */
 const SHORT_TIMEOUT_MS = 1_000;
 
 /** The refusals that clients of drawn workloads bring about themselves. */
@@ -192,13 +192,13 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
 
 /** Whether a run had used up its attempts, or had waited as long as it must. */
 function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry): boolean {
-  // A write is refused at once if its outcome is unknown, and a run if it lacks a machine or a place in the
-  // queue.
+  // A write is refused immediately if its outcome is unknown, and a run if it lacks a machine or a place in
+  // the queue.
   if (run === undefined || failure?.type === 'no-placement' || failure?.type === 'overloaded')
     return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
-  // Only the nodes of flows have time-outs that end before the wait for storage does.
+  // Only the nodes of flows have timeouts that end before the wait for storage does.
   if (isFlowRun(invocation) && failure?.timedOutAfterMs !== undefined) return true;
   const timeoutMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
   return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= timeoutMs * 1000;

@@ -26,7 +26,7 @@ type Values = ReadonlyMap<Key, string>;
 
 /** One trigger and one key. */
 interface Watched {
-  /** That of the keys which the trigger's runs write. */
+  /** The name of the keys which the trigger's runs write. */
   readonly name: string;
   readonly key: Key;
   readonly trigger: Pick<WatchStep, 'name' | 'manner'>;

@@ -1,5 +1,5 @@
 /**
- * Compares what the service that counts has got with the runs' marks
+ * Compares what the service that counts has received with the runs' marks
  * (docs/internals/runs.md#requests-of-functions).
  */
 import { type Key, segmentOfId } from '@stormglass/core';
@@ -78,7 +78,7 @@ export function checkPayments(
 
 /**
  * Whether the run has given its locks back between two copies of a payment: it has waited in vain for a
- * further lock, and then queued for that one anew, with no attempt between.
+ * further lock, and then queued for that one again, with no attempt between.
  */
 function hasYielded(history: SimHistory, earlier: PaymentEntry, later: PaymentEntry): boolean {
   const { run } = earlier;
@@ -89,8 +89,8 @@ function hasYielded(history: SimHistory, earlier: PaymentEntry, later: PaymentEn
     // An order's idempotency key is its name.
     if (entry.kind !== 'queued-for-locks' || entry.holder !== stepOfTry(run)) continue;
     const { keys, request, atUs } = entry;
-    const isAnew = keys.some((key) => (waiting.get(key) ?? request) !== request);
-    if (isAnew && atUs - earlier.atUs >= LOCK_EXTENSION_MS * 1_000) return true;
+    const isAfresh = keys.some((key) => (waiting.get(key) ?? request) !== request);
+    if (isAfresh && atUs - earlier.atUs >= LOCK_EXTENSION_MS * 1_000) return true;
     for (const key of keys) waiting.set(key, request);
   }
   return false;

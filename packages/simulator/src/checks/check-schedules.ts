@@ -1,5 +1,5 @@
 /**
- * The promises of a schedule: each due time runs once, and the schedule goes on after every fault
+ * The promises of a schedule: each due time runs once, and the schedule continues after every fault
  * (docs/guides/triggers.md#schedules).
  */
 import { isoTimeOf, parseTime } from '@stormglass/control';
@@ -110,7 +110,7 @@ function* notOnce({
     meet('a due time whose function fails is not repeated', step.fails === true);
     const isAfter = (atUs = Infinity): boolean =>
       isRepeating && calls.size > 1 && virtualUsOf(dueMs) > atUs;
-    meet('a schedule that is saved again goes on', isAfter(puts[1]?.atUs));
+    meet('a schedule that is saved again continues', isAfter(puts[1]?.atUs));
     meet(
       'no time runs again when the clock is set back',
       (jump?.byMs ?? 0) < 0 && isAfter(jump?.atUs),

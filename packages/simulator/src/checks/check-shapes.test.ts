@@ -99,14 +99,14 @@ test('[FIT3] an entry is no fault where a request is dropped, or its keys are no
       runs: [{ customers: [['ben']], keys: 'id', ...run }],
     });
   const handled = (by) => ({ shape: { kind: 'handled', by, inner: pay } });
-  const goesOn = { shape: { kind: 'callees', size: 1, inner: pay, goesOn: true } };
+  const caught = { shape: { kind: 'callees', size: 1, inner: pay, goesOn: true } };
   const [ONLY_IN_KEY, FAILS] = [{ keys: 'id only in key' }, { failsAt: 1 }];
   for (const [wrong, right] of [
     [kindsOf({}), kindsOf({ isRolledBack: true })],
     [kindsOf(ONLY_IN_KEY, { idempotencyKeys: 'own' }), kindsOf(ONLY_IN_KEY)],
     [kindsOf({}, handled('edge')), kindsOf(FAILS, handled('edge'))],
     [kindsOf(FAILS, handled('round')), kindsOf({ ...FAILS, keys: 'call' }, handled('round'))],
-    [kindsOf({}, goesOn), kindsOf(FAILS, goesOn)],
+    [kindsOf({}, caught), kindsOf(FAILS, caught)],
   ])
     expect([wrong, right]).toEqual([['needless-mark'], []]);
 });

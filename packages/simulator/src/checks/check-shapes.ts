@@ -120,7 +120,7 @@ function mayHaveActed({ status, course }: ChargeEntry): boolean {
 function hasCause(family: Family, host: string): boolean {
   const arrived = family.arrived
     .filter(({ item }) => hostOf(item) === host)
-    // A failure waits for no service, so for the run such a request has got no answer.
+    // A failure waits for no service, so for the run such a request has received no answer.
     .map((one) => (family.isLate(one) ? { ...one, status: undefined, course: undefined } : one));
   const committed = family.committed.filter(({ item }) => hostOf(item) === host);
   const lastRun = family.runs.at(-1)?.id;
@@ -210,7 +210,7 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
     (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
   );
   if (hasRounds && faults.length > 0 && (!hasOwnKeys || takesNumbers)) return false;
-  // A key that is drawn anew helps only where the edition lends it the first request's response.
+  // A key that is drawn for each try helps only where the edition lends it the first request's response.
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
   const isLent = edition !== undefined && runs.every(({ sends }) => sends !== true);
   const mayBeUnknown =

@@ -78,7 +78,7 @@ test('[SVC9] a segment reads the earlier ones, and a suspended run shows its que
   expect(judge({ ...late, found: showing(1_000) })).toEqual(['shown-wait']);
 });
 
-test('[SVC10] a wait goes on with the one value that it has taken', () => {
+test('[SVC10] a wait continues with the one value that it has taken', () => {
   expect(judge({ requests: [resume(50, 7, 'unanswered')] })).toEqual([]);
   expect(judge({ requests: [resume(50, 7), resume(55, 8, 'already-resumed')] })).toEqual([]);
   expect(judge({ requests: [resume(50, 7), resume(55, 8)] })).toEqual(['wait-end']);
@@ -109,7 +109,7 @@ test('[SVC10] no wait ends before its time', () => {
   expect(judge(timedOutAt(99_000))).toEqual(['wait-end']);
 });
 
-test("[SIM21] a time-out counts from the time on the worker's clock", () => {
+test("[SIM21] a timeout counts from the time on the worker's clock", () => {
   expect(judge({ ...timedOutAt(81_000), skewMs: -20 })).toEqual([]);
   expect(judge({ ...timedOutAt(79_000), skewMs: -20 })).toEqual(['wait-end']);
   expect(judge({ ...timedOutAt(81_000), skewMs: 20 })).toEqual(['wait-end']);

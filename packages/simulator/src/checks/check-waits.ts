@@ -196,7 +196,7 @@ function* shownWaits(run: Run): Iterable<string> {
   }
 }
 
-/** A wait goes on with the one value that it has taken, and without one only when its time has come. */
+/** A wait continues with the one value that it has taken, and without one only when its time has come. */
 function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
   const { marks, meet } = run;
   const { path, isPassedOn } = wait;
@@ -210,26 +210,26 @@ function* endOfWait(run: Run, wait: PlannedWait): Iterable<string> {
   const dueUs = dueUsOf(run, wait);
   const isOfMark = (one: RequestedEntry): boolean => !isPassedOn || one.version === mark.value;
   for (const { version } of taken.filter((one) => !isOfMark(one)))
-    yield `has taken the value ${version} at ${path}, and has gone on with ${mark.value}`;
+    yield `has taken the value ${version} at ${path}, and has continued with ${mark.value}`;
   const isResumed = resumes.some(
     (resume) => mayCount(resume) && isOfMark(resume) && resume.sinceUs <= mark.atUs,
   );
   if (!isResumed && mark.value !== null)
-    yield `has gone on with ${mark.value} at ${path}, which it has not taken`;
+    yield `has continued with ${mark.value} at ${path}, which it has not taken`;
   else if (!isResumed && mark.atUs < dueUs)
     yield `has ended ${path} ${(dueUs - mark.atUs) / 1000} ms before its time`;
   const openedUs = marks.get(wait.behind)?.atUs ?? 0;
   const isByUntil = dueUs < openedUs + (wait.timeoutMs - 1) * 1000 - run.behindUs;
   if (!isResumed && dueUs > openedUs)
-    meet(isByUntil ? 'no wait ends before its "until"' : 'no wait ends before its time-out');
+    meet(isByUntil ? 'no wait ends before its "until"' : 'no wait ends before its timeout');
   for (const { atUs } of taken) {
-    meet('a wait goes on with the value that it has taken', isPassedOn);
+    meet('a wait continues with the value that it has taken', isPassedOn);
     meet('a resume ends a pause early', !isPassedOn && mark.atUs < dueUs);
     meet('a value that comes before its wait is kept', atUs < openedUs);
   }
 }
 
-/** A resume is refused only if another, the time-out, a cancellation or a failure may have come first. */
+/** A resume is refused only if another, the timeout, a cancellation or a failure may have come first. */
 function* refusals(run: Run, wait: PlannedWait): Iterable<string> {
   const resumes = resumesOf(run, wait);
   for (const { atUs, version, endedBy } of resumes.filter((resume) => !mayCount(resume))) {
@@ -271,7 +271,7 @@ function* cancellation(run: Run): Iterable<string> {
     const endedUs = Math.min(dueUsOf(run, wait), ...resumes.map(({ sinceUs }) => sinceUs));
     const isLater = Math.max(endedUs, run.marks.get(wait.behind)?.atUs ?? 0) > cancel.atUs;
     if (isLater && run.marks.has(wait.before))
-      yield `has gone on behind ${wait.path} after it was cancelled`;
+      yield `has continued behind ${wait.path} after it was cancelled`;
     run.meet('no segment begins after a cancellation', isLater);
   }
 }

@@ -33,7 +33,7 @@ test.each([gets, scans])(
   },
 );
 
-test('[REQ1] a read need not include a commit that is answered while it is under way', () => {
+test('[REQ1] a read need not include a commit that is answered while it is in progress', () => {
   const running = [begins('i'), writes('i', once)];
   expect(alarmsIn([running, asks(1), answered('i'), got(1)])).toEqual([]);
   expect(alarmsIn([running, answered('i'), asks(1), got(1)])).toEqual(['stale-get']);
@@ -120,6 +120,6 @@ test('[REQ3] an acknowledged put survives a start, on whichever side of it the a
   expect(alarmsIn([sent, restarts(), answer, rests('absent')])).toEqual(['lost-write']);
 });
 
-test('[REQ3] a put that no storage node has got is not acknowledged', () => {
+test('[REQ3] a put that no storage node has received is not acknowledged', () => {
   expect(alarmsIn([asks(1, valueOne), acknowledged(1, valueOne)])).toEqual(['lost-write']);
 });

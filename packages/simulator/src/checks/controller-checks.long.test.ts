@@ -84,7 +84,7 @@ function judgeSchedule(entries, { count = 1, healedAtMs = 0, workMs = 1 } = {}) 
   return kindsOf(checkSchedules(history, { ...FAULT_FREE_SCENARIO, clients }));
 }
 
-test('[SVC2] a due time runs once with its mark, and the schedule goes on', () => {
+test('[SVC2] a due time runs once with its mark, and the schedule continues', () => {
   expect(judgeSchedule([...runAt(1), ...runAt(2)])).toEqual([]);
   expect(judgeSchedule(runAt(1), { count: 2 })).toEqual(['due-time']);
   expect(judgeSchedule(runAt(1, { keys: [] }))).toEqual(['due-time']);

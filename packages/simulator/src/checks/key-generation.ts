@@ -74,7 +74,7 @@ export class KeyGeneration {
   }
 
   /**
-   * During a compaction a node serves a value in its former form, until that node has started anew.
+   * During a compaction a node serves a value in its former form, until that node has started again.
    * @param isOvertaken the read began before this start, so it may lack an expiry that the start has dropped
    */
   formOf(found: Capsule | undefined, isOvertaken: boolean): Capsule | undefined {

@@ -100,7 +100,7 @@ export function spansOf(
   if (status !== 'succeeded' || last[0] === undefined) return [];
   if (step.waitMs === undefined || limit.whileSuspended === true)
     return [[first[0], last[0] + workMs * 1_000]];
-  // A segment that was lost with its controller gets its place anew, after those that were resumed.
+  // A segment that was lost with its controller gets its place again, after those that were resumed.
   return [first, last].flatMap(([atUs = 0, again]) =>
     again === undefined ? [[atUs, atUs + workMs * 1_000] as const] : [],
   );

@@ -101,7 +101,7 @@ test('[SIM36] a resume at rest may be refused just after the engine was full, an
   expect([resumes[0], resumes.at(-1)]).toEqual(['storage-full', 'ok']);
 });
 
-test('[SIM36] a controller that goes on refusing after the engine was full leaves its run suspended', async () => {
+test('[SIM36] a controller that keeps refusing after the engine was full leaves its run suspended', async () => {
   let shortage;
   const controllerStore = (store) => ({
     ...store,

@@ -57,19 +57,19 @@ test.each([
   ['a quick 503 of the first attempt', [fault(1, 9), waited(2, 3, 'unavailable')], ['gave-up']],
   ['a quick 503 of a flow whose time ran out', [fault(1, 9), ranOut('flow-0-1', 1_000)], []],
   ['the same if only its words say so', [fault(1, 9), ranOut('flow-0-1')], ['gave-up']],
-  ["a node's short time-out without a fault", [ranOut('flow-0-1', 150)], []],
-  ["a node's long time-out without a fault", [ranOut('flow-0-1', 1_000)], ['needless-failure']],
+  ["a node's short timeout without a fault", [ranOut('flow-0-1', 150)], []],
+  ["a node's long timeout without a fault", [ranOut('flow-0-1', 1_000)], ['needless-failure']],
   ['the same of a run that has far more time', [fault(1, 9), ranOut('c0-1', 1_000)], ['gave-up']],
   ['a quick 503 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'unavailable')], []],
   ['a 507 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'storage-full')], []],
   ['a 507 in another fault', [fault(1, 9), waited(2, 3, 'storage-full')], ['needless-failure']],
   ['a failure that no fault causes', [fault(1, 9), waited(2, 3, 'internal')], ['needless-failure']],
   [
-    "a time-out of a limited space's run",
+    "a timeout of a limited space's run",
     [fault(1, 9), waited(2, 4, 'timeout', { invocation: 'space-1' })],
     [],
   ],
-  ['a time-out of any other run', [fault(1, 30), waited(0, 30, 'timeout')], ['timeout']],
+  ['a timeout of any other run', [fault(1, 30), waited(0, 30, 'timeout')], ['timeout']],
   ['an end in a fault', [fault(1, 9), { kind: 'machine-end', atUs: 10e6 }], []],
   ['an end long after it', [fault(1, 9), { kind: 'machine-end', atUs: 30e6 }], ['needless-end']],
   ['a call after healing', [probe(0.1)], []],
@@ -79,7 +79,7 @@ test.each([
   expect(kindsOf(checkLiveness(history, CLUSTER))).toEqual(kinds);
 });
 
-test('[SIM16] the random loss of messages excuses a wait, but no time-out', () => {
+test('[SIM16] the random loss of messages excuses a wait, but no timeout', () => {
   const lossy = { ...CLUSTER, network: { ...CLUSTER.network, lossShare: 0.1 } };
   expect(checkLiveness([waited(0, 20)], lossy)).toEqual([]);
   expect(kindsOf(checkLiveness([waited(0, 20)], CLUSTER))).toEqual(['hang']);
@@ -130,7 +130,7 @@ describe('lists', () => {
     expect(kindsOf(checkLists([...before, listed(wrong)]))).toEqual(['wrong-list']);
   });
 
-  test('a commit under way may show or not, and a full page ends the list', () => {
+  test('a commit in progress may show or not, and a full page ends the list', () => {
     const before = [...committed('k2'), called, ...committed('k1')];
     expect(checkLists([...before, listed(['k2'])])).toEqual([]);
     expect(checkLists([...before, listed(['k1'], 1)])).toEqual([]);

@@ -7,7 +7,7 @@ import type { HistoryEntry, SimHistory } from '../history/history.ts';
 import { isFlowRun } from '../schedule/tries.ts';
 import { sessionName } from './returned-values.ts';
 
-/** One call, from its start to that of its retry: a request that was under way is answered after its end. */
+/** One call, from its start to that of its retry: a request that was in flight is answered after its end. */
 interface OpenCall {
   readonly written: Set<Key>;
   /** Its writes, and its reads of them. */

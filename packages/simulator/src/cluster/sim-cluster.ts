@@ -133,7 +133,7 @@ export class SimCluster {
     return this.#workers.live.map(({ declared }) => declared.id);
   }
 
-  /** Registers at once and in memory only. The scheduler must have loaded its registry. */
+  /** Registers immediately and in memory only. The scheduler must have loaded its registry. */
   define(functions: Iterable<FunctionDefinition>, dags: Iterable<Dag>): void {
     const { registry } = this.server.scheduler;
     for (const definition of functions) registry.putFunction(definition);

@@ -128,7 +128,7 @@ export class SimWorkers {
     });
   }
 
-  /** The next server starts all workers anew. */
+  /** The next server starts all workers again. */
   #whileServerLives(atUs: number, turn: () => void): void {
     const { lifetime } = this.#server();
     this.#deps.queue.at(atUs, () => {

@@ -1,6 +1,6 @@
 /**
  * Replicas as the Lab and the lessons have them: on known nodes, each with its own workers, and with gossip
- * that leaves at once and then waits for its step.
+ * that leaves immediately and then waits for its step.
  */
 import {
   type Capsule,

@@ -1,6 +1,6 @@
 /**
- * Defects of the judge (docs/internals/runs.md#the-judge). Each keeps one fact from it, or its findings from
- * the scheduler.
+ * Defects of the repeat guard (docs/internals/runs.md#the-repeat-guard). Each keeps one fact from it, or its
+ * findings from the scheduler.
  */
 import { pathOfCallName, segmentOfId } from '@stormglass/core';
 import type { MessageOf, RoleMessage } from '@stormglass/runtime';

@@ -151,7 +151,7 @@ export const limitDefects: readonly Defect[] = [
   defect(
     'sleeping-resume',
     'FULL2',
-    'a resume that finds its line crowded waits for the time-out',
+    'a resume that finds its line crowded waits for the timeout',
     sleepsWithValue,
   ),
   defect(

@@ -133,7 +133,7 @@ export const machineDefects: readonly Defect[] = [
     ...onMachines,
     name: 'no-suspension',
     source: 'leases',
-    what: 'a machine goes on serving without a lease',
+    what: 'a machine keeps serving without a lease',
     plant: () => ({
       machine: (options, create) => Object.assign(create(options), { hasLease: () => true }),
     }),
@@ -142,7 +142,7 @@ export const machineDefects: readonly Defect[] = [
     ...onMachines,
     name: 'early-number',
     source: 'free numbers',
-    what: "a machine's number is reused while commits of its last owner are under way",
+    what: "a machine's number is reused while commits of its last owner are in progress",
     plant: () => ({ machine: settledAtOnce }),
   },
   {

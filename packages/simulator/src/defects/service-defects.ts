@@ -173,7 +173,7 @@ export const serviceDefects: readonly Defect[] = [
     ...ofServices,
     name: 'stopped-schedule',
     source: 'SVC2',
-    what: 'a schedule does not go on under the next controller',
+    what: 'a schedule does not continue under the next controller',
     plant: stuckAfterTakeOver,
   },
   {

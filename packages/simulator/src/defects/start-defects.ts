@@ -23,7 +23,7 @@ const withStart =
     close: () => store.close(),
   });
 
-/** Neither the scheduler nor the storage nodes wait for the commits that are under way. */
+/** Neither the scheduler nor the storage nodes wait for the commits that are in progress. */
 const withOpenCommits: Planted['server'] = (options, create) => {
   const roles = create(options);
   const nothing = async (): Promise<void> => undefined;
@@ -55,7 +55,7 @@ export const startDefects: readonly Defect[] = [
   {
     name: 'compaction-with-a-commit-open',
     source: 'ADR 12',
-    what: 'a compaction does not wait for the commits that are under way',
+    what: 'a compaction does not wait for the commits that are in progress',
     level: 'causal',
     hasCompactions: true,
     plant: () => ({ server: withOpenCommits }),

@@ -6,7 +6,7 @@ import type { Ports, RoleMessage } from '@stormglass/runtime';
 import type { Interceptor, Planted } from '../cluster/planted.ts';
 import type { Defect } from './defect.ts';
 
-/** The node gets the answer to some of its requests at once, and their recipients hear nothing. */
+/** The node gets the answer to some of its requests immediately, and their recipients hear nothing. */
 const answering =
   (answerTo: (request: RoleMessage, to: string) => RoleMessage | undefined) =>
   (ports: Ports): Interceptor => ({

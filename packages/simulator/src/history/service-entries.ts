@@ -174,7 +174,7 @@ interface BilledEntry {
   readonly outcome: string;
 }
 
-/** A caller has got a chunk of the run of this name. */
+/** A caller has received a chunk of the run of this name. */
 interface ChunkEntry {
   readonly kind: 'chunk';
   readonly atUs: number;
@@ -182,7 +182,7 @@ interface ChunkEntry {
   readonly value: string;
 }
 
-/** A run has got the mark `repeated-request`. */
+/** A run has received the mark `repeated-request`. */
 interface MarkedEntry {
   readonly kind: 'marked';
   readonly atUs: number;

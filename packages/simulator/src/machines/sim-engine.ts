@@ -17,7 +17,7 @@ import type { FaultCounter } from '../world/fault-counter.ts';
 import { ClockGain, WALL_START_MS } from '../world/sim-clock.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
 
-/** A client gives a statement up at once, when its connection breaks, or at its deadline. */
+/** A client gives a statement up immediately, when its connection breaks, or at its deadline. */
 const FAILURE_US: readonly Range[] = [
   { min: 100, max: 20_000 },
   { min: 100, max: 20_000 },

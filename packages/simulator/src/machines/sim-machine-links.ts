@@ -216,7 +216,7 @@ export class SimMachineLinks {
     this.#options.queue.after(this.#delayUs(), () => this.#dialAll());
   }
 
-  /** Goes on for as long as a live machine lacks a link to another. */
+  /** Continues for as long as a live machine lacks a link to another. */
   #dialAll(): void {
     let isMissing = false;
     for (const own of this.#endpoints.values()) {
@@ -340,7 +340,7 @@ export class SimMachineLinks {
     this.#transmit(remote, undefined);
   }
 
-  /** Parcels under way in either direction are lost. */
+  /** Parcels in flight in either direction are lost. */
   #break(socket: Socket): void {
     const { queue, random, faults } = this.#options;
     const { remote } = socket;

@@ -110,7 +110,7 @@ export class SimMachine {
   /** Set with `serving`, if the plan has them. */
   services: SimServices | undefined;
   isDraining = false;
-  /** The clients' requests under way. */
+  /** The clients' requests in flight. */
   requests = 0;
   /** Replaces the launcher's usual delay after this machine's end. */
   relaunchMs: number | undefined;
@@ -307,7 +307,7 @@ export class SimMachine {
         answerBudgets: scenario.answerBudgets ?? ALL_ANSWERS_STAY,
       },
       bootstrapGeneration: async (_store, generation) => {
-        this.#timekeeper.goOnFrom(this.#world.saved.time);
+        this.#timekeeper.continueFrom(this.#world.saved.time);
         this.#world.bootstrapped.add(generation);
         return { era: `era${generation}`, shared: '' };
       },

@@ -67,7 +67,7 @@ export interface ServiceHost {
   /** Resolves when it dies. */
   readonly lost: Promise<'lost'>;
   readonly services: SimServices | undefined;
-  /** The clients' requests under way. */
+  /** The clients' requests in flight. */
   requests: number;
 }
 
@@ -76,7 +76,7 @@ export interface Services extends SpaceControl {
   readonly history: Pick<MemoryHistory, 'isFull'>;
 }
 
-/** The runs that wait in the queue, counted anew. */
+/** The runs that wait in the queue, counted again. */
 export const waitingIn = ({ invocations }: Services): number =>
   [...invocations.accepted.table.all()].filter(({ state }) =>
     ['on-hold', 'held', 'queued', 'paused'].includes(state.status),
@@ -194,7 +194,7 @@ export class SimServices {
     return answer.finally(() => (this.#requests -= 1));
   }
 
-  /** Whether a request under way would fail without the controller. Synchronous calls would not. */
+  /** Whether a request in flight would fail without the controller. Synchronous calls would not. */
   get isTermNeeded(): boolean {
     const { invocations } = this.all;
     return this.#requests > invocations.calls.length || invocations.runsThatNeedTerm().length > 0;

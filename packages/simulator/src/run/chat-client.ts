@@ -56,7 +56,7 @@ export class ChatClient {
     }
   }
 
-  /** Call when all runs have ended. Records which of them need a person. */
+  /** Call when all runs have ended. Records which of them need attention. */
   async recordRest(): Promise<void> {
     const runs = (await this.#line.read((own) => this.#runs(own))) ?? [];
     for (const { id } of runs) await this.#line.lookUp(this.#step.name, id, true);

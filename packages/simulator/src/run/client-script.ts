@@ -110,7 +110,7 @@ export interface ClientScriptsOptions {
 
 /**
  * A client waits longer than its run may take, for a run may spend all its time in the queue for a lock. That
- * time is long for a flow with a list, and on machines, where the time-outs of a DAG's functions add up.
+ * time is long for a flow with a list, and on machines, where the timeouts of a DAG's functions add up.
  * `checkLiveness` judges whether a fault explains a wait.
  */
 function clientTimeoutMs({ invocation }: RequestSubject, { machines }: Scenario): number {
@@ -140,7 +140,7 @@ export class ClientScripts {
   /** Registers the scenario's functions and DAGs. */
   async register(): Promise<void> {
     const { cluster, scenario } = this.#options;
-    // Faults of machines add up to more than a function's usual time-out, which accepted runs must outlast.
+    // Faults of machines add up to more than a function's usual timeout, which accepted runs must outlast.
     const patient = scenario.machines && { timeoutMs: INVOCATION_TIMEOUT_MS_DEFAULT };
     const changes: readonly RegistryChange[] = [
       ...scenario.functions.map((declared) => ({

@@ -1,5 +1,6 @@
 /**
- * The client of a DAG that is deployed anew while its runs wait. It repeats each request that gets no answer.
+ * The client of a DAG that is deployed again while its runs wait. It repeats each request that gets no
+ * answer.
  */
 import { type InvocationId, must, type Result, succeed, valueOf } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';

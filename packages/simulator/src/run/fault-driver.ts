@@ -30,7 +30,7 @@ type Aim = Extract<Crash['when'], { aim: unknown }>['aim'];
 /** These faults excuse neither a wait nor a failure. */
 const HARMLESS: ReadonlySet<PlannedFault['kind']> = new Set(['clock-jump', 'storage-evictions']);
 
-/** The crashes at the n-th message that a machine would have got. */
+/** The crashes at the n-th message that a machine would have received. */
 const crashesAtDelivery = ({ faults }: Scenario) =>
   faults.flatMap((fault) =>
     fault.kind === 'crash' && 'atDelivery' in fault.when

@@ -82,7 +82,7 @@ export class MachineFaultDriver {
       this.#aimed.delete(fault);
       const controller = this.#options.machines.holderOf(CONTROLLER)?.host;
       const hit = aimedAt(fault, fault.aim.at === 'runner' ? this.#runner : controller);
-      // Not a turn later, when a save that the answer did not wait for would be under way.
+      // Not a turn later, when a save that the answer did not wait for would be in progress.
       if (moment === 'answered' && hit.kind === 'crash') this.#begin(hit);
       else this.#later(0, () => this.#begin(hit));
     }

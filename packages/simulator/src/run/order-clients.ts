@@ -1,5 +1,5 @@
 /**
- * The clients of orders. Each makes its run fail, and then retries it through several machines at once.
+ * The clients of orders. Each makes its run fail, and then retries it through several machines concurrently.
  */
 import { hasRunFailed, type RunRecord } from '@stormglass/control';
 import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
@@ -64,7 +64,7 @@ export class OrderClients {
       const retry = () => this.#retry(step, first, round < step.failingRetries);
       const answers = await Promise.all([retry(), retry()]);
       if (!answers.some((answer) => answer?.ok === true && answer.value !== undefined)) continue;
-      // A retry keeps the value that its wait has got. A cancellation leaves the wait open, but one that
+      // A retry keeps the value that its wait has received. A cancellation leaves the wait open, but one that
       // storage refused lets it time out.
       if (failed.status === 'cancelled' || (await this.#newestIf(first, isSuspended)))
         await this.#resume(client, name, first, round + 1);

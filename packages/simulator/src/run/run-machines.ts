@@ -1,5 +1,6 @@
 /**
- * Runs a scenario with `machines` to its end: several production machines on the engine's twin.
+ * Runs a scenario with `machines` to its end: several production machines on the in-memory fake of
+ * PostgreSQL.
  */
 import { must } from '@stormglass/core';
 import type { MachineWorld } from '../machines/sim-machine.ts';

@@ -366,7 +366,7 @@ const mayLose = ({ network, faults, storages }: Scenario): boolean =>
 
 /**
  * While a jump ahead has not lasted, reads hide values that storage still has, so the cluster is not at rest.
- * The wait for it begins anew with a start of the server.
+ * The wait for it begins again with a start of the server.
  */
 function untilJumpHasLasted(history: SimHistory, { clockWaitMs }: Scenario): number {
   const jumps = history.filter((entry) => entry.kind === 'clock-set');

@@ -212,7 +212,7 @@ export class ServiceClients {
       if (await this.#line.request(subject, ({ triggers }) => triggers.put(body))) return;
   }
 
-  /** Waits until the schedule has gone on after the last fault, and removes it. */
+  /** Waits until the schedule has continued after the last fault, and removes it. */
   async #endSchedule({ name, due }: ScheduleStep, healedAtMs: number): Promise<void> {
     if (!(await this.#line.read(async ({ triggers }) => triggers.get(name)))) return;
     const isLateEnough = ({ trigger, arguments: text }: RunRecord): boolean =>
@@ -276,7 +276,7 @@ export class ServiceClients {
   }
 }
 
-/** A replayed time-out may be that of the accepted run, so only the twin's own is recorded as one. */
+/** A replayed timeout may be that of the accepted run, so only the twin's own is recorded as one. */
 function endOfTwin(submission: Submission | undefined): Pick<RequestedEntry, 'outcome'> {
   if (submission === undefined || submission.status === 'accepted')
     return { outcome: 'unanswered' };

@@ -23,7 +23,7 @@ export const REST_POLL_MS = 250;
 export const TRIES_MAX = 5;
 /** How long a client waits for a controller, and for its answer. */
 const TIMEOUT_MS = 60_000;
-/** At rest a run may still have its longest pause before it, then a time-out, and then its own time. */
+/** At rest a run may still have its longest pause before it, then a timeout, and then its own time. */
 const REST_MS_MAX = 45_000;
 /** Over all tries, twice the time for which a machine refuses writes after its engine was full. */
 const ROOM_PAUSE_MS = 500;
@@ -143,8 +143,8 @@ export class ServiceLine {
 
   /**
    * The server holds a request until the machine has a lease. Here it goes in all the same, like one that was
-   * under way when the lease ended, and only its answer is held. A controller that another has followed would
-   * else answer from outdated tables wherever it finds nothing to save.
+   * in progress when the lease ended, and only its answer is held. A controller that another has followed
+   * would else answer from outdated tables wherever it finds nothing to save.
    */
   async #requestOnce<Answer>(
     { client, ...subject }: Subject,

@@ -50,7 +50,7 @@ export const scheduleOf = (
   enabled: true,
 });
 
-/** Nothing runs these triggers, functions and DAGs. Each has its version as its time-out or its argument. */
+/** Nothing runs these triggers, functions and DAGs. Each has its version as its timeout or its argument. */
 const triggerOf = (name: string, version: number, target = EFFECT_FUNCTION): NamedBody => ({
   name,
   function: target,

@@ -100,7 +100,7 @@ test('with machines a seed means one history, and every message passes the codec
   expect((await runSchedule(schedule, { isTwice: true })).violations).toEqual([]);
 });
 
-test('a seed of a single server with services means one history, also when it is read from its file', async () => {
+test('a seed of a single server with services means one history, even when it is read from its file', async () => {
   const schedule = { seed: '1', scenario: drawSweptScenario('1', 'causal') };
   const { simulation, violations } = await runSchedule(schedule);
   const read = parseScheduleText(scheduleText(schedule), workloadFunctions);

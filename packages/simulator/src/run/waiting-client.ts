@@ -16,7 +16,7 @@ import { DOOMED_STAGE_FUNCTION, planOf, type WaitingStep } from '../schedule/wai
 import { runOf, type ServiceLine, TRIES_MAX } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
 
-/** At rest nobody waits for a time-out that is further off. */
+/** At rest nobody waits for a timeout that is further off. */
 const LONG_WAIT_MS = 60_000;
 /** By then the first checkpoint of most runs is saved. */
 const LOOK_UP_AFTER_MS = 350;

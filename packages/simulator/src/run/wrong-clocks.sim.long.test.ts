@@ -12,12 +12,12 @@ const sentencesOf = async (seed, scenario, plant?) =>
     ({ sentence }) => sentence.replace(/\d+/u, 'N'),
   );
 
-/** Follows a jump ahead at once, and slows down after a jump back. */
+/** Follows a jump ahead immediately, and slows down after a jump back. */
 function neverWaits(keeper) {
   const read = keeper.read.bind(keeper);
   keeper.read = (...given) => {
     read(...given);
-    if (keeper.hasStarted) keeper.goOnFrom({ watermarkMs: 0 });
+    if (keeper.hasStarted) keeper.continueFrom({ watermarkMs: 0 });
   };
 }
 
@@ -25,7 +25,7 @@ function neverWaits(keeper) {
 function ignoresMembers(keeper) {
   ignoresCommits(keeper);
   keeper.agreeWith = (reports) =>
-    void (reports.length > 0 && !keeper.hasStarted && keeper.goOnFrom({ watermarkMs: 0 }));
+    void (reports.length > 0 && !keeper.hasStarted && keeper.continueFrom({ watermarkMs: 0 }));
 }
 
 /** Goes by its own readings and the members' reports alone. */

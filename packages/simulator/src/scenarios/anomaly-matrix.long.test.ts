@@ -25,7 +25,7 @@ const expected: Readonly<Record<string, readonly Verdict[]>> = {
   'S7 write skew': ['x', 'x', 'x', 'x', 'x', 'x', 'ok (restart)'],
   'S8 own write on the next executor': everywhere('ok'),
   'S9a stale after fail-over': ['x', 'ok', 'x', 'x', 'ok', 'ok', 'UNAV'],
-  'S9b fail-over, the session goes on': ['x', 'x', 'UNAV', 'UNAV', 'UNAV', 'UNAV', 'UNAV'],
+  'S9b fail-over, the session continues': ['x', 'x', 'UNAV', 'UNAV', 'UNAV', 'UNAV', 'UNAV'],
   'S9c fail-over, another session': everywhere('x'),
   'S9d fail-over, the upstream cache died too': [
     'x',

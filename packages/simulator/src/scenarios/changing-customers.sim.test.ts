@@ -143,7 +143,7 @@ test('[FIT1] a round under another key is marked if its call has not heard that 
   });
 });
 
-test('[FIT1] such a round is marked also if it passes for an equal item that is yet to come', async () => {
+test('[FIT1] such a round is marked even if it passes for an equal item that is yet to come', async () => {
   const shape = list({ ...PAY, onFault: 'round' }, { concurrency: 1 });
   const step = { shape, faults: [[3, '503']], runs: [run(['cy', 'cy'], 100), run(['cy', 'cy'])] };
   expect(await play(step)).toEqual({
@@ -153,7 +153,7 @@ test('[FIT1] such a round is marked also if it passes for an equal item that is 
   });
 });
 
-test("[FIT2] a request that waits for the judge does not leave once its node's retry has begun", async () => {
+test("[FIT2] a request that waits for the repeat guard does not leave once its node's retry has begun", async () => {
   // In the retry, the request for ann waits while its neighbour fails. The next try finds ben again.
   const shape = { ...callees(PAY, true), readsAnew: true, hasRetry: true };
   const customers = [
@@ -244,7 +244,7 @@ describe("in a new attempt, an item with an eachKey finds an equal item's respon
 });
 
 // The seed decides whether that machine is the controller, and whether it lives to tell the trace.
-test('[FIT1] a retry is marked also if its machine dies at its commit', async () => {
+test('[FIT1] a retry is marked even if its machine dies at its commit', async () => {
   const aim = { moment: 'committed', count: 1, at: 'runner' };
   const crash = {
     id: 'crash',
@@ -280,12 +280,12 @@ describe('a call pays and fails, and the run handles that', () => {
     expect(played).toEqual({ violations: [], outcomes: ['marked'], charged });
   });
 
-  test('[FIT1] so it is after a rollback', async () => {
+  test('[FIT1] the run is marked after a rollback', async () => {
     const played = await play({ shape: PAY, runs: [{ ...run(['ben']), isRolledBack: true }] });
     expect(played).toEqual({ violations: [], outcomes: ['marked'], charged: ['ben'] });
   });
 
-  test('[FIT1] and after a time-out of its request', async () => {
+  test('[FIT1] the run is marked after a timeout of its request', async () => {
     const step = {
       shape: handled('edge'),
       faults: [[1, 'no answer']],

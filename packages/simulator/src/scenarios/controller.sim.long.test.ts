@@ -194,7 +194,7 @@ describe('invocations on three machines', () => {
   });
 });
 
-test('C8: no machine runs a function that was replaced, renamed or deleted, also while one dies', async () => {
+test('C8: no machine runs a function that was replaced, renamed or deleted, even while one dies', async () => {
   const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
     const catalog = async () => {
       while (machines.holderOf(CONTROLLER)?.services?.isLeading !== true) await queue.wait(20);
@@ -324,7 +324,7 @@ test.each([2_500, 9_000])(
   },
 );
 
-test('a controller that stops hands over at once, and the next has the handler of a call that then fails', async () => {
+test('a controller that stops hands over immediately, and the next has the handler of a call that then fails', async () => {
   const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
     while (machines.controller === undefined) await queue.wait(10);
     const old = machines.controller;

@@ -32,7 +32,7 @@ async function crashAll({ cluster, wait }: SimulationHandle): Promise<void> {
   await wait(100);
 }
 
-test('X6 what was acknowledged survives a crash of every storage node at once', async () => {
+test('X6 what was acknowledged survives a crash of every storage node at the same time', async () => {
   for (const level of allLevels) {
     for (const seed of ['1', '2', '3']) {
       const { history } = await runSimulation(seed, slowDisks, {

@@ -45,7 +45,7 @@ test.each(allLevels)('[STO31] %s: only the version with ttlMs goes', async (leve
   const after = (...plans: [number, ...unknown[]][]) => valuesAtRest(level, plans);
   expect(await after([0, lasting], [50, expiring])).toEqual([]);
   expect(await after([0, expiring], [50, lasting])).toEqual(['lasting']);
-  // At serializable the put loses its validation, and the next attempt makes it anew.
+  // At serializable the put loses its validation, and the next attempt makes it again.
   const late = level === 'serializable' ? 'lasting of i1.2' : 'lasting';
   // Written before the expiry, and committed after it.
   expect(await after([0, expiring], [50, lasting, { workMs: 200 }])).toEqual([late]);

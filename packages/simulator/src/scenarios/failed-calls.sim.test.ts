@@ -91,7 +91,7 @@ test.each(consistencyLevels)('a failed call keeps only what it has flushed: %s',
   expect(dropped).toEqual(['k', 'other', 'n']);
 });
 
-test('a flush that is under way at the time-out counts as made', async () => {
+test('a flush that is in progress at the timeout counts as made', async () => {
   const { answer, stored } = await run({
     diskMs: 20,
     node: { timeoutMs: 100 },

@@ -60,7 +60,7 @@ const callsOf = (count: number, gapMs: number): readonly Call[] =>
 
 test('[CACHE49] a counter keeps up with 200 calls a second while a save takes 100 ms', async () => {
   const { slowestMs } = await play(100, callsOf(400, 5));
-  // A commit waits for the save under way, and then for its own.
+  // A commit waits for the save in progress, and then for its own.
   expect(slowestMs).toBeLessThan(300);
 });
 

@@ -14,7 +14,7 @@ const kOverM = `
   init l=1
   warm C2:l`;
 const writers = { levels: { u: 'causal', x: 'causal' } } as const;
-const goesOn = `
+const laterSteps = `
   e continues d
   e@C3 get m`;
 
@@ -42,7 +42,7 @@ test('[SCHED7] a session that is reported after the sink is waited for', async (
      wait 50
      mark waiting
      pass scheduler.session to control
-     ${goesOn}`,
+     ${laterSteps}`,
     writers,
     (outcome, level) => {
       expect(outcome.wasAnsweredAt('waiting', 'd'), level).toBe(!carriesM(level));
@@ -60,7 +60,7 @@ test('[SCHED7] a session that is lost on its way makes the attempt run again', a
      d.f@C1 argument other
      heal C1>control
      d.g@C2 argument l
-     ${goesOn}`,
+     ${laterSteps}`,
     writers,
     (outcome, level) => {
       expect(outcome.attempts('d'), level).toBe(carriesM(level) ? 2 : 1);
@@ -69,7 +69,7 @@ test('[SCHED7] a session that is lost on its way makes the attempt run again', a
   );
 });
 
-test('[SCHED7] a session that is lost with its worker makes the attempt run again at once', async () => {
+test('[SCHED7] a session that is lost with its worker makes the attempt run again immediately', async () => {
   await playAtEveryLevel(
     `${kOverM}
      d.f@C1 argument k
@@ -78,7 +78,7 @@ test('[SCHED7] a session that is lost with its worker makes the attempt run agai
      crash C1
      heal C1>control
      d.g@C2 argument l
-     ${goesOn}`,
+     ${laterSteps}`,
     writers,
     (outcome, level) => {
       const causes = outcome.simulation.events.flatMap(({ event }) =>

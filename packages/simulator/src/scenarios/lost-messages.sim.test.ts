@@ -218,7 +218,7 @@ describe('[STO9] a message of a commit is lost: it is repeated until it is answe
   });
 });
 
-describe('[SCHED4] a message of a flush is lost: it is made once, and the function goes on', () => {
+describe('[SCHED4] a message of a flush is lost: it is made once, and the function continues', () => {
   test.each([
     { type: 'scheduler.flush', to: 'control' },
     { type: 'executor.flushed', to: 'w2' },

@@ -89,7 +89,7 @@ const crashesInTurn = HOSTS.map((host, index) => crashOf(host, 990 + index * 8_0
 
 describe('a machine dies', () => {
   test.each(allLevels)(
-    'C1, C6: each in turn, and sessions at %s go on within 7 s',
+    'C1, C6: each in turn, and sessions at %s continue within 7 s',
     async (level) => {
       const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
       expect(played.faults).toMatchObject({ 'machine crash': 3 });
@@ -322,7 +322,7 @@ describe('a commit is interrupted after its keys were promised', () => {
   });
 });
 
-test('a client goes on when a full engine refuses its request for replicas', async () => {
+test('a client continues when a full engine refuses its request for replicas', async () => {
   const steps: readonly ClientStep[] = [
     calling('a0', 'lww', [{ add: COUNTER }]),
     { do: 'wait', durationMs: PAUSE_MS },

@@ -187,7 +187,7 @@ test('X7 mail arrives through storage where the workers do not reach each other'
     expect(results.get('speaker')).toBe('all delivered');
     expect(receivedFrom(results, 'speaker')).toEqual(inOrder);
     expect(results.get('late')).toBe('receiver-gone');
-    // The refusal came from a receipt, not from a time-out.
+    // The refusal came from a receipt, not from a timeout.
     const lateMs = answeredMs('late') - answeredMs('speaker') - 1_500;
     expect(lateMs).toBeLessThan(RECEIPT_TIMEOUT_MS / 2);
   }

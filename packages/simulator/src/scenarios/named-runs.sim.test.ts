@@ -35,10 +35,12 @@ test('[NAME1] each message reaches one round, in its order, and the checker know
     const changed = history.map((one) => (one.kind === 'effects' ? { ...one, values } : one));
     return checkChats(changed, scenario).map(({ sentence }) => sentence);
   };
-  expect(alarmsOf(0, 1, 1, 2, 3)).toEqual(['chat has got the message 1 2 times']);
-  expect(alarmsOf(0, 2, 1, 3)).toEqual(['chat has got its messages in the order 0, 2, 1, 3']);
-  expect(alarmsOf(0, 1, 2)).toEqual(['chat has not got the message 3, and nobody was told']);
-  expect(alarmsOf(1, 2, 3)).toContain('chat has not got the message 0, which followed its start');
+  expect(alarmsOf(0, 1, 1, 2, 3)).toEqual(['chat has received the message 1 2 times']);
+  expect(alarmsOf(0, 2, 1, 3)).toEqual(['chat has received its messages in the order 0, 2, 1, 3']);
+  expect(alarmsOf(0, 1, 2)).toEqual(['chat has not received the message 3, and nobody was told']);
+  expect(alarmsOf(1, 2, 3)).toContain(
+    'chat has not received the message 0, which followed its start',
+  );
 });
 
 test.each(['1', '3'])(
@@ -60,7 +62,7 @@ test.each(['1', '3'])(
         slowShare: 0.2,
         slowUs: { min: 5_000, max: 100_000 },
       },
-      // Several at once, so that the calls of each go to both workers.
+      // Several concurrently, so that the calls of each go to both workers.
       clients: names.map((name) => [{ ...step, name, movesAfter: undefined, turns }]),
       machines: { count: 3, leaseMs: 4_000, faults: [], hasServices: true },
     });

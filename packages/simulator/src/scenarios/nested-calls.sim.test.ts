@@ -61,7 +61,7 @@ function play(
   });
 }
 
-test('[NEST8] too many calls under way fail the run, and nothing catches that', async () => {
+test('[NEST8] too many calls in progress fail the run, and nothing catches that', async () => {
   const wide = { concurrency: 1000, continueOnError: true };
   const played = await play(
     [

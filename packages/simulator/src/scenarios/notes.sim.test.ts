@@ -110,11 +110,14 @@ test.each([
   ['target', { other: 1 }, undefined, /no parameter other/u],
   ['target', { given: 1 }, 'tomorrow', /ISO 8601/u],
   ['target', { given: 1 }, '2999-01-01T00:00:00Z', /a year/u],
-])('[NOTE1] a start of %s with %j at %s is refused at once', async (name, values, at, detail) => {
-  await play({ starts: () => start(name, values, at) }, async (handle) => {
-    expect((await run(handle, 'starts')).failure?.detail).toMatch(detail);
-  });
-});
+])(
+  '[NOTE1] a start of %s with %j at %s is refused immediately',
+  async (name, values, at, detail) => {
+    await play({ starts: () => start(name, values, at) }, async (handle) => {
+      expect((await run(handle, 'starts')).failure?.detail).toMatch(detail);
+    });
+  },
+);
 
 test('[NOTE1] a start has the same id in every attempt', async () => {
   const ids: unknown[] = [];

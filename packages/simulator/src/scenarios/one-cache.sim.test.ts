@@ -51,7 +51,7 @@ test('T12 with the storage of l silent: unavailable, never k beside the old l', 
 });
 
 test('T13 a lagging dependency is asked for again, and two readers share every fetch', async () => {
-  // The first answer for b is older than what a needs: it was on its way when b was written anew.
+  // The first answer for b is older than what a needs: it was on its way when b was written again.
   await playAtEveryLevel(
     `owner s1:a
      owner s2:b,c

@@ -10,7 +10,7 @@ const STORAGE = ['s1', 's2'];
 const SERVER = [CONTROL_MACHINE, ...STORAGE];
 const WORKERS = ['w1', 'w2'];
 
-/** Whose time-out is the shortest, and whether a failure has a handler. */
+/** Whose timeout is the shortest, and whether a failure has a handler. */
 type Limit = 'call' | 'run' | 'handled call' | 'handled sub-DAG';
 const LIMITS: readonly Limit[] = ['call', 'run', 'handled call', 'handled sub-DAG'];
 const LIMIT_MS = 3_000;
@@ -103,9 +103,9 @@ async function run({ limit, f, pauses, isAccepted = true, hasKey = false, world 
 
 const ONCE = { outcome: 'succeeded', count: 1 };
 
-describe.each(LIMITS)('with the time-out of the %s', (limit) => {
+describe.each(LIMITS)('with the timeout of the %s', (limit) => {
   test.each([true, false])(
-    '[STILL1] a run goes on after all have been paused; accepted: %s',
+    '[STILL1] a run continues after all have been paused; accepted: %s',
     async (isAccepted) => {
       const pauses = [[[...SERVER, ...WORKERS], 1_200, 12_000]] as const;
       expect(await run({ limit, f: counting(2_800), pauses, isAccepted })).toMatchObject({
@@ -132,7 +132,7 @@ describe.each(LIMITS)('with the time-out of the %s', (limit) => {
     ).toMatchObject(ONCE);
   });
 
-  test('[STILL2] and after storage has taken a third of its time', async () => {
+  test('[STILL2] it takes effect once after storage has taken a third of its time', async () => {
     expect(
       await run({ limit, f: counting(1_900), pauses: [[STORAGE, 1_200, 2_500]] }),
     ).toMatchObject(ONCE);
@@ -166,7 +166,7 @@ test.each(['call', 'run'] as const)(
   },
 );
 
-test('[STILL4] an endless function fails after five excused time-outs, if storage is slow in each', async () => {
+test('[STILL4] an endless function fails after five excused timeouts, if storage is slow in each', async () => {
   let key = 0;
   function* endless(): ScriptRun {
     for (;;) {

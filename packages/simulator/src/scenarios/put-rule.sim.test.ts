@@ -36,7 +36,7 @@ const rows: readonly Row[] = [
     ordered: [['b']],
   },
   {
-    name: 'two at once leave both, and the next put replaces both',
+    name: 'two concurrent writes leave both, and the next put replaces both',
     schedule: `${cachedTwice}
       p@A put k=a
       q@B put k=b

@@ -1,4 +1,4 @@
-// A webhook's redelivery races the retries of its failed runs on three machines, also while one dies.
+// A webhook's redelivery races the retries of its failed runs on three machines, even while one dies.
 import { expect, test } from 'vitest';
 import { checkRedeliveries } from '../checks/check-redeliveries.ts';
 import { violationsIn } from '../checks/check-workload.ts';

@@ -119,7 +119,7 @@ test('X5 an invocation survives the deletion of its DAG, and its functions stay 
   });
 });
 
-test('X5 a DAG that one scheduler has registered is called at the next one at once', async () => {
+test('X5 a DAG that one scheduler has registered is called at the next one immediately', async () => {
   for (const seed of ['1', '2', '3']) {
     await runSimulation(
       seed,

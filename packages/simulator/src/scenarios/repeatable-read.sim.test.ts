@@ -204,7 +204,7 @@ test('T10 fan-in: one version for all branches in the second attempt', async () 
   );
 });
 
-test('T11 pins: two runs keep the version apart, also when the live copy is evicted', async () => {
+test('T11 pins: two runs keep the version apart, even when the live copy is evicted', async () => {
   const seen = byLevel([10, 10], [10, 10], [10, 20]);
   await playAtEveryLevel(
     `init k=10

@@ -132,7 +132,7 @@ test('a delete from before the count hides no text either', async () => {
   expect(answer).toMatchObject({ results: [['f', '"new"']], failure: 'lattice-mismatch' });
 });
 
-test('a put over a counter that no cache holds is refused, also if it is deleted again', async () => {
+test('a put over a counter that no cache holds is refused, even if it is deleted again', async () => {
   const level = 'lww';
   const answer = await answerTo('i', [
     [

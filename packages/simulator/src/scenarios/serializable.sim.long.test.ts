@@ -20,7 +20,7 @@ import { fetchUrl, invoke, update, work } from '../world/script.ts';
 const SERIAL = 'serializable';
 const SEEDS = times(8, (index) => index + 1);
 
-/** Buyers, transfers, audits, claims and counts at once. Every rule that they show must hold. */
+/** Buyers, transfers, audits, claims and counts concurrently. Every rule that they show must hold. */
 async function expectSerial(seed: number, world: Partial<Play>, hasKeys: boolean) {
   const once = (step: InvokeStep): ClientStep =>
     hasKeys ? { ...step, idempotencyKey: step.invocation } : step;

@@ -135,7 +135,7 @@ describe('a key changes while a run works', () => {
     },
   );
 
-  test('[VAL2] a run that throws on what is current fails at once', async () => {
+  test('[VAL2] a run that throws on what is current fails immediately', async () => {
     const played = await play({ scripts, clients: [[calling('look', 'look', SERIAL, [true])]] });
     expect(played.answers).toMatchObject([{ failure: 'function-failed', attempts: 1 }]);
   });
@@ -346,7 +346,7 @@ describe('within one run', () => {
     });
   });
 
-  test('[VAL9] a flush is refused, also after an update at another level', async () => {
+  test('[VAL9] a flush is refused, even after an update at another level', async () => {
     const played = await play({
       scripts: {
         *flushes(updates) {

@@ -270,7 +270,7 @@ test('T23 upstream out of reach: storage has it, no restart', async () => {
   );
 });
 
-test('[SCHED6] T23 upstream killed: storage has it, and the first attempt goes on', async () => {
+test('[SCHED6] T23 upstream killed: storage has it, and the first attempt continues', async () => {
   const seen = byRequirements(['new'], ['old']);
   await playAtEveryLevel(
     `${staleDependency}

@@ -49,7 +49,7 @@ test('[STILL5] an accepted run begins again if the saves of its requests have ta
   expect(await play(SLOW)).toEqual({ outcome: 'succeeded', parcels: 1, alarms: [] });
 });
 
-test('[STILL5] a save that has not ended at the time-out counts too', async () => {
+test('[STILL5] a save that has not ended at the timeout counts too', async () => {
   const stuck = { ...SLOW, workMs: 20, saveMs: 11_000, span: [0, 15_000] };
   expect(await play(stuck)).toMatchObject({ outcome: 'succeeded', parcels: 1 });
 });

@@ -45,7 +45,7 @@ function losing(...types: RoleMessage['type'][]): SimulationOptions {
   };
 }
 
-test('[VAL13] the others go on at the first probe that finds nothing of the holder running', async () => {
+test('[VAL13] the others continue at the first probe that finds nothing of the holder running', async () => {
   const { tookMs, refusals } = await count(5, 5, losing('executor.start'));
   expect(tookMs.map((ms) => ms < 500)).toEqual([true, true, true, true, false]);
   // Its next attempt has the locks again.

@@ -60,7 +60,7 @@ const classesOf = (history: SimHistory): readonly string[] => [
   ...new Set(findViolations(history, scenario).map(({ kind, key }) => `${kind} of ${key}`)),
 ];
 
-test('counters and registers go on over two starts in a row', async () => {
+test('counters and registers continue over two starts in a row', async () => {
   const { history } = await runSimulation('1', scenario);
   const starts = history.filter(isStart);
   expect(starts.map(({ start }) => start)).toEqual([2, 3]);

@@ -53,7 +53,7 @@ async function play(world, { step = {}, before = 0, script = leaveEffect.script 
   };
 }
 
-const GOES_ON = { violations: [], twin: 'timeout', end: { status: 'succeeded' } };
+const CONTINUES = { violations: [], twin: 'timeout', end: { status: 'succeeded' } };
 
 test.each([
   ['a single server', SERVER, 0],
@@ -62,15 +62,15 @@ test.each([
 ])(
   '[SVC1] the 202 succeeds although storage has timed out its call on %s',
   async (_, world, before) => {
-    expect(await play(world, { before })).toMatchObject(GOES_ON);
+    expect(await play(world, { before })).toMatchObject(CONTINUES);
   },
 );
 
 test.each([10_600, 30_000])(
-  '[SVC1] a repeat for a 202 after %i ms gets the run, not the time-out',
+  '[SVC1] a repeat for a 202 after %i ms gets the run, not the timeout',
   async (againAfterMs) => {
     const { accepts, ...played } = await play(SERVER, { step: { againAfterMs } });
-    expect(played).toMatchObject(GOES_ON);
+    expect(played).toMatchObject(CONTINUES);
     expect(accepts.map(({ run, isAccepted }) => [run, isAccepted])).toEqual([
       [played.end.run, true],
       [played.end.run, againAfterMs < 20_000 || undefined],
@@ -79,7 +79,7 @@ test.each([10_600, 30_000])(
 );
 
 test.each([1, 2])(
-  '[SVC1] the 202 succeeds if the server dies at sync %i after the time-out',
+  '[SVC1] the 202 succeeds if the server dies at sync %i after the timeout',
   async (count) => {
     const when = { atMs: 9_500, aim: { moment: 'synced', count, afterUs: 0 } };
     const crash = { id: 'crash', kind: 'crash', machine: 'server', when, restartAfterMs: 0 };
@@ -92,7 +92,7 @@ test.each([1, 2])(
   },
 );
 
-test('[SVC1] the run has the responses that its call has got before the 202', async () => {
+test('[SVC1] the run has the responses that its call has received before the 202', async () => {
   function* script(...values) {
     yield* pay('x');
     return yield* leaveEffect.script(...values);

@@ -155,7 +155,7 @@ test('[WAIT5] a wait ends at `until` if that is earlier, and refuses what is no 
   expect(answer.failure).toMatchObject({ type: 'invalid-request', node: 'ok' });
 });
 
-test('[WAIT6] a function cannot invoke a DAG that waits, and in a dry run waits time out at once', async () => {
+test('[WAIT6] a function cannot invoke a DAG that waits, and in a dry run waits time out immediately', async () => {
   expect((await play([{ id: 'n', function: 'caller' }], [])).answer.failure?.type).toBe(
     'nested-wait',
   );

@@ -35,7 +35,7 @@ export const BILL_FUNCTIONS = {
   receipt: 'writeReceipt',
 } as const;
 
-/** It has a value if an item has gone on from the checkpoint of another. */
+/** It has a value if an item has continued from the checkpoint of another. */
 export const mixUpKeyOf = (name: string): Key => `~/${name}/mixed-up`;
 
 /** One item of a given list. */

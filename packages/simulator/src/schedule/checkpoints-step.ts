@@ -9,13 +9,13 @@ export interface CheckpointsStep {
   /** Unique in the scenario, and the name of its DAG and its run. */
   readonly name: string;
   readonly level: ConsistencyLevel;
-  /** With `flush` the starter goes on for a while, so after a crash it makes the note again. */
+  /** With `flush` the starter continues for a while, so after a crash it makes the note again. */
   readonly startedBy: 'request' | 'request with key' | 'function' | 'flush' | 'schedule';
   readonly nodes: readonly {
     /** It puts its time into a key, unless that has a value. Other nodes only read their key. */
     readonly writes: boolean;
     readonly workMs: number;
-    /** The time-out of the wait behind it, whose question is the trail. */
+    /** The timeout of the wait behind it, whose question is the trail. */
     readonly waitMs: number;
   }[];
   readonly hold?: { readonly afterMs: number; readonly forMs: number } | undefined;

@@ -5,7 +5,7 @@ import type { FunctionDefinition } from '@stormglass/core';
 import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
 
 const FUNCTION_TIMEOUT_MS = 10_000;
-/** A pause that outlasts the time-out of a function. */
+/** A pause that outlasts the timeout of a function. */
 export const PROCESS_PAUSE_MS = FUNCTION_TIMEOUT_MS + 2_000;
 const FUNCTION_MEMORY_MB = 64;
 

@@ -1,5 +1,5 @@
 /**
- * The step whose DAG is deployed anew while its runs wait. They are moved, resumed, put on hold and retried,
+ * The step whose DAG is deployed again while its runs wait. They are moved, resumed, put on hold and retried,
  * and a failure trigger counts their failures.
  */
 import type { ConsistencyLevel, Dag, Key } from '@stormglass/core';
@@ -36,7 +36,7 @@ export const deployKeyOf = (name: string, part: 'first' | 'last' | 'seen' | 'tol
 
 export interface SeenByLast {
   readonly version: number;
-  /** The value of the resume, or `null` after a time-out. */
+  /** The value of the resume, or `null` after a timeout. */
   readonly answer: unknown;
 }
 

@@ -15,7 +15,7 @@ export interface ExitRun {
   /** From the beginning of the step to its request. */
   readonly afterMs: number;
   readonly cancelsAfterMs?: number | undefined;
-  /** The caller of an answer hangs up after this time, and the function goes on until it hears of that. */
+  /** The caller of an answer hangs up after this time, and the function continues until it hears of that. */
   readonly hangsUpAfterMs?: number | undefined;
 }
 

@@ -12,7 +12,7 @@ export type Host = string;
 export const hostsOf = (count: number): readonly Host[] =>
   Array.from({ length: count }, (_, index) => `h${index + 1}`);
 
-/** `kill -9`, or with `isSilent` a loss of power: messages under way are lost, and no link closes. */
+/** `kill -9`, or with `isSilent` a loss of power: messages in flight are lost, and no link closes. */
 interface Crash {
   readonly kind: 'crash';
   readonly isSilent: boolean;
@@ -71,7 +71,7 @@ export interface EngineFault {
 interface EngineClockJump {
   readonly kind: 'engine clock';
   readonly byMs: number;
-  /** It is taken back after this time, if at all. */
+  /** It is reverted after this time, if at all. */
   readonly durationMs?: number | undefined;
 }
 
@@ -120,8 +120,8 @@ export type MachineFault = {
   /** Counted from the end of set-up. */
   readonly atMs: number;
   /**
-   * The fault then waits until the host's server has got this many messages, so that it meets work under
-   * way.
+   * The fault then waits until the host's server has received this many messages, so that it meets work in
+   * progress.
    */
   readonly afterMessages?: number | undefined;
   /** In place of `afterMessages`. */

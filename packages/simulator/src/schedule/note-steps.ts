@@ -14,7 +14,7 @@ export interface StartStep {
   readonly isAsync: boolean;
   /** The starter throws at its end. */
   readonly fails: boolean;
-  /** The starter commits its starts at once, before it may fail. */
+  /** The starter commits its starts immediately, before it may fail. */
   readonly flushes?: boolean | undefined;
   /** The started runs are suspended for this long. */
   readonly afterMs?: number | undefined;

@@ -58,7 +58,7 @@ interface ClockJump {
   readonly machine: string;
   readonly atMs: number;
   readonly byMs: number;
-  /** It is taken back after this time, if at all. */
+  /** It is reverted after this time, if at all. */
   readonly durationMs?: number | undefined;
 }
 

@@ -48,7 +48,7 @@ export interface ScenarioFunction {
   readonly usesCloud?: boolean | undefined;
   /** The labels that its machine must have. */
   readonly needs?: readonly string[] | undefined;
-  /** Its runs come through the controller's services, and keep the usual time-out on machines too. */
+  /** Its runs come through the controller's services, and keep the usual timeout on machines too. */
   readonly isOfServices?: boolean | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
   readonly edition?: number | undefined;
@@ -110,7 +110,7 @@ export type ClientStep =
   | ClockStep
   | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
   | ({ readonly do: 'delete' } & WriteStep)
-  /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
+  /** Reads the key's tag, and puts all values atomically on the condition that it still has that tag. */
   | ({ readonly do: 'race'; readonly values: readonly unknown[] } & WriteStep)
   /** Fixes the number of the key's replicas; `null` leaves it to the policy. */
   | { readonly do: 'replicate'; readonly key: Key; readonly count: number | null }
@@ -174,7 +174,7 @@ export interface Scenario {
   readonly sharesMachine?: boolean | undefined;
   /** Makes it a single server that starts the services of `packages/control`, which service steps need. */
   readonly hasServices?: boolean | undefined;
-  /** Those of the controller's services. */
+  /** The budgets of the controller's services. */
   readonly budgets?: SmallBudgets | undefined;
   /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
@@ -199,7 +199,7 @@ export const LABEL = 'gpu';
 
 /** The machine of the scheduler and the gateway. */
 export const CONTROL_MACHINE = 'control';
-/** For a crash: control and all storage nodes at once. */
+/** For a crash: control and all storage nodes at the same time. */
 export const SERVER_MACHINE = 'server';
 
 /**

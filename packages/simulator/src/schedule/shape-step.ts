@@ -7,7 +7,7 @@ import type { ShopPlan } from '../world/shop.ts';
 
 /** Each shape gets some customers, and bills them itself or hands parts of them to its inner shapes. */
 export type Shape = {
-  /** It reads its part of the customers anew, in place of taking those that it is handed. */
+  /** It reads its part of the customers again, in place of taking those that it is handed. */
   readonly readsAnew?: boolean | undefined;
   /** Its node has a `retry`. A callee has no node. */
   readonly hasRetry?: boolean | undefined;
@@ -32,7 +32,7 @@ export type Shape = {
 );
 
 interface Handling {
-  /** It goes on after a failed callee or item, by `catch` or `continueOnError`. */
+  /** It continues after a failed callee or item, by `catch` or `continueOnError`. */
   readonly goesOn?: boolean | undefined;
 }
 
@@ -79,7 +79,7 @@ export const SHAPE_FUNCTIONS = {
   pay: 'chargeCustomers',
   own: 'chargeWithOwnKeys',
   drawn: 'chargeWithDrawnKeys',
-  goOn: 'goOnAfterBilling',
+  proceed: 'goOnAfterBilling',
   callees: 'callForEach',
   split: 'splitCustomers',
   page: 'readPage',
@@ -105,7 +105,7 @@ export interface CommittedRequest {
   readonly isRetried?: boolean | undefined;
   /** Absent after a 5xx, or without an answer. */
   readonly receipt?: number | undefined;
-  /** The 5xx that its call has got. */
+  /** The 5xx that its call has received. */
   readonly status?: number | undefined;
 }
 
@@ -211,7 +211,7 @@ function ownDagsOf(plan: Plan): readonly ShapeDag[] {
       return [{ name, nodes: [...starts, ...inners], edges }];
     }
     case 'handled': {
-      const pass = callNode('pass', SHAPE_FUNCTIONS.goOn, plan);
+      const pass = callNode('pass', SHAPE_FUNCTIONS.proceed, plan);
       if (shape.by === 'edge') {
         const edges = ['error', 'else'].map((when) => ({ from: 'inner0', to: 'pass', when }));
         return [{ name, nodes: [...inners, pass], edges }];

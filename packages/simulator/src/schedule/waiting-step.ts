@@ -99,11 +99,11 @@ export interface StageMark {
   readonly segment: number;
   /** The paths that it has read in the trail. */
   readonly saw: readonly string[];
-  /** `atUs` of the result that it has got as `previous`. */
+  /** `atUs` of the result that it has received as `previous`. */
   readonly previous: number | null;
   /** The value of its wait. */
   readonly value: number | null;
-  /** `atUs` of each result in the list that it has got from the items. */
+  /** `atUs` of each result in the list that it has received from the items. */
   readonly items?: readonly number[] | undefined;
 }
 

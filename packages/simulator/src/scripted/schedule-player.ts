@@ -144,7 +144,7 @@ export class SchedulePlayer implements StepGate {
   }
 
   get #stage(): StageSteps {
-    return must(this.#attached, 'a play under way');
+    return must(this.#attached, 'a play in progress');
   }
 
   #attach(cluster: SimCluster, queue: EventQueue, keeps: (envelope: Envelope) => boolean): void {

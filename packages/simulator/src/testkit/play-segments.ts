@@ -48,7 +48,7 @@ export interface PlayedRun {
 
 const decoded = (text: string | undefined): unknown => text && JSON.parse(text);
 
-/** Each checkpoint is followed by one resume, or else by the first time-out. */
+/** Each checkpoint is followed by one resume, or else by the first timeout. */
 export async function playSegments(
   { cluster }: SimulationHandle,
   {

@@ -4,8 +4,8 @@
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 
 /**
- * Appends its letter to a text. It first waits if the text has that letter in upper case, and throws if that
- * is followed by `!`.
+ * Appends its letter to a string. It first waits if the text has that letter in upper case, and throws if
+ * that is followed by `!`.
  */
 const appending = (letter: string): ScenarioFunction => ({
   name: `append-${letter}`,

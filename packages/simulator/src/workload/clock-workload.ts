@@ -36,7 +36,7 @@ export const blindPut: ScenarioFunction = {
 interface Jump {
   readonly atMs: number;
   readonly byMs: number;
-  /** Absent if it is never taken back. */
+  /** Absent if it is never reverted. */
   readonly durationMs?: number | undefined;
 }
 

@@ -143,7 +143,7 @@ const MOMENTS_MAX: Readonly<Record<Moment, number>> = {
   committed: 8,
 };
 
-/** Most are crashes, since only those make the services go on from what is durable. */
+/** Most are crashes, since only those make the services continue from what is durable. */
 export function drawAimedFaults(random: Random, targets: MachineTargets): readonly MachineFault[] {
   const others = [
     drain,

@@ -52,7 +52,7 @@ export const drawSignals = (
   ]),
 ];
 
-/** More notes than a storage node hands out at once. */
+/** More notes than a storage node hands out at a time. */
 export const manyStarts = (level: ConsistencyLevel): ClientStep => ({
   ...{ do: 'start', name: 'many', level },
   ...{ runs: 210, isAsync: true, fails: false },
@@ -142,7 +142,7 @@ export function drawWatches(
       durationMs: drawInteger(random, { min: 0, max: drawOne(random, [10, 120, 120]) }),
     },
   ]).flat();
-  // When a trigger is switched off, the storage nodes are told anew what to watch.
+  // When a trigger is switched off, the storage nodes are told again what to watch.
   const brief = [
     watchOf('brief', {}),
     drawOne(random, bursts),

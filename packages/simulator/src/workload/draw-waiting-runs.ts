@@ -17,7 +17,7 @@ const SHAPES = [
   'pauses',
 ] as const;
 
-/** Values come before their wait, together, while a segment runs, around a time-out, or too late. */
+/** Values come before their wait, together, while a segment runs, around a timeout, or too late. */
 function drawRequests(random: Random, waits: number): readonly RunRequest[] {
   const afterMs = (): number =>
     drawInteger(random, { min: 0, max: drawOne(random, [0, 10, 100, 400, 1_500, 3_000]) });

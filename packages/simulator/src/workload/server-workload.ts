@@ -30,7 +30,7 @@ export function drawServerScenario(seed: string, level: ConsistencyLevel): Scena
       ? drawn.workers.map((worker) => ({ ...worker, clock: EXACT_CLOCK }))
       : drawn.workers,
     faults: drawn.faults.filter(({ kind }) => kind !== 'clock-jump'),
-    // A segment or a started run follows its commit at once, so only a late push leaves its cache behind.
+    // A segment or a started run follows its commit immediately, so only a late push leaves its cache behind.
     network: {
       ...drawn.network,
       refreshMs: drawOne(seededRandom(`${seed}/pushes`), [undefined, 100, 500]),

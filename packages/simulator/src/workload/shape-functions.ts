@@ -67,14 +67,14 @@ function* ownPlace() {
   return must(parseCallAddress(yield* callId()), 'A call has an address');
 }
 
-function* readAnew(plan: Plan, part: Part): ScriptRun<Part> {
+function* readAgain(plan: Plan, part: Part): ScriptRun<Part> {
   const { node } = yield* ownPlace();
   const all = yield* inShop(plan, (shop) => shop.customersFor(node));
   return { ...part, customers: all.slice(part.from, part.to ?? undefined) };
 }
 
 function* ownPart(plan: Plan, part: Part): ScriptRun<Part> {
-  return plan.shape.readsAnew === true ? yield* readAnew(plan, part) : part;
+  return plan.shape.readsAnew === true ? yield* readAgain(plan, part) : part;
 }
 
 function* end(plan: Plan, hasPaid = false): ScriptRun<void> {
@@ -129,7 +129,7 @@ class Sender {
       status = yield* charge();
     if (status === 400) status = yield* charge(true);
     if (isOpen(status)) return false;
-    if (status !== 200) throw new Error(`The charge has got ${status}.`);
+    if (status !== 200) throw new Error(`The charge has received ${status}.`);
     if (hasOtherServices && (yield* this.#post(SHOP_URLS.letters, { customer }, key)) !== 200)
       throw new Error('The letter is not sent.');
     return true;
@@ -250,7 +250,7 @@ function* close(plan: Plan): ScriptRun {
 }
 
 function* billAll(plan: Plan): ScriptRun {
-  const given = plan.shape.readsAnew === true ? ALL : yield* readAnew(plan, ALL);
+  const given = plan.shape.readsAnew === true ? ALL : yield* readAgain(plan, ALL);
   yield* callees(plan, given);
   return yield* close(plan);
 }
@@ -266,11 +266,11 @@ const declared = (name: string, script: ShapeScript): ScenarioFunction => ({
 });
 
 export const shapeFunctions: readonly ScenarioFunction[] = [
-  declared(SHAPE_FUNCTIONS.due, (plan) => readAnew(plan, ALL)),
+  declared(SHAPE_FUNCTIONS.due, (plan) => readAgain(plan, ALL)),
   declared(SHAPE_FUNCTIONS.pay, pay),
   { ...declared(SHAPE_FUNCTIONS.own, pay), idempotencyKeys: 'own' },
   { ...declared(SHAPE_FUNCTIONS.drawn, pay), idempotencyKeys: 'drawn' },
-  declared(SHAPE_FUNCTIONS.goOn, (plan) => work(plan.billing.workMs)),
+  declared(SHAPE_FUNCTIONS.proceed, (plan) => work(plan.billing.workMs)),
   declared(SHAPE_FUNCTIONS.callees, callees),
   declared(SHAPE_FUNCTIONS.page, page),
   declared(SHAPE_FUNCTIONS.branch, branch),

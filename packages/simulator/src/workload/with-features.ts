@@ -38,7 +38,8 @@ export const times = <Item>(length: number, make: (index: number) => Item): Item
   Array.from({ length }, (_, index) => make(index));
 
 /**
- * The policy promotes keys after a second of writes, so the writers go on for longer, and meet later crashes.
+ * The policy promotes keys after a second of writes, so the writers continue for longer, and meet later
+ * crashes.
  */
 export const withHotKeys: Feature = (random, level, scenario) => {
   const isSingle = scenario.machines === undefined;

@@ -135,7 +135,7 @@ function drawNestedPlan(
     name: string,
     index: number,
   ): unknown[] => [
-    // An item that ended at once would let its chain take the next.
+    // An item that ended immediately would let its chain take the next.
     { workMs: 1 },
     ...drawFlowPlan(random, within, node, { style, label: name }).map((action) =>
       typeof action === 'object' && action !== null && 'calls' in action

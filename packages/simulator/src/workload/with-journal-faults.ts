@@ -27,7 +27,9 @@ function commitOf(level: ConsistencyLevel, round: number, keys: readonly string[
   return { do: 'invoke', invocation, dag: CROWD_DAG.name, arguments: args, level };
 }
 
-/** Commits go on while a checkpoint is under way. Each has a key of its own, which no later one repairs. */
+/**
+ * Commits continue while a checkpoint is in progress. Each has a key of its own, which no later one repairs.
+ */
 const steadily = (level: ConsistencyLevel): readonly ClientStep[] =>
   times(14, (round) => [
     commitOf(level, round, [`j${round + 5}`, ...KEYS.slice(2)]),

@@ -67,7 +67,7 @@ const drawRead = (random: Random, key: Key): ClientStep =>
     ? { do: 'scan', limit: drawOne(random, [3, 100, 100]) }
     : { do: 'get', key };
 
-/** A race follows a write of its key, since other clients' commits of that key are then under way too. */
+/** A race follows a write of its key, since other clients' commits of that key are then in progress too. */
 function withNeighbours(random: Random, step: ClientStep, label: string): readonly ClientStep[] {
   const keys = keysOf(step);
   if (keys.length === 0 || !drawChance(random, step.do === 'race' ? 1 : 0.5)) return [step];
@@ -83,7 +83,7 @@ function withNeighbours(random: Random, step: ClientStep, label: string): readon
   return [step, write, read];
 }
 
-/** Writes just before `atMs`, and goes on writing and reading while the fault or the compaction lasts. */
+/** Writes just before `atMs`, and keeps writing and reading while the fault or the compaction lasts. */
 function drawVisitor(random: Random, label: string, atMs: number): readonly ClientStep[] {
   const durationMs = Math.max(0, atMs - drawInteger(random, { min: 0, max: 20 }));
   const isReader = drawChance(random, 0.5);

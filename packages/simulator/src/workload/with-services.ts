@@ -274,7 +274,7 @@ const drawWaitingRuns = (
     drawWaitingRun(random, { name: `waiting${burst}`, level }, burst === 0),
   ]);
 
-/** A schedule that is put again has to go on from where it was. */
+/** A schedule that is put again has to continue from where it was. */
 function drawSchedules(
   random: Random,
   level: ConsistencyLevel,

@@ -169,7 +169,7 @@ interface Style extends PlanStyle {
   readonly shape: WorkloadShape;
 }
 
-/** Longer than an invocation's time-out, but short enough to wait out cheaply. */
+/** Longer than an invocation's timeout, but short enough to wait out cheaply. */
 const ATTEMPT_LEASE_MS = 35_000;
 
 /** Mostly the production pace; sometimes leases short enough to expire during a partition. */

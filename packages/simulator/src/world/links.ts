@@ -6,7 +6,7 @@ import { drawChance } from './draws.ts';
 
 /** All links from one machine to another. */
 export interface MachinePair {
-  /** When the last message under way arrives. */
+  /** When the last message in flight arrives. */
   quietAtUs: number;
   /** Messages in transit or waiting for a paused recipient. */
   inFlight: number;

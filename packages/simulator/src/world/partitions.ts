@@ -1,5 +1,5 @@
 /**
- * Directed links between machines that hold or lose messages. Several faults may block a link at once,
+ * Directed links between machines that hold or lose messages. Several faults may block a link concurrently,
  * each under its own name.
  */
 import { assert } from '@stormglass/core';

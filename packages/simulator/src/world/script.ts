@@ -18,10 +18,10 @@ export interface Work {
   readonly durationMs: number;
 }
 
-/** Requests `cloud.id` or `cloud.invocation.key`. The host answers at once, without the executor. */
+/** Requests `cloud.id` or `cloud.invocation.key`. The host answers synchronously, without the executor. */
 type OwnId = { readonly type: 'id' } | { readonly type: 'key' };
 
-/** Reads the clock. The host answers at once. */
+/** Reads the clock. The host answers synchronously. */
 interface Now {
   readonly type: 'now';
 }
@@ -32,13 +32,17 @@ interface Pause {
   readonly until: (resume: () => void) => void;
 }
 
-/** Reaches the simulated world beside the platform, which its queue stands for. The host acts at once. */
+/**
+ * Reaches the simulated world beside the platform, which its queue stands for. The host acts synchronously.
+ */
 interface InWorld {
   readonly type: 'world';
   readonly act: (world: EventQueue) => void;
 }
 
-/** Makes the requests side by side. The script goes on with the first reply that is an error, or the last. */
+/**
+ * Makes the requests side by side. The script continues with the first reply that is an error, or the last.
+ */
 interface All {
   readonly type: 'all';
   readonly requests: readonly CloudRequest[];
@@ -109,7 +113,7 @@ export function* list(prefix: string, limit: number, after?: Key): ScriptRun<rea
   return yield* valuesOf({ type: 'list', prefix, after, limit });
 }
 
-/** The function ignores the answer, which the history records, and goes on if the index is not ready. */
+/** The function ignores the answer, which the history records, and continues if the index is not ready. */
 export function* query(type: 'query' | 'count', options: string): ScriptRun<void> {
   try {
     yield { type, options };

@@ -1,5 +1,5 @@
 /**
- * The world outside a `shape` step: its customers, who change whenever a run begins anew, and services that
+ * The world outside a `shape` step: its customers, who change whenever a run begins again, and services that
  * remember their keys and act once for each.
  */
 import { must } from '@stormglass/core';

@@ -11,7 +11,7 @@ import type { EventQueue } from './event-queue.ts';
 import { BILLS_URL, KEY_HEADER, PAYMENTS_URL } from './payments.ts';
 import { askShop } from './shop.ts';
 
-/** The longest outlasts the replacement of a worker, so that a new attempt meets a request under way. */
+/** The longest outlasts the replacement of a worker, so that a new attempt meets a request in flight. */
 const DELAYS_MS = [1, 5, 30, 150];
 
 const broken = (message: string, delivery: Delivery): FetchOutcome => ({

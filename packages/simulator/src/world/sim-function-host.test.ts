@@ -55,7 +55,7 @@ function hostOf(script: Script) {
 const values = (...found: string[]): CloudReply => ({ status: 'values', values: found });
 
 describe('scripted function host', () => {
-  test('replies that come at once run the call to its end inside start', () => {
+  test('replies that come synchronously run the call to its end inside start', () => {
     const run = hostOf(function* (x) {
       const y = yield* get('k');
       yield* put('k', { sum: Number(x) + Number(y) });

@@ -125,7 +125,7 @@ export class SimFunctionHost implements FunctionHost {
   }
 
   /**
-   * Runs a call until it waits or ends. A loop: replies that come at once do not deepen the stack.
+   * Runs a call until it waits or ends. A loop: replies that come synchronously do not deepen the stack.
    */
   #advance(call: Call, first: Resumption): void {
     let resumption: Resumption | undefined = first;

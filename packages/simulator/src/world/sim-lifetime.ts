@@ -27,7 +27,7 @@ export class SimLifetime {
     this.#isAlive = false;
   }
 
-  /** For `Ports`. It includes the rest of a process pause under way, in which the process cannot ask. */
+  /** For `Ports`. It includes the rest of a process pause in progress, in which the process cannot ask. */
   readonly processPauseUs = (): number => this.#processPauseUs;
 
   /** Stops the process, as SIGSTOP does. It learns afterwards for how long. */

@@ -218,7 +218,7 @@ describe('simulated network', () => {
     );
   });
 
-  test('a link that several hold goes on when the last of them is gone', () => {
+  test('a link that several hold continues when the last of them is gone', () => {
     const { network, recorder, texts, runAll } = networkOf('holders');
     network.attach(recorder('cache/w1'), new SimLifetime('w1'));
     const storage = network.transportOf('storage/s1', new SimLifetime('s1'));

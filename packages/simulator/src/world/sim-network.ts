@@ -53,7 +53,7 @@ export interface MessageCodec {
   copy(message: RoleMessage): RoleMessage;
   /** Returns the message as another process gets it. */
   carry(passage: Passage): RoleMessage;
-  /** The message is lost on its own, and the link goes on. */
+  /** The message is lost on its own, and the link continues. */
   drop(passage: Passage): void;
   /** The message is lost with its connection. */
   disconnect(passage: Passage): void;
@@ -164,12 +164,12 @@ export class SimNetwork {
     this.#roles.set(role.address, { role, lifetime });
   }
 
-  /** A probe is on no machine: it gets its messages at once, past gate and faults. */
+  /** A probe is on no machine: it gets its messages immediately, past gate and faults. */
   attachProbe(address: Address, receive: (message: RoleMessage) => void): void {
     this.#probes.set(address, receive);
   }
 
-  /** Hands a role a probe's message at once. */
+  /** Hands a role a probe's message immediately. */
   inject(to: Address, message: RoleMessage): void {
     must(this.#roles.get(to), to).role.receive(message);
   }
@@ -182,12 +182,12 @@ export class SimNetwork {
     };
   }
 
-  /** Whether no message is under way between these machines. */
+  /** Whether no message is in flight between these machines. */
   isQuiet(fromMachine: string, toMachine: string): boolean {
     return this.#links.pairOf(fromMachine, toMachine).inFlight === 0;
   }
 
-  /** When the last message under way between these machines has arrived. */
+  /** When the last message in flight between these machines has arrived. */
   quietAtUs(fromMachine: string, toMachine: string): number {
     return this.#links.pairOf(fromMachine, toMachine).quietAtUs;
   }
@@ -329,7 +329,7 @@ export class SimNetwork {
   }
 
   #travel(sent: Delivery, link = this.#linkOf(sent)): void {
-    // Decoded at once: a connection keeps its frames in order, so delays and reordering come after it.
+    // Decoded immediately: a connection keeps its frames in order, so delays and reordering come after it.
     const delivery =
       this.#codec === undefined ? sent : { ...sent, message: this.#codec.carry(sent) };
     const { sender, recipient, message } = delivery;

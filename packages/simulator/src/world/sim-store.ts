@@ -55,7 +55,7 @@ export const withSave = (store: Store, save: Store['save']): Store => ({
 
 export class SimStore implements Store {
   readonly #options: SimStoreOptions;
-  /** Changes under way, oldest first. */
+  /** Changes in progress, oldest first. */
   readonly #unsynced: Change[] = [];
   #syncedUntilUs = 0;
 

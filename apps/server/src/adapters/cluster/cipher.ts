@@ -2,7 +2,7 @@
  * Encrypts the values of secrets and API keys at rest, with AES-256-GCM.
  *
  * The key is `SECRETS_KEY` if that is set. Otherwise one is made at first need, and kept in the data folder
- * or, on an engine, in a shared table. A kept key goes on decrypting after the variable is set.
+ * or, on an engine, in a shared table. A kept key still decrypts after the variable is set.
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -90,7 +90,7 @@ export class Cipher {
   decryptNow(encrypted: Uint8Array, context: string): Result<string> {
     const known = this.#tryKeys(encrypted, context);
     if (known !== undefined) return succeed(known);
-    // Read anew, so that a file that is put back counts without a restart.
+    // Read again, so that a file that is put back counts without a restart.
     const kept = orUndefined(() => this.#kept());
     if (kept !== undefined) this.#keyOf(kept);
     const value = this.#tryKeys(encrypted, context);
@@ -99,7 +99,7 @@ export class Cipher {
       this.#deps.dataDir === undefined ? '' : `put back DATA_DIR/${SECRETS_KEY_FILE}, or `;
     const detail =
       'The server lacks the key with which the value was encrypted. Its operator can ' +
-      `${file}set SECRETS_KEY as it was then. Otherwise store the value anew.`;
+      `${file}set SECRETS_KEY as it was then. Otherwise store the value again.`;
     return fail({ type: 'unavailable', detail });
   }
 

@@ -144,7 +144,7 @@ test('the history finds closed runs, and numbers their events as the live log do
   }
 });
 
-test('an image counts the events that passed a log unread, and knows which runs are under way', async () => {
+test('an image counts the events that passed a log unread, and knows which runs are in progress', async () => {
   const imageOf = async (isClosed: boolean) => {
     const { log, images } = createLogWithImages(8);
     const image = () => new Promise<{ seq: number; view: ClusterView }>(images.request);

@@ -29,7 +29,7 @@ interface CompactionsOptions {
 
 export class Compactions {
   readonly #options: CompactionsOptions;
-  #underWay: Promise<Result<Compaction>> | undefined;
+  #inProgress: Promise<Result<Compaction>> | undefined;
   #dueSinceMs: number | undefined;
   #notBeforeMs = 0;
   #term: AbortSignal | undefined;
@@ -40,10 +40,10 @@ export class Compactions {
 
   /** Requests that overlap share one compaction. */
   compact(): Promise<Result<Compaction>> {
-    this.#underWay ??= this.#compact().finally(() => {
-      this.#underWay = undefined;
+    this.#inProgress ??= this.#compact().finally(() => {
+      this.#inProgress = undefined;
     });
-    return this.#underWay;
+    return this.#inProgress;
   }
 
   /** Calls {@link check} at intervals, until the term ends. */

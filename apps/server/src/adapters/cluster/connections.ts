@@ -36,7 +36,7 @@ export async function awaitEngine(
   log: Logger,
 ): Promise<PostgresEngine> {
   const onWaiting = (finding: string): void =>
-    conditions.set('engine-unreachable', `${finding} This machine goes on trying.`);
+    conditions.set('engine-unreachable', `${finding} This machine keeps trying.`);
   try {
     const engine = await openPostgresEngine(url, { log, isDurable, waitMs: Infinity, onWaiting });
     conditions.set('engine-unreachable', undefined);

@@ -5,7 +5,7 @@ import { startTestCluster } from '../../testkit/test-cluster.ts';
 
 const ONE = { source: 'export default () => 1', timeoutMs: 60_000 };
 
-test('[GATE1] definitions, usage and status reach the routes by messages, also after a restart', async () => {
+test('[GATE1] definitions, usage and status reach the routes by messages, even after a restart', async () => {
   await using before = await makeTestClass(await startTestCluster({ isDistant: true, workers: 0 }));
   await before.owner.send('PUT', '/spaces/class/functions/one', ONE);
   await before.owner.send('PUT', '/spaces/class/keys/k', { value: 12 });

@@ -145,7 +145,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     timekeeper: clock,
     bootstrapGeneration: (store, generation) =>
       engine.withWatermark([...machine.view().holders.keys()], ({ watermarkMs, wasWaiting }) => {
-        clock.goOnFrom({ watermarkMs: watermarkMs - WATERMARK_AHEAD_MS, wasWaiting });
+        clock.continueFrom({ watermarkMs: watermarkMs - WATERMARK_AHEAD_MS, wasWaiting });
         return bootstrapGeneration(
           store,
           generation,

@@ -37,7 +37,7 @@ export class Eras {
     return eras;
   }
 
-  /** Resolves to the new era's name once it is durable. If the disk refuses, the last era goes on. */
+  /** Resolves to the new era's name once it is durable. If the disk refuses, the last era continues. */
   async begin(nowMs: number, { isTimed = false } = {}): Promise<string> {
     const name = randomInt(RADIX ** ERA_NAME_LENGTH)
       .toString(RADIX)
@@ -80,7 +80,7 @@ export class Eras {
     return start <= this.#start && eras === undefined;
   }
 
-  /** A generation that a compaction has begun goes on in the eras of the start before it. */
+  /** A generation that a compaction has begun continues in the eras of the start before it. */
   #ofStart(start: number): readonly Era[] | undefined {
     const eras = this.#byStart.get(start);
     if (eras !== undefined) return eras;

@@ -11,7 +11,7 @@ import {
 } from '../../testkit/space-calls.ts';
 import { startTestCluster } from '../../testkit/test-cluster.ts';
 
-test('[SPACE1] 200 spaces and main use the same names and never meet, also after a restart', async () => {
+test('[SPACE1] 200 spaces and main use the same names and never meet, even after a restart', async () => {
   const first = await startTestCluster();
   const ids = ['main', ...Array.from({ length: 200 }, (_, index) => `s${index}`)];
   const identity = { key: 'once', digests: new Map() };

@@ -185,7 +185,7 @@ test('a server without an engine is one machine, and refuses to stop', async () 
   expect([refused.statusCode, refused.json().type]).toEqual([409, 'no-engine']);
 });
 
-test('each change of the membership is emitted once, also if it took the controller', () => {
+test('each change of the membership is emitted once, even if it took the controller', () => {
   const { machinesOf, change } = makeMembership(
     viewOf(1, BOTH, { controller: ['m1', 1], s1: ['m1', 1] }),
   );

@@ -25,7 +25,7 @@ async function copyOf(store) {
   return copy;
 }
 
-test('a signed token verifies, also after a restart', async () => {
+test('a signed token verifies, even after a restart', async () => {
   const store = memoryStore();
   const signed = (await signerOf(store)).sign(TOKEN);
   const next = await signerOf(store);

@@ -1,6 +1,6 @@
 /**
- * Keeps a watermark in the engine: a time that no saved batch is later than. The next generation's clock goes
- * on from it, and it tells which session tokens a restore of the engine has undone (ADR 21).
+ * Keeps a watermark in the engine: a time that no saved batch is later than. The next generation's clock
+ * continues from it, and it tells which session tokens a restore of the engine has undone (ADR 21).
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import {

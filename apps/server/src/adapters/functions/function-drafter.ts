@@ -102,7 +102,7 @@ async function build(
     draft.runsAs === 'fetch' && body.edition !== undefined && saved?.edition === undefined;
   if (kept !== undefined && !hasOlderAdapter(kept) && !mayLackAddress) return succeed(kept);
   const built = await (await loadBuilder()).build(plan, packages, mayInstall);
-  // Without its packages, a function goes on with the adapter that it has.
+  // Without its packages, a function continues with the adapter that it has.
   if (!built.ok) return kept === undefined ? built : succeed(kept);
   const artifact = withProject(built.value.artifact, project);
   return succeed({

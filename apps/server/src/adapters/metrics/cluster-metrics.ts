@@ -21,7 +21,7 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
   }
   const conditions = new Counts('type', condition.shape.type.options);
   for (const { type } of status.conditions ?? []) conditions.add(type);
-  const underWay = schedulers.reduce((sum, scheduler) => sum + scheduler.running, 0);
+  const inProgress = schedulers.reduce((sum, scheduler) => sum + scheduler.running, 0);
   const waiting = schedulers.reduce((sum, scheduler) => sum + (scheduler.waiting ?? 0), 0);
   return [
     gauge('stormglass_condition', '1 while a fault needs attention.', conditions.samples()),
@@ -39,7 +39,7 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
     gauge(
       'stormglass_invocations_running',
       'Placed on workers, or committing.',
-      underWay - waiting,
+      inProgress - waiting,
     ),
     gauge('stormglass_invocations_waiting', "In the scheduler's queue, for a worker.", waiting),
     gauge(

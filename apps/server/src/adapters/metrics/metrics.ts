@@ -146,7 +146,7 @@ export class Metrics {
       counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
       counter(
         'stormglass_invocations_unhandled_total',
-        'Failed runs of main that need a person: no handler has started, and the platform has not refused them.',
+        'Failed runs of main that need attention: no handler has started, and the platform has not refused them.',
         this.#unhandled,
       ),
       counter(

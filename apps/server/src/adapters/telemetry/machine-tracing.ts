@@ -9,7 +9,7 @@ import type { TelemetrySettings } from '../../config/telemetry-settings.ts';
 import { contextOfRun, samplerOf } from './run-context.ts';
 
 export interface MachineTracing {
-  /** The header for a `fetch` of a run that is under way on this machine. */
+  /** The header for a `fetch` of a run that is in progress on this machine. */
   readonly traceparentOf: (invocation: InvocationId) => string | undefined;
   /** An HTTP endpoint has answered with the result of a run. `traceparent` is the caller's. */
   readonly onAnswered: (facts: Answered, traceparent: string | undefined) => void;

@@ -19,7 +19,7 @@ import { type InvocationId, MAIN_SPACE, outerPathsOf, type SpaceId } from '@stor
 import { LRUCache } from 'lru-cache';
 import { callerOf, type RunIds } from './run-context.ts';
 
-/** Whether a schedule has started a run that is under way. */
+/** Whether a schedule has started a run that is in progress. */
 export type IsScheduled = (space: SpaceId, invocation: InvocationId) => boolean;
 
 type EventOf<Kind> = Extract<RuntimeEvent, { kind: Kind }>;
@@ -34,7 +34,7 @@ interface Run {
   readonly span: Span;
   /** Fixed for the run, so that a jump of the clock changes no duration. */
   readonly originMs: number;
-  /** The calls under way, by attempt and path. */
+  /** The calls in progress, by attempt and path. */
   readonly calls: Map<string, Span>;
   lastAt: number;
   endedAt: number | undefined;
@@ -101,7 +101,7 @@ export class RunSpans {
     this.#answers.set(answer.invocation, answer);
   };
 
-  /** Ends the spans of all runs, also of those under way. */
+  /** Ends the spans of all runs, also of those in progress. */
   close(): void {
     this.#runs.clear();
   }

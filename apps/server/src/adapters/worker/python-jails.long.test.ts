@@ -319,7 +319,7 @@ return [os.wait()[1] for _ in range(3)]`;
     expect(await run(define(shares))).toEqual([0, 0, 0]);
   });
 
-  test('[JAIL2] a cancellation and a time-out end a loop', async () => {
+  test('[JAIL2] a cancellation and a timeout end a loop', async () => {
     const { start, host, processes, thaw } = await openStage();
     const loop = 'end = time.time() + 60\nwhile time.time() < end: pass';
     const definition = define(afterFirst(`${detach(0)}\ncloud.sleep(1)\n${loop}`));

@@ -69,7 +69,7 @@ import { type Watches, watchOf } from './watches.ts';
 
 export interface CallDependencies {
   readonly codec: Pick<BodyCodec, 'readContent'>;
-  /** Whether a text is an API key's secret or the server's token. */
+  /** Whether a string is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
   /** `ENDPOINTS_URL`, if it is set. */
   readonly statedUrl?: string | undefined;

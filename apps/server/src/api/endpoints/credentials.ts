@@ -15,7 +15,7 @@ const STUDIO_COOKIE = /^[\s=]*stormglass(?:-\d+)?\s*=/u;
 /** @param cookie `name=value`, with or without attributes */
 export const isStudioCookie = (cookie: string): boolean => STUDIO_COOKIE.test(cookie);
 
-/** @param isCredential whether a text is an API key's secret or the server's token */
+/** @param isCredential whether a string is an API key's secret or the server's token */
 export function headersForFunction(
   sent: IncomingHttpHeaders,
   isCredential: (text: string) => boolean,

@@ -150,7 +150,7 @@ test('a function has the address that a proxy forwards', async () => {
   expect(await Promise.all(['old', 'new', 'host'].map(got))).toEqual([host, 'hooks.example', host]);
 });
 
-test('a text is read in the charset that it states, and its bytes can be signed', async () => {
+test('a string is read in the charset that it states, and its bytes can be signed', async () => {
   await using shop = await start();
   const base = await shop.serve(
     'old',

@@ -28,7 +28,7 @@ async function watchesIn({ send }: TestApp): Promise<number> {
   return Number(/^stormglass_watch_connections (\d+)$/mu.exec(body)?.[1]);
 }
 
-test('a watch shows the committed states of every kind of value, also after a compaction', async () => {
+test('a watch shows the committed states of every kind of value, even after a compaction', async () => {
   await using server = await makeTestApp();
   const { serve } = endpointsOf(server.send);
   const cors = { origins: ['https://app.example'] };
@@ -402,7 +402,7 @@ test('a literal path wins, and other methods, pages and disabled endpoints are r
   expect((await call(`${base}/orders/new`)).status).toBe(404);
 });
 
-test('the same idempotency key gets the first response, at once and after a restart', async () => {
+test('the same idempotency key gets the first response, immediately and after a restart', async () => {
   const cluster = await startTestCluster();
   const first = await makeTestApp({ cluster });
   const { serve, trigger } = endpointsOf(first.send);

@@ -63,7 +63,7 @@ async function decoded(codec: BodyCodec, bytes: Uint8Array, contentType: string)
   return content.ok ? succeed(JSON.parse(content.value.body ?? 'null') as unknown) : content;
 }
 
-/** A text that begins like an object has to be one. */
+/** A string that begins like an object has to be one. */
 async function parseText(codec: BodyCodec, text: string): Promise<Result<Parsed>> {
   const json = LIKE_JSON.test(text)
     ? await decoded(codec, Buffer.from(text), JSON_TYPE)
@@ -146,8 +146,8 @@ const isNamedLike = (words: RegExp, path: readonly string[]): boolean =>
     .some((word) => words.test(word)) === true;
 
 /**
- * Whether a text in a part that is only tested stays as it is, and so holds. Such texts have always held, and
- * the functions behind the wait may expect them. Only one that may mean no must not.
+ * Whether a string in a part that is only tested stays as it is, and so holds. Such texts have always held,
+ * and the functions behind the wait may expect them. Only one that may mean no must not.
  */
 function holdsAsText(text: string, path: readonly string[]): boolean {
   if (NO.test(text)) return false;

@@ -107,7 +107,7 @@ function write(
   response.writeHead(status).end(isBodiless ? undefined : body);
 }
 
-/** For a run that goes on. A result that is no valid response is left to its end. */
+/** For a run that continues. A result that is no valid response is left to its end. */
 export function respondWithResult(
   response: ServerResponse,
   route: Route,

@@ -1,11 +1,11 @@
 /**
- * Sends a run's response while the run goes on (docs/guides/streams.md). The response is complete only if the
- * run's writes are durable.
+ * Sends a run's response while the run continues (docs/guides/streams.md). The response is complete only if
+ * the run's writes are durable.
  */
 import type { ServerResponse } from 'node:http';
 import type { Failure, InvocationId } from '@stormglass/core';
 import type { ChunkListener, SentChunk, Timers } from '@stormglass/runtime';
-import { breakOff } from '../../http/break-off.ts';
+import { abortResponse } from '../../http/abort-response.ts';
 import { onCloseOf } from '../../http/on-close.ts';
 import { respondWithResult, setHeaders } from './respond.ts';
 import { responseOfEvents, responseOfResult, type ResultResponse } from './result-response.ts';
@@ -107,7 +107,7 @@ export class StreamedResponse implements ChunkListener {
     if (this.#isHead) this.#writeHead(begun.head);
     response.setTimeout(LINGER_MS, () => response.destroy());
     if (failure === undefined) response.end(begun.hasEvents ? END_EVENT : undefined);
-    else if (!begun.hasEvents) breakOff(response);
+    else if (!begun.hasEvents) abortResponse(response);
     else
       response.end(
         eventText(JSON.stringify({ type: failure.type, invocation: this.#invocation }), 'error'),

@@ -67,7 +67,7 @@ export async function submitQueued(
       isSuccess(recorded.answer)
     )
       return made;
-    // A record stays for its time, so the key goes on under a name that all later repeats come to.
+    // A record stays for its time, so the key continues under a name that all later repeats come to.
     else key = keyAfterFailure(first.key, recorded.answer.invocation);
   }
 }

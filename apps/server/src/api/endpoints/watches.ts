@@ -81,9 +81,9 @@ export class Watches {
       return;
     }
     response.writeHead(200, EVENT_STREAM_HEADERS);
-    const mayGoOn = (): boolean => !this.#isStopped && isAllowed(services, route, response);
+    const mayContinue = (): boolean => !this.#isStopped && isAllowed(services, route, response);
     // A browser reconnects after an empty stream, and gives up after any other status.
-    if (response.req.method === 'HEAD' || !mayGoOn()) {
+    if (response.req.method === 'HEAD' || !mayContinue()) {
       response.end();
       return;
     }
@@ -96,7 +96,7 @@ export class Watches {
     });
     const stopWatching = services.cluster.gateway.watchKeys(keys, connection);
     this.#size += 1;
-    connections.set(connection, mayGoOn);
+    connections.set(connection, mayContinue);
   }
 
   /** Ends all watches, and from now on each new one, so that their callers move to another machine. */
@@ -132,5 +132,5 @@ export class Watches {
 }
 
 function endDisallowed(connections: SpaceWatches['connections']): void {
-  for (const [connection, mayGoOn] of connections) if (!mayGoOn()) connection.end();
+  for (const [connection, mayContinue] of connections) if (!mayContinue()) connection.end();
 }

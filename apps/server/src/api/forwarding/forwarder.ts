@@ -10,7 +10,7 @@ import type {
 import { type Duplex, PassThrough, pipeline } from 'node:stream';
 import type { MachineId } from '@stormglass/core';
 import type { Tunnels } from '@stormglass/node';
-import { breakOff } from '../../http/break-off.ts';
+import { abortResponse } from '../../http/abort-response.ts';
 import { Agent, request as httpRequest } from '../../http/node-http.ts';
 
 export const MACHINE_HEADER = 'stormglass-machine';
@@ -66,7 +66,7 @@ function passBack(answer: IncomingMessage, response: ServerResponse): void {
   const machine = response.getHeader(MACHINE_HEADER) ?? answer.headers[MACHINE_HEADER];
   if (machine !== undefined) response.setHeader(MACHINE_HEADER, machine);
   response.writeHead(answer.statusCode ?? 502, headers);
-  if (response.req.httpVersion === '1.0') answer.once('error', () => breakOff(response));
+  if (response.req.httpVersion === '1.0') answer.once('error', () => abortResponse(response));
   pipeline(answer, response, () => undefined);
 }
 

@@ -171,7 +171,7 @@ test('a WebSocket reaches the controller through another machine', async () => {
   await once(socket, 'close');
 });
 
-test('when the controller dies, a read and a new change go to the next, and a change under way is in doubt', async () => {
+test('when the controller dies, a read and a new change go to the next, and a change in progress is in doubt', async () => {
   const [m1, m2, m3] = await startCluster();
   const headers = { 'x-hold': 'm1' };
   const read = m2.ask('/api/v1/dags', { headers });
@@ -268,7 +268,7 @@ test('without a lease only files and reports are answered, and the rest waits', 
   expect(answered.toSorted()).toEqual(['app of m1', 'controller of m1']);
 });
 
-test('while storage holds a machine up, a request may go on waiting for a function or the controller', async () => {
+test('while storage holds a machine up, a request may keep waiting for a function or the controller', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const [m1, m2] = await startCluster();

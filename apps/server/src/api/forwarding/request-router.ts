@@ -124,7 +124,7 @@ export class RequestRouter {
     const { machines } = this.#options;
     if (!this.#tunnels.has(request.socket)) {
       response.setHeader(MACHINE_HEADER, machines.self);
-      // The client then connects anew, and its load balancer picks another machine.
+      // The client then connects again, and its load balancer picks another machine.
       if (machines.isStopping()) response.setHeader('connection', 'close');
       this.ofClients.add(request, response);
       this.#options.onRequest?.(request, response);
@@ -149,18 +149,18 @@ export class RequestRouter {
    */
   async handOver(term: Term, deadlineMs: number, closedMsMax = CLOSED_MS_MAX): Promise<boolean> {
     const { changes, reads } = this.atController;
-    const underWay = () => [
+    const inProgress = () => [
       ...changes.keys().filter((key) => !outlastsTerm(key)),
       ...term.neededBy(),
     ];
     const close = async (untilMs: number): Promise<boolean> => {
       this.#phase = 'closed';
-      // Not awaited: a request that is on its way here goes on to the next controller.
+      // Not awaited: a request that is on its way here is forwarded to the next controller.
       void this.#tellClosing({ waitMs: 0 });
       await this.atController.whenReadsOver(untilMs);
-      return until(() => underWay().length === 0, untilMs);
+      return until(() => inProgress().length === 0, untilMs);
     };
-    if (!(await this.#whenClosed(underWay, close, deadlineMs, closedMsMax))) return false;
+    if (!(await this.#whenClosed(inProgress, close, deadlineMs, closedMsMax))) return false;
     // Without any controller, the calls here would lose their records and handlers.
     if (!hasSuccessor(this.#options.machines)) {
       await this.#reopen();
@@ -191,17 +191,17 @@ export class RequestRouter {
   }
 
   /**
-   * Makes the other machines keep their requests for the next controller, and finishes those under way. While
-   * a long one is under way, the controller serves on: nobody else could meanwhile.
+   * Makes the other machines keep their requests for the next controller, and finishes those in flight. While
+   * a long one is in progress, the controller serves on: nobody else could meanwhile.
    */
   async #whenClosed(
-    underWay: () => Iterable<unknown>,
+    inProgress: () => Iterable<unknown>,
     close: (untilMs: number) => Promise<boolean>,
     deadlineMs: number,
     closedMsMax: number,
   ): Promise<boolean> {
     for (;;) {
-      await whenPresentOver(underWay, deadlineMs);
+      await whenPresentOver(inProgress, deadlineMs);
       const untilMs = Math.min(deadlineMs, performance.now() + closedMsMax);
       if (await close(untilMs)) return true;
       if (untilMs === deadlineMs) return false;
@@ -247,7 +247,7 @@ export class RequestRouter {
   }
 
   /**
-   * A run has its time-out, and the controller watches the requests that it has. Without a lease no run is
+   * A run has its timeout, and the controller watches the requests that it has. Without a lease no run is
    * answered, and nobody replaces a controller that hangs.
    */
   #waitsElsewhere(request: IncomingMessage, isForwarded: boolean): boolean {
@@ -278,8 +278,8 @@ export class RequestRouter {
     const { machines } = this.#options;
     const holder = machines.view().holders.get(CONTROLLER);
     if (holder === undefined || holder.term <= this.#closedTerm) return undefined;
-    const mayGoOn = this.#phase === 'ended' || !this.#tunnels.has(socket);
-    return holder.machine !== machines.self && mayGoOn ? holder : undefined;
+    const mayContinue = this.#phase === 'ended' || !this.#tunnels.has(socket);
+    return holder.machine !== machines.self && mayContinue ? holder : undefined;
   }
 
   async #passToController(request: IncomingMessage, response: ServerResponse): Promise<void> {

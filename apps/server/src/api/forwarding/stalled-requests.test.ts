@@ -5,7 +5,7 @@ import { privateJson, sendAnswer } from '../../http/answer.ts';
 import { BodyCodec } from '../../http/body-codec.ts';
 import { StalledRequests } from './stalled-requests.ts';
 
-test('a request under way gets 503 once storage holds the machine up, and its late answer harms nothing', async () => {
+test('a request in flight gets 503 once storage holds the machine up, and its late answer harms nothing', async () => {
   let heldUpMs = 59;
   let looks = 0;
   const stalled = new StalledRequests(() => ((looks += 1), heldUpMs), 60);

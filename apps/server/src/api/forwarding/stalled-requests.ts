@@ -1,6 +1,6 @@
 /**
- * Answers the requests that are under way while storage holds this machine up for too long. Their work goes
- * on when storage answers, so an idempotency key stays locked until the outcome is known.
+ * Answers the requests that are in flight while storage holds this machine up for too long. Their work
+ * continues when storage answers, so an idempotency key stays locked until the outcome is known.
  */
 import type { ServerResponse } from 'node:http';
 import { InFlightMap } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * Waiting for the requests under way, as a server does before it stops.
+ * Waiting for the requests in flight, as a server does before it stops.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -22,13 +22,13 @@ export async function until(isTrue: () => boolean, deadlineMs: number): Promise<
   return true;
 }
 
-/** Resolves when those that `underWay` gives now are over. Later ones are not waited for. */
+/** Resolves when those that `inProgress` gives now are over. Later ones are not waited for. */
 export async function whenPresentOver(
-  underWay: () => Iterable<unknown>,
+  inProgress: () => Iterable<unknown>,
   deadlineMs: number,
 ): Promise<void> {
-  const present = new Set(underWay());
-  await until(() => present.isDisjointFrom(new Set(underWay())), deadlineMs);
+  const present = new Set(inProgress());
+  await until(() => present.isDisjointFrom(new Set(inProgress())), deadlineMs);
 }
 
 /** The requests that are not answered yet. */

@@ -154,14 +154,14 @@ class LiveConnection {
   setCaller(caller: PersonDetail): void {
     this.#class?.setCaller(caller);
     this.#caller = caller;
-    if (this.#state.status === 'streaming' && !this.#mayGoOn(this.#state.source))
+    if (this.#state.status === 'streaming' && !this.#mayContinue(this.#state.source))
       this.#state = { status: 'greeted' };
-    if (this.#trafficSource === undefined || this.#mayGoOn(this.#trafficSource)) return;
+    if (this.#trafficSource === undefined || this.#mayContinue(this.#trafficSource)) return;
     this.#trafficSource = undefined;
     this.#traffic.clear();
   }
 
-  #mayGoOn({ space, log }: LiveSource): boolean {
+  #mayContinue({ space, log }: LiveSource): boolean {
     const source = this.#admitTo(space);
     if (source?.log === log) return true;
     // A new space has taken the name, so the viewer needs a new `hello`.
@@ -309,7 +309,9 @@ class LiveConnection {
   }
 }
 
-/** All open connections. Events are batched per frame interval; the first after a pause goes out at once. */
+/**
+ * All open connections. Events are batched per frame interval; the first after a pause goes out immediately.
+ */
 export class Viewers {
   readonly #connections = new Map<WebSocket, LiveConnection>();
   readonly #silent = new WeakSet<WebSocket>();

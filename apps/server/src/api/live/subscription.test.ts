@@ -93,7 +93,7 @@ test('kinds newer than the viewer are gaps without an image, unless it asks for 
   expect(seqs(subscribe({ protocol: 5 }, 0)())).toEqual([1, 2, 3, 4, 5]);
 });
 
-test('so is a change of the machines, for a viewer from before there were any', () => {
+test('a change of the machines is a gap for a viewer from before clusters existed', () => {
   const { log, subscribe } = makeLog(100);
   const lost: RuntimeEvent = { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' };
   for (const event of [lost, joined('w1')]) log.append(logEntry(1, event));
@@ -106,7 +106,7 @@ test('so is a change of the machines, for a viewer from before there were any', 
   expect(seqs(subscribe({ protocol: 14 }, 0)())).toEqual([1, 2]);
 });
 
-test('so is the start of a serializable run, which an image leaves out too', () => {
+test('the start of a serializable run is a gap for an older viewer, and an image leaves it out too', () => {
   const { log, subscribe } = makeLog(10);
   for (const consistency of ['serializable', 'lww'] as const) {
     const run = { invocation: consistency, attempt: 1, dag: 'serializable', dagVersion: 1 };

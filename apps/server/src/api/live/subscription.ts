@@ -53,7 +53,7 @@ export class Subscription {
   /** `owed` until the image is requested, `awaited` until it is ready. No events are sent meanwhile. */
   #image: 'none' | 'owed' | 'awaited' | Image = 'none';
   readonly #onImage: () => void;
-  /** Without a filter, a viewer takes a missing `seq` for a lost event, so a `gap` must stand in its place. */
+  /** Without a filter, a viewer takes a missing `seq` for a lost event, so a `gap` must take its place. */
   readonly #isDense: boolean;
   /** A client of version 11 does not count itself as caught up after a `gap`, until another frame comes. */
   #isAfterNewerGap = false;

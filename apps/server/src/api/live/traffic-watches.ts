@@ -14,7 +14,7 @@ export class TrafficWatches {
     this.#send = send;
   }
 
-  /** Watches that are in the old list and in the new one go on undisturbed. */
+  /** Watches that are in the old list and in the new one continue undisturbed. */
   replace(
     feed: Pick<TrafficFeed, 'watch'>,
     { dags }: Extract<Up, { type: 'watch-traffic' }>,

@@ -39,7 +39,7 @@ interface Dependencies {
 export class OutageMeter {
   readonly #deps: Dependencies;
   readonly #unlinked = new Set<string>();
-  readonly #underWay = new Set<{ readonly fromMs: number }>();
+  readonly #inProgress = new Set<{ readonly fromMs: number }>();
   /** Oldest first. */
   #outages: Measured[] = [];
   /** Slow and failed calls outside any known outage. A machine that hangs is noticed only later. */
@@ -52,9 +52,9 @@ export class OutageMeter {
   /** Returns the function that ends the call. */
   beginCall(): (outcome: 'answered' | 'failed' | 'abandoned') => void {
     const call = { fromMs: this.#deps.nowMs() };
-    this.#underWay.add(call);
+    this.#inProgress.add(call);
     return (outcome) => {
-      this.#underWay.delete(call);
+      this.#inProgress.delete(call);
       const toMs = this.#deps.nowMs();
       if (outcome === 'failed' || toMs - call.fromMs >= WAIT_MS_MIN)
         this.#count({ fromMs: call.fromMs, toMs, isFailed: outcome !== 'answered' });
@@ -155,7 +155,7 @@ export class OutageMeter {
     const toMs = this.#deps.nowMs();
     const waiting: TimedCall[] = [];
     // The set has the oldest first.
-    for (const { fromMs } of this.#underWay) {
+    for (const { fromMs } of this.#inProgress) {
       if (toMs - fromMs < WAIT_MS_MIN) break;
       const call = { fromMs, isFailed: false };
       if (this.#outageOf({ ...call, toMs }, false) === outage) waiting.push(call);

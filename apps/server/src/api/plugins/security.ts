@@ -196,7 +196,7 @@ function admit(
 
 /**
  * Returns a function that ties an answer to its caller's named token. A long poll, a download or a call that
- * is under way must not outlast the token.
+ * is in progress must not outlast the token.
  */
 function answersOfTokens({ tokens }: SignIns): (token: string, reply: FastifyReply) => void {
   const open = new Map<FastifyReply, string>();

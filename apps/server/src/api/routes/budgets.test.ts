@@ -56,7 +56,7 @@ test('a budget has its condition before it refuses, and loses it when there is r
   expect(await api('GET', '/readyz')).toEqual({ status: 'ok' });
 });
 
-test('time-outs, schedules and notes that cannot be queued are counted, and become late', async () => {
+test('timeouts, schedules and notes that cannot be queued are counted, and become late', async () => {
   const { api, cluster, clock, workOf, advance } = await start();
   await api('PUT', 'dags/d', WAITING);
   await api('PUT', 'functions/f', { source: 'export default () => 1' });

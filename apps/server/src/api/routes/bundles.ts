@@ -243,7 +243,7 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
     tokenNeeds: 'deploy',
     path: '/api/v1/bundles/rollback',
     tag,
-    summary: 'Take back the last deploy, all or nothing',
+    summary: 'Roll back the last deploy, all or nothing',
     description:
       'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
       'Their indexes are built again, if they are gone. Keys stay. `dryRun` answers and changes nothing.',

@@ -66,7 +66,7 @@ async function candidatesOf(
   // An empty answer must not hide a mistyped name.
   if (target?.ids.length === 0) return fail(notFound(target.kind, dag ?? name ?? ''));
   const failed = withFailed ? await failedRuns(context, targets) : [];
-  const found = [...failed, ...(await context.runs.underWay(targets))];
+  const found = [...failed, ...(await context.runs.inProgress(targets))];
   // Nothing would clean up in a handler's place.
   return succeed(found.filter(({ related }) => related?.handles === undefined));
 }
@@ -109,9 +109,9 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
       const found = await candidatesOf(context, body, withFailed);
       if (!found.ok) return refuseFailure(found.failure);
       const taken = found.value.filter(({ status }) => statuses.has(status));
-      const underWay = taken.flatMap((run) => (hasRunEnded(run) ? [] : run.id));
-      await context.runs.actors.addCancel(underWay, actorOf(caller));
-      const cancelled = [...(await cancelAll(context, underWay))];
+      const inProgress = taken.flatMap((run) => (hasRunEnded(run) ? [] : run.id));
+      await context.runs.actors.addCancel(inProgress, actorOf(caller));
+      const cancelled = [...(await cancelAll(context, inProgress))];
       for (const { id } of taken.filter(isUnsettled))
         if ((await context.runs.cancelFailed(id)) === undefined) cancelled.push(id);
       await context.runs.actors.addCancel(cancelled, actorOf(caller));

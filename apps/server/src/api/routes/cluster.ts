@@ -104,7 +104,7 @@ const endMachine = (cluster: Cluster): Endpoint =>
     summary: 'Stop a machine of the cluster, or kill it',
     description:
       'The machine hands over its storage nodes, finishes its runs and exits, as on SIGTERM. With ' +
-      '`signal=kill` its process ends at once, and the others take over when its lease has run out.',
+      '`signal=kill` its process ends immediately, and the others take over when its lease has run out.',
     query: z.object({ signal: z.enum(['term', 'kill']).default('term') }),
     answers: { 202: { description: 'It stops.', schema: machineChanged } },
     problems: ['machine-not-found', 'no-engine', 'unavailable'],
@@ -139,7 +139,7 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
     tag,
     summary: 'Remove tombstones and old entries of clocks, without a restart',
     description:
-      'New runs and writes of keys wait meanwhile. Calls that are under way get a second, and run ' +
+      'New runs and writes of keys wait meanwhile. Calls that are in progress get a second, and run ' +
       'again afterwards if they need more. Requests that overlap share one compaction.',
     answers: { 200: { description: 'It is done.', schema: compaction } },
     problems: ['storage-full', 'unavailable'],

@@ -47,7 +47,7 @@ function routesOfScope(
       summary: `Put ${what} on hold`,
       description:
         'No run or segment begins, and a synchronous call gets `on-hold`. Accepted runs and resumes are ' +
-        'kept, and no wait times out. Segments that are under way finish.',
+        'kept, and no wait times out. Segments that are in progress finish.',
       answers: { 200: { description: 'Every machine has the hold.', schema: holdDetail } },
       problems,
       handle: async (input, given) => {

@@ -159,7 +159,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       '`argument` and `result` look for a part of the values, in any case: as JSON, as `name: value`, or ' +
       'without quotes and escapes. `result` also looks in errors. Arguments and results of ' +
       'more than 2,000 characters are left out; ask for their invocation. There is more as long as a ' +
-      '`cursor` comes, also after a page that is not full.',
+      '`cursor` comes, even after a page that is not full.',
     headers: [contractHeader],
     query: listQuery,
     hasFilters: true,

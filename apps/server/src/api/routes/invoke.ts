@@ -238,7 +238,7 @@ const description =
   'A call may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send long ' +
   'calls with `Prefer: respond-async` and ask for their `Location`. ' +
   'Then the answer comes when it is durable that the request is accepted: ' +
-  'it runs and takes effect once, also when the server is killed and started again. Where there ' +
+  'it runs and takes effect once, even when the server is killed and started again. Where there ' +
   'is no capacity it waits for its turn; when too many wait, the answer is 503. ' +
   'With `Idempotency-Key` the same request, sent again within 24 hours, is run once and answered ' +
   'the same, failures included, unless that was a 503; a replayed result says ' +

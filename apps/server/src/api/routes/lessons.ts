@@ -55,7 +55,7 @@ export function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
   );
 }
 
-/** `undefined` at once if the precondition holds, so that no other write can come before the caller's. */
+/** `undefined` immediately if the precondition holds, so that no other write can come before the caller's. */
 function refuseUnmet(
   lessons: LessonStore,
   input: EndpointInput,

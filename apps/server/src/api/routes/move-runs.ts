@@ -33,7 +33,7 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
       // An empty answer must not hide a mistyped name.
       if (ids === undefined && (targets[0]?.ids.length ?? 0) === 0)
         return refuseFailure(notFound('dag', dag));
-      const chosen = ids ?? (await runs.underWay(targets)).map(({ id }) => id);
+      const chosen = ids ?? (await runs.inProgress(targets)).map(({ id }) => id);
       return json(200, await moves.move(chosen, { renamed, isDryRun, actor: actorOf(caller) }));
     },
   });

@@ -55,7 +55,8 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
       ...common,
       method: 'PATCH',
       summary: "Change a person's role or name",
-      description: 'Applies to open live streams at once. Only the owner gives or takes Present.',
+      description:
+        'Applies to open live streams immediately. Only the owner gives or takes Present.',
       body: personPatch,
       answers: { 200: { description: 'Changed.', schema: personSummary } },
       problems: ['person-not-found'],

@@ -207,7 +207,7 @@ describe('a function', () => {
     ],
     ['list', "cloud.list('booking:').then((keys) => keys.length)"],
   ])(
-    '[QRY6] keeps a limit by %s at serializable, among 30 that run at once',
+    '[QRY6] keeps a limit by %s at serializable, among 30 that run concurrently',
     async (_method, counted) => {
       await using shop = await makeShop();
       await shop.declare('days', { prefix: 'booking:', fields: ['day'] });

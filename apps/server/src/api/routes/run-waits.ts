@@ -53,7 +53,7 @@ async function openWaitsOf(
 
 /**
  * @param canceller the named token that has cancelled the run
- * @param untaken the resumed waits that the run had yet to go on with, before its trace was read
+ * @param untaken the resumed waits that the run had yet to continue with, before its trace was read
  */
 function endedWaitsOf(
   { run, program, events, timeOf }: TracedRun,

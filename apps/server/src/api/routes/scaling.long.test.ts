@@ -11,7 +11,7 @@ const scalingClock = {
   after: () => () => undefined,
 };
 
-test('real calls are measured at once, and the function that no machine makes quicker is named', async () => {
+test('real calls are measured immediately, and the function that no machine makes quicker is named', async () => {
   await using server = await makeTestApp({ scalingClock });
   const invoke = (name: string) => server.send('POST', `/api/v1/functions/${name}/invocations`, {});
   const compare =

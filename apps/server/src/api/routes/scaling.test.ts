@@ -159,7 +159,7 @@ test('C17: a load of four times is answered in one period, and its end without f
   ]);
 });
 
-test('settings take effect at once and survive a restart, as the budget does for 30 days', async () => {
+test('settings take effect immediately and survive a restart, as the budget does for 30 days', async () => {
   const first = await start();
   const objective = { p99Ms: 50 };
   const changed = await first.send('PUT', SCALING, { objective, machinesMin: 2, machinesMax: 4 });

@@ -24,7 +24,7 @@ interface Called {
   readonly result: { readonly key: string; readonly echo?: string; readonly error?: string };
 }
 
-test('a function sends a secret that it never has, also after a restart', async () => {
+test('a function sends a secret that it never has, even after a restart', async () => {
   const mock = await startMockService();
   const first = await makeTestApp();
   await first.send('PUT', '/api/v1/functions/call', CALL);

@@ -105,7 +105,9 @@ function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefin
   return refuse(problemFor('invalid-name', detail));
 }
 
-/** Decides at once, so that no other request comes between the check and the change. Only a refusal waits. */
+/**
+ * Decides immediately, so that no other request comes between the check and the change. Only a refusal waits.
+ */
 function checkPrecondition(
   context: ServerContext,
   input: EndpointInput,

@@ -67,7 +67,7 @@ const putTrigger = (context: ServerContext): Endpoint =>
     summary: 'Create or replace a trigger',
     description:
       'It runs a `function` or a `dag`, when a request reaches its `http` endpoint, on a `schedule`, ' +
-      'when a `key` with its prefix changes, or after a `failure` that needs a person. ' +
+      'when a `key` with its prefix changes, or after a `failure` that needs attention. ' +
       'The first endpoint opens `ENDPOINTS_PORT`.',
     headers: preconditionHeaders,
     body: triggerBody,

@@ -9,7 +9,7 @@ import { type ClassStates, FRAME_INTERVAL_MS } from './class-stream.ts';
 import { questionFor } from './question.ts';
 import { Throttle } from '../throttle.ts';
 
-/** Well below the time after which a presenter is away, and below the time-outs of proxies. */
+/** Well below the time after which a presenter is away, and below the timeouts of proxies. */
 export const POLL_WAIT_MS = 5_000;
 export const POLL_SILENCE_MS = 15_000;
 const PAGES_PER_PERSON_MAX = 16;

@@ -25,7 +25,7 @@ const fillDisk = ({ cluster }: Room) =>
 
 afterEach(() => vi.useRealTimers());
 
-test('followers get the newest place, at most ten times a second, and latecomers at once', async () => {
+test('followers get the newest place, at most ten times a second, and latecomers immediately', async () => {
   await using room = await makeTestClass();
   const tern = await room.join('follow');
   const [early, eva] = [
@@ -187,7 +187,7 @@ test('the oldest questions are forgotten', async () => {
   expect(await room.cluster.ownStore.count('class/question/')).toBe(QUESTIONS_MAX);
 });
 
-test('a class goes on after a restart, with higher numbers', async () => {
+test('a class continues after a restart, with higher numbers', async () => {
   await using first = await makeTestClass();
   const { link } = await first.invite('follow');
   const tern = await first.signIn(link);
@@ -204,7 +204,7 @@ test('a class goes on after a restart, with higher numbers', async () => {
 });
 
 test.each(['a retry', 'the shutdown'])(
-  'a class goes on while the disk is full, and %s stores it',
+  'a class continues while the disk is full, and %s stores it',
   async (by) => {
     await using first = await makeTestClass();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

@@ -137,7 +137,7 @@ export class Classroom {
     await this.#deps.classHooks.closed();
   }
 
-  /** Stops the timers and waits for the disk. The class goes on at the next start. */
+  /** Stops the timers and waits for the disk. The class continues at the next start. */
   async shutDown(): Promise<void> {
     await this.rounds.shutDown();
     this.stream.close();

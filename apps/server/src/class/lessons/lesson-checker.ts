@@ -17,7 +17,7 @@ export type CheckedLesson =
 /** CPU time, so that a busy machine calls no true lesson untrue. */
 const TIME_LIMIT_MS = 20_000;
 const WAIT_MS_MAX = 90_000;
-/** Enough to upload a course at once. */
+/** Enough to upload a course in one step. */
 const PENDING_MAX = 16;
 const limits = {
   threadsMax: 1,

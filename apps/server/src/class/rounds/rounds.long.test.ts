@@ -209,7 +209,7 @@ test('taps that a full space refuses are placed again', async () => {
   await expectAgreement(room, closed);
 });
 
-test('a round goes on after a restart, with its repair and its waiting taps', async () => {
+test('a round continues after a restart, with its repair and its waiting taps', async () => {
   const before = await classOf(4);
   const [ann, ...others] = before.phones;
   await open(before);

@@ -66,7 +66,7 @@ export class Rounds {
   #writes: CommittedWrite[] = [];
   /** Resolves when the queue is empty and its runs have ended. */
   #draining: Promise<void> | undefined;
-  /** Ends the wait for a batch, so that its start is decided anew. */
+  /** Ends the wait for a batch, so that its start is decided again. */
   #wake: () => void = () => undefined;
   #isStopped = false;
 
@@ -75,7 +75,7 @@ export class Rounds {
     this.#records = new Table(deps.cluster, TABLES.rounds);
   }
 
-  /** That of the newest state; 0 until there is one. */
+  /** The number of the newest state; 0 until there is one. */
   get number(): number {
     return this.#number;
   }
@@ -223,7 +223,7 @@ export class Rounds {
     }
   }
 
-  /** One batch at a time, so that the store is read while none of the round's runs is under way. */
+  /** One batch at a time, so that the store is read while none of the round's runs is in progress. */
   async #drain(round: Round): Promise<void> {
     try {
       do {

@@ -187,7 +187,7 @@ async function copyBlobs(controller: ReadableStore, folder: BlobFolder): Promise
   }
 }
 
-/** Lets the folder's first start go on from the cluster's numbers, its time and its last era. */
+/** Lets the folder's first start continue from the cluster's numbers, its time and its last era. */
 async function copyCounters(
   { state, storeOf }: Source,
   opened: readonly OpenStore[],

@@ -70,7 +70,7 @@ function checked({ store }: OpenStore, isLeftOut: KeyTest): ReadableStore {
   return { load: store.load, scan };
 }
 
-/** The counts of a worker's writes go on from its incarnation, so that its machine has to know it. */
+/** The counts of a worker's writes continue from its incarnation, so that its machine has to know it. */
 async function incarnationsByMachine(own: ReadableStore): Promise<Map<MachineId, StoreEntry[]>> {
   const found = [...(await workerIncarnationsIn(own))].filter(
     ([worker]) => numberOfMachine(machineOfWorker(worker)) <= MACHINES_MAX,

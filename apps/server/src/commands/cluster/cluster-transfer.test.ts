@@ -1,4 +1,4 @@
-// What stops an import or an export, on real data folders and the engine's twin.
+// What stops an import or an export, on real data folders and the in-memory fake of PostgreSQL.
 import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -81,7 +81,7 @@ test('an interrupted import is no cluster, and the next one leaves nothing of it
   await expect(importInto(engine, source)).rejects.toThrow('needs an empty one');
 });
 
-test('an import goes on when the answers to its statements are lost', async () => {
+test('an import continues when the answers to its statements are lost', async () => {
   const engine = memoryEngine();
   const losingFirst = <Args extends unknown[], Result>(
     call: (...args: Args) => Promise<Result>,

@@ -12,7 +12,7 @@ import { functionBuilderOf } from './build-function.ts';
 
 const [labFile = '', folder = ''] = process.argv.slice(2);
 
-/** The command line clears the line, also after Ctrl-C. */
+/** The command line clears the line, even after Ctrl-C. */
 function onProgress(progress: string): void {
   const { isTTY, columns } = process.stderr;
   // A terminal of unknown size has no columns.

@@ -31,7 +31,7 @@ test('composition: f(g(4)) is 25', async () => {
   expect((await run()).result).toBe(25);
 });
 
-test('retwis: the late reader sees the answer at once, the early one in the next run', async () => {
+test('retwis: the late reader sees the answer immediately, the early one in the next run', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'retwis');
   const before = ['#2 bo: Again! (re: Fog until ten.)', '#1 port: Fog until ten.'];
@@ -197,7 +197,7 @@ test('an example keeps its keys after its functions were changed', async () => {
   expect(version, 'the keys of a causal example').not.toHaveProperty('lww');
 });
 
-test('shop: two orders at once succeed, and the stock falls by one', async () => {
+test('shop: two concurrent orders succeed, and the stock falls by one', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'shop');
   const orders = await Promise.all([1, 2].map((number) => run({ order: { number } })));

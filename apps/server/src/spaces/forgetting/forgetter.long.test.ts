@@ -302,7 +302,7 @@ test('old runs are forgotten, but for pinned ones, waiting ones and those in To 
   ]);
 });
 
-test('an old succeeded run that needs a person stays only in the edition', async () => {
+test('an old succeeded run that needs attention stays only in the edition', async () => {
   const history = await historyOf();
   const first = await makeTestApp({ history });
   const { json, run } = await shopOf(first);

@@ -13,7 +13,7 @@ const FIRST_MIRRORED_MS = 60_000;
 
 interface MaintenanceOptions {
   readonly forgetter: Forgetter;
-  /** Must not have a jump of the clock that may be taken back. */
+  /** Must not have a jump of the clock that may be reverted. */
   readonly nowMs: () => number;
   readonly ageMsMax: number | undefined;
   readonly isMirrored: boolean;

@@ -67,7 +67,7 @@ test('a run with a caller gets the fault, unless a duplicate was answered with 2
   expect(await count()).toBe(1);
 });
 
-test('a caller gets its time-out, and the duplicate that was answered with 202 goes on', async () => {
+test('a caller gets its timeout, and the duplicate that was answered with 202 continues', async () => {
   const { advance, invoke, endOf, open, count } = await start({
     source: COUNT_ONCE_OPEN,
     timeoutMs: 2_000,
@@ -86,7 +86,7 @@ test('a caller gets its time-out, and the duplicate that was answered with 202 g
   expect(await count()).toBe(1);
 });
 
-test('a cancellation ends the pause and the trace, also if it crosses the fault', async () => {
+test('a cancellation ends the pause and the trace, even if it crosses the fault', async () => {
   const { cluster, clock, send, advance, invoke, endOf, outlineOf } = await start();
   await advance(0);
   const [paused, crossing] = [(await invoke()).invocation, (await invoke()).invocation];
@@ -102,7 +102,7 @@ test('a cancellation ends the pause and the trace, also if it crosses the fault'
   expect(clock.delaysMs).toEqual([]);
 });
 
-test("the function's own failure ends a run, also after a fault", async () => {
+test("the function's own failure ends a run, even after a fault", async () => {
   const { cluster, send, advance, invoke, endOf } = await start();
   const { invocation: id } = await invoke();
   await loseAllAttempts(cluster);

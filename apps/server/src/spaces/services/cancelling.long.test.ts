@@ -158,7 +158,7 @@ const FAILS_ONCE = `async (cloud, order = 0) => {
   if (!(await cloud.get('fixed'))) throw new Error('Planned.');
 }`;
 
-test('the retry of a function keeps its arguments and its key, also after a rename', async () => {
+test('the retry of a function keeps its arguments and its key, even after a rename', async () => {
   const { define, put, send, accept, ended, find, sent } = await startBusyShop();
   await define('charge', FAILS_ONCE);
   const invocation = await accept('functions/charge', { order: 7 });
@@ -355,7 +355,7 @@ test('cloud.cancel takes a failed run only with "failed"', async () => {
   expect(sent()).toEqual(['cancelled/3/3']);
 });
 
-/** `ship` books a parcel, and `sent` is a checkpoint. The handler returns what it has got. */
+/** `ship` books a parcel, and `sent` is a checkpoint. The handler returns what it has received. */
 async function startShipping(ship: object, more: object = {}) {
   const app = await startBusyShop();
   const { define, put, ended } = app;
@@ -517,7 +517,7 @@ test('a cancellation aborts cloud.signal, and nothing leaves the run after it', 
     cloud.signal.addEventListener('abort', () => console.log(cloud.signal.reason.message));
     post('slow').catch(() => {});
     await new Promise((resolve) => cloud.signal.addEventListener('abort', resolve));
-    console.log('goes on');
+    console.log('continues');
     await Promise.all([post('late'), cloud.put('late', 1)]);
   }`;
   await define('f', code);
@@ -526,7 +526,7 @@ test('a cancellation aborts cloud.signal, and nothing leaves the run after it', 
   await cancel({ ids: [id] });
   await settled();
   const { events } = await send('GET', `invocations/${id}/trace`);
-  expect(events.flatMap(({ text }) => text ?? [])).toEqual(['The run was cancelled.', 'goes on']);
+  expect(events.flatMap(({ text }) => text ?? [])).toEqual(['The run was cancelled.', 'continues']);
   expect([sent(), (await send('GET', 'keys/late')).code]).toEqual([['slow'], 404]);
   expect(await send('GET', `invocations/${id}`)).toMatchObject({
     status: 'cancelled',

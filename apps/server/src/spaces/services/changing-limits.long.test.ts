@@ -1,4 +1,4 @@
-// Limits that come, change or go while runs are under way, judged by the requests that reach a service.
+// Limits that come, change or go while runs are in progress, judged by the requests that reach a service.
 import { expect, test } from 'vitest';
 import { startBusyShop } from '../../testkit/test-shop.ts';
 

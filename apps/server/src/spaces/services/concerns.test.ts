@@ -1,4 +1,4 @@
-// Succeeded runs that need a person: in To do, and for failure triggers.
+// Succeeded runs that need attention: in To do, and for failure triggers.
 import { expect, test } from 'vitest';
 import { startShop } from '../../testkit/test-shop.ts';
 
@@ -64,7 +64,7 @@ test('a resume that reaches no wait is in To do for those who ask, until it is d
   expect(await find(hooks[1]!)).not.toHaveProperty('group');
 });
 
-test('a dropped value needs a person, but not a second delivery, nor one for a run that has ended', async () => {
+test('a dropped value needs attention, but not a second delivery, nor one for a run that has ended', async () => {
   const { accept, hook, find, send, advance } = await start();
   const reasonOf = async (...resume: Parameters<typeof hook>) =>
     (await find(await hook(...resume))).needsPerson?.[0].message.split('effect: ')[1];
@@ -131,7 +131,7 @@ test('a missed resume stays in To do when its run is retried, until it is dismis
   expect((await toDo()).groups).toEqual([]);
 });
 
-test('the run of a failure trigger that needs a person does not start that trigger again', async () => {
+test('the run of a failure trigger that needs attention does not start that trigger again', async () => {
   const { accept, define, hook, notifications, toDo, advance, put } = await start();
   await put('dags/long', chain(wait('end')));
   const id = await accept('dags/long');

@@ -1,4 +1,4 @@
-// Waits that declare their answer, and edges for time-outs, through every way to resume.
+// Waits that declare their answer, and edges for timeouts, through every way to resume.
 import { expect, onTestFinished, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, postJson } from '../../testkit/test-endpoints.ts';
@@ -122,7 +122,7 @@ test('choices are buttons on the link’s page, and an early answer is checked a
   expect(await sinksOf(early)).toEqual([['other', { choice: '<later>', question: QUESTION }]]);
 });
 
-test('a time-out takes its edge and no other, also in a sub-DAG, a loop, a dry run and a rerun', async () => {
+test('a timeout takes its edge and no other, also in a sub-DAG, a loop, a dry run and a rerun', async () => {
   const { send, save, begin, resume, sinksOf } = await start();
   const all = { ...BRANCHES, always: undefined, negated: '!result.ok' };
   const atOnce = { wait: { answer: 'yes-no', timeoutMs: 0 } };
@@ -150,7 +150,7 @@ test('a time-out takes its edge and no other, also in a sub-DAG, a loop, a dry r
   expect(await sinksOf(resumed)).toEqual([['no', null]]);
 });
 
-test('a time-out still decides the edges of a node that runs after a later wait', async () => {
+test('a timeout still decides the edges of a node that runs after a later wait', async () => {
   const { send, begin, resume, sinksOf } = await start();
   const dag = dagOf({ wait: { answer: 'yes-no', timeoutMs: 0 } }, BRANCHES);
   const id = await begin({
@@ -179,7 +179,7 @@ test('without that edge the wait fails with timeout, and a retry asks again', as
   expect(await sinksOf(retry)).toEqual([['yes', { ok: true, question: QUESTION }]]);
 });
 
-test('saving warns of a time-out that passes for an answer, and an older client keeps the answer', async () => {
+test('saving warns of a timeout that passes for an answer, and an older client keeps the answer', async () => {
   const { send, save } = await start();
   const guessed = await send('PUT', 'dags/d', dagOf({ wait: {} }, { pay: '!result.rejected' }));
   expect(guessed.warning).toContain('If nobody answers ask');

@@ -52,7 +52,7 @@ test('[NOTE7] a trigger with `on` runs once for each change, with its cause and 
   await using app = await start();
   await app.send('PUT', 'triggers/t', { function: 'noting', key: { prefix: 'cart:', on: ALL } });
   await app.send('PUT', 'keys/cart:a', { value: null });
-  // It expires at once, by a sweep or by the next write.
+  // It expires immediately, by a sweep or by the next write.
   await app.send('PUT', 'keys/cart:a', { value: 2, ttlMs: 1 });
   await expect.poll(async () => (await app.send('GET', 'keys/cart:a')).type).toBe('key-not-found');
   const { invocation: by } = await app.run(

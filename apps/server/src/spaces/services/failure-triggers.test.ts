@@ -15,7 +15,7 @@ async function start(failure: object = {}) {
   };
 }
 
-test('a group is reported at once, then once a minute with its count, also across a restart', async () => {
+test('a group is reported immediately, then once a minute with its count, also across a restart', async () => {
   const { fail, notifications, find, send, advance, restart } = await start({ dag: 'order' });
   const first = await fail('order 1 is down');
   const { group } = await find(first);

@@ -87,7 +87,7 @@ test('a flow is returned as it was saved, and each mistake gets its problem', as
   expect(await server.call('PUT', 'dags/new', long)).toMatchObject(long);
 });
 
-test('sub-DAGs nest 16 deep, also when the innermost grows later', async () => {
+test('sub-DAGs nest 16 deep, even when the innermost grows later', async () => {
   await using server = await start();
   const around = (dag: string) => ({ nodes: ['a', 'b', 'c'].map((id) => ({ id, dag })) });
   const dags = Array.from({ length: 17 }, (_, at) => ({
@@ -251,7 +251,7 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
   });
 });
 
-test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a text and a number', async () => {
+test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a string and a number', async () => {
   await using server = await startWithSteps();
   const { call, run } = server;
   const runOf = async (node: object, edges: readonly object[] = [{ when: 'error' }]) => {

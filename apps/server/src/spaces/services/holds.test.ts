@@ -21,7 +21,7 @@ async function start(settings: object = {}) {
   return shop;
 }
 
-test('accepted runs outlast a hold, a restart and a rename, and go on in order', async () => {
+test('accepted runs outlast a hold, a restart and a rename, and continue in order', async () => {
   const { put, send, accept, find, sent, restart } = await start({ limits: [{ concurrent: 1 }] });
   expect(await put('holds/functions/mail')).toMatchObject({
     function: 'mail',

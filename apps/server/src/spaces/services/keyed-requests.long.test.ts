@@ -1,4 +1,4 @@
-// The judge of a run's keyed requests, held against a service that acts once for each key.
+// The repeat guard of a run's keyed requests, held against a service that acts once for each key.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -179,7 +179,7 @@ describe('in the edition', () => {
     expect(world.paid()).toBe('abcd');
   });
 
-  test('[JUDGE2] so does one whose node was renamed in a DAG of `cloud.invoke`', async () => {
+  test('[JUDGE2] a request whose node was renamed in a DAG of `cloud.invoke` gets its earlier response', async () => {
     const world = await inEdition();
     const retried = await retryWithRenamedCallee(world);
     expect(retried).toMatchObject({ ...GREEN, result: ['receipt of a', 'receipt of b'] });
@@ -283,7 +283,7 @@ describe('without the edition', () => {
     expect(paid()).toBe('bcdd');
   });
 
-  test('[JUDGE5] so does a request that has moved behind a checkpoint', async () => {
+  test('[JUDGE5] a request that has moved behind a checkpoint marks the retry', async () => {
     const world = await start({});
     await usePages(world);
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(
@@ -291,7 +291,7 @@ describe('without the edition', () => {
     );
   });
 
-  test('[JUDGE5] so does one whose node was renamed in a DAG of `cloud.invoke`', async () => {
+  test('[JUDGE5] a request whose node was renamed in a DAG of `cloud.invoke` marks the retry', async () => {
     const retried = await retryWithRenamedCallee(await start({}));
     expect(retried).toMatchObject(markedFor('another idempotency key'));
   });

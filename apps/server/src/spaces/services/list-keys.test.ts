@@ -108,7 +108,7 @@ test('with eachKey each customer pays once, wherever a retry finds them', async 
   expect(paid()).toEqual(['abe', 'ann', 'ben', 'cy']);
 });
 
-test('so do the nested calls of an item', async () => {
+test('with eachKey the nested calls of an item pay once too', async () => {
   const { put, define, fail, retry, paid } = await start();
   await define('relay', "(customer, cloud) => cloud.invoke('bill', { customer })");
   await put('dags/inner', { nodes: [{ id: 'relay', function: 'relay' }] });

@@ -68,7 +68,7 @@ async function start(inner: object = round()) {
   };
 }
 
-test('early values reach one round each, in their order, also after a restart', async () => {
+test('early values reach one round each, in their order, even after a restart', async () => {
   const { run, begin, say, hook, sent, restart, find } = await start();
   await say('a', 'first');
   await say('b', 'second');
@@ -140,7 +140,7 @@ test('a doubled approval does not answer the next question', async () => {
   expect(await find(run)).toMatchObject({ waits: [{ node: 'r[1]/reply' }] });
 });
 
-test('an answer that comes after its round has timed out needs a person', async () => {
+test('an answer that comes after its round has timed out needs attention', async () => {
   const { nodes, edges } = round({ wait: { answer: 'yes-no', timeoutMs: 60_000 } });
   const { begin, hook, advance, put, send } = await start({
     nodes,

@@ -63,7 +63,7 @@ test.for([true, false])(
   },
 );
 
-test('a draft and a dry run go to any machine, also when they are accepted', async () => {
+test('a draft and a dry run go to any machine, even when they are accepted', async () => {
   const [a, b] = await withCount(2);
   await addWorkers(a, b);
   const draft = { functions: [{ name: 'count', source: COUNT.replace('return n', 'return -n') }] };
@@ -102,7 +102,7 @@ test('a run on another machine is listed, pinned, awaited and cancelled while it
     .toMatchObject([{ status: 'succeeded', result: 11 }]);
 });
 
-test('one idempotency key through several machines at once takes effect once, with one answer', async () => {
+test('one idempotency key through several machines concurrently takes effect once, with one answer', async () => {
   const [a, b, c] = await withCount(3);
   const key = { 'idempotency-key': 'once' };
   const same = [invoke(a, 5, key), invoke(b, 5, key)];
@@ -124,7 +124,7 @@ test('one idempotency key through several machines at once takes effect once, wi
   expect(await counted(c)).toBe(5);
 });
 
-test('a duplicate that was answered with 202 is found, also if another machine was first', async () => {
+test('a duplicate that was answered with 202 is found, even if another machine was first', async () => {
   const [a, b] = await withCount(2);
   const key = { 'idempotency-key': 'once' };
   const first = invoke(b, 5, key);
@@ -139,7 +139,7 @@ test('a duplicate that was answered with 202 is found, also if another machine w
   expect(await counted(a)).toBe(5);
 });
 
-test('the next controller goes on with a run that a fault has ended on a machine', async () => {
+test('the next controller continues with a run that a fault has ended on a machine', async () => {
   const [a, b] = await withCount(2);
   await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
   const send = () => a.send('POST', '/api/v1/functions/count/invocations', {}, ASYNC);

@@ -43,7 +43,7 @@ async function start(dag: object = ORDER) {
   };
 }
 
-test('a moved run goes on with the newest code, also after a restart, and starts no handler', async () => {
+test('a moved run continues with the newest code, even after a restart, and starts no handler', async () => {
   const { order, fix, move, resume, find, sent, restart } = await start({
     ...ORDER,
     onFailure: { function: 'undo' },
@@ -141,7 +141,7 @@ test.each([
   ['The "answer" of its wait', changed(ORDER.nodes.with(2, { id: 'review', wait: {} }))],
   ['pay has become another kind', changed(ORDER.nodes.with(1, { ...PAY, each: 'x' }))],
   ['check needs a value for x', added({ id: 'check', function: 'take' })],
-])('a run does not fit, and goes on as before: %s', async (reason, dag) => {
+])('a run does not fit, and continues as before: %s', async (reason, dag) => {
   const { order, put, fix, move, resume, sent } = await start();
   const id = await order();
   await put('dags/order', dag);
@@ -200,14 +200,14 @@ test('an early resume follows its wait, and no other wait may take the old path'
   expect(await find(id)).toMatchObject({ status: 'succeeded' });
 });
 
-test('a text that is too long for the name of a DAG is refused, and not echoed', async () => {
+test('a string that is too long for the name of a DAG is refused, and not echoed', async () => {
   const { move } = await start();
   const refusal = await move({ dag: 'x'.repeat(50_000) });
   expect(refusal).toMatchObject({ type: 'invalid-request' });
   expect(JSON.stringify(refusal).length).toBeLessThan(1_000);
 });
 
-test('the items of an unfinished list go on in their sub-DAG', async () => {
+test('the items of an unfinished list continue in their sub-DAG', async () => {
   const { put, send, accept, fix, resume, sent } = await start();
   const list = { id: 'all', dag: 'order', each: 'x', eachKey: '.' };
   const putBatch = (more: object = {}) => put('dags/batch', changed([{ ...list, ...more }], []));

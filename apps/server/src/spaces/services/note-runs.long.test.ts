@@ -10,7 +10,7 @@ const STARTING = `export default async (cloud, name, values, at = undefined, tim
   const ids = Array.from({ length: times }, () => cloud.start(name, values, { at }));
   return (await Promise.all(ids)).at(-1);
 }`;
-/** A run for the value `held` goes on until the key `free` is written. */
+/** A run for the value `held` continues until the key `free` is written. */
 const MIRRORING = `export default async (cloud, change) => {
   while (change.value === 'held' && !(await cloud.get('free'))) await cloud.sleep(1);
   return change;
@@ -52,7 +52,7 @@ async function start(restarts?, prepare?) {
   };
 }
 
-test('a started run is found at once, names its starter, and can be cancelled until its time', async () => {
+test('a started run is found immediately, names its starter, and can be cancelled until its time', async () => {
   const { send, put, invoke } = await start();
   const nodes = [{ id: 'n', function: 'reads' }];
   await put('dags/d', { nodes, edges: [], consistency: 'causal' });

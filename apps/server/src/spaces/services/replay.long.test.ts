@@ -69,7 +69,7 @@ async function replaceWorker({ supervisor }: Cluster): Promise<void> {
   await supervisor.addWorker();
 }
 
-test('[FETCH1] a new attempt gets the recorded responses, and waits for one under way', async () => {
+test('[FETCH1] a new attempt gets the recorded responses, and waits for one in progress', async () => {
   const server = await start(`
     const { attempt } = cloud.invocation;
     const multipart = (part) => ({
@@ -182,7 +182,7 @@ test('a part that has the text of the boundary makes a request new', async () =>
   expect(await resultOf(server, id)).toEqual([3, 2]);
 });
 
-test('a server that stops leaves a request under way to its next start', async () => {
+test('a server that stops leaves a request in flight to its next start', async () => {
   const first = await start(`return post('held')`);
   const { service } = first;
   const id = await accept(first);

@@ -48,7 +48,9 @@ async function start(settings: object = { edition: 2027 }) {
       await put('dags/d', { ...dag, ...settings });
       return shop.accept('dags/d');
     },
-    /** `pay` fails after its request for as long as the key `broken` is set, or unless that has got 200. */
+    /**
+     * `pay` fails after its request for as long as the key `broken` is set, or unless that has received 200.
+     */
     (request: string, more: object = {}) =>
       define(
         'pay',
@@ -86,7 +88,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     ],
     ['the failure of a node around it', orElse({ id: 'inner', dag: 'inner' })],
     ['the failure of its caller', orElse(call('throws'))],
-  ])('[JUDGE5] a payment whose writes are dropped needs a person: %s', async (how, dag) => {
+  ])('[JUDGE5] a payment whose writes are dropped needs attention: %s', async (how, dag) => {
     const { bank, define, put, accept, find, setBroken, marksOf, notifications } =
       await start(settings);
     const isOwnFailure = !how.startsWith('the failure');
@@ -111,7 +113,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     expect([await marksOf(id), await notifications()]).toEqual([[bank.host], [message]]);
   });
 
-  test('[JUDGE5] rounds that pay anew after each failure are marked, also without a trace', async () => {
+  test('[JUDGE5] rounds that pay again after each failure are marked, also without a trace', async () => {
     const { bank, define, put, send, hostsOf } = await start(settings);
     await define(
       'pay',
@@ -125,7 +127,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     expect(bank.acted.size).toBe(6);
   });
 
-  test('[JUDGE6] a decline, an outage, a saga and a second try need nobody', async () => {
+  test('[JUDGE6] a decline, an outage, a saga and a second try need no action', async () => {
     const { bank, accept, define, find, toDo, notifications, advance, marksOf } =
       await start(settings);
     await define(
@@ -181,7 +183,7 @@ test("[JUDGE5] an endpoint's rollback leaves its payment to a person only if it 
   expect(await concernsAfter(write)).toBe(1);
 });
 
-test('[JUDGE5] a request that its call has not awaited needs a person', async () => {
+test('[JUDGE5] a request that its call has not awaited needs attention', async () => {
   const { define, put, accept, hostsOf } = await start();
   const slow = await startMockService(() => undefined);
   await put('outbound-hosts', { hosts: [slow.host] });
@@ -192,7 +194,7 @@ test('[JUDGE5] a request that its call has not awaited needs a person', async ()
   expect(await hostsOf(await accept(chain(call('pay'))))).toEqual([slow.host]);
 });
 
-test('[JUDGE7] a waiting run needs a person, and still does when it is cancelled', async () => {
+test('[JUDGE7] a waiting run needs attention, and still does when it is cancelled', async () => {
   const { bank, define, accept, find, send, advance, restart, notifications, toDo, hostsOf } =
     await start();
   await define(
@@ -325,7 +327,7 @@ describe('[JUDGE7] the open requests of a run that does not succeed', () => {
   });
 });
 
-test('[JUDGE7] a call that pays and then meets a fault of the platform needs a person', async () => {
+test('[JUDGE7] a call that pays and then meets a fault of the platform needs attention', async () => {
   const { put, define, accept, arrived, send, ended } = await startBusyShop();
   const bank = await startLedger();
   await put('outbound-hosts', {

@@ -122,7 +122,7 @@ test('a request for none or for several is refused, and its repeat reaches no la
   expect(sent()).toEqual(['1/card']);
 });
 
-test('a function reaches one run, and needs a person for none or several, but not for a repeat', async () => {
+test('a function reaches one run, and needs attention for none or several, but not for a repeat', async () => {
   const { order, hook, sent } = await start();
   await order(1);
   expect(await hook(paying(1))).not.toHaveProperty('needsPerson');
@@ -137,7 +137,7 @@ test('a function reaches one run, and needs a person for none or several, but no
   expect(sent()).toEqual(['1/card']);
 });
 
-test('a callback that comes after the time-out needs a person', async () => {
+test('a callback that comes after the timeout needs attention', async () => {
   const { order, hook, advance, ended } = await start();
   const run = await order(1);
   await advance(61_000);
@@ -170,7 +170,7 @@ test('a start before the signal counts, and one after it is spared', async () =>
   expect(sent()).toEqual(['1/card', '2/cash']);
 });
 
-test('of two callers that replace a run at once, one keeps its own', async () => {
+test('of two callers that replace a run concurrently, one keeps its own', async () => {
   const { order, send, sendOnly, settled } = await start();
   await order(1);
   const body = { arguments: { steps: [['cancel', at(1)], starting(1)] } };

@@ -40,7 +40,7 @@ test('a handler gets the time, and a port without a value leaves a failed run', 
   ]);
 });
 
-test('a space has a schedule at most every minute, which goes on after a restart and ends with the space', async () => {
+test('a space has a schedule at most every minute, which continues after a restart and ends with the space', async () => {
   const root = '/api/v1/spaces/class';
   const server = await startAt(0.5, root);
   await server.send('PUT', '/functions/f', {
@@ -58,7 +58,7 @@ test('a space has a schedule at most every minute, which goes on after a restart
   expect(await again.cluster.ownStore.count('space-data/')).toBe(0);
 });
 
-test('startedAt is the planned time, also after a wait, a restart and a retry', async () => {
+test('startedAt is the planned time, even after a wait, a restart and a retry', async () => {
   const server = await startAt(0.5);
   const source = `export default async (cloud) => {
     if (cloud.invocation.node === 'last' && !(await cloud.get('ready'))) throw new Error('Not yet.');

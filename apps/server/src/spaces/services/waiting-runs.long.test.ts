@@ -104,7 +104,7 @@ test('a run is suspended at its wait, and the first value takes it to its end', 
   expect((await send('GET', 'invocations')).invocations).toHaveLength(1);
 });
 
-test('a repeated resume gets its first answer, also after a restart, and a late one learns what came first', async () => {
+test('a repeated resume gets its first answer, even after a restart, and a late one learns what came first', async () => {
   const first = await start();
   const [id, cancelled, overdue] = [
     await first.suspend(),
@@ -172,7 +172,7 @@ test('a segment carries only the newest results of a list, which has them all at
   expect([await count(), await cluster.ownStore.count('item-results/')]).toEqual([6, 0]);
 });
 
-test('a run tells its waits from its work, also after a restart', async () => {
+test('a run tells its waits from its work, even after a restart', async () => {
   const first = await start();
   const id = await first.suspend();
   await first.server.app.close();
@@ -196,7 +196,7 @@ test('a value that comes before its wait is kept', async () => {
   expect(await endOf(id)).toMatchObject({ result: 2 });
 });
 
-test('a wait times out, also if that was due while the server was down', async () => {
+test('a wait times out, even if that was due while the server was down', async () => {
   const first = await start();
   const timedOut = { status: 'succeeded', result: null };
   const early = await first.suspend();
@@ -305,7 +305,7 @@ test('a suspended run is cancelled, and keeps what it has committed', async () =
   expect((await outlineOf(id)).at(-1)).toBe('2 finished');
 });
 
-test('a start that is cancelled before its time runs nothing, also if its DAG waits', async () => {
+test('a start that is cancelled before its time runs nothing, even if its DAG waits', async () => {
   const { register, send, endOf, count, settled } = await start();
   const source = `export default (cloud, at) => cloud.start('d', { value: 1 }, { at })`;
   await register('functions/later', { source });
@@ -392,7 +392,7 @@ test('the token of a started run is signed with the time of its start', async ()
   expect(sign.mock.lastCall?.[1]).toBe(Date.parse(startedAt));
 });
 
-test('a sub-DAG that is retried behind its wait starts its runs anew', async () => {
+test('a sub-DAG that is retried behind its wait starts its runs again', async () => {
   const { register, invoke, resume, statusOf, settled } = await start();
   await register('functions/now', {
     source: `export default (cloud) => cloud.start('count', { value: 1 })`,
@@ -636,7 +636,7 @@ test('a run fails if it keeps a value that its secret has lost during the wait',
   expect(await count()).toBe(7);
 });
 
-test('a kept secret outlasts a restart, also if the wait is overdue then', async () => {
+test('a kept secret outlasts a restart, even if the wait is overdue then', async () => {
   const first = await start();
   const value = 'first-value-0123';
   await first.register('secrets/K', { value, hosts: [], readable: true });
@@ -1073,7 +1073,7 @@ test('a retry asks first unless the idempotency key will be the same again', asy
   await register('dags/d', { nodes: [hold, pay], edges });
   expect(await judge()).toBe('none true');
   expect(await judge('random')).toBe('changed true');
-  // These are the same in both tries, but a retry makes them anew.
+  // These are the same in both tries, but a retry makes them again.
   expect([await judge('id'), await judge('token')]).toEqual(['unproven true', 'unproven true']);
   // The trace shows neither token: one is changed, and the other's result is cut.
   expect(await judge('shortened')).toBe('unproven true');

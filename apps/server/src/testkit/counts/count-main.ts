@@ -42,7 +42,7 @@ async function ask(method: 'GET' | 'PUT' | 'POST', path: string, body?: object, 
     throw new Error(`${path}: ${answer.body}`);
 }
 
-/** Returns when nothing is under way, also on the history's thread. */
+/** Returns when nothing is in progress, also on the history's thread. */
 async function rest(durationMs: number): Promise<void> {
   for (const stepMs of [durationMs, 0]) {
     for (let turn = 0; turn < TURNS_TO_REST; turn += 1) await nextTurn();

@@ -87,5 +87,5 @@ export const LOADS: Readonly<Record<string, Load>> = {
     body: { arguments: { square: { x: range(100) } } },
     expected: ',9801]',
   },
-  '16 f(g(x)) at once': { ...composition, together: 16 },
+  '16 f(g(x)) concurrently': { ...composition, together: 16 },
 };

@@ -68,7 +68,7 @@ function Band({
     >
       {due?.problem === undefined ? around.rail : <Notice tone="danger">{due.problem}</Notice>}
       <small>{dag === undefined ? 'Simulation' : 'Real runs'}</small>
-      <DueButtons buttons={[['ArrowRight', due?.label ?? 'Go on']]} onPress={press} />
+      <DueButtons buttons={[['ArrowRight', due?.label ?? 'Continue']]} onPress={press} />
       {around.notesWith(due?.label ?? '')}
     </footer>
   );

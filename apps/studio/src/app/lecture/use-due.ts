@@ -1,4 +1,4 @@
-/** The steps that a lecture's key takes in the Lab and in Live, before it goes on to the next item. */
+/** The steps that a lecture's key takes in the Lab and in Live, before it continues to the next item. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
@@ -13,7 +13,7 @@ import { replayAt } from '../../teach/lab/strip/replay-levels.ts';
 import { takeAskedTraffic } from '../../teach/learn/lecture/to-studio.ts';
 
 interface Due {
-  /** Absent if the key goes on. */
+  /** Absent if the key continues. */
   readonly label?: string;
   /** Absent while the screen is busy. */
   readonly take?: () => void;
@@ -60,7 +60,7 @@ export function useLabDue(isLab: boolean): Due | undefined {
   if (stage.status !== 'new' || mode !== 'play') return undefined;
   const onOpened = async () => {
     setStage({ status: 'found' });
-    // The search would go on at the other levels, and the replays would wait for it.
+    // The search would continue at the other levels, and the replays would wait for it.
     stopSearch();
     const level = await remedyFor(labStore.getState().open?.experiment ?? experiment);
     setStage(level === undefined ? { status: 'done' } : { status: 'mendable', level });

@@ -122,7 +122,7 @@ function Retry({ page }: { readonly page: RunPage }) {
           ? `It tries the same nodes again, ${codeWords(record)}, and writes and sends nothing.`
           : record.dag === undefined
             ? `The function runs again ${codeWords(record)}, with the same arguments and idempotency key.`
-            : `The run goes on from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
+            : `The run continues from its last checkpoint, or else from its start, ${codeWords(record)}. What a checkpoint has committed does not run again.`}
       </p>
       {mismatch !== undefined && (
         <div className={styles['links']}>
@@ -143,7 +143,7 @@ function Retry({ page }: { readonly page: RunPage }) {
           <Mismatch mismatch={mismatch} />
           <p>
             Every request of the retry leaves, also one that the service has had under another key.
-            Look at its records before you go on.
+            Look at its records before you continue.
           </p>
           {questions}
         </ActionDialog>
@@ -163,7 +163,7 @@ function Retry({ page }: { readonly page: RunPage }) {
           <Requests requests={question.effects?.requests.filter(isRiskyToRepeat) ?? []} />
           <p>
             Without a constant idempotency key, a service cannot tell a repeated request from a new
-            one. Look at its records before you go on.
+            one. Look at its records before you continue.
           </p>
           {questions}
         </ActionDialog>
@@ -224,7 +224,7 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
         <div className={styles['main']}>
           <MainLink href={listedRunAddress({ ...record, invocation })}>Open the retry</MainLink>
         </div>
-        <p>This run has been retried, and goes on only once.</p>
+        <p>This run has been retried, and continues only once.</p>
       </>
     );
   }
@@ -252,7 +252,7 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
     <>
       {record.isDryRun === true && !obstacle && <HeldRun key={record.invocation} run={record} />}
       {record.error?.cancellationPending === true && !obstacle && (
-        <Notice tone="warning">{CANCELLATION_PENDING} A retry would go on with its work.</Notice>
+        <Notice tone="warning">{CANCELLATION_PENDING} A retry would continue with its work.</Notice>
       )}
       {showsActions && (obstacle ? <p>{obstacle}</p> : <Retry page={page} />)}
       {record.status === 'failed' && (record.group !== undefined || record.dismissed === true) && (

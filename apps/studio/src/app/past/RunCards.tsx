@@ -151,8 +151,7 @@ function Writes({
           <Unknown why={unknown.writes} />
           {isOpen(status) && committed.length > 0 && (
             <p>
-              Others see these writes already. Neither an answer nor a later failure takes them
-              back.
+              Others see these writes already. Neither an answer nor a later failure undoes them.
             </p>
           )}
         </Part>
@@ -278,7 +277,7 @@ function Family({
   );
 }
 
-/** It stands in the wide column, where the two requests have room side by side. */
+/** It appears in the wide column, where the two requests have room side by side. */
 export function MismatchCard({ page }: { readonly page: RunPage }) {
   const { mismatch } = page.effects ?? {};
   return (

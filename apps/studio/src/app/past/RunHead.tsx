@@ -261,7 +261,7 @@ function Did({ page, isSlow = false }: Props & { readonly isSlow?: boolean }) {
   return (
     <>
       {hasSubject && `${name.text} `}
-      <Clauses clauses={clauses} hasSubject={hasSubject} goesOn={showsResult} />
+      <Clauses clauses={clauses} hasSubject={hasSubject} continues={showsResult} />
       {showsResult && clauses.length > 0 && <span data-part="verb"> and </span>}
       {showsResult && <Returned run={record} isFirst={!hasSubject && clauses.length === 0} />}
     </>
@@ -340,7 +340,7 @@ function Headline({ page, time }: TimedProps) {
   const running = [...nodes.values()].flatMap((node) =>
     node.status === 'running' ? node.node : [],
   );
-  if (running.length === 0) return `${subject} is under way`;
+  if (running.length === 0) return `${subject} is in progress`;
   return `${lead}${drawn(nodesText(running))} ${running.length === 1 ? 'is' : 'are'} running`;
 }
 
@@ -393,9 +393,9 @@ function Summary({ page }: Props) {
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
       {handled !== undefined && `${handled}. `}
       {idle.length > 0 && `${nodesText([...new Set(idle.map((id) => ownerOf(id)))])} did not run. `}
-      {record.onHold === true && 'It goes on only when the hold has ended. '}
+      {record.onHold === true && 'It continues only when the hold has ended. '}
       {record.heldBy && `${heldSentence(record, record.heldBy, program)} `}
-      {retry && `${retry.error.detail} The run goes on at ${timeText(retry.at, now)}. `}
+      {retry && `${retry.error.detail} The run continues at ${timeText(retry.at, now)}. `}
       {block && !block.hasBadInput && mayChange && record.deleted !== true && (
         <EditBlockLink run={record}>Edit with this input</EditBlockLink>
       )}

@@ -1,4 +1,4 @@
-/** Loads all that a run's page shows, and keeps it current while the run or its family goes on. */
+/** Loads all that a run's page shows, and keeps it current while the run or its family continues. */
 import { getEffects, getInvocation, getProgram, getWaits } from '@stormglass/client';
 import type {
   InvocationEffects,

@@ -11,7 +11,7 @@ import styles from './StartScreen.module.css';
 const FIRST: ReadonlyMap<string, string> = new Map([
   ['composition', 'Two functions and one line. The smallest DAG.'],
   ['order', 'A review, a busy bank, and a way to give the items back.'],
-  ['timeline', 'Two posts at once. Vectors show that neither saw the other.'],
+  ['timeline', 'Two concurrent posts. Vectors show that neither saw the other.'],
 ]);
 
 function ExampleCard({ example, text }: { readonly example: Example; readonly text: string }) {

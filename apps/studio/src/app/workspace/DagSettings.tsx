@@ -27,7 +27,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
   return (
     <ActionDialog title={`Settings of ${dag}`} action="Apply" perform={perform} onClose={onClose}>
       <Field
-        label="Time-out in ms"
+        label="Timeout in ms"
         hint="Empty: 30 s, or what its functions may take"
         inputMode="numeric"
         value={form.timeout}

@@ -71,7 +71,7 @@ const HeldRun = lazyComponent(
 
 const TriedWait = lazyComponent(async () => (await import('./TriedWait.tsx')).TriedWait);
 
-/** The first wait that a dry run has reached. There it times out at once, where a real run would wait. */
+/** The first wait that a dry run has reached. There it times out immediately, where a real run would wait. */
 function useTriedWait(run: RunState) {
   const { nodes } = useDocument();
   if (run.outcome?.isDryRun !== true) return undefined;
@@ -113,7 +113,7 @@ function provenanceOf(run: RunState, isLive: boolean) {
 
 function problemWords(problem: Problem, isRetained: boolean): string {
   if (problem.type !== 'invocation-not-found' || !isRetained) return problem.detail;
-  return 'The server started anew and no longer knows this run; this page kept it.';
+  return 'The server started again and no longer knows this run; this page kept it.';
 }
 
 /** The update of a real run that has succeeded, and has committed all of its writes. */
@@ -169,7 +169,7 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
     durationUs === undefined
       ? runningUs !== undefined && `for ${durationText(runningUs)}`
       : durationText(durationUs),
-    mayLose && 'Two runs at once can lose an update',
+    mayLose && 'Two concurrent runs can lose an update',
     problem && problemWords(problem, records.length > 0),
   ];
   return (

@@ -1,4 +1,4 @@
-/** The answers with which a try can go on past the wait that it has reached. */
+/** The answers with which a try can continue past the wait that it has reached. */
 import { answerFieldOf, answerValuesOf, type DagNode, parseJsonText } from '@stormglass/core';
 import { useLocation } from 'wouter';
 import { showNote } from '../../author/canvas/interaction-store.ts';
@@ -19,7 +19,7 @@ export function TriedWait({ run, node }: { readonly run: RunState; readonly node
   const answer = node.wait?.answer;
   const question = parseJsonText(run.nodes.get(node.id)?.arguments?.['question'] ?? 'null');
   if (request === undefined || answer === undefined || !question.ok) return null;
-  const goOn = async (value: unknown) => {
+  const proceed = async (value: unknown) => {
     const result = { [answerFieldOf(answer)]: value, question: question.value };
     const mockResults = { ...request.mockResults, [node.id]: result };
     const { name } = documentStore.getState();
@@ -31,7 +31,7 @@ export function TriedWait({ run, node }: { readonly run: RunState; readonly node
   return answerValuesOf(answer)
     .slice(0, ANSWERS_MAX)
     .map((value) => (
-      <Button key={String(value)} size="small" onPress={() => void goOn(value)}>
+      <Button key={String(value)} size="small" onPress={() => void proceed(value)}>
         Try with {typeof value === 'string' ? value : value === true ? 'Yes' : 'No'}
       </Button>
     ));

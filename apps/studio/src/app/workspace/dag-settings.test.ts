@@ -19,5 +19,5 @@ test('settings are set, kept and removed, and an untouched form changes nothing'
     ...toDagBody(EMPTY_DOCUMENT),
     consistency: 'causal',
   });
-  expect(configureOf({ ...dagFormOf(set), timeout: '0.5' }, set)).toContain('time-out');
+  expect(configureOf({ ...dagFormOf(set), timeout: '0.5' }, set)).toContain('timeout');
 });

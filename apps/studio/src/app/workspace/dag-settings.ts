@@ -45,7 +45,7 @@ export const dagFormOf = ({
 export function configureOf(form: DagForm, document: DagDocument): Configure | string {
   const timeoutMs = form.timeout.trim() === '' ? null : Number(form.timeout);
   if (!dagBody.shape.timeoutMs.safeParse(timeoutMs ?? undefined).success)
-    return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
+    return 'Give the timeout as a whole number of milliseconds, up to ten minutes.';
   const wrongName = checkRunName(form.runName);
   if (wrongName !== undefined) return wrongName;
   const onFailure = onFailureOf(form);

@@ -16,7 +16,7 @@ const WIDTH_KEY = 'stormglass.library-width';
 const ROOMY_WIDTH = 1_200;
 const BESIDE_WORKBENCH_MIN = 1_000;
 const OWN_WIDTH = { min: 184, usual: 208, max: 400 };
-/** Those of the canvas and the panel. */
+/** The margins of the canvas and the panel. */
 const MARGINS = 32;
 const CANVAS_WIDTH_MIN = 440;
 /** Functions stand side by side, and below this zoom they are hard to read. */

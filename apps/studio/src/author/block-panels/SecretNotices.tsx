@@ -43,7 +43,7 @@ function useKeeping(form: Request) {
       Keep as {name}
     </Button>
   );
-  const effect = `As a secret it goes only to ${host ?? 'this host'}, and stands in no DAG or run.`;
+  const effect = `As a secret it goes only to ${host ?? 'this host'}, and appears in no DAG or run.`;
   return {
     stored,
     host,

@@ -1,4 +1,4 @@
-/** The question that a wait will ask in the example, and the answer with which the example goes on. */
+/** The question that a wait will ask in the example, and the answer with which the example continues. */
 import type { Wait } from '@stormglass/core';
 import { useState } from 'react';
 import type { Card } from '../../base/blocks/drawing.ts';

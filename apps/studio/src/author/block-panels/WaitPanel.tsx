@@ -62,7 +62,7 @@ function Length({
   );
 }
 
-/** Where the run goes after the time-out. It is the line of *Timed out*. */
+/** Where the run goes after the timeout. It is the line of *Timed out*. */
 function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
   const [backend, sketch] = [useBackend(), useSketch()];
   const [line] = lateLinesOf(sketch, card.id);
@@ -72,7 +72,7 @@ function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
   return (
     <LabelledRow label="Then">
       <Select
-        label="After the time-out"
+        label="After the timeout"
         isLabelHidden
         choices={[
           ...(isOpen ? [{ id: OPEN, label: 'Choose what happens' }] : []),
@@ -80,15 +80,15 @@ function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
             id: NO_LINE,
             label:
               wait.answer === undefined
-                ? `it goes on ${isAnswered(card) ? `at ${ANSWERED} ` : ''}with null`
+                ? `it continues ${isAnswered(card) ? `at ${ANSWERED} ` : ''}with null`
                 : 'the run fails',
           },
-          ...others.map(({ id }) => ({ id, label: `it goes on at ${id}` })),
+          ...others.map(({ id }) => ({ id, label: `it continues at ${id}` })),
         ]}
         value={line?.to ?? (isOpen ? OPEN : NO_LINE)}
         onChange={(to) => {
           if (to === OPEN) return;
-          const refusal = edit(backend, `Change the time-out of ${card.id}`, (now) =>
+          const refusal = edit(backend, `Change the timeout of ${card.id}`, (now) =>
             lateCommands(now, card.id, to === NO_LINE ? undefined : to),
           );
           if (refusal !== undefined) showNote(refusal);
@@ -138,7 +138,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
             <LiveField
               label="Asks"
               isLabelHidden
-              placeholder={kind === 'value' ? 'How much was paid?' : 'May this order go on?'}
+              placeholder={kind === 'value' ? 'How much was paid?' : 'May this order continue?'}
               hint={
                 wait.prompt?.includes('{')
                   ? 'This is only text. A field goes into Shows.'

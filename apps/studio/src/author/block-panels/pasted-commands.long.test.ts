@@ -1,6 +1,6 @@
 /**
- * Bash and curl are the judge of a pasted command. Each is sent by them, and by the block that the form makes
- * of it, to a service that records both. What differs must have its note.
+ * Bash and curl are the reference for a pasted command. Each is sent by them, and by the block that the form
+ * makes of it, to a service that records both. What differs must have its note.
  */
 import { invokeFunction, putOutboundHosts, putSecret, unwrap } from '@stormglass/client';
 import { execFile, spawnSync } from 'node:child_process';
@@ -84,7 +84,7 @@ async function expectAlike(pasted: string, inBash: string, expected: Differences
 
 const { raw } = String;
 const JSON_TYPE = "-H 'Content-Type: application/json'";
-const ANEW = { body: /written anew/u };
+const REWRITTEN = { body: /rewritten/u };
 
 const IN_BASH: readonly (readonly [string, Differences?])[] = [
   ['curl HOST'],
@@ -116,7 +116,7 @@ const IN_BASH: readonly (readonly [string, Differences?])[] = [
   // Postman
   [
     `curl --location 'http://HOST/a' \\\n--header 'Content-Type: application/json' \\\n--data '{\n    "name": "O'\\''Neil",\n    "tags": [1, {"a": null}]\n}'`,
-    ANEW,
+    REWRITTEN,
   ],
   [`curl --location HOST --form 'subject="Hello; \\"you\\""' --form 'to="ann"'`],
   [

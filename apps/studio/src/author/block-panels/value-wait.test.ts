@@ -13,7 +13,7 @@ import { APPROVAL } from '../library/blocks.ts';
 import { lateCommands, waitCommands, withKind } from './wait-edits.ts';
 
 const AMOUNT = { $field: 'paid.amount' };
-const LATE = 'Timed out goes on at Answered with null';
+const LATE = 'Timed out continues at Answered with null';
 
 const pillsOf = ({ sketch }: Drawer) =>
   sketch.card('paid')?.outcomes.map((outcome) => `${outcome.label} ${endText(outcome)}`.trim());
@@ -88,12 +88,12 @@ test('the line of Timed out also fixes a chip that was there before it', async (
   expect(drawer.faults).toEqual([]);
 });
 
-test('an example that times out goes on with null, or else by the line of Timed out alone', async () => {
+test('an example that times out continues with null, or else by the line of Timed out alone', async () => {
   const drawer = shop();
   const play = (result: unknown) =>
     drawer.play({}, { known: (card) => (card === 'paid' ? { result } : undefined) });
   const words = async (result: unknown) => exampleWordsOf(drawer.sketch, await play(result)).rest;
-  expect(await words(TIMED_OUT)).toBe('waits in vain, goes on with null and puts `shipped`.');
+  expect(await words(TIMED_OUT)).toBe('waits in vain, continues with null and puts `shipped`.');
   remind(drawer);
   drawer.change('ship', { block: 'put', key: 'shipped', value: AMOUNT });
   expect(await words({ amount: 5 })).toBe('waits at paid and puts `shipped`.');

@@ -39,7 +39,7 @@ test('what followed a time follows only Yes once the wait asks', () => {
   expect(linesAfter(wait, [undefined], withKind(wait, 'approval'))).toEqual({ to0: 'result.ok' });
 });
 
-test('a wait for a time goes on where Yes did, and has no other line', () => {
+test('a wait for a time continues where Yes did, and has no other line', () => {
   const wait = { answer: 'yes-no' } as const;
   expect(linesAfter(wait, ['result.ok', '!result.ok', 'timeout'], withKind(wait, 'time'))).toEqual({
     to0: 'always',

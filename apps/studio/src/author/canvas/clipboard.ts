@@ -128,7 +128,7 @@ function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
   );
 }
 
-/** Among blocks, copied cards would otherwise run at once, and on values of the caller. */
+/** Among blocks, copied cards would otherwise run immediately, and on values of the caller. */
 function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
   const { document, drawing, callees } = sketch;
   const cards = drawing.cards.filter(({ id }) => ids.includes(id));

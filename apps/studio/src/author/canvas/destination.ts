@@ -1,7 +1,7 @@
 /** The connection of a new card, where the user has not said all of it. Pure. */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
-import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
+import { ANSWERED, continues } from '../../base/blocks/outcomes.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
 import type { FormBlock } from '../../base/document/forms.ts';
 import type { LinkSource } from '../../base/document/lines.ts';
@@ -78,7 +78,7 @@ function nearestEnd(scene: Scene, place: NodePlace): { id: NodeId; outcome: stri
     (card?.isReached === true ? (geometry?.exits ?? []) : [])
       .filter(
         ({ hasLine, outcome }, at) =>
-          !hasLine && (at === 0 || outcome.end === 'ends' || goesOn(outcome)),
+          !hasLine && (at === 0 || outcome.end === 'ends' || continues(outcome)),
       )
       .map((exit) => ({ id, outcome: exit.outcome.id, x: x + exit.x, y: y + exit.y })),
   );

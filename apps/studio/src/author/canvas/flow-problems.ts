@@ -14,7 +14,7 @@ import { type Paths, pathsOf } from '../paths/paths.ts';
 import type { Rollbacks } from '../triggers/rollbacks.ts';
 
 export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
-  /** Those of `findProblems` that nobody has dismissed. */
+  /** The warnings of `findProblems` that nobody has dismissed. */
   readonly warnings: readonly Problem[];
   readonly nodes: ReadonlyMap<NodeId, string>;
   readonly edges: ReadonlyMap<EdgeKey, string>;

@@ -2,7 +2,7 @@
 import { type DagEdge, isTimeoutEdge, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { START } from '../../base/blocks/drawing.ts';
-import { goesOn, type Outcome } from '../../base/blocks/outcomes.ts';
+import { continues, type Outcome } from '../../base/blocks/outcomes.ts';
 import type { Command } from '../../base/document/command.ts';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
 import type { LinkSource, LinkTarget } from '../../base/document/lines.ts';
@@ -52,7 +52,7 @@ export function drawLink(
     );
 }
 
-/** `undefined` also if an undo has taken the outcome away. */
+/** It is also `undefined` if an undo has taken the outcome away. */
 export function selectedOutcome(backend: Backend): Outcome | undefined {
   const { selectedNode, output } = selectionStore.getState();
   return getSketch(backend)
@@ -64,10 +64,10 @@ export function acceptOutcome(card: NodeId, outcome: Outcome): void {
   const { label, end } = outcome;
   const outcomeText = end === 'ignored' ? 'is ignored' : 'ends here';
   performGesture(
-    `Let ${card} ${goesOn(outcome) ? 'go on' : 'end'} at ${label}`,
+    `Let ${card} ${continues(outcome) ? 'continue' : 'end'} at ${label}`,
     ...acceptCommands(card, outcome),
   );
-  announce(`${label} of ${card} ${goesOn(outcome) ? `${end} with null` : outcomeText}.`);
+  announce(`${label} of ${card} ${continues(outcome) ? `${end} with null` : outcomeText}.`);
 }
 
 /** An outcome that its card always has loses only its lines. */

@@ -38,7 +38,7 @@ test('a burst of presses is one gesture, a later press is another', () => {
   expect([placeOf('a'), undoLabel()]).toStrictEqual([{ x: 0, y: 0 }, 'Add a']);
 });
 
-test('a press after undo does not take back what came before', () => {
+test('a press after undo does not revert what came before', () => {
   nudge(backend, 1, 0);
   undoGesture();
   nudge(backend, 0, 1);

@@ -53,7 +53,7 @@ export interface SceneInput {
 }
 
 export interface Placed extends Rect {
-  /** That of its card, or `START`. */
+  /** The id of its card, or `START`. */
   readonly id: string;
   /** Both are absent for the start. */
   readonly card: Card | undefined;

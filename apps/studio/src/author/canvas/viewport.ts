@@ -70,7 +70,7 @@ export function fittedViewport(
   const free = { x: room.width - width * zoom, y: room.height - height * zoom };
   const above =
     scene.isStacked && (only?.size ?? 0) === 0 ? Math.min(free.y / 2, MARGIN.top) : free.y / 2;
-  // At `zoomMin` the cards may go on below the room, and then stand to the left of the controls.
+  // At `zoomMin` the cards may continue below the room, and then stand to the left of the controls.
   const left = free.y < -1 ? Math.min(free.x / 2, free.x - CONTROLS_WIDTH) : free.x / 2;
   return {
     x: Math.round(MARGIN.x + Math.max(0, left) - x * zoom),

@@ -194,7 +194,7 @@ export function insertCommands(sketch: Sketch, id: NodeId, key: string, port?: s
   const [card, end] = [sketch.card(id), sketch.card(line?.to)];
   if (line === undefined || card === undefined || end === undefined)
     return 'That line is no longer there.';
-  if (card.outcomes.length === 0) return 'A Respond has no way out, so it cannot stand in a line.';
+  if (card.outcomes.length === 0) return 'A Respond has no way out, so it cannot be in a line.';
   // Only code takes the value's place. Behind a block or a wait, the value still comes from its source.
   const passesOn = line.port !== undefined && (card.kind === 'function' || card.kind === 'dag');
   const kept = line.edges

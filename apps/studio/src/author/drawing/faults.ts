@@ -5,7 +5,7 @@
 import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
-import { goesOn, type Outcome } from '../../base/blocks/outcomes.ts';
+import { continues, type Outcome } from '../../base/blocks/outcomes.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import {
@@ -260,9 +260,9 @@ function rivalOf({ drawing, possible }: Sketch, card: Card): Card | undefined {
 }
 
 function adviceAt(end: Outcome['end']): string {
-  if (goesOn({ end })) return `Add a block there, or click it if the run ${end} with null.`;
+  if (continues({ end })) return `Add a block there, or click it if the run ${end} with null.`;
   return end === 'ignored'
-    ? 'If an item fails, the others go on. Add a block there, or click it to ignore that.'
+    ? 'If an item fails, the others continue. Add a block there, or click it to ignore that.'
     : 'Add a block there, or click it if the run ends there.';
 }
 

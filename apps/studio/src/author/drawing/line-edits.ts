@@ -34,7 +34,7 @@ export const setLoose = (node: NodeId, isLoose: boolean): Command => ({
 
 /**
  * Makes *Timed out* of a wait for a value amber, if it has no line. A run that nobody answers would
- * otherwise go on as if somebody had.
+ * otherwise continue as if somebody had.
  */
 export const askLateCommands = (document: WithOutputs, node: NodeId): Command[] =>
   waitsForValue(nodeIn(document, node)) &&
@@ -109,8 +109,8 @@ function emptiedPortCommands(before: Sketch, { document }: Sketch): Command[] {
 
 /**
  * The commands of an edit that takes the `lost` lines away, with what follows from that. A card that has
- * lost its last line is grey, since it would otherwise run at once. Only in a DAG of functions, the end of
- * a plain line hangs on the start again.
+ * lost its last line is grey, since it would otherwise run immediately. Only in a DAG of functions, the end
+ * of a plain line hangs on the start again.
  */
 export function cutCommands(
   sketch: Sketch,

@@ -60,7 +60,7 @@ export class Sketch {
     return this.#analyse().possible;
   }
 
-  /** Whether it is a wait that goes on with `null` when it times out. */
+  /** Whether it is a wait that continues with `null` when it times out. */
   mayGiveNull(id: NodeId | undefined): boolean {
     const { wait, each } = this.card(id)?.node ?? {};
     const isCaught = this.document.edges.some(

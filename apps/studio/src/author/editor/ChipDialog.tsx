@@ -1,5 +1,5 @@
 /**
- * The dialogs behind a function's chips. A change is saved at once, as a version with the saved code.
+ * The dialogs behind a function's chips. A change is saved immediately, as a version with the saved code.
  * That of a new function stays in its draft.
  */
 import { ifUnchanged, putFunction } from '@stormglass/client';
@@ -80,7 +80,7 @@ function PublishingDialog({
       <p>
         {saved.version === 0
           ? 'The function is new, so this is part of its draft.'
-          : 'Save publishes this at once, for every caller. A draft of the code stays a draft.'}
+          : 'Save publishes this immediately, for every caller. A draft of the code stays a draft.'}
       </p>
     </ActionDialog>
   );
@@ -214,7 +214,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
     >
       <div className={dialog['pair']}>
         <Field
-          label="Time-out in ms"
+          label="Timeout in ms"
           inputMode="numeric"
           autoFocus
           value={form.timeout}

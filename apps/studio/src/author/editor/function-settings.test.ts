@@ -33,7 +33,7 @@ test('the form keeps, removes and refuses settings', () => {
     memoryMb: 16,
     needs: [],
   });
-  expect(settingsOf({ ...form, timeout: 'long' })).toContain('time-out');
+  expect(settingsOf({ ...form, timeout: 'long' })).toContain('timeout');
   expect(settingsOf({ ...form, limits: [{ ...form.limits[1], perMs: '' }] })).toContain('period');
   expect(settingsOf({ ...form, memory: '4' })).toContain('memory');
   expect(settingsOf({ ...form, runName: 'order.' })).toContain('order.id');

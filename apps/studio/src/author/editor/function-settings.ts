@@ -66,7 +66,7 @@ export function settingsOf(
 ): Settings | string {
   const [timeoutMs, memoryMb] = [numberOf(form.timeout), numberOf(form.memory)];
   if (!functionBody.shape.timeoutMs.safeParse(timeoutMs).success)
-    return 'Give the time-out as a whole number of milliseconds, up to five minutes.';
+    return 'Give the timeout as a whole number of milliseconds, up to five minutes.';
   const memoryMbMax = language === 'python' ? PYTHON_MEMORY_MB_MAX : JAVASCRIPT_MEMORY_MB_MAX;
   if (!functionBody.shape.memoryMb.safeParse(memoryMb).success || (memoryMb ?? 0) > memoryMbMax)
     return `Give the memory as a whole number of MB, from 8 to ${memoryMbMax.toLocaleString('en')}.`;

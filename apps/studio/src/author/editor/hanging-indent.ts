@@ -1,5 +1,5 @@
 /**
- * A wrapped line goes on under its own beginning, one step further in, not at the left edge.
+ * A wrapped line continues under its own beginning, one step further in, not at the left edge.
  */
 import { countColumn, RangeSetBuilder } from '@codemirror/state';
 import {

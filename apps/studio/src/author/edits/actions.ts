@@ -51,7 +51,7 @@ export type Refusal = string | undefined;
 
 let typing: { readonly key: string; readonly gesture: Gesture | undefined } | undefined;
 
-/** The gesture that undo would take back, unless there is one to redo. */
+/** The gesture that undo would revert, unless there is one to redo. */
 function lastGesture(): Gesture | undefined {
   const { gestures, done } = documentStore.getState().history;
   return done === gestures.length ? gestures.at(-1) : undefined;
@@ -194,7 +194,7 @@ export function addCard(
 /** By card, the newest form that waits for a function. The panel shows it, so the next edit builds on it. */
 export const waitingForms = createStore<ReadonlyMap<NodeId, Form>>(() => new Map());
 
-/** Takes effect at once, unless the edit needs a function that the DAG does not have yet. */
+/** Takes effect immediately, unless the edit needs a function that the DAG does not have yet. */
 export function changeForm(
   backend: Backend,
   id: NodeId,
@@ -203,7 +203,7 @@ export function changeForm(
 ): Promise<Refusal> {
   const sketch = getSketch(backend);
   const key = mergeKey && `${id} ${mergeKey}`;
-  // A merged edit is made anew from the document before it, where the block may still be the released one.
+  // A merged edit is made again from the document before it, where the block may still be the released one.
   const { documents, done } = documentStore.getState().history;
   const isMerged = typing !== undefined && typing.key === key;
   const sketches = isMerged ? [sketch, getSketch(backend, documents[done - 1])] : [sketch];

@@ -74,7 +74,7 @@ test('no chip, in a form or in a port, changes which nodes run', () =>
     { numRuns: 40 },
   ));
 
-test('nor after deleting and pasting, which may take its source away', () =>
+test('no chip changes which nodes run after deleting and pasting, which may remove its source', () =>
   fc.assert(
     fc.asyncProperty(choices, async (draws) => {
       const [{ drawer: bare }, drawn] = [drawLines(draws, true), drawLines(draws, true)];

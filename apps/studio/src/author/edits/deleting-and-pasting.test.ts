@@ -243,7 +243,7 @@ test('a DAG that is pasted onto an empty canvas keeps its settings', () => {
   expect(bodyOf(drawer)).toMatchObject(settings);
 });
 
-test('a pasted block has the headers of the request, also after a cut', () => {
+test('a pasted block has the headers of the request, even after a cut', () => {
   const drawer = drawn(['keep', put()]);
   drawer.change('keep', put(field('request-parts.headers.x-event')));
   const copy = drawer.copy('keep');
@@ -294,7 +294,7 @@ describe('among blocks, a port does not open to the caller unmarked', () => {
     expect(drawer.faults).toEqual([]);
   });
 
-  test('but among functions it is a field of the start', () => {
+  test('among functions, a port that loses its source becomes a field of the start', () => {
     const drawer = new Drawer({
       nodes: ['a', 'b'].map((id) => ({ id, function: 'needs' })),
       edges: [{ from: 'a', to: 'b', parameter: 'x' }],

@@ -222,7 +222,7 @@ describe('For each', () => {
     expect([drawer.lines, drawer.faults]).toEqual([['@start > sum'], ['sum chip']]);
   });
 
-  test('goes on after a failed item once it sends, and takes turns once it reads', () => {
+  test('continues after a failed item once it sends, and takes turns once it reads', () => {
     const drawer = drawn(['all', each], ['keep', put(), box]);
     expect(drawer.sketch.card('all').node).not.toHaveProperty('continueOnError');
     drawer.add('mail', post(), box);
@@ -537,7 +537,7 @@ test('a Respond begins with 500 after a failure, and an Add never with a whole r
   ]);
 });
 
-test('a field of a wait for a value asks for an or else, unless its time-out goes another way', async () => {
+test('a field of a wait for a value asks for an or else, unless its timeout goes another way', async () => {
   const drawer = drawn(
     ['paid', { wait: { prompt: 'Paid?' } }],
     ['it', put(field('paid.amount')), 'paid'],

@@ -120,7 +120,7 @@ test('a pasted box remembers its items under a prefix of its own', () => {
   ]);
 });
 
-test('a box keeps its prefix while Only new items is off, also when renamed, but a copy does not', () => {
+test('a box keeps its prefix while Only new items is off, even when renamed, but a copy does not', () => {
   const drawer = boxWith(ONLY_NEW, POST);
   drawer.change('all', withoutOnlyNew(drawer.sketch.card('all').form));
   drawer.edit(renameCommands(drawer.sketch, 'all', 'first'));

@@ -317,7 +317,7 @@ test('a For each filters, plays its row for each item, and counts two items of o
   ).toEqual([2, 5, URL]);
 });
 
-test('the headline tells of items that fail although the others go on, by the name of the chip', async () => {
+test('the headline tells of items that fail although the others continue, by the name of the chip', async () => {
   const [drawer, box] = [new Drawer(), { kind: 'box', box: 'all' }];
   drawer.add('all', { block: 'each', list: field('list'), match: 'all', conditions: [] });
   drawer.add('read', { block: 'get', key: 'posted' }, box);
@@ -332,7 +332,7 @@ test('the headline tells of a key that is read and then put, unless the level pr
   const drawer = new Drawer();
   drawer.add('read', { block: 'get', key: 'hits' });
   drawer.add('keep', { block: 'put', key: 'hits', value: 1 }, 'read');
-  expect(await sentence(drawer, {})).toContain('two runs at once can lose an update');
+  expect(await sentence(drawer, {})).toContain('two concurrent runs can lose an update');
   drawer.edit([{ type: 'configure', consistency: 'serializable' }]);
   expect(await sentence(drawer, {})).toBe('This example puts `hits`.');
 });

@@ -50,7 +50,7 @@ test.each([
   );
 });
 
-test('an item that the filter cannot test fails alone, if the others go on', async () => {
+test('an item that the filter cannot test fails alone, if the others continue', async () => {
   const list = [{ left: 2 }, {}, { left: 'many' }, { left: 9 }];
   const conditions = [{ left: { $item: 'left' }, test: '<', right: 5 }];
   const [drawer, strict] = [boxWith(list, ['buy', POST]), boxWith(list)];

@@ -109,7 +109,7 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         response.headers.get('x-invocation-id') ?? JSON.parse(text).invocation,
       );
 
-      // The headline also names an item that fails while the others go on.
+      // The headline also names an item that fails while the others continue.
       const { lead, failing: named } = exampleWordsOf(drawer.sketch, preview);
       const failing = lead.includes('would fail') ? undefined : named;
       expect(run.status, JSON.stringify(run.error)).toBe(

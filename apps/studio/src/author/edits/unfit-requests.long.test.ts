@@ -80,7 +80,7 @@ test.each([
   expect(await called(cards, body)).toEqual({ status: 400, detail, toDo: 0 });
 });
 
-test('a run that has sent something by then needs a person too', async () => {
+test('a run that has sent something by then needs attention too', async () => {
   expect(await called([send('POST'), PUT], { id: null })).toMatchObject({ status: 400, toDo: 0 });
   expect(await called([send('POST'), PUT], { id: [1] })).toEqual({
     status: 400,

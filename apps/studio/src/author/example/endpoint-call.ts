@@ -8,7 +8,7 @@ const OWN_HEADERS =
 
 const word = (text: string): string => (/^[\w:/.%-]+$/u.test(text) ? text : quoted(text));
 
-/** With blanks, at which a narrow box can break the line. */
+/** With spaces, at which a narrow box can break the line. */
 const spaced = (value: unknown): string =>
   JSON.stringify(value, undefined, 1).replaceAll(/(,?)\n */gu, (_, comma: string) => comma && ', ');
 

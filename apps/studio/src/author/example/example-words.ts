@@ -2,7 +2,7 @@
 import { isTimeoutEdge } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
-import { ANSWERED, goesOn } from '../../base/blocks/outcomes.ts';
+import { ANSWERED, continues } from '../../base/blocks/outcomes.ts';
 import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { lostUpdateWarnings } from '../problems/lost-updates.ts';
@@ -82,7 +82,7 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
     if (card.node.wait?.timeoutMs === 0) return [];
     const taken = card.outcomes.filter(({ id }) => played.taken.has(id));
     if (taken.some(({ output }) => isTimeoutEdge(output)))
-      return ['waits in vain', ...(taken.some(goesOn) ? ['goes on with null'] : [])];
+      return ['waits in vain', ...(taken.some(continues) ? ['continues with null'] : [])];
     const answer = taken.find(({ label }) => !['', 'Done', ANSWERED].includes(label));
     return [answer === undefined ? `waits at ${card.id}` : `waits for ${answer.label}`];
   }
@@ -195,7 +195,7 @@ export function exampleWordsOf(
       sketch,
       running.flatMap(({ operations }) => operations),
     )
-      ? ' Unless the level is Serializable, two runs at once can lose an update.'
+      ? ' Unless the level is Serializable, two concurrent runs can lose an update.'
       : '';
   const none =
     open === undefined

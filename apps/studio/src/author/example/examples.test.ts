@@ -6,7 +6,7 @@ const texts = (x: string) => new Map([['a-x', x]]);
 const savedOf = (dag: string) =>
   [...formOf(dag).saved].map(([name, one]) => `${name}: ${one.get('a-x')}`);
 
-test('typing changes only the current example, also while another is equal to it', () => {
+test('typing changes only the current example, even while another is equal to it', () => {
   editExample('typed', texts('1'));
   expect(savedOf('typed')).toEqual([]);
   addExample('typed');

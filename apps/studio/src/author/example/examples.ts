@@ -21,7 +21,7 @@ import { areSame, savedNameOf, withoutEmpty } from './saved-name.ts';
 /** Why the last run did not start, by field. */
 export const inputErrorsStore = createStore<FieldErrors>(() => new Map());
 
-/** A try that lacks its input must go on as a try, when Enter says that the input is there. */
+/** A try that lacks its input must continue as a try, when Enter says that the input is there. */
 export const lastWay: { current: 'run' | 'try' } = { current: 'run' };
 
 const listeners = new Set<() => void>();

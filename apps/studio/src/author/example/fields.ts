@@ -86,7 +86,7 @@ export function valueOfChip(sketch: Sketch, preview: Preview, chip: Chip, card?:
   return memberAt(wholeOf(sketch, preview, origin, sketch.card(card)?.box ?? card), origin.names);
 }
 
-/** The part of the request that has the chip's field, also if the example lacks that field. */
+/** The part of the request that has the chip's field, even if the example lacks that field. */
 function partOfRequest({ drawing }: Sketch, { inPath, fieldsFrom }: Preview, chip: Chip) {
   if (!isFieldChip(chip)) return undefined;
   const {

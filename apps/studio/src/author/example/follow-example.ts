@@ -1,4 +1,4 @@
-/** Plays the example anew after each edit, and loads the keys that it reads. */
+/** Plays the example again after each edit, and loads the keys that it reads. */
 import { queryKeys } from '@stormglass/client';
 import { type CapsuleKind, KEY_PAGE_SIZE_MAX, parseJsonText } from '@stormglass/core';
 import { findKey } from '../../base/backend/find-key.ts';

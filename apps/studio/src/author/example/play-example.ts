@@ -144,7 +144,7 @@ class Play {
     const edges = this.#from.get(node) ?? [];
     const within = (own: Way): Way => (way === 'runs' || own === 'skipped' ? own : way);
     for (const [edge, own] of waysOut(edges, played)) this.#ways.set(edge, within(own));
-    // An outcome without a line is taken too, but only one with a line catches a failure or a time-out.
+    // An outcome without a line is taken too, but only one with a line catches a failure or a timeout.
     const probes = new Map(
       card?.outcomes.map(({ id, output, end }) => [
         { from: node, to: '', ...output },
@@ -209,7 +209,7 @@ class Play {
 
   #wholeOf(edge: DagEdge): unknown {
     const { result, error, isTimedOut } = this.#ends.get(edge.from) ?? { result: UNKNOWN };
-    // A run that comes this way has an answer, and not the time-out's `null`.
+    // A run that comes this way has an answer, and not the timeout's `null`.
     if (isTimedOut === true && result === null && this.#ways.get(edge) === 'skipped')
       return UNKNOWN;
     if (!isErrorEdge(edge)) return error ? UNKNOWN : result;

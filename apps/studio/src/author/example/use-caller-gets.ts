@@ -21,7 +21,7 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   const on = (way: 'runs' | 'maybe') =>
     cards.filter(({ id }) => preview.cards.get(id)?.way === way);
   const [runs, maybe] = [on('runs'), on('maybe')];
-  if (http?.async === true) return { status: 202, reason: ' at once' };
+  if (http?.async === true) return { status: 202, reason: ' immediately' };
   if (preview.cards.get(START)?.error !== undefined)
     return { status: 400, reason: ', since this example lacks a field' };
   const stop = runs.find(

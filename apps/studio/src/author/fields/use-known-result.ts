@@ -56,7 +56,9 @@ function useResultText(): (run: RunState, node: NodeId) => string | undefined {
   return textOf;
 }
 
-/** The node's mock, or else its last result, in the shown run or alone. `undefined` also if that is cut. */
+/**
+ * The node's mock, or else its last result, in the shown run or alone. It is also `undefined` if that is cut.
+ */
 function useKnownResult(node: NodeId | undefined): KnownResult | undefined {
   const textOf = useResultText();
   const text = useRun((run) => (node === undefined ? undefined : textOf(run, node)));

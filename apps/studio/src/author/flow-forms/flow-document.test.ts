@@ -183,7 +183,7 @@ describe('recent runs', () => {
 });
 
 test('a wait is added, changed and pasted, and its undo history is stored', () => {
-  const wait = { timeoutMs: 0, prompt: 'Go on?' };
+  const wait = { timeoutMs: 0, prompt: 'Continue?' };
   const commands: Command[] = [
     { type: 'add-node', id: 'w', wait: {}, place: { x: 0, y: 0 } },
     { type: 'set-options', id: 'w', options: {}, wait },

@@ -58,7 +58,7 @@ function exitRefusal(inner: DagDocument, exits: readonly DagEdge[]): string | un
   if (exit === undefined) return undefined;
   const special = exits.find((edge) => ['error', 'timeout'].includes(outputKindOf(edge)));
   if (special !== undefined)
-    return `Only a result can leave a sub-DAG, and ${special.to} handles an error or a time-out of ${special.from}. Select ${special.to} too.`;
+    return `Only a result can leave a sub-DAG, and ${special.to} handles an error or a timeout of ${special.from}. Select ${special.to} too.`;
   const last = sinksOf(inner);
   const early = exits.find(({ from }) => !last.includes(from));
   if (early !== undefined)
@@ -194,7 +194,7 @@ export function groupCommands(
   // The last node's outputs go with it, so its `else` is written out where a condition has no edge.
   const saved = edgesToSave(document);
   const edges = document.edges.map((edge, at) => (ids.has(edge.from) ? (saved[at] ?? edge) : edge));
-  // All edges are drawn anew, so that they keep their order: in a join the first counts.
+  // All edges are drawn again, so that they keep their order: in a join the first counts.
   return [
     { type: 'remove', nodes: [...ids], edges: document.edges.map(edgeKey) },
     { type: 'add-node', ...node, place },

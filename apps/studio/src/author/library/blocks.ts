@@ -71,7 +71,7 @@ const ENTRIES: readonly BlockEntry[] = [
 
 /** The wait that the library adds. */
 export const APPROVAL = {
-  wait: { answer: 'yes-no' as const, timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this go on?' },
+  wait: { answer: 'yes-no' as const, timeoutMs: 3 * 24 * 3_600_000, prompt: 'May this continue?' },
 };
 
 export const isTrigger = (id: BlockId | undefined): id is 'http' | 'schedule' =>

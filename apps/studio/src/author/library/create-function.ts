@@ -54,7 +54,7 @@ export const createFunction = async (
 
 /**
  * Gives a draft another language, and that language's starting text if it still has its own.
- * The server is asked at once, since it may have no Python.
+ * The server is asked immediately, since it may have no Python.
  */
 export async function switchLanguage(
   backend: Backend,

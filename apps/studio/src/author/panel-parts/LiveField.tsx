@@ -1,4 +1,6 @@
-/** A field of the panel. Each text that is valid applies at once; any other stays here, with its reason. */
+/**
+ * A field of the panel. Each text that is valid applies immediately; any other stays here, with its reason.
+ */
 import { useId, useState } from 'react';
 import { endTyping } from '../../base/document/typed-gesture.ts';
 import { Field } from '../../base/ui/Field.tsx';
@@ -15,7 +17,7 @@ interface LiveFieldProps {
   readonly rows?: number;
   /** Is not asked about an empty text, which stands for the default. */
   readonly check?: (text: string) => ExpressionProblem | string | undefined;
-  /** Gets the text without the blanks around it. */
+  /** Gets the text without the whitespace around it. */
   readonly onChange: (text: string | undefined) => void;
   readonly 'data-testid'?: string;
 }

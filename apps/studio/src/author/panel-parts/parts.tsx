@@ -81,7 +81,7 @@ export function Section({ title, note, action, row, children }: SectionProps) {
 
 interface LabelledRowProps {
   readonly label: ReactNode;
-  /** The label is a name from the code or the data, and stands in a grey box. */
+  /** The label is a name from the code or the data, and appears in a grey box. */
   readonly isName?: boolean;
   /** `openPanel` leads here under this name. */
   readonly row?: string | undefined;

@@ -93,10 +93,10 @@ function Tries({ node }: NodeProps) {
 
 const ENDS = [
   { id: 'fails', label: 'The run fails' },
-  { id: 'goes-on', label: 'Go on from Failed' },
+  { id: 'goes-on', label: 'Continue from Failed' },
 ] as const;
 
-/** A card that came after Failed alone is grey without it, and does not run at once. */
+/** A card that came after Failed alone is grey without it, and does not run immediately. */
 function setFailedOutcome(backend: Backend, { id, outcomes }: Card, isOn: boolean): void {
   edit(backend, `Change what follows a failure of ${id}`, (sketch) => {
     if (isOn) return [{ type: 'set-output', node: id, after: FAILED }];
@@ -122,7 +122,7 @@ export function FailsRow(props: RowProps) {
     failed === undefined
       ? 'the run fails'
       : failed.end === undefined
-        ? 'it goes on from Failed'
+        ? 'it continues from Failed'
         : 'Failed, which needs a line';
   const words = node.retry ? `${node.retry.maxRetries + 1} tries, then ${end}` : end;
   // The outcomes of a box are those of all its items.

@@ -1,4 +1,4 @@
-/** A node's outcomes with their expressions: when each goes on, where to, and what it carries. */
+/** A node's outcomes with their expressions: when each continues, where to, and what it carries. */
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { ChevronRight, Plus, X } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
@@ -47,7 +47,7 @@ const KINDS: readonly { id: OutputKind; label: string; meaning: string }[] = [
   {
     id: 'timeout',
     label: 'Timed out',
-    meaning: 'if nobody answers in time. No other goes on then',
+    meaning: 'if nobody answers in time. No other continues then',
   },
   { id: 'always', label: 'Always', meaning: 'whenever it succeeds' },
 ];
@@ -199,13 +199,13 @@ function OutcomeForm({ node, output }: OutcomeProps) {
   return (
     <div className={styles['outcome']} data-testid="output-form">
       <Segments
-        label="Goes on"
+        label="Continues"
         choices={KINDS.filter(({ id }) => id !== 'timeout' || isWait)}
         value={kind}
         onChange={choose}
       />
       <Hint>
-        It goes on after {node}, {KINDS.find(({ id }) => id === kind)?.meaning}.
+        It continues after {node}, {KINDS.find(({ id }) => id === kind)?.meaning}.
       </Hint>
       {(kind === 'when' || kind === 'error') && (
         <Expression node={node} output={output} field="when" kind={kind} />

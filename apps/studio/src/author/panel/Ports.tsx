@@ -161,8 +161,8 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
   const visit = useRef({ key: '', isSearching: false });
   function change(value: FormValue, isTyped: boolean): string | undefined {
     const { key, isSearching } = visit.current;
-    const goesOn = key !== '' && (isTyped || isSearching);
-    const mergeKey = goesOn ? key : `${id} ${port} ${performance.now()}`;
+    const continues = key !== '' && (isTyped || isSearching);
+    const mergeKey = continues ? key : `${id} ${port} ${performance.now()}`;
     visit.current = {
       key: isTyped ? mergeKey : '',
       isSearching: JSON.stringify(value).lastIndexOf('{') > 0,

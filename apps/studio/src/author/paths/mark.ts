@@ -50,7 +50,7 @@ export interface Mark extends Intent {
   readonly behind?: readonly NodeId[];
   /** The line that would fix it. */
   readonly missing?: DagEdge | undefined;
-  /** That of the response which drops the puts. */
+  /** The status of the response which drops the puts. */
   readonly status?: number;
   /** The server refuses such a DAG, so it cannot be intended. */
   readonly isRefused?: boolean;

@@ -90,7 +90,7 @@ export class PathAnalysis {
     return this.formulas.all(formulas) !== NEVER;
   }
 
-  /** The runs that take no line of an error, a No or a time-out. */
+  /** The runs that take no line of an error, a No or a timeout. */
   get smooth(): Formula {
     const isRough = (edge: DagEdge): boolean =>
       isErrorEdge(edge) || ['no', 'timeout'].includes(this.waitOutcomeOf(edge)?.kind ?? '');

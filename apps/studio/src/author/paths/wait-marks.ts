@@ -99,7 +99,7 @@ function readsAnswer(paths: PathAnalysis, edge: DagEdge): boolean {
   );
 }
 
-/** The nodes that go on where the wait is passed by, and those that get what it is asked about. */
+/** The nodes that continue where the wait is passed by, and those that get what it is asked about. */
 function likelyFollowersOf(paths: PathAnalysis, wait: NodeId): NodeId[] {
   const { possible, document } = paths;
   const asked = new Set(

@@ -1,5 +1,5 @@
 /**
- * The reasons why the *Run* of a draft asks first: it changes real keys in a way that is hard to take back.
+ * The reasons why the *Run* of a draft asks first: it changes real keys in a way that is hard to undo.
  * Pure.
  */
 import type { DagDocument } from '../../base/document/document.ts';

@@ -40,7 +40,7 @@ export function lostUpdateWarnings(sketch: Sketch): CardFinding[] {
       kind: 'lost-update',
       card: put.id,
       headline: [
-        'Two runs at once can lose an update.',
+        'Two concurrent runs can lose an update.',
         `Both may read the key before ${put.id} has put it.`,
       ],
     },

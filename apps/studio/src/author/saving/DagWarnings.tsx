@@ -22,7 +22,7 @@ interface DagWarningsProps {
   readonly changes: readonly { readonly kind: string; readonly name: string }[];
   /** Closes the dialog, so that the canvas can show a mark. */
   readonly onLeave: () => void;
-  /** Makes the dialog ask anew, about the changed draft. */
+  /** Makes the dialog ask again, about the changed draft. */
   readonly onEdited: () => void;
 }
 

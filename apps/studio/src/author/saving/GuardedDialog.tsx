@@ -36,7 +36,7 @@ export function GuardedDialog<T extends NonNullable<Seen>>(props: GuardedDialogP
     setConflicts(conflicts + 1);
     setExpected(isBusy ? ANY_VERSION : current);
     setTheirs(current && { title: 'On the server now', text: textOf(current) });
-    if (isBusy) return 'It keeps changing. If you go on, whatever it holds by then is lost.';
+    if (isBusy) return 'It keeps changing. If you continue, whatever it holds by then is lost.';
     return `Somebody else ${current === undefined ? 'deleted' : 'changed'} it while you were ${dialog.variant === 'danger' ? 'deciding' : 'editing'}. Nothing was overwritten.`;
   }
 

@@ -167,7 +167,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           />
         )}
         <Rows
-          title="It changes, all at once"
+          title="It changes all of these together"
           rows={changedRows(question, text.trim(), nowOf(backend))}
         />
         <BlockChanges changes={open?.blocks ?? []} />

@@ -66,7 +66,7 @@ export function changeLinesOf(before: DagDetail | undefined, after: DagDetail): 
     levelOf(before) === levelOf(after) ? [] : `Level: ${levelWords(levelOf(before))} → ${level}`,
     before.timeoutMs === after.timeoutMs
       ? []
-      : `Time-out: ${timeText(before.timeoutMs)} → ${timeText(after.timeoutMs)}`,
+      : `Timeout: ${timeText(before.timeoutMs)} → ${timeText(after.timeoutMs)}`,
     settingLines(before, after),
     ...(['added', 'changed', 'removed'] as const).map((change) =>
       line(change, 'node', [

@@ -21,7 +21,7 @@ export const FillingContext = createContext<Filling | undefined>(undefined);
 
 export function useFilling(): Filling {
   const filling = use(FillingContext);
-  if (filling === undefined) throw new Error('A form’s slot stands in the panel of a block.');
+  if (filling === undefined) throw new Error('A form’s slot appears in the panel of a block.');
   return filling;
 }
 

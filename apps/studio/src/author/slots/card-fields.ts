@@ -82,7 +82,7 @@ function fieldsOf(
   };
 }
 
-/** That of the DAG's schedule. The column of fields loads it once for all slots. */
+/** The time zone of the DAG's schedule. The column of fields loads it once for all slots. */
 export const zoneStore = createStore<{ readonly zone?: string | undefined }>(() => ({}));
 
 let last: { readonly key: readonly unknown[]; readonly cards: Map<string, CardFields> } | undefined;

@@ -41,9 +41,9 @@ export function useFieldSearch({ card, text, mode, takes, onPick }: Searching) {
       const own = mode === 'field' ? next.lastIndexOf(CHIP, caret - 1) + 1 : search?.span[0];
       const start = isBrace ? caret - 1 : own;
       const typed = next.slice(start, caret);
-      const goesOn =
+      const continues =
         mode === 'field' ? typed !== '' : typed.startsWith('{') && isQuery(typed.slice(1));
-      setSearch(start !== undefined && goesOn ? { span: [start, caret], active: 0 } : undefined);
+      setSearch(start !== undefined && continues ? { span: [start, caret], active: 0 } : undefined);
     },
     /** Returns whether the key was the search's. */
     press(key: string): boolean {

@@ -100,7 +100,7 @@ function useSaving({ saved, draft, onDraft, onSaved }: TriggerEditorProps) {
     const response = await put(form.name, bodyOf(form, saved?.enabled ?? true), seen);
     if (response.ok) onSaved(form.name);
   }
-  /** Saves at once, and leaves the draft's other changes unsaved. */
+  /** Saves immediately, and leaves the draft's other changes unsaved. */
   async function switchTo(enabled: boolean) {
     if (saved === undefined || isPending) return;
     const response = await put(saved.name, { ...saved, enabled }, saved);

@@ -206,7 +206,7 @@ export function CallerFields(props: FieldsProps) {
               change({ async: target.checked || undefined, stream: undefined })
             }
           />
-          Answer 202 at once, and queue the run
+          Answer 202 immediately, and queue the run
         </label>
       </Row>
       <Row title="Error responses">

@@ -55,7 +55,7 @@ export function nearestRunText(
 }
 
 /**
- * The status that the caller got; `undefined` while the run goes on, or if it cannot be told from a list.
+ * The status that the caller got; `undefined` while the run continues, or if it cannot be told from a list.
  * @param dag today's version of the run's DAG
  */
 export function httpStatusOf(run: InvocationStatus, dag?: DagDetail): number | undefined {

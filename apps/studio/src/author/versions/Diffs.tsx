@@ -48,7 +48,7 @@ const settingsText = ({
   ...settings
 }: FunctionDetail): string =>
   [
-    `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
+    `language ${language}\ntimeout ${timeoutMs} ms\nmemory ${memoryMb} MB`,
     ...settingLinesOf(settings),
     ...(exported ? [`export ${exported}`] : []),
     ...(form ? [`form ${form}`] : []),

@@ -23,7 +23,7 @@ export interface NodeOfRun {
   readonly node: NodeId;
   /** Absent if the run has no trace, or has not reached the node. */
   readonly ran: NodeRun | undefined;
-  /** Those of the node and of its nested calls, in the last attempt. */
+  /** The requests of the node and of its nested calls, in the last attempt. */
   readonly requests: readonly RecordOf<'fetch.finished'>[];
   /** The code that ran. */
   readonly source: string | undefined;

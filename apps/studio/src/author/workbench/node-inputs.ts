@@ -28,7 +28,7 @@ const entriesOf = (value: unknown): ReadonlyMap<string, unknown> =>
   new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);
 
 /**
- * The arguments that a node had in a run. The request has those that it brought in full, also if the run
+ * The arguments that a node had in a run. The request has those that it brought in full, even if the run
  * has no trace; the trace has all, but only the beginning of long ones.
  */
 export function inputsOfRun(

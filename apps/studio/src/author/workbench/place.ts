@@ -1,6 +1,6 @@
 import type { ConsistencyLevel, DagEdge, DagName, DagNode } from '@stormglass/core';
 
-/** Where the workbench's function stands in the open DAG. */
+/** Where the workbench's function appears in the open DAG. */
 export interface Place {
   readonly dag: DagName;
   /** Otherwise only the runs of drafts can be this DAG's. */

@@ -1,6 +1,6 @@
 /**
  * The `/s/:space` before an address. A page stays in one space, so the router's paths and those of
- * `addresses.ts` leave it out, and going to another space loads the page anew.
+ * `addresses.ts` leave it out, and going to another space reloads the page.
  */
 import { withBase, withoutBase } from './base-path.ts';
 

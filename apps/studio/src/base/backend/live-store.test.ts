@@ -105,7 +105,7 @@ test('after a gap the newest run of a DAG is the one that the image shows', () =
   ]);
 });
 
-test('another cluster starts over, the same one goes on', () => {
+test('another cluster starts over, the same one continues', () => {
   const before = apply(hello('c1'), events(started(1, 'i1')));
   expect(applyMessages(before, [hello('c1')]).invocations.size).toBe(1);
   expect(applyMessages(before, [hello('c2')])).toEqual({ ...INITIAL_LIVE_STATE, cluster: 'c2' });

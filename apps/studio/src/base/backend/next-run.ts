@@ -9,7 +9,7 @@ export function newerFinishedRun(
   shown: InvocationSummary,
 ): InvocationId | undefined {
   let newest: InvocationId | undefined;
-  // A run that the stream does not have may be from before a restart, when the times began anew.
+  // A run that the stream does not have may be from before a restart, when the times began again.
   let startedAt = invocations.has(shown.invocation) ? shown.startedAt : Number.NEGATIVE_INFINITY;
   for (const [invocation, { records, isComplete }] of invocations) {
     const [first] = records;

@@ -23,7 +23,7 @@ const REST_MS = 250;
 /** Longer than following stays on a run, so that following a busy DAG loads no traces. */
 const BUSY_REST_MS = 1.5 * DWELL_MS;
 
-/** Siblings show in the event itself, so they are marked while the run is still going on. */
+/** Siblings show in the event itself, so they are marked while the run is still in progress. */
 export const conflictKindOf = (
   kinds: RunConflicts['kinds'],
   record: EventRecord,
@@ -75,7 +75,7 @@ const conflictStoreOf = perBackend((backend) => {
     if (invocation === undefined) return;
     const isBusy = state.chosen === undefined && performance.now() - endedAtMs < BUSY_REST_MS;
     endedAtMs = performance.now();
-    // Under traffic the wait begins anew with each run, so the page would never be at rest.
+    // Under traffic the wait begins again with each run, so the page would never be at rest.
     if (!isBusy) endWork = beginWork();
     timer = setTimeout(() => void load(invocation), isBusy ? BUSY_REST_MS : REST_MS);
   };

@@ -264,7 +264,7 @@ test('an unknown invocation is a problem, asked for once', async () => {
   expect(requested).toEqual(['trace nowhere']);
 });
 
-test('a server that starts anew does not wipe what is on the screen', async () => {
+test('a server that starts again does not wipe what is on the screen', async () => {
   const { run, receiveEvents, pass, restart, settle } = start();
   receiveEvents(started(1, 'i1'), ran(2, 'i1'), finished(3, 'i1'));
   run.show('d', 'i1');

@@ -129,7 +129,7 @@ export class RunStore {
   readonly #deps: RunStoreDependencies;
   readonly #refreshSoon: () => void;
   #shownSinceMs = 0;
-  /** The DAG's newest run while following has not gone on to it, and whether its trace is loading. */
+  /** The DAG's newest run while following has not moved on to it, and whether its trace is loading. */
   #waiting: { invocation: InvocationId; sinceMs: number; isLoading?: true } | undefined;
   readonly #cursor = new RunCursor();
   #requested = NOTHING_REQUESTED;

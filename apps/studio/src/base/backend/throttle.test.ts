@@ -20,7 +20,7 @@ function makeTime() {
   };
 }
 
-test('the first happens at once, a burst happens once more at the end of the interval', () => {
+test('the first happens immediately, a burst happens once more at the end of the interval', () => {
   const { deps, pass } = makeTime();
   let count = 0;
   const action = throttle(100, () => (count += 1), deps);

@@ -8,7 +8,7 @@ export const CANCELLED: Failure = { type: 'cancelled', detail: 'It was stopped.'
 
 export interface QueuedWorker<Port> {
   readonly port: Port;
-  /** Resolves if the worker cannot start or go on. */
+  /** Resolves if the worker cannot start or continue. */
   readonly failed: Promise<Failure>;
   readonly terminate: () => void;
 }

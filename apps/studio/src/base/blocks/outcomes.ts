@@ -31,20 +31,20 @@ export interface Outcome {
   /** Such as `Yes`, `Failed` or `total > 500`. Empty for the one plain way out. */
   readonly label: string;
   /** The run's disposition there. Absent if it has a line, or no label. */
-  readonly end: 'ends' | 'fails' | 'ignored' | 'goes on' | 'goes on at Answered' | undefined;
+  readonly end: 'ends' | 'fails' | 'ignored' | 'continues' | 'continues at Answered' | undefined;
   /** It is amber: it has no line, and its author has not said that this is meant. */
   readonly isOpen: boolean;
 }
 
-/** It is the time-out of a wait, after which the run takes the wait's other lines with `null`. */
-export const goesOn = ({ end }: Pick<Outcome, 'end'>): boolean =>
-  end?.startsWith('goes on') === true;
+/** It is the timeout of a wait, after which the run takes the wait's other lines with `null`. */
+export const continues = ({ end }: Pick<Outcome, 'end'>): boolean =>
+  end?.startsWith('continues') === true;
 
 /** An open outcome asks, since its author has yet to agree. */
 export function endText(outcome: Outcome, isBrief = false): string {
   const { end, isOpen } = outcome;
   const withNull = isBrief ? 'gives null' : `${end} with null`;
-  const text = goesOn(outcome) ? withNull : end;
+  const text = continues(outcome) ? withNull : end;
   return text === undefined ? '' : `${text}${isOpen ? '?' : ''}`;
 }
 
@@ -80,7 +80,7 @@ function outputsOfCard(
   drawn: readonly Output[],
 ) {
   const all = outputsAmong(kind === 'each' ? undefined : node, added, drawn);
-  // The label of a condition says what it does with a time-out.
+  // The label of a condition says what it does with a timeout.
   if (waitsForValue(node) && all.every((one) => /always|error/u.test(outputKindOf(one))))
     return outputsAmong(node, [...added, LATE], drawn);
   const isDrawn = (output: Output) => drawn.some((one) => outputId(one) === outputId(output));
@@ -116,7 +116,7 @@ export function outcomesOf(
     if (about === 'error' || (about === 'timeout' && node.wait?.answer !== undefined))
       return 'fails';
     if (about === 'timeout' && isForValue && !drawn.some((one) => isTimeoutEdge(one)))
-      return outputs.some(isPlain) ? 'goes on at Answered' : 'goes on';
+      return outputs.some(isPlain) ? 'continues at Answered' : 'continues';
     return kind === 'each' && about === 'when' ? 'ignored' : 'ends';
   }
 
@@ -129,7 +129,7 @@ export function outcomesOf(
     );
     const end = hasLine || label === '' ? undefined : endOf(output);
     // Only an edit adds the output, so the wait of a DAG that is merely opened is not amber.
-    const isNewlyLate = goesOn({ end }) && added.some((one) => isTimeoutEdge(one));
+    const isNewlyLate = continues({ end }) && added.some((one) => isTimeoutEdge(one));
     const asks = isNewlyLate || labelsOf(kind)?.has(output.when) === true;
     return {
       id: outputId(output),

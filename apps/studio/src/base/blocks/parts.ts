@@ -15,7 +15,7 @@ export interface FieldChip {
   readonly ref?: string | undefined;
   /** Absent if the caller gives it. */
   readonly source: NodeId | undefined;
-  /** That of its source. */
+  /** The look of its source. */
   readonly look: Look | undefined;
   /** It stands inside a text, where a string has no quotes. */
   readonly isInText: boolean;

@@ -121,7 +121,7 @@ export interface ItemPreview {
   readonly stays: boolean | undefined;
   /** *Only new items* leaves it out. */
   readonly isRemembered?: boolean;
-  /** The filter cannot test it, so it counts as failed while the others go on. */
+  /** The filter cannot test it, so it counts as failed while the others continue. */
   readonly error?: PreviewError | undefined;
   readonly conditions: readonly TestedCondition[];
   /** By the id of each block in the box. Empty for an item that is left out. */

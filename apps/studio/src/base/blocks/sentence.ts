@@ -53,7 +53,7 @@ function sayReceive(ports: Ports): Wording {
 
 function sayWait(_ports: Ports, { id, wait = {} }: DagNode): Wording {
   const { timeoutMs, answer } = wait;
-  if (timeoutMs === 0) return saying('Commit', [words('and go on')]);
+  if (timeoutMs === 0) return saying('Commit', [words('and continue')]);
   const time = timeoutMs === undefined ? [] : [words(`up to ${ttlText(timeoutMs)} `)];
   const subject = [words('for '), answer === 'yes-no' ? words('approval') : code(id)];
   return {

@@ -39,11 +39,11 @@ function endNotice({ lead }: ClassState, { onSave }: LessonActions): Notice {
 
 function cutText(state: ClassState, { onSave }: LessonActions): string {
   if (mayPresent(state)) return 'No connection. The class catches up when it is back.';
-  const advice = onSave ? ' Go on: this lesson is on your phone.' : '';
+  const advice = onSave ? ' Continue: this lesson is on your phone.' : '';
   return `No connection.${advice} Your answer is sent later.`;
 }
 
-/** Joining leads to the list of lessons, which says so at once, also to those with Edit. */
+/** Joining leads to the list of lessons, which says so immediately, also to those with Edit. */
 function isWaiting(state: ClassState, { onSave }: LessonActions): boolean {
   if (state.lead?.at !== undefined || mayPresent(state) || onSave) return false;
   if (location.pathname === withBase('/learn')) return isInClass(state);

@@ -10,7 +10,7 @@ import { FormModal } from './FormModal.tsx';
 import styles from './Pill.module.css';
 
 const PersonalLink = lazy(async () => {
-  // The page must go on without the server.
+  // The page must continue without the server.
   const loaded = await import('./PersonalLink.tsx').catch(() => undefined);
   return {
     default: (props: { readonly onClose: () => void }) =>
@@ -118,7 +118,7 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
         >
           <p>
             {me.role === 'owner'
-              ? 'The class goes on. To come back, you need the token of this server.'
+              ? 'The class continues. To come back, you need the token of this server.'
               : 'With the invitation you can come back, but as a new person.'}
             {(me.role === 'edit' || me.role === 'present') && ' You lose your space.'}
           </p>

@@ -18,7 +18,7 @@ import { NameMenu } from './NameMenu.tsx';
 import styles from './Pill.module.css';
 
 const InviteButton = lazy(async () => {
-  // Without the server nobody can be invited, and the page must go on.
+  // Without the server nobody can be invited, and the page must continue.
   const loaded = await import('./invite/InviteButton.tsx').catch(() => undefined);
   return { default: () => loaded && <loaded.InviteButton /> };
 });

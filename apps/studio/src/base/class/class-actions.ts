@@ -16,7 +16,7 @@ const { getState, setState } = classStore;
 
 export const reportStep = (step: number | undefined): void => setState({ step });
 
-/** The followers stay at the last place, and are free to go on alone. */
+/** The followers stay at the last place, and are free to continue alone. */
 export const stopLeading = (): void => setState({ isLeading: false });
 
 const inTurn = oneAtATime();

@@ -169,7 +169,7 @@ function showOwnAnswer(): void {
     setState({ mine: Number(pending['answer']) });
 }
 
-/** Late is whoever finds a lesson under way on this tab's first connection. */
+/** Late is whoever finds a lesson in progress on this tab's first connection. */
 function lateStepAt(at: LeadPlace | undefined): number | undefined {
   const { status, lateStep } = getState();
   const step = at?.lesson?.step ?? 0;

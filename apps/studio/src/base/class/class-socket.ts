@@ -1,5 +1,5 @@
 /**
- * A WebSocket that is back within 2 s of the network, also after a cut that closed nothing.
+ * A WebSocket that is back within 2 s of the network, even after a cut that closed nothing.
  *
  * Browsers delay new WebSockets by seconds once several have failed. So only the first attempt after a
  * silence is made blindly, and each further one waits until an HTTP request gets through.

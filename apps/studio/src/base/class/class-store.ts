@@ -14,7 +14,7 @@ export interface ClassState {
   readonly lead?: LeadState | undefined;
   readonly question?: (QuestionState & { readonly number?: number }) | undefined;
   readonly people?: { readonly here: number; readonly aside: number } | undefined;
-  /** The own answer to `question`, also while it waits to be sent. */
+  /** The own answer to `question`, even while it waits to be sent. */
   readonly mine?: number | undefined;
   readonly rounds?: RoundsState | undefined;
   /** The round of a tap that the server has not confirmed yet. */
@@ -60,7 +60,7 @@ export function hasPresenter(state: ClassState): boolean {
 export const isWithPresenter = (state: ClassState): boolean =>
   hasPresenter(state) && state.status === 'connected' && !state.isAside;
 
-/** The current question, if it belongs to no lesson and the class has not gone on since. */
+/** The current question, if it belongs to no lesson and the class has not moved on since. */
 export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
   if (question?.text === undefined || question.lesson !== undefined) return undefined;
   const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);

@@ -92,7 +92,7 @@ export function dagText(dag: DagDetail): string {
   const { nodes, edges, consistency, timeoutMs, layout = {} } = dag;
   return [
     consistency === undefined ? [] : [`level ${consistency}`],
-    timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
+    timeoutMs === undefined ? [] : [`timeout ${timeoutMs} ms`],
     settingLinesOf(dag),
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),

@@ -6,7 +6,7 @@ export type CodeBlockId = 'get' | 'put' | 'add' | 'request' | 'receive';
 
 interface Stems {
   readonly plain: string;
-  /** That of the function that fills in fields, if that is another one. */
+  /** The name of the function that fills in fields, if that is another one. */
   readonly withFields?: string;
 }
 

@@ -42,7 +42,7 @@ export async function loadDags(backend: Backend): Promise<void> {
   calleeStoreOf(backend).setState(stateOf(backend, dags));
 }
 
-/** While they are needed, the DAGs load anew whenever the page comes back: another tab may change them. */
+/** While they are needed, the DAGs load again whenever the page comes back: another tab may change them. */
 export function useDags(isNeeded: boolean): Dags | undefined {
   const backend = useBackend();
   useEffect(() => {

@@ -26,7 +26,7 @@ export interface TriggerChange {
   readonly name: string;
   /** Absent if the trigger is to be deleted. Publishing fills in the DAG's name. */
   readonly body?: TriggerBody | undefined;
-  /** That of the published trigger with which the change began. Absent for a new one. */
+  /** The entity tag of the published trigger with which the change began. Absent for a new one. */
   readonly etag?: string | undefined;
 }
 

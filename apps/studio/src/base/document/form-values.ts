@@ -111,7 +111,7 @@ export function rowsValue(rows: readonly Row[]): FormValue {
   return rows.some(([name]) => RESERVED.has(name)) ? { $rows: object } : object;
 }
 
-/** A text, also if it has only a chip. Without a chip it is a plain string. */
+/** A text, even if it has only a chip. Without a chip it is a plain string. */
 export function textValue(parts: readonly TextPart[]): FormValue {
   const joined: TextPart[] = [];
   for (const part of parts) {

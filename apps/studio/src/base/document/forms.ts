@@ -93,7 +93,7 @@ export type Form =
       readonly lastPrefix?: string | undefined;
       /** An item's id for `onlyNew`. */
       readonly by?: FormValue | undefined;
-      /** The others go on after a failed item. Only a stored form has it, from the node of the items. */
+      /** The others continue after a failed item. Only a stored form has it, from the node of the items. */
       readonly mayFail?: true | undefined;
     } & Conditions)
   | ({ readonly block: 'respond'; readonly status: number } & Message)
@@ -140,7 +140,7 @@ export type StoredForm = (
 ) & {
   /** The sources of `from1`, `from2` and so on: a node's result, or with `:error` its error. */
   readonly from?: readonly (string | null)[] | undefined;
-  /** Those of them that give the request. Its caller gets 400 for a field that cannot be used. */
+  /** The ones that give the request. Its caller gets 400 for a field that cannot be used. */
   readonly ofCaller?: readonly string[] | undefined;
   /** The block was drawn before 1.3.0 with an error line, and still takes that line for such a field. */
   readonly catchesFields?: true | undefined;

@@ -260,7 +260,7 @@ export const portsDiffer = (now: FunctionState, before: FunctionState): boolean 
     (name) => now.drafts.get(name)?.signature !== before.drafts.get(name)?.signature,
   );
 
-/** A repeated refusal keeps its identity, so that its mark in the code is not drawn anew. */
+/** A repeated refusal keeps its identity, so that its mark in the code is not drawn again. */
 export const noteRefusal = (backend: Backend, name: FunctionName, problem: Problem): void =>
   functionStoreOf(backend).setState(({ problems }) => ({
     problems:

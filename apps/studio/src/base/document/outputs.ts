@@ -88,7 +88,7 @@ export function labelAmong(
 
 /**
  * The plain result, a wait's answers, the outputs that were added, and those that the edges leave. A
- * wait with a condition does not offer its plain result, which would also go on after a No.
+ * wait with a condition does not offer its plain result, which would also continue after a No.
  */
 export function outputsAmong(
   node: DagNode | undefined,

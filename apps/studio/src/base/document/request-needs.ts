@@ -23,7 +23,7 @@ type Names = readonly string[];
 export interface RequestNeeds {
   /** Paths among the fields that the start gives. */
   readonly needs?: readonly Names[];
-  /** Those of them that may not be `null` either. */
+  /** The needed fields that may not be `null` either. */
   readonly needsValues?: readonly Names[];
   /** Paths that begin with `query` or `headers`. */
   readonly needsParts?: readonly Names[];

@@ -1,5 +1,5 @@
 /**
- * The texts and objects of a released block that have fields or secrets in them. They stand in the node's
+ * The texts and objects of a released block that have fields or secrets in them. They appear in the node's
  * port `templates`, apart from all data, so no value that a line or a caller brings is ever taken for one.
  * Pure.
  */

@@ -8,7 +8,7 @@ import { chipsInForm, storedFormOf } from './forms.ts';
 
 const ID_LENGTH_MAX = 64;
 
-/** Those of the nodes, and of the blocks in boxes. */
+/** The ids of the nodes, and of the blocks in boxes. */
 export const takenIds = ({ nodes }: Pick<DagDocument, 'nodes'>): ReadonlySet<NodeId> =>
   new Set(
     nodes.flatMap((node) => {

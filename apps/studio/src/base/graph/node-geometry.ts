@@ -17,6 +17,6 @@ const FOOT_HEIGHT = 68;
 /** Places are multiples of this. */
 export const GRID = 8;
 
-/** That of a function with its run: 132 for up to one row of ports and outputs. */
+/** The height of a function with its run: 132 for up to one row of ports and outputs. */
 export const nodeHeight = (rows: number): number =>
   HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, rows) + FOOT_HEIGHT;

@@ -17,10 +17,10 @@ interface ListEndProps {
 
 export function ListEnd({ paging, more, isEmpty, isSearching = isEmpty, children }: ListEndProps) {
   const { problem, hasMore, isLoading, loadMore } = paging;
-  const goesOn = isSearching && hasMore && !isLoading && problem === undefined;
+  const continues = isSearching && hasMore && !isLoading && problem === undefined;
   useEffect(() => {
-    if (goesOn) loadMore();
-  }, [goesOn, loadMore]);
+    if (continues) loadMore();
+  }, [continues, loadMore]);
   if (problem !== undefined) return <RetryNotice problem={problem} />;
   if (hasMore) {
     return (

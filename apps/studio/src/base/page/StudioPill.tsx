@@ -20,7 +20,7 @@ function screenOf(address = location.href): string {
   return searchParams.has('t') ? pathname + STEP : pathname;
 }
 
-/** The last screen that was judged. It outlasts the pill, which each screen mounts anew. */
+/** The last screen that was judged. It outlasts the pill, which each screen mounts again. */
 let judgedScreen: string | undefined;
 
 /** Opening a screen other than the presenter's is going aside. */

@@ -1,4 +1,4 @@
-/** Plays sampled runs in the picture around it, and is their legend. It stands in the picture's corner. */
+/** Plays sampled runs in the picture around it, and is their legend. It appears in the picture's corner. */
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { createStore, useStore } from 'zustand';

@@ -8,7 +8,7 @@ import type { Box } from '../ui/use-box.ts';
 
 /**
  * `full` and `compact` nodes have rows below their name. The others have only a name and a time. A `row`
- * stands in a column, and has a block's whole sentence.
+ * appears in a column, and has a block's whole sentence.
  */
 export type NodeForm = 'full' | 'compact' | 'line' | 'stack' | 'row';
 

@@ -188,7 +188,7 @@ const sent = (from: string, to: string): SampledEvent => ({
   to,
 });
 
-test('a hit is a short trip, a miss goes on to the store, and a commit waits for every branch', () => {
+test('a hit is a short trip, a miss continues to the store, and a commit waits for every branch', () => {
   const events: SampledEvent[] = [
     ...[sent('a', 'b'), sent('a', 'c'), read('b', 'hit'), read('c', 'miss')],
     { kind: 'cache.write', seq: 0, node: 'b', worker: 'w2', key: 'k' },

@@ -128,7 +128,7 @@ export const servesOtherBranch = ({ required, held }: RuledRead): boolean =>
 
 function needText(level: ConsistencyLevel, read: RuledRead | undefined, followsRefusal: boolean) {
   if (followsRefusal) return AFTER_REFUSAL;
-  // A run that goes on after a checkpoint reads its own earlier writes at every level.
+  // A run that continues after a checkpoint reads its own earlier writes at every level.
   return level === 'lww' && read?.required !== undefined ? PASSED_ON : undefined;
 }
 

@@ -56,7 +56,7 @@ test('a draft under the plain key, as earlier releases stored it, is found', () 
   expect(recoverAll()).toEqual(['old']);
 });
 
-test('a refused draft is at risk, also after a reload, until there is room', () => {
+test('a refused draft is at risk, even after a reload, until there is room', () => {
   const session = memoryStorage();
   const full = vi.spyOn(local, 'setItem').mockImplementation(() => {
     throw new Error('full');

@@ -1,4 +1,4 @@
-/** The sentences about runs whose status does not tell that they need a person. */
+/** The sentences about runs whose status does not tell that they need attention. */
 
 export const CANCELLATION_PENDING = 'It was cancelled, and failed before that took effect.';
 

@@ -94,9 +94,9 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
         ),
       },
     ],
-    sentence: ({ attempt, segment, cause = 'it was placed anew', schedule }) => {
+    sentence: ({ attempt, segment, cause = 'it was placed again', schedule }) => {
       if (attempt > 1) return [`The run restarts: ${cause}`];
-      if (segment !== undefined) return [`The run goes on with segment ${segment}`];
+      if (segment !== undefined) return [`The run continues with segment ${segment}`];
       const workers = Object.values(schedule).map(({ worker }) => worker);
       return [
         `The run starts: ${countText(workers.length, 'node')} on ${countText(new Set(workers).size, 'worker')}`,
@@ -117,7 +117,7 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
     group: 'run',
     noun: 'commit',
     sentence: ({ node, writes, starts }) => [
-      `${node} commits ${countText(writes, 'write')}${starts === 0 ? '' : ` and ${countText(starts, 'start')}`}, and goes on. The run cannot restart any more`,
+      `${node} commits ${countText(writes, 'write')}${starts === 0 ? '' : ` and ${countText(starts, 'start')}`}, and continues. The run cannot restart any more`,
     ],
   },
   'invocation.suspended': {

@@ -1,4 +1,4 @@
-/** Parts of sentences that the canvas needs at once, and so without the sentences of all events. Pure. */
+/** Parts of sentences that the canvas needs immediately, and so without the sentences of all events. Pure. */
 import type { RecordOf, TriggerRecord } from '@stormglass/contract';
 import { namesText } from '@stormglass/contract/text/phrases';
 

@@ -48,7 +48,7 @@ function keysText(keys: readonly string[]): string {
   return distinct.length === 1 ? distinct.join('') : countText(distinct.length, 'key');
 }
 
-/** The run's requests, which cannot be taken back, and then its writes and reads. Empty without any. */
+/** The run's requests, which cannot be undone, and then its writes and reads. Empty without any. */
 function operationsText({ requests, written, read, isDryRun }: HeadlineFacts): string {
   const [send, write, remove] = isDryRun
     ? ['would send', 'would write', 'would delete']

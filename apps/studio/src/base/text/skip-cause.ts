@@ -6,7 +6,7 @@ import { namesText } from './phrases.ts';
 import { waitOutcomeOf } from './wait-outcomes.ts';
 
 /**
- * @param mayTimeOut the sender has an edge for its time-out, which then takes no other
+ * @param mayTimeOut the sender has an edge for its timeout, which then takes no other
  * @param answer the one that the edge stands for, if its sender is a wait or a block
  */
 function causeOf(

@@ -32,7 +32,7 @@ export const waitsForValue = (node: DagNode | undefined): boolean =>
 export const passesQuestion = (node: DagNode | undefined): boolean =>
   node?.wait?.answer !== undefined && node.each === undefined;
 
-/** The condition of each answer that the node declares, and that of its time-out. */
+/** The condition of each answer that the node declares, and that of its timeout. */
 export function declaredWhensOf(node: DagNode | undefined): readonly string[] {
   const answer = passesQuestion(node) ? node?.wait?.answer : undefined;
   if (answer === undefined) return [];
@@ -71,7 +71,7 @@ const asksOk = (test: FieldTest | undefined, value: boolean): boolean =>
 
 /**
  * `undefined` if the node is no single wait, or the condition stands for no one outcome.
- * @param whens all conditions of the node, which decide what `else` and a time-out mean
+ * @param whens all conditions of the node, which decide what `else` and a timeout mean
  */
 export function waitOutcomeOf(
   node: DagNode | undefined,
@@ -91,7 +91,7 @@ export function waitOutcomeOf(
       ? { kind: 'choice', label: choice, verb: `says ${choice}` }
       : undefined;
   }
-  // Without a declared answer, a time-out gives `null`.
+  // Without a declared answer, a timeout gives `null`.
   const notYes = answer === undefined && ofKind('timeout').length === 0 ? NO_OR_LATE : NO;
   if (kind === 'else') {
     const tests = ofKind('when').map(fieldTestOf);

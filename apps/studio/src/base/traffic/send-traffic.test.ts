@@ -60,7 +60,7 @@ test('each caller waits for its answer and keeps its own session, until the time
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('Stop sends nothing more, and still counts the calls under way', async () => {
+test('Stop sends nothing more, and still counts the calls in progress', async () => {
   const { bodies, traffic } = start({ callers: 9 });
   traffic()?.stop();
   expect(traffic()).toMatchObject({ status: 'ended', answered: 0 });

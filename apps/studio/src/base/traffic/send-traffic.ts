@@ -41,7 +41,7 @@ function counted(traffic: Traffic, result: ApiResult<unknown>, tookMs: number): 
 
 const latestOf = perBackend(() => ({ requests: new AbortController() }));
 
-/** Stops the traffic, gives up its calls under way, and takes it off the screen. */
+/** Stops the traffic, gives up its calls in progress, and takes it off the screen. */
 export function dismissTraffic(backend: Backend): void {
   trafficStoreOf(backend).getState()?.stop();
   latestOf(backend).requests.abort();

@@ -22,7 +22,7 @@ export interface Traffic {
   /** The longest time that a call took to succeed or fail. */
   readonly longestMs: number;
   readonly lastFailure?: string;
-  /** Ends the sending. Calls under way are still counted. */
+  /** Ends the sending. Calls in progress are still counted. */
   readonly stop: () => void;
 }
 

@@ -1,4 +1,4 @@
-/** The rows of a list that may have thousands: the first appear at once, the others in the background. */
+/** The rows of a list that may have thousands: the first appear immediately, the others in the background. */
 import { type ReactNode, useDeferredValue } from 'react';
 
 const FIRST_ROWS = 50;

@@ -1,6 +1,6 @@
 /**
  * React's `Suspense`, which also ends under traffic. React shows what has loaded at its lowest priority and
- * begins anew after every other update, so a steady stream of events would keep the fallback for good.
+ * begins again after every other update, so a steady stream of events would keep the fallback for good.
  */
 import { Suspense as ReactSuspense, type SuspenseProps, useEffect, useReducer } from 'react';
 import { useBusy } from './busy.ts';

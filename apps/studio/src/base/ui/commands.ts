@@ -122,7 +122,7 @@ export const commands = {
     scope: 'lab',
     keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
   },
-  'take-back': { title: 'Take back', scope: 'lab', keys: ['Backspace'] },
+  'take-back': { title: 'Undo step', scope: 'lab', keys: ['Backspace'] },
   hold: { title: 'Hold the message', scope: 'lab', keys: ['h'] },
   drop: { title: 'Drop the message', scope: 'lab', keys: ['d'] },
   'next-difference': { title: 'Next difference', scope: 'lab', keys: ['n'] },

@@ -21,7 +21,7 @@ export function Panel({ title, aside, children }: PanelProps) {
   );
 }
 
-/** Stands in a panel in place of its table. */
+/** Appears in a panel in place of its table. */
 export function PanelNote({ children }: { readonly children: ReactNode }) {
   return <p className={styles['note']}>{children}</p>;
 }

@@ -118,7 +118,7 @@ export const worstFirst = (a: TrafficRow | undefined, b: TrafficRow | undefined)
   Math.sign(callsOf(b)) - Math.sign(callsOf(a));
 
 export interface HealthHeadline {
-  /** The DAG or function that the text goes on about. */
+  /** The DAG or function that the text is about. */
   readonly subject?: { readonly kind: 'dag' | 'function'; readonly name: string };
   readonly text: string;
 }

@@ -158,7 +158,7 @@ export function Edges({ run, edges }: FlowReportProps) {
   });
   return (
     <>
-      <h4 className={styles['heading']}>{isSkipped ? 'Edges into it' : 'Where it went on'}</h4>
+      <h4 className={styles['heading']}>{isSkipped ? 'Edges into it' : 'Where it led'}</h4>
       <ul className={styles['rows']}>
         {rows.map(({ edge: { from, to, parameter, when, value, required }, index, isTaken }) => (
           <li key={index} data-taken={isTaken}>

@@ -49,7 +49,7 @@ function NoTraffic({ dag, draft }: { readonly dag: string; readonly draft: LiveD
     <section className={styles['panel']} aria-label="No traffic" data-region>
       <h2>{mayChange ? 'Send traffic' : 'Wait for a call'}, and watch the caches warm up</h2>
       <p>
-        Runs then travel through the picture. A hit is a short trip to a cache, and a miss goes on
+        Runs then travel through the picture. A hit is a short trip to a cache, and a miss continues
         to the store. Calls from triggers and programs count too.
       </p>
       {mayChange && draft.isDraft === (draft.checked !== undefined) && (

@@ -66,7 +66,7 @@ const TITLES = {
   replay: {
     title: 'A replay. Dots are runs',
     cachesTitle: 'A hit is a short trip',
-    storeTitle: 'A miss goes on to here',
+    storeTitle: 'A miss continues to here',
   },
 };
 

@@ -63,7 +63,7 @@ test('the headline names lost updates, else failures, else stale reads, else hit
   expect(sentenceOf({ runs: 0, judged: 0 })).toBe('No runs in the last minute.');
 });
 
-test('lost updates are in the headline also if their key is not listed, and a sample says so', () => {
+test('lost updates are in the headline even if their key is not listed, and a sample says so', () => {
   const node = { ...reserve, lostUpdates: [{ key: 'stock', updates: 4 }] };
   expect(sentenceOf({ nodes: [node, node], keys: [key('a')] })).toBe(
     '8 updates of stock were lost.',
@@ -174,7 +174,7 @@ test.each([
   ['++-+-++-+-+.', 'GG_________G'],
   ['+-++++++-++++++++++', 'G_____GG__________G'],
   ['+-+x', 'G__R'],
-])('a green that is taken back returns only when judging keeps up: %s', (frames, tones) => {
+])('a green that is withdrawn returns only when judging keeps up: %s', (frames, tones) => {
   expect(tonesOf(frames)).toBe(tones);
 });
 

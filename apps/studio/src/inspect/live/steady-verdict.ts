@@ -1,5 +1,5 @@
 /**
- * Keeps the verdict from flickering while the server judges a moment late. A green that was taken back stays
+ * Keeps the verdict from flickering while the server judges a moment late. A green that was withdrawn stays
  * away for a while. It is never held, since a loss may be among the runs that are not judged yet. Pure.
  */
 import type { DagTraffic } from '@stormglass/contract';

@@ -28,7 +28,7 @@ export interface LiveDraft {
   readonly checked?: { readonly draft: Draft; readonly id: string } | undefined;
 }
 
-/** A draft that was changed, published or discarded must not go on writing keys out of sight. */
+/** A draft that was changed, published or discarded must not keep writing keys out of sight. */
 function useTrafficEndsWith(draftId: string | undefined): void {
   const backend = useBackend();
   const before = useRef(draftId);

@@ -31,7 +31,7 @@ function wordsOf(action: Action, rows: readonly Row[]): readonly [verb: string, 
     return [`${action.label} to`, `${answer ? answerText(answer) : ''} An answer is final.`];
   }
   return action.type === 'retry'
-    ? ['Retry', 'Each goes on from its last checkpoint, with the code that is published now.']
+    ? ['Retry', 'Each continues from its last checkpoint, with the code that is published now.']
     : ['Dismiss', 'They leave this list, and what they have committed stays. You can undo this.'];
 }
 

@@ -103,7 +103,7 @@ interface GroupCardProps {
   readonly startsExpanded: boolean;
   /** A small group near the top has its buttons before it is expanded. */
   readonly isNearTop: boolean;
-  /** Leaves out the runs that need nobody. */
+  /** Leaves out the runs that need no action. */
   readonly needsPerson: boolean;
 }
 

@@ -33,7 +33,7 @@ const ANSWER_WORDS = {
 } as const;
 
 const FACTS = {
-  wait: ['Started', 'Time-out'],
+  wait: ['Started', 'Timeout'],
   failure: ['Started', 'Stays committed', 'Sent', 'Retries'],
   concern: ['Started', 'Committed', 'Sent', 'Status'],
 } as const;

@@ -58,8 +58,8 @@ export function HoldButton({ subject }: Props) {
           onClose={() => setAsking(false)}
         >
           <p>
-            No run begins or goes on until you end the hold. Accepted runs and answers are kept, and
-            no wait times out. Callers who wait for a result get 503.
+            No run begins or continues until you end the hold. Accepted runs and answers are kept,
+            and no wait times out. Callers who wait for a result get 503.
           </p>
         </ActionDialog>
       )}
@@ -94,8 +94,8 @@ function HoldNotice({ hold }: { readonly hold: HoldDetail }) {
           onClose={() => setAsking(false)}
         >
           <p>
-            {dueText(hold)} The work that is due goes on at once, and sends its requests. Waits
-            whose time has passed time out.
+            {dueText(hold)} The work that is due continues immediately, and sends its requests.
+            Waits whose time has passed time out.
           </p>
         </ActionDialog>
       )}

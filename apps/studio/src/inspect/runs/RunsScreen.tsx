@@ -114,7 +114,7 @@ export function RunsScreen({ subject }: { readonly subject?: Subject }) {
   const [path] = useLocation();
   const query = useAddressQuery();
   const scope = subject && { [subject.kind]: subject.name };
-  // A link to a group may be that of a run which needs nobody.
+  // A link to a group may be that of a run which needs no action.
   const needsPerson = !('group' in query) && query['hidden'] === undefined;
   const { value: list, problem } = useRequest(
     ['run groups', scope, needsPerson],

@@ -118,7 +118,7 @@ function partOfDay(text: string, now: Date): Period | undefined {
 /** The library accepts these words, and then ignores them or picks one day. */
 const VAGUE = /morning|afternoon|evening|(?<!mid)night|weekend|^(?:next|this quarter)/u;
 
-/** @param typed in lower case, with single blanks */
+/** @param typed in lower case, with single spaces */
 export function readTime(typed: string, now: Date): Period | undefined {
   const bare = typed.trim().replace(/^(?:(?:in|on|at|during|the) )+/u, '');
   const own = calendarPeriod(bare, now) ?? partOfDay(bare, now);

@@ -52,7 +52,7 @@ export interface Row {
 export const isOpen = ({ isGone, outcome }: Row): boolean =>
   !isGone && (outcome === undefined || outcome.type === 'refused');
 
-/** A retry or an answer outdates the row's effects and time-out. A dismissal changes neither. */
+/** A retry or an answer outdates the row's effects and timeout. A dismissal changes neither. */
 export const hasCurrentFacts = (row: Row): boolean =>
   isOpen(row) || row.outcome?.type === 'sending' || row.outcome?.type === 'dismissed';
 
@@ -107,7 +107,7 @@ export function withGroups(shown: readonly RunGroup[], { groups, omitted }: RunG
   return [...kept, ...fresh.values()];
 }
 
-/** Why the action leaves the row out; `undefined` also while its effects or answers are loading. */
+/** Why the action leaves the row out; it is also `undefined` while its effects or answers are loading. */
 export function whyLeftOut(
   { run, effects, answers, problem }: Row,
   action: Action,

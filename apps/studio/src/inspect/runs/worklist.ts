@@ -134,10 +134,10 @@ export class Worklist {
     this.#change(rows, { isChosen });
   }
 
-  /** Loads the effects or answers that the rows lack. With `isAnew` also those that may be whole by now. */
-  inspect(rows: readonly Row[], isAnew = false): Promise<void> {
+  /** Loads the effects or answers that the rows lack. With `isAfresh` also those that may be whole by now. */
+  inspect(rows: readonly Row[], isAfresh = false): Promise<void> {
     const isLacking = ({ effects, answers, problem }: Row): boolean =>
-      isAnew
+      isAfresh
         ? (effects ?? answers) === undefined || effects?.unknown.requests !== undefined
         : (effects ?? answers ?? problem) === undefined;
     return this.#inspectInTurn(() =>

@@ -23,7 +23,7 @@ const WITHOUT_SEARCH_MAX = 5;
 
 interface PickerProps {
   readonly label: string;
-  /** It stands in a sentence. */
+  /** It appears in a sentence. */
   readonly isLink?: boolean;
   readonly choices: readonly string[];
   readonly value: string;

@@ -8,7 +8,7 @@ export interface Branches {
   readonly trackOf: ReadonlyMap<string, number>;
 }
 
-/** A node goes on where one of its predecessors ends a track, and else begins a new one. */
+/** A node continues where one of its predecessors ends a track, and else begins a new one. */
 export function branchesOf({ calls }: Timeline, edges: readonly DagEdge[]): Branches {
   const [names, ends]: [string[], string[]] = [[], []];
   const trackOf = new Map<string, number>();

@@ -93,7 +93,7 @@ export function stepSentence(
     }
     case 'storage.merged':
       return isOwn && step.length > 1 && (record.key !== followed || record.lattice === undefined)
-        ? [`The run commits its ${step.length} writes at once`]
+        ? [`The run commits its ${step.length} writes atomically`]
         : plain;
     case 'invocation.resumed': {
       const wait = timeline.waits.find(({ end }) => end === record);

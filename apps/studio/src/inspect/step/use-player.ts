@@ -34,7 +34,7 @@ export const timesOf = ({ steps, waits }: Timeline, stops: readonly Stop[] | und
 interface Played {
   readonly times: readonly number[];
   readonly at: number;
-  /** The run has its answer here, so playing begins anew. */
+  /** The run has its answer here, so playing begins again. */
   readonly isOver: boolean;
   readonly toStep: (index: number) => void;
   readonly onEnd: () => void;

@@ -44,7 +44,7 @@ interface Loaded {
 const PAUSE_MIN_MS = 150;
 /** Reload at least this often, since other runs' writes cause no event of this run. */
 const QUIET_PAUSE_MS = 2_000;
-/** A whole class opens the presenter's run at once, so its requests are spread over this time. */
+/** A whole class opens the presenter's run at the same time, so its requests are spread over this time. */
 const CLASS_SPREAD_MS = 500;
 
 function spreadMs({ auth }: Backend): number {

@@ -58,7 +58,7 @@ export function EndDialog({ machine, how, isLast, onKilled, onClose }: EndDialog
   };
   const consequence =
     how === 'kill'
-      ? `Its process ends at once. When its lease has run out, the others take its ${held}; requests for their keys wait until then.`
+      ? `Its process ends immediately. When its lease has run out, the others take its ${held}; requests for their keys wait until then.`
       : `It hands its ${held} to the others, finishes its runs and exits.`;
   return (
     <ActionDialog

@@ -156,9 +156,9 @@ function KillDialog({ worker, isOpen, onClose }: KillDialogProps) {
       }
     >
       <p>
-        Its process ends at once, with its cache and the functions that run on it. The server starts
-        a new one, and runs that were hit begin another attempt. Nothing that was acknowledged is
-        lost.
+        Its process ends immediately, with its cache and the functions that run on it. The server
+        starts a new one, and runs that were hit begin another attempt. Nothing that was
+        acknowledged is lost.
       </p>
       {problem !== undefined && <ProblemNote problem={problem} />}
     </Dialog>

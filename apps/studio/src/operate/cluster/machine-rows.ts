@@ -33,7 +33,7 @@ export const STATE_WORDS: Readonly<Record<MachineRow['state'], string | undefine
 /** The moves that the page has seen. They come from the polled status, so they outlast a controller. */
 export interface Moves {
   readonly status: ClusterStatus | undefined;
-  /** Storage node → its last holder, also while nobody holds it. */
+  /** Storage node → its last holder, even while nobody holds it. */
   readonly holders: ReadonlyMap<string, Pick<StorageStatus, 'machine' | 'term'>>;
   /** Storage node → the holder before, for the nodes of the latest series of moves. */
   readonly from: ReadonlyMap<string, string>;

@@ -60,7 +60,7 @@ test('workers come in counting order, and the ones that left are gone', () => {
   expect(workerRowsOf(status, view).map(({ id }) => id)).toEqual(['w1', 'w2', 'w10']);
 });
 
-test('the stream is ahead of the report: a crash and a running node show at once', () => {
+test('the stream is ahead of the report: a crash and a running node show immediately', () => {
   const rows = workerRowsOf(status, view);
   expect(rows[0]?.executors).toEqual([
     { id: 'w1/e1', isBusy: true, running: ['a'], computing: undefined },

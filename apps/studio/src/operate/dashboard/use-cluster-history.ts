@@ -1,4 +1,4 @@
-/** The cluster's history, polled also while the live stream is down: any machine answers it. */
+/** The cluster's history, polled even while the live stream is down: any machine answers it. */
 import { getClusterHistory } from '@stormglass/client';
 import type { ClusterHistory } from '@stormglass/contract';
 import { useBackend } from '../../base/backend/backend.ts';

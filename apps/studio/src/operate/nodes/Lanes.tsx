@@ -27,7 +27,7 @@ const BREAK = 'M-2-9L2-4.5L-2 0L2 4.5L-2 9';
 
 interface LanesProps {
   readonly lanes: readonly Lane[];
-  /** Those of the period. */
+  /** The outages in the period. */
   readonly outages: readonly Outage[];
   readonly period: Period;
   readonly nowMs: number;

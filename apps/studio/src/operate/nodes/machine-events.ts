@@ -117,7 +117,7 @@ function livesOf(own: readonly MachineEvent[], silences: readonly Period[], isMe
 interface Past {
   /** All that are known, since a lane begins with what happened before the period. */
   readonly events: readonly MachineEvent[];
-  /** Those of the period. */
+  /** The outages in the period. */
   readonly outages: readonly Outage[];
   readonly members: readonly string[];
   readonly nowMs: number;

@@ -8,7 +8,7 @@ const withoutPort = (host: string): string => host.replace(/:\d+$/u, '');
 const isBelow = (host: string, wildcard: string): boolean =>
   wildcard.startsWith('*.') && host.endsWith(wildcard.slice(1));
 
-/** Those of a secret's hosts that no request can reach. Ports are not compared. */
+/** The hosts of a secret that no request can reach. Ports are not compared. */
 export const unreachableOf = (hosts: readonly string[], outbound: readonly string[]): string[] =>
   hosts.filter((entry) => {
     const host = withoutPort(entry);

@@ -20,7 +20,7 @@ interface ComeInProps {
   readonly link?:
     | { readonly secret: string; readonly preview: ApiResult<SignInPreview> }
     | undefined;
-  /** The person who is signed in already, and may go on without the link. */
+  /** The person who is signed in already, and may continue without the link. */
   readonly me?: PersonDetail | undefined;
   readonly onSignedIn: (me: PersonDetail) => Promise<unknown>;
 }
@@ -49,9 +49,9 @@ export function ComeIn({ link, me: signedIn, onSignedIn }: ComeInProps) {
     if (me.ok) await onSignedIn(me.value);
     else setPreview(me);
   }
-  const goOn = signedIn && (
+  const proceed = signedIn && (
     <TouchButton variant="plain" onClick={() => void onSignedIn(signedIn)}>
-      Go on as before
+      Continue as before
     </TouchButton>
   );
   return (
@@ -75,7 +75,7 @@ export function ComeIn({ link, me: signedIn, onSignedIn }: ComeInProps) {
             if (preview?.problem.type !== 'too-many-tries') setPreview(undefined);
           }}
         >
-          {goOn}
+          {proceed}
         </WhoIsThere>
       )}
     </div>

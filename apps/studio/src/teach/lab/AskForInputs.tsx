@@ -41,7 +41,7 @@ export function AskForInputs({ subject, missing, onGiven }: AskForInputsProps) {
         {error !== undefined && <Notice tone="danger">{error}</Notice>}
         <span className={styles['actions']}>
           <Button type="submit" variant="primary">
-            Go on
+            Continue
           </Button>
           <Link href={subjectAddress(subject)} className={styles['link'] ?? ''}>
             Back to Edit

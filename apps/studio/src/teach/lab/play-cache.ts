@@ -1,4 +1,4 @@
-/** Remembers the latest plays of one experiment, so that taking back needs no simulation. */
+/** Remembers the latest plays of one experiment, so that undoing needs no simulation. */
 import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
@@ -9,7 +9,7 @@ const PLAYS_MAX = 32;
 const plays = new Map<string, Promise<Result<PlayResult>>>();
 let cachedSetup: object | undefined;
 
-/** The steps of the current interleaving that have not been taken back. */
+/** The steps of the current interleaving that have not been undone. */
 export const shownLines = ({ schedule, view }: Experiment): string[] =>
   scheduleLines(schedule).slice(0, view.step);
 

@@ -46,7 +46,7 @@ function Text({ text }: { readonly text: RenderedPage }) {
         : article.current?.querySelector<HTMLElement>(`#${CSS.escape(hash.slice(1))}`);
     if (heading) heading.scrollIntoView();
     else article.current?.closest('main')?.scrollTo(0, 0);
-    // A chosen result is gone with its focus. Tab and the arrow keys go on from the heading.
+    // A chosen result is gone with its focus. Tab and the arrow keys continue from the heading.
     if (document.activeElement === document.body)
       (heading ?? article.current?.querySelector('h1'))?.focus({ preventScroll: true });
   }, [hash, text]);

@@ -10,7 +10,10 @@ const DIGITS = '0123456789abcdefghijklmnopqrstuv';
 /** With a hyphen and the hash, a key has 64 characters. */
 const RUN_LENGTH_MAX = 39;
 
-/** 30 bits of the text. Each lane has multipliers of its own, so two texts do not collide in all at once. */
+/**
+ * 30 bits of the text. Each lane has multipliers of its own, so two texts do not collide in all at the same
+ * time.
+ */
 function laneOf(text: string, lane: number): string {
   let hash = lane + 1;
   for (let index = 0; index <= text.length; index += 1) {

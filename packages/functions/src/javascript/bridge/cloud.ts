@@ -448,7 +448,7 @@ function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
 }
 
 function startRun(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
-  // Ignoring a delay or a time here would start the run at once.
+  // Ignoring a delay or a time here would start the run immediately.
   if (!isOptions(options ?? {}))
     throw new TypeErrorConstructor(
       'cloud.start: the third argument is an object, { at }, with a time as toISOString() gives it.',
@@ -482,7 +482,7 @@ function runOf(call: string, run: unknown): readonly [string, string] {
   if (typeof name === 'string' && name !== '' && name.length <= RUN_NAME_LENGTH_MAX)
     return [name, dag];
   throw new TypeErrorConstructor(
-    `${call}: name is a text of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`,
+    `${call}: name is a string of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`,
   );
 }
 

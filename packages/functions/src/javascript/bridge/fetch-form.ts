@@ -82,7 +82,7 @@ const withCrLf = (text: string): string => text.replaceAll(/\r\n?|\n/gu, '\r\n')
 const quoted = (text: string): string => `"${text.replaceAll(/["\n\r]/gu, encodeURIComponent)}"`;
 const unquoted = (text: string): string => text.replaceAll(/%(?:22|0A|0D)/gu, decodeURIComponent);
 
-/** A text with one character for each byte. */
+/** A string with one character for each byte. */
 const searchable = (bytes: Uint8Array): string => decodeBase64(toBase64(bytes));
 
 function partOf([name, value]: Field): Content {

@@ -42,7 +42,7 @@ export async function runGenerator(slot: number, generator: unknown): Promise<un
     while (isWanted) {
       const step = await apply(next, generator, []);
       if (step.done === true) break;
-      // Encoded at once, since the generator may go on to change the value.
+      // Encoded immediately, since the generator may later change the value.
       const text = encode('A yielded value', step.value) ?? 'null';
       if (isStreamed) isWanted = await sendChunk(slot, 'event', text);
       else values[values.length] = decode(text);

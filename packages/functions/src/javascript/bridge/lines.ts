@@ -39,7 +39,7 @@ export function noteCloud(cloud: Readonly<Record<string, unknown>>): void {
   currentCloud = cloud;
 }
 
-/** In a page calls take turns, so each notes its own `cloud` again when it goes on. */
+/** In a page calls take turns, so each notes its own `cloud` again when it continues. */
 export const notedCloud = (): typeof currentCloud => currentCloud;
 
 /** Runs no getter. */

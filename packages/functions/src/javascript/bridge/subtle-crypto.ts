@@ -1,5 +1,5 @@
 /**
- * `SubtleCrypto` and `CryptoKey`. The host computes at once, so a module can import keys as it loads.
+ * `SubtleCrypto` and `CryptoKey`. The host computes synchronously, so a module can import keys as it loads.
  */
 import { DOMException } from './web-exception.ts';
 import { askHost, CLONE } from './web-support.ts';

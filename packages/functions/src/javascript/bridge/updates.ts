@@ -75,7 +75,7 @@ export async function inTurn<Value>(
   }
 }
 
-/** Whether the call has updates under way. If so, `then` runs after the last. */
+/** Whether the call has updates in progress. If so, `then` runs after the last. */
 export function awaitsUpdates(slot: number, then: () => void): boolean {
   const updates = open[slot];
   if (updates === undefined) return false;

@@ -19,7 +19,7 @@ function getRandomValues<View extends ArrayBufferView>(view: View): View {
   }
   if (view.byteLength > RANDOM_BYTES_MAX) {
     throw new DOMException(
-      `crypto.getRandomValues gives ${RANDOM_BYTES_MAX} bytes at once; these are ${view.byteLength}.`,
+      `crypto.getRandomValues gives ${RANDOM_BYTES_MAX} bytes per call; these are ${view.byteLength}.`,
       'QuotaExceededError',
     );
   }

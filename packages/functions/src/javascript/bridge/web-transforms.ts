@@ -130,7 +130,7 @@ class CompressionStream extends Transforming {
   }
 }
 
-/** Data that arrives in one chunk is answered at once, since its writer need not close the stream. */
+/** Data that arrives in one chunk is answered immediately, since its writer need not close the stream. */
 class DecompressionStream extends Transforming {
   constructor(format: unknown) {
     const [, method] = methodsOf(format);
@@ -144,7 +144,7 @@ class DecompressionStream extends Transforming {
           emitted = bytes.length;
           emit(bytes);
         } catch (error) {
-          // This code means that the data goes on.
+          // This code means that the data continues.
           if ((error as { code?: string }).code !== 'Z_BUF_ERROR') throw error;
         }
       },

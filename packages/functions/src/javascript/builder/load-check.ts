@@ -18,7 +18,7 @@ import type { LoadTask } from './load-task.ts';
 const ENTRY = fileURLToPath(new URL('../../load-main.ts', import.meta.url));
 const CHECKS_AT_ONCE = 2;
 /**
- * A function has its own time-out within these bounds. A busy host must not refuse a good function.
+ * A function has its own timeout within these bounds. A busy host must not refuse a good function.
  * Python has no upper bound, since it may load a model.
  */
 const LOAD_MS = { min: 5_000, max: 20_000 };

@@ -1,6 +1,6 @@
 /**
- * The refusals that a call has got. A thrown error has only their type and their words, so the other fields
- * of an uncaught one come from here.
+ * The refusals that a call has received. A thrown error has only their type and their words, so the other
+ * fields of an uncaught one come from here.
  */
 import type { Failure } from '@stormglass/core';
 

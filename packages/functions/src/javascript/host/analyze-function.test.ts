@@ -61,7 +61,7 @@ describe('parameters are ports', () => {
 describe('TypeScript', () => {
   const typescript = { language: 'typescript' } as const;
 
-  test('types become blanks, so lines and columns stay', () => {
+  test('types become spaces, so lines and columns stay', () => {
     const source = 'type N = number\nexport default (x: N, y?: string): N => {\n  return x as N\n}';
     const result = analyze(source, typescript);
     expect(result).toMatchObject({ ok: true, value: { source, language: 'typescript' } });

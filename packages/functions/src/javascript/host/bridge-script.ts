@@ -41,7 +41,7 @@ const COMPILED_MAX = 256;
 
 /**
  * Compiles these modules and their imports. Later isolates read the bytecode of the first. V8 rejects that
- * once any of its flags has changed, as they do after a worker's start, and it is then made anew.
+ * once any of its flags has changed, as they do after a worker's start, and it is then rebuilt.
  */
 export function compileBridge(
   isolate: ivm.Isolate,

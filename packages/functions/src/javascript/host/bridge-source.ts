@@ -34,7 +34,7 @@ function asFunction(module: string): BridgeModule {
       return `const {${names?.replaceAll(' as ', ': ') ?? ''}} = loadModule('${from}');`;
     })
     .replaceAll(PADDING, '');
-  // The parentheses make V8 compile the function at once, instead of scanning it twice.
+  // The parentheses make V8 compile the function immediately, instead of scanning it twice.
   return { imports, code: `(function (loadModule) {\n${body}\nreturn {${exports.join()}};\n})` };
 }
 

@@ -58,7 +58,9 @@ export interface PlannedModules {
   readonly globals?: readonly PlatformGlobal[];
   /** A module awaits at its top level. */
   readonly awaits?: boolean;
-  /** The `aliases` and `modules` that the plan rests on. Absent if it would be the same without a project. */
+  /**
+   * The `aliases` and `modules` that the plan depends on. Absent if it would be the same without a project.
+   */
   readonly project?: Project | undefined;
 }
 

@@ -6,7 +6,7 @@ import type { Failure } from '@stormglass/core';
 import type { Outcome } from '@stormglass/runtime';
 
 const GRACE_MS = 2_000;
-/** The grace ends so long before the call's deadline, since it must not cause a time-out. */
+/** The grace ends so long before the call's deadline, since it must not cause a timeout. */
 const MARGIN_MS = 100;
 
 export interface ClosedStream {
@@ -23,7 +23,7 @@ export const closedAt = (nowMs: number, deadlineMs: number): ClosedStream => ({
 
 export const WORK_DROPPED =
   `The stream has ended, and a timer or a request of the function was still pending after ${GRACE_MS / 1_000} s ` +
-  'or at its time-out. That work is dropped. Finish it before closing the stream, or pass it to waitUntil.';
+  'or at its timeout. That work is dropped. Finish it before closing the stream, or pass it to waitUntil.';
 
 export const lateErrorText = ({ detail }: Failure): string =>
   `${detail} Its stream had ended by then, so the run does not fail.`;

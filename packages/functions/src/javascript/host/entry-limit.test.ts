@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { analyzeFunction } from './analyze-function.ts';
 import { createIsolateHost } from './isolate-host.ts';
 
-test('a loop that logs ends at its time limit, also when the host takes no more of its lines', async () => {
+test('a loop that logs ends at its time limit, even when the host takes no more of its lines', async () => {
   // V8's timer is far away. Only the host's clock reaches the limit, with the last line that the host keeps.
   const timeoutMs = 600_000;
   vi.useFakeTimers({ toFake: ['performance'] });

@@ -165,7 +165,7 @@ describe('instances', () => {
     expect(await stage.failure(takes, tooMuch)).toMatchObject({ type: 'memory-limit' });
   });
 
-  test('[HOST1] forty callers at once get their own names', async () => {
+  test('[HOST1] forty concurrent callers get their own names', async () => {
     const stage = openStage();
     const replies = new PendingReplies();
     const definition = defineFunction(remembers);
@@ -235,7 +235,7 @@ describe('instances', () => {
   const waitsOrLoops =
     'export default async (isLoop, cloud) => { while (isLoop); await cloud.recv() }';
 
-  /** Starts calls that go on waiting, and returns their ids once each has an instance. */
+  /** Starts calls that keep waiting, and returns their ids once each has an instance. */
   async function startWaiting(
     stage: HostStage,
     definition: FunctionDefinition,
@@ -255,7 +255,7 @@ describe('instances', () => {
     { memoryMb: 32, timeoutMs: 60_000 },
   );
 
-  /** Makes so many calls wait at once, and lets them end. */
+  /** Makes so many calls wait concurrently, and lets them end. */
   async function burstOf(stage: HostStage, definition: FunctionDefinition, calls: number) {
     const { pending, answer } = new PendingReplies();
     const results = Array.from({ length: calls }, () => stage.result(definition, { answer }));
@@ -363,7 +363,7 @@ describe('instances', () => {
     expect(lostCalls).toEqual([2, 2, 0]);
   });
 
-  test('[HOST3] at the instance limit a call waits, up to a time-out', async () => {
+  test('[HOST3] at the instance limit a call waits, up to a timeout', async () => {
     const stage = openStage({ instanceWaitMs: 1_500, memoryLimit: { heapsMbMax: 32 } });
     const replies = new PendingReplies();
     const first = Array.from({ length: 3 }, () => stage.run(heavy, { answer: replies.answer }));
@@ -372,7 +372,7 @@ describe('instances', () => {
       type: 'overloaded',
       detail:
         'All 3 instances of the function f that a worker has room for stayed busy. ' +
-        'Call it again later, or with fewer callers at once.',
+        'Call it again later, or with fewer concurrent callers.',
       function: 'f',
     };
     expect(await stage.failure(heavy)).toEqual(refusal);
@@ -638,7 +638,7 @@ describe('calls that share an entry', () => {
     ['function* (x) { yield x }', false],
     ['(x) => eval(x)', false],
     ['(x) => new Function(x)()', false],
-  ])('[ENT1] %s returns at once: %s', (code, isAtOnce) => {
+  ])('[ENT1] %s returns synchronously: %s', (code, isAtOnce) => {
     const host = createIsolateHost();
     expect(host.returnsAtOnce?.(defineFunction(`export default ${code}`))).toBe(isAtOnce);
     host.close();

@@ -10,8 +10,9 @@
  * - Heap: V8 disposes of the isolate, and its other calls fail as `unavailable`.
  * - Uninterruptible built-ins and memory outside the heap: see start-watchdog.ts.
  *
- * Calls that return at once may share an entry, one after another (ADR 43). The host hears of each result
- * before the next call begins, so a limit always ends the call that has exceeded it, and none runs twice.
+ * Calls that return synchronously may share an entry, one after another (ADR 43). The host hears of each
+ * result before the next call begins, so a limit always ends the call that has exceeded it, and none runs
+ * twice.
  *
  * Deadlines are in running time. Only V8's limit on an entry cannot be put off after a process pause.
  */
@@ -62,7 +63,7 @@ import { Refusals } from '../calls/refusals.ts';
  * - V8 13.6 has `Uint8Array.fromBase64` only behind a flag.
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
-/** Stands in the watchdog's reports for a function that other spaces must not hear of. */
+/** Appears in the watchdog's reports for a function that other spaces must not hear of. */
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
@@ -149,7 +150,7 @@ class ActiveCall extends PooledCall<Realm> {
     return undefined;
   }
 
-  /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
+  /** Whether the suspended call can never continue, perhaps because it awaits what an earlier call left. */
   get mayAwaitDropped(): boolean {
     return this.tickets.size === 0 && this.instance?.hasDropped === true;
   }

@@ -22,7 +22,7 @@ export interface MemoryLimit {
 /** `rssMbMax` is a little less than the watchdog allows a worker. */
 const MEMORY_LIMIT_DEFAULT: MemoryLimit = { rssMbMax: 960, keptMb: 384, heapsMbMax: 1_024 };
 
-/** Long, because a new realm has to load its packages, and V8 optimises its code anew. */
+/** Long, because a new realm has to load its packages, and V8 optimises its code again. */
 const IDLE_MS = 60_000;
 
 export function isolateMemory(limit: Partial<MemoryLimit> | undefined): MemoryBudget {

@@ -25,7 +25,7 @@ function plan(source: string, more: More = {}) {
 const isolates = new HostStage(createIsolateHost());
 afterAll(() => isolates.host.close());
 
-/** A page's host that runs by itself, and lets the time of a `sleep` pass at once. */
+/** A page's host that runs by itself, and lets the time of a `sleep` pass immediately. */
 function pageStage(): HostStage {
   let nowMs = 0;
   const random: Random = { next: () => 0.5, fork: () => random };
@@ -139,7 +139,7 @@ describe.each([
     ]);
   });
 
-  test('errors have their place, also when they are called back', async () => {
+  test('errors have their place, even when they are called back', async () => {
     const thrown = await failure(
       '\nexports.handler = (e, c, done) => {\n  done(new RangeError("no")) }',
     );

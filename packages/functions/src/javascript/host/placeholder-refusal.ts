@@ -29,7 +29,7 @@ export function placeholderRefusal(material: Uint8Array | string): string | unde
   );
 }
 
-/** Throws if a text or bytes, at any depth of the arguments, have a placeholder. */
+/** Throws if a string or bytes, at any depth of the arguments, have a placeholder. */
 export function refusePlaceholders(values: readonly unknown[]): void {
   // A set, because the arguments may have cycles.
   const reached = new Set(values);

@@ -274,7 +274,7 @@ export class Realm implements Instance {
     for (const specifier of webModules) this.#exportsOf(specifier);
   }
 
-  /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a time-out. */
+  /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a timeout. */
   load(timeoutMs: number): void {
     const { definition } = this.sandbox;
     if (isPlain(definition)) {

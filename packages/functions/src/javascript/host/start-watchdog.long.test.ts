@@ -67,7 +67,7 @@ describe('the watchdog', () => {
     expect(JSON.parse(end.output)).toMatchObject({ failure: { type: 'timeout' } });
   });
 
-  test('a call that computes is named at once, and again as long as it does', async () => {
+  test('a call that computes is named immediately, and again as long as it does', async () => {
     const { thread } = await runWatched('export default () => { for (;;); }', { namingsMax: 2 });
     const reported = thread.flatMap(({ computing }) => computing ?? []);
     expect(reported.length).toBeGreaterThan(1);

@@ -195,7 +195,7 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     expect(await stage.failure(definition, sleeping)).toMatchObject({ type: 'timeout' });
   });
 
-  test('a call that awaits it later is not repeated, and its time-out names the cause', async () => {
+  test('a call that awaits it later is not repeated, and its timeout names the cause', async () => {
     const stage = openStage();
     const definition = leaving('await cloud.flush(); await last');
     await stage.result(definition, sleeping);

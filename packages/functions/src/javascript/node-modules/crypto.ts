@@ -84,7 +84,7 @@ const promised = (...values: Parameters<typeof generateKeyPairSync>): Promise<Pa
   new Promise((resolve) => resolve(generateKeyPairSync(...values)));
 Reflect.set(generateKeyPair, Symbol.for('nodejs.util.promisify.custom'), promised);
 
-/** Answers at once, unless the last argument is a callback. */
+/** Answers synchronously, unless the last argument is a callback. */
 const either =
   (run: (...values: never[]) => unknown) =>
   (...values: readonly unknown[]): unknown =>

@@ -12,7 +12,7 @@ type JsxSettings = NonNullable<Project['jsx']>[string];
 export const jsxOf = (project: Project | undefined, file: string): JsxSettings | undefined =>
   project?.jsx !== undefined && Object.hasOwn(project.jsx, file) ? project.jsx[file] : undefined;
 
-/** Erases the types too. A text with a syntax error comes back as it is. */
+/** Erases the types too. A string with a syntax error comes back as it is. */
 function lowerJsx(source: string, isTyped: boolean, settings: JsxSettings): string {
   const { importSource, factory = 'React.createElement', fragment = 'React.Fragment' } = settings;
   try {

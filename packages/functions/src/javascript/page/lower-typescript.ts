@@ -49,7 +49,7 @@ function javascriptOf(declaration: string): string {
     : lower(declaration);
 }
 
-/** A text with a syntax error comes back as it is, so that the stripper reports the error. */
+/** A string with a syntax error comes back as it is, so that the stripper reports the error. */
 export function lowerTypeScript(source: string): string {
   if (!MAY_NEED_CODE.test(source)) return source;
   try {

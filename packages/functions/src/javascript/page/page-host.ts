@@ -1,6 +1,6 @@
 /**
  * The `FunctionHost` of one simulated executor. As in production, a module instance serves one call at a
- * time and keeps its state for the next. It sets no time-outs, because the Lab decides when time passes.
+ * time and keeps its state for the next. It sets no timeouts, because the Lab decides when time passes.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import type {

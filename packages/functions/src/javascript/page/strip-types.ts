@@ -118,7 +118,7 @@ class Stripper {
     for (let at = modifier + 1; isPartOfName(at); at += 1) this.#erased.add(at);
   }
 
-  /** Blanks consecutive tokens. JavaScript gives some line breaks a meaning, which must not change. */
+  /** Erases consecutive tokens. JavaScript gives some line breaks a meaning, which must not change. */
   #blank(characters: string[], first: number, last: number): void {
     const erased = this.#tokens.slice(first, last + 1);
     for (const { start, end } of erased)

@@ -1,5 +1,5 @@
 /**
- * `waitUntil`. A call's timers and writes end with it, so the call goes on after its response.
+ * `waitUntil`. A call's timers and writes end with it, so the call continues after its response.
  */
 import type { HandlerContext } from './serve.ts';
 

@@ -33,7 +33,7 @@ function answerWithout(method: string, callers: ReadonlyMap<string, Caller>): Re
   return new Response(null, { status: 204, headers: { allow: [...all].toSorted().join(', ') } });
 }
 
-/** Those of the endpoint's path, and those of Netlify's `config.path`, which may lie below it. */
+/** The parameters of the endpoint's path and of Netlify's `config.path`, which may lie below it. */
 function paramsOf(
   url: URL,
   { params, subPath, restParam }: Call,

@@ -1,5 +1,5 @@
 /**
- * A Worker that listens for events has its variables as globals, also while it loads.
+ * A Worker that listens for events has its variables as globals, even while it loads.
  */
 import { asObject } from './variables.ts';
 

@@ -106,7 +106,7 @@ export function adapt(own: unknown, settings: AdapterSettings): OwnFunction {
       throwIfFailed(result);
       return result;
     }
-    // A result that describes no response goes on as it is, also to the next node of a DAG.
+    // A result that describes no response is passed on as it is, also to the next node of a DAG.
     let plain: { readonly result: unknown } | undefined;
     const response = await servePlain(async (request, at) => {
       const params = paramsOf(request, at);

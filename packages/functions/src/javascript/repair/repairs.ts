@@ -47,7 +47,7 @@ export interface Repairs {
   readonly place: UpdatePlace | undefined;
   /** In the order in which they are offered. */
   readonly repairs: readonly Repair[];
-  /** Those of the repair `update`, if the code calls `cloud.update` already. */
+  /** The warnings of the repair `update`, if the code calls `cloud.update` already. */
   readonly warnings: readonly RepairWarning[];
 }
 

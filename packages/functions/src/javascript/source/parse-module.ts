@@ -1,5 +1,6 @@
 /**
- * The author's text as a syntax tree. As in Node, a text without `import` and `export` is a CommonJS script.
+ * The author's text as a syntax tree. As in Node, a string without `import` and `export` is a CommonJS
+ * script.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type AnyNode, type Function as FunctionNode, type Node, parse, type Program } from 'acorn';

@@ -1,7 +1,7 @@
 /**
  * Decides whether the form that a function's text suggests is the one that it gets. Names such as `context`
  * or `event` fit a function with ports too, and its callers name those ports. So a guess that the function
- * does not need gives way to the form that the name has now, and to a text that contradicts it.
+ * does not need gives way to the form that the name has now, and to a string that contradicts it.
  */
 import type { FunctionForm } from '@stormglass/core';
 import type { SavedForm } from './found-entry.ts';

@@ -14,7 +14,7 @@ export interface SourceText {
   readonly source: string;
   /** JavaScript when absent; never guessed. */
   readonly language?: 'javascript' | 'typescript' | 'python' | undefined;
-  /** Only a text of a project may await at its top level. */
+  /** Only a string of a project may await at its top level. */
   readonly project?: Project | undefined;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Weighs a guess that rests on a likeness. Names, and reads of members, fit a function with ports too, and
+ * Weighs a guess that depends on a likeness. Names, and reads of members, fit a function with ports too, and
  * such functions were here first. Only what a port cannot bring decides against them.
  */
 import type { Guess, Likeness, Shape } from './recognise-form.ts';

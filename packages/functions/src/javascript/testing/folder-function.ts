@@ -43,7 +43,7 @@ export const planInTest = (source: FunctionSource): Result<PlannedFunction> =>
 const codeOf = (error: unknown): unknown =>
   error instanceof Error ? Reflect.get(error, 'code') : '';
 
-/** As `require` would give it, also if it is an ES module. */
+/** As `require` would give it, even if it is an ES module. */
 async function packageOf(specifier: string, from: string): Promise<unknown> {
   const require = createRequire(from);
   try {

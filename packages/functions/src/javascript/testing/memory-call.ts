@@ -168,7 +168,7 @@ export class MemoryCall {
       case 'fetch':
       case 'read':
       case 'abort':
-        // Writes are in place at once, and a test has Node's own `fetch`.
+        // Writes are in place immediately, and a test has Node's own `fetch`.
         return { status: 'done' };
       default:
         return request satisfies never;

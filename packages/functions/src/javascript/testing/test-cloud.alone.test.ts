@@ -42,7 +42,7 @@ test('lattices join, and a key keeps its kind until it is deleted', async () => 
   await expect(cloud.merge('c', counter(1))).rejects.toMatchObject({ code: 'lattice-mismatch' });
 });
 
-test('overlapping updates all count, also while another cloud updates', async () => {
+test('overlapping updates all count, even while another cloud updates', async () => {
   const clouds = [testCloud(), testCloud()];
   const add = (cloud) => cloud.update('n', async (n = 0) => n + 1);
   await Promise.all([...clouds, ...clouds, ...clouds].map(add));
@@ -135,7 +135,7 @@ test('[NOTE8] an update keeps an expiry if told so, and warns once if it drops o
   expect(lines).toEqual([expect.stringContaining('dropped the expiry of a,')]);
 });
 
-test('an option that a method lacks is logged once, and the call goes on', async () => {
+test('an option that a method lacks is logged once, and the call continues', async () => {
   const lines: string[] = [];
   const cloud = testCloud({ log: (level, text) => lines.push(`${level} ${text}`) });
   for (const options of [{ ttl: 60 }, { ttl: 60 }, { ttlMs: 500 }, 60, ['a']])

@@ -23,7 +23,7 @@ interface Invocation {
 }
 
 interface CallOptions {
-  /** An earlier cloud, whose keys and options this one goes on with. */
+  /** An earlier cloud, whose keys and options this one continues with. */
   readonly after?: object;
   readonly invocation?: Partial<Invocation>;
 }

@@ -97,7 +97,7 @@ export function missingGlobals(context: GlobalsContext): readonly MissingMember[
     !known.has(`${name}.${keyOf(namesOf(module.program).parentOf(node) ?? node)}`);
   const missing = all.filter(isMissing);
   const metas = modules.flatMap(metaIn);
-  // Code that has found one platform goes on to use its other names.
+  // Code that has found one platform then uses its other names.
   const isForOthers = guardOf([
     ...missing.filter((use) => !isBare(use) || isTypeOf(use)),
     ...all.filter(({ name }) => name === 'navigator'),

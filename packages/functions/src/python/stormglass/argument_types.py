@@ -176,7 +176,7 @@ def _of_collection(kind: Any, members: tuple[Any, ...], scope: dict[str, Any]) -
     fitting |= {int} if float in fitting else set[type]()
 
     def convert(value: Any, remarks: list[str]) -> Any:
-        # A name that a query has only once gives a text.
+        # A name that a query has only once gives a string.
         items: Any = ([value] if value else []) if value.__class__ is str else value
         if items.__class__ is not list:
             return _passed_on(value, kind, remarks)
@@ -250,7 +250,7 @@ def _of_model(kind: Any) -> Convert:
 
 
 def _resolved(annotation: Any, scope: dict[str, Any]) -> Any:
-    """`Any` for a text that names what the module imports only for a type checker."""
+    """`Any` for a string that names what the module imports only for a type checker."""
     text = getattr(annotation, "__forward_arg__", annotation)
     if not isinstance(text, str):
         return _NONE if annotation is None else annotation
@@ -336,7 +336,7 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
     def convert(value: Any, _remarks: list[str]) -> Any:
         if is_made and value is not None and not isinstance(value, tuple(kinds)):
             got = f"{value.__class__.__name__} in place of {kinds[0].__name__}"
-            write_line("warn", f"The parameter {name} has got {got}. With @stormglass.typed it is converted.")
+            write_line("warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted.")
         return value
 
     return convert
@@ -353,8 +353,8 @@ def _as_sent(name: str, convert: Convert) -> Convert:
                 return value
         except _UnfitError:
             pass
-        got = "a text in place of its type"
-        write_line("warn", f"The parameter {name} has got {got}. With @stormglass.typed it is converted.")
+        got = "a string in place of its type"
+        write_line("warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted.")
         return value
 
     return check
@@ -400,7 +400,7 @@ def converter_for(
                 # The field of a form was left blank.
                 del converted[name]
             if remarks:
-                write_line("warn", f"The parameter {name} has got {remarks[0]}, which is passed on as it is.")
+                write_line("warn", f"The parameter {name} has received {remarks[0]}, which is passed on as it is.")
         return converted
 
     return convert

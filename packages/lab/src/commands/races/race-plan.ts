@@ -154,7 +154,7 @@ function planOfFile(
       dag,
     ]),
   );
-  /** A DAG that has got another level since is tested at that one. */
+  /** A DAG that now has another level since is tested at that one. */
   const levelOf = (target: RunTarget, level = saved.level): ConsistencyLevel => {
     const [today, then] = [folder.dags, savedDags].map((dags) => dags.get(target.dag ?? ''));
     const isChanged = today !== undefined && today.consistency !== then?.consistency;

@@ -129,7 +129,7 @@ function remarksOn(result: SearchResult): string[] {
   return [
     unfinished > 0 && `A run fails in ${unfinished} of ${tried} orders: ${unfinishedReason}`,
     absentKeys.length > 0 &&
-      `No run finds ${namesText(absentKeys)}. If the code needs a value to go on, give one with --key.`,
+      `No run finds ${namesText(absentKeys)}. If the code needs a value to continue, give one with --key.`,
     blindSpots !== undefined && blindSpotsText(blindSpots),
   ].filter((text) => text !== false);
 }

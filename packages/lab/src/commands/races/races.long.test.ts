@@ -594,7 +594,7 @@ describe('a refusal', () => {
     [[...TEA, '--budget', 'more'], 'from 1 to 100'],
     [['ambiguous'], 'functions/ambiguous.ts:2:'],
     [[...TEA, '--allow', 'all'], 'takes some of'],
-    [[...TEA, '--key', 'name=Ada'], 'A text needs quotes'],
+    [[...TEA, '--key', 'name=Ada'], 'A string needs quotes'],
     [[...TEA, '--save', 'dags/order.json'], 'replaces only a saved test'],
   ])('of %j', async ([args, part]) => {
     expect(await shop.races(...args)).toEqual(says(2, part));

@@ -85,7 +85,7 @@ export function emitSkipped({ events }: Ports, origin: Origin, reason: SkipReaso
   });
 }
 
-/** @param isDropped the attempt may go on, but without the call's writes */
+/** @param isDropped the attempt may continue, but without the call's writes */
 export function emitFinished(
   { events, clock }: Ports,
   call: TracedCall,

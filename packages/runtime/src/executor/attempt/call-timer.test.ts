@@ -18,7 +18,7 @@ test.each([
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type } }]);
 });
 
-test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its time-out', (readMs) => {
+test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its timeout', (readMs) => {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start();
   const [call] = stage.calls;
@@ -39,7 +39,7 @@ test.each([
   ['has computed', 30_000, []],
   ['was kept from its thread', 0, [{ stalledUs: expect.toSatisfy((us) => us >= 20_000_000) }]],
 ])(
-  '[STILL2] a late time-out is in doubt only if others are to blame: the call %s',
+  '[STILL2] a late timeout is in doubt only if others are to blame: the call %s',
   (_, computedMs, asked) => {
     const stage = new ExecutorStage('w1', 'lww');
     stage.start({ timeoutMs: 60_000 });

@@ -73,7 +73,7 @@ export class CallTimer {
     return { time: this.#before, nodeTimes: this.#nodesBefore };
   }
 
-  /** A retry's time-out is not excused by the stalls of the calls before it. */
+  /** A retry's timeout is not excused by the stalls of the calls before it. */
   forgetStalls(): void {
     this.#longestStallUs = 0;
   }
@@ -159,7 +159,7 @@ export class CallTimer {
     return Math.max(0, stalledUs - this.computedMs * 1_000);
   }
 
-  /** The function begins, and with it its time-out. */
+  /** The function begins, and with it its timeout. */
   beginFunction(): void {
     this.#ownStallUs = 0;
     this.#ownStallsUs = 0;

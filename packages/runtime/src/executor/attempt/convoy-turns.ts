@@ -1,7 +1,7 @@
 /**
  * Runs the attempts of a convoy one after another, each with the values that the one before has left
  * (docs/internals/commits.md#convoys). Nothing here has to be right for safety: the scheduler learns which
- * versions an attempt has got, and storage validates those.
+ * versions an attempt has received, and storage validates those.
  */
 import {
   type AttemptId,
@@ -31,7 +31,7 @@ interface Waiting {
 
 export class ConvoyTurns {
   readonly #timers: Timers;
-  readonly #isUnderWay: (attempt: AttemptId) => boolean;
+  readonly #isInProgress: (attempt: AttemptId) => boolean;
   /** Both by the predecessor. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting>();
   readonly #left = new InFlightMap<AttemptId, EarlyValues>();
@@ -39,9 +39,9 @@ export class ConvoyTurns {
   readonly #successors = new Set<AttemptId>();
   #isClosed = false;
 
-  constructor(timers: Timers, isUnderWay: (attempt: AttemptId) => boolean) {
+  constructor(timers: Timers, isInProgress: (attempt: AttemptId) => boolean) {
     this.#timers = timers;
-    this.#isUnderWay = isUnderWay;
+    this.#isInProgress = isInProgress;
   }
 
   close(): void {
@@ -54,7 +54,7 @@ export class ConvoyTurns {
    * attempt may not need the convoy's keys, so after a long wait the attempt begins without values.
    */
   after(predecessor: AttemptId, attempt: AttemptId, begin: Begin): void {
-    if (!this.#isUnderWay(predecessor)) {
+    if (!this.#isInProgress(predecessor)) {
       const values = this.#left.get(predecessor);
       this.#left.delete(predecessor);
       begin(values);

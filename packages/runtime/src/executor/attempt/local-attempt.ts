@@ -167,7 +167,9 @@ export interface Call extends CallId {
   commits?: Committing;
   /** Made at the first flush. */
   flushedWrites: FlushedWrites | undefined;
-  /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */
+  /**
+   * Puts and deletes that the cache could not answer immediately. At `WAITED_PUTS_MAX` they get a pipeline.
+   */
   waitedPuts: number;
   pipeline: PutPipeline | undefined;
   /** Keys and bytes accessed so far, as a fraction of the bulk threshold. */
@@ -250,7 +252,7 @@ export class LocalAttempt {
   readonly callees: Callees;
   readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
   /** Nested calls here that have begun and not ended. */
-  nestedUnderWay = 0;
+  nestedInProgress = 0;
   /** A call here has used `cloud.invoke`. */
   hasInvoked = false;
   /** A call here has made a request with an idempotency key. */
@@ -271,7 +273,7 @@ export class LocalAttempt {
   /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
-  readonly underWay = new Set<NodeId>();
+  readonly inProgress = new Set<NodeId>();
   /** Cancels each back-off that runs. */
   readonly backOffs = new Set<Cancel>();
   /** The scheduler has been told that a call waits. */
@@ -393,7 +395,7 @@ export class LocalAttempt {
 
   /** Whether the attempt makes progress here, or is about to. */
   get isBusy(): boolean {
-    return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
+    return !this.hasReported && (this.calls.size > 0 || this.inProgress.size > 0);
   }
 
   /** Functions of the attempt that have finished here. */

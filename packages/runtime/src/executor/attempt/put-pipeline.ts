@@ -1,8 +1,8 @@
 /**
  * Pipelines the puts of a call that writes very many keys. At the causal levels the first put of a key that
  * the cache does not hold waits for storage; ten thousand such round trips in a row take seconds. So the
- * function goes on at once, the key is prefetched, and the put waits in a queue. Everything else that the
- * call asks waits behind it, so requests still take effect in their order. A delete counts as a put.
+ * function continues immediately, the key is prefetched, and the put waits in a queue. Everything else that
+ * the call asks waits behind it, so requests still take effect in their order. A delete counts as a put.
  */
 import type { Failure } from '@stormglass/core';
 import { FETCHES_AT_ONCE_MAX } from '../../limits.ts';

@@ -27,7 +27,7 @@ interface RetriedCall {
   readonly id: CallId;
   readonly retry: Retry | undefined;
   readonly timer: CallTimer;
-  /** The retry that was under way at the last checkpoint. */
+  /** The retry that was in progress at the last checkpoint. */
   readonly from?: number;
 }
 
@@ -70,9 +70,9 @@ export class Retries {
           then(end);
           return;
         }
-        const goesOn = isRetried(policy, retry + 1, outcome.failure);
-        if (!goesOn.ok) then({ outcome: failedCondition(id.path, goesOn.failure), session });
-        else if (goesOn.value) backOff(retry + 1, outcome.failure, session);
+        const continues = isRetried(policy, retry + 1, outcome.failure);
+        if (!continues.ok) then({ outcome: failedCondition(id.path, continues.failure), session });
+        else if (continues.value) backOff(retry + 1, outcome.failure, session);
         else then(end);
       });
       if (!hasEnded) abort = abortCall;

@@ -24,7 +24,7 @@ export function qualifyRequest(space: SpaceId | undefined, request: CloudRequest
   return key === request.key ? request : { ...request, key };
 }
 
-/** An attempt may delete every key of a full space and then fill it anew. */
+/** An attempt may delete every key of a full space and then fill it again. */
 const WRITTEN_KEYS_MAX = 2 * SPACE_LIMITS.keys;
 
 /** The size of an attempt's writes to one key, in characters. */

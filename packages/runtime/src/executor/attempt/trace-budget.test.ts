@@ -19,7 +19,7 @@ const omitted = (reads: number, writes = 0, messages = 0) => ({
   messages,
 });
 
-test('[EXEC5] the first accesses are traced; omissions are reported at once and at the end', () => {
+test('[EXEC5] the first accesses are traced; omissions are reported immediately and at the end', () => {
   const { events, traceBudget } = stage();
   for (let n = 0; n < ACCESSES_TRACED_MAX; n += 1)
     expect(traceBudget.take('cache.read')).toBe(true);

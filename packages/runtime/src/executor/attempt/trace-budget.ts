@@ -104,7 +104,7 @@ export class TraceBudget {
   #noteOmitted(): void {
     this.#hasUnreported = true;
     if (this.#hasBegun) return;
-    // Report the first omission at once, for live viewers.
+    // Report the first omission immediately, for live viewers.
     this.#hasBegun = true;
     this.#emit();
   }

@@ -49,7 +49,7 @@ interface CallQueriesOptions {
   ) => void;
 }
 
-/** One request under way. */
+/** One request in flight. */
 interface Asking {
   readonly call: Call;
   readonly request: QueryRequest;

@@ -50,7 +50,10 @@ const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
 const modeOf = ({ local, node, nesting }: Call) =>
   nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
 
-/** A call that may stream listens for a hang-up at once, so that the first read of `cloud.signal` is right. */
+/**
+ * A call that may stream listens for a hang-up immediately, so that the first read of `cloud.signal` is
+ * right.
+ */
 export const listensFromStart = (call: Call): boolean =>
   isLive(call.local.start.stream) && isLive(modeOf(call));
 

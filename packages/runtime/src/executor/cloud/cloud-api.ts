@@ -117,7 +117,7 @@ interface CloudApiOptions {
 export class CloudApi {
   readonly #options: CloudApiOptions;
   readonly #cache: Address;
-  // The cache is in the same process, so gets and writes need neither retries nor time-outs.
+  // The cache is in the same process, so gets and writes need neither retries nor timeouts.
   readonly #gets: Requests<GetResult>;
   readonly #writes: Requests<WriteResult>;
   readonly #flushes: Flushes;
@@ -298,7 +298,7 @@ export class CloudApi {
 
   /**
    * Begins no further access of a call whose function has ended, and calls `then` when its session has the
-   * answers to those under way.
+   * answers to those in flight.
    */
   settle(call: Call, then: () => void): void {
     call.pipeline?.clear();
@@ -494,7 +494,7 @@ export class CloudApi {
         reply({ status: 'done' });
         break;
       case 'recv':
-        // Its time-out must not run while an earlier message of this call is held back.
+        // Its timeout must not run while an earlier message of this call is held back.
         this.#options.effects.afterHeld(call, () => call.mailbox.receive(request.timeoutMs, reply));
         break;
       default:
@@ -564,7 +564,7 @@ export class CloudApi {
     return hideExpired(found, this.#options.ports.clock);
   }
 
-  /** Passes on the values of `found`: at once, or after the turns that large sets and maps take. */
+  /** Passes on the values of `found`: immediately, or after the turns that large sets and maps take. */
   #withValues(found: readonly CapsuleOrAbsent[], valuesOf: ValuesOf, reader: ValuesReader): void {
     if (!found.some(isLargeCollection)) {
       reader.take(valuesOf(found));

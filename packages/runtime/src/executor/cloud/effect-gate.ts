@@ -51,7 +51,7 @@ export class EffectGate {
     this.#requests.send(SCHEDULER, message, open, { retryMs: REQUEST_RETRY_MS });
   }
 
-  /** Runs `then` behind the call's held effects; at once if there are none. */
+  /** Runs `then` behind the call's held effects; immediately if there are none. */
   afterHeld(call: Call, then: () => void): void {
     const gate = this.#gates.get(call);
     if (gate?.status === 'asking') gate.held.push(then);

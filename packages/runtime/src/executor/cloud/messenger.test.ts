@@ -36,7 +36,7 @@ class MailStage extends ExecutorStage {
     this.start({ trace: true });
   }
 
-  /** Sends a message that the scheduler allows at once. */
+  /** Sends a message that the scheduler allows immediately. */
   send(message: string, to = THERE): void {
     this.ask(message, to);
     this.allow();
@@ -231,7 +231,7 @@ test('[EXEC12] early messages of all senders share one size limit, and keep out 
   expect(stage.receipts()).toEqual([[1, true]]);
 });
 
-test('[EXEC12] early messages free their room when they are received or given up, also if repeated', () => {
+test('[EXEC12] early messages free their room when they are received or given up, even if repeated', () => {
   const stage = new MailStage();
   for (let first = 1; first < 10 * LARGE_PER_INBOX; first += 4) {
     const large = { message: LARGE, settled: first - 1 };

@@ -275,7 +275,7 @@ const OUTBOX_FULL: CloudReply = {
   failure: {
     type: 'value-too-large',
     detail:
-      `The messages of this call that are still under way would exceed ${OUTBOX_LENGTH_MAX / 2 ** 20} MB, ` +
+      `The messages of this call that are still in progress would exceed ${OUTBOX_LENGTH_MAX / 2 ** 20} MB, ` +
       'so this one was not sent. Await cloud.send before sending more.',
   },
 };

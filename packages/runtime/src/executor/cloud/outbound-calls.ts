@@ -60,7 +60,7 @@ interface Fetch {
   readonly streams: true | undefined;
   readonly hasReadKey: boolean | undefined;
   readonly line: number | undefined;
-  /** Set when the function has got the head of a response that streams. */
+  /** Set when the function has received the head of a response that streams. */
   body?: StreamedBody;
   /** The gateway keeps it back, since it does not fit an earlier request. */
   isKeptBack?: boolean;
@@ -342,7 +342,7 @@ export class OutboundCalls {
     this.#ports.transport.send(SCHEDULER, this.#message(call, number, ask));
   }
 
-  /** The server goes on with the call's requests, since the next attempt may wait for them. */
+  /** The server continues with the call's requests, since the next attempt may wait for them. */
   forget(call: Call): void {
     if (this.#fetches.size + this.#asks.size === 0) return;
     for (const fetch of this.#fetches.get(call)?.sent.values() ?? []) {

@@ -6,8 +6,8 @@
  * its first failing item, however the list is shared. An item that waits keeps its place in `concurrency`,
  * and a list with waits is not shared, so the next segment meets the items that have begun first.
  *
- * Items that return at once have one chain, since they could only take turns on the thread. Each hands its
- * entry over to the next (ADR 43).
+ * Items that return synchronously have one chain, since they could only take turns on the thread. Each hands
+ * its entry over to the next (ADR 43).
  *
  * In a sequential attempt, the items that have sent unsafe requests before go ahead of the others. They then
  * read what they had read side by side, and make the same requests.
@@ -63,7 +63,7 @@ export interface ListCall {
   readonly places: number;
   /** The indexes of the items that go ahead. Such a list has one chain, and no item of it waits. */
   readonly ahead: ReadonlySet<number>;
-  /** The items return at once, and read no keys. */
+  /** The items return synchronously, and read no keys. */
   readonly sharesEntries: boolean;
   /** The items can get at `cloud.invocation.key`. */
   readonly mayUseKeys: boolean;

@@ -17,7 +17,7 @@ export interface Frame extends Nesting {
   readonly timer: CallTimer;
   /** How many chains of items run side by side around the call. */
   readonly width: number;
-  /** Absent inside a call that has begun anew, such as a retry. */
+  /** Absent inside a call that has begun again, such as a retry. */
   readonly given: GivenOutcomes | undefined;
 }
 
@@ -27,9 +27,9 @@ export interface Step {
   readonly id: CallId;
   /** In the order of the callee's parameters. */
   readonly sources: readonly ArgumentSource[];
-  /** Whether the attempt may go on after a failure of the call. */
+  /** Whether the attempt may continue after a failure of the call. */
   readonly mayDrop: boolean;
-  /** For a wait, and for each of its rounds: an edge takes its time-out. */
+  /** For a wait, and for each of its rounds: an edge takes its timeout. */
   readonly hasTimeoutEdge?: boolean | undefined;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
@@ -56,7 +56,9 @@ export const withValue = (
 ): readonly ArgumentSource[] =>
   sources.map((source) => (source.parameter === parameter ? { parameter, value } : source));
 
-/** Keeps the abort of the latest of several steps that follow each other, each of which may end at once. */
+/**
+ * Keeps the abort of the latest of several steps that follow each other, each of which may end synchronously.
+ */
 export class Steps {
   isAborted = false;
   #abort: Abort | undefined;

@@ -116,7 +116,7 @@ export class Invokes implements Callings {
     });
   }
 
-  /** The call does not end before this reply, also if its function has not awaited it. */
+  /** The call does not end before this reply, even if its function has not awaited it. */
   #awaited(reply: Reply): Reply {
     this.#unanswered += 1;
     return (given) => {
@@ -180,7 +180,7 @@ export class Invokes implements Callings {
     );
   }
 
-  /** Joins the callee's session into its caller's. Returns no reply if the caller cannot go on. */
+  /** Joins the callee's session into its caller's. Returns no reply if the caller cannot continue. */
   #join(id: CallId, before: Session, { outcome, session }: CallEnd): CloudReply | undefined {
     const call = this.#call;
     const { calls, strategies } = this.#options;

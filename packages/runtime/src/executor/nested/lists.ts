@@ -111,7 +111,7 @@ export class DealtList {
     const own = new Chains(list, this.#shareOf(0, shares), (end) => {
       if (ownTally !== tally) this.#addTally(ownTally.room.left, ownTally.omitted);
       // Waiting for a share is no progress, or a lost message would never be noticed.
-      if (shares > 1) local.underWay.delete(step.id.node);
+      if (shares > 1) local.inProgress.delete(step.id.node);
       this.#take(0, end);
     });
     this.#own = own;
@@ -159,7 +159,7 @@ export class DealtList {
       const { room } = frame.tally;
       room.left = Math.max(0, room.left - this.#roomUsed);
       frame.local.lists.delete(id.node);
-      frame.local.underWay.add(id.node);
+      frame.local.inProgress.add(id.node);
     }
     const ends = Array.from({ length: shares }, (_, at) => must(this.#ends.get(at), 'a share'));
     const sessions = ends.flatMap((shareEnd) => shareEnd.sessions);

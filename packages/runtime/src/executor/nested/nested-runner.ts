@@ -21,7 +21,7 @@ import {
   type Wait,
   type WorkerId,
 } from '@stormglass/core';
-import { DEADLINE_SLACK_US, NESTED_CALLS_UNDER_WAY_MAX, runLimitsOf } from '../../limits.ts';
+import { DEADLINE_SLACK_US, NESTED_CALLS_IN_PROGRESS_MAX, runLimitsOf } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -45,7 +45,7 @@ import {
   OUTERMOST,
 } from '../attempt/local-attempt.ts';
 import { Retries } from '../attempt/retries.ts';
-import { stallsIn, type TimeOuts } from '../attempt/time-outs.ts';
+import { stallsIn, type Timeouts } from '../attempt/timeouts.ts';
 import { Chains, itemsAmong, type ListCall } from './chains.ts';
 import {
   failedAt,
@@ -69,7 +69,9 @@ import { originOf } from '../attempt/call-events.ts';
 import { TraceBudget } from '../attempt/trace-budget.ts';
 import { latestMsOf } from '../../ports/clock.ts';
 
-/** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
+/**
+ * Calls that end synchronously begin the next on their stack. Beyond this depth it begins in a later turn.
+ */
 const STACKED_CALLS_MAX = 16;
 
 interface NestedRunnerOptions {
@@ -78,7 +80,7 @@ interface NestedRunnerOptions {
   readonly incarnation: number;
   readonly ports: Ports;
   readonly calls: CallRunner;
-  readonly timeOuts: TimeOuts;
+  readonly timeOuts: Timeouts;
   readonly cloud: CloudApi;
   readonly strategies: ProtocolStrategies;
   readonly definitions: Definitions;
@@ -150,7 +152,7 @@ export class NestedRunner {
     const list = this.#listOf(local.nodeOf(node), step, () => message.digests ?? '');
     const chains = new Chains(list, message, (end) => {
       const { session, outcome } = this.#join(local, step.id, end.sessions);
-      local.underWay.delete(shareIdOf(node, share));
+      local.inProgress.delete(shareIdOf(node, share));
       if (end.isStopped || outcome?.status === 'stopped') return;
       const mismatch = outcome?.status === 'failed' && {
         index: -1,
@@ -172,7 +174,7 @@ export class NestedRunner {
       then();
     });
     local.shares.set(node, chains);
-    local.underWay.add(shareIdOf(node, share));
+    local.inProgress.add(shareIdOf(node, share));
     chains.start(message.session);
   }
 
@@ -231,13 +233,13 @@ export class NestedRunner {
         onEnd({ outcome: known, session });
         return NOTHING_TO_ABORT;
       }
-      if (local.nestedUnderWay >= NESTED_CALLS_UNDER_WAY_MAX) {
+      if (local.nestedInProgress >= NESTED_CALLS_IN_PROGRESS_MAX) {
         onEnd({ outcome: tooManyAt(given.id), session });
         return NOTHING_TO_ABORT;
       }
-      local.nestedUnderWay += 1;
+      local.nestedInProgress += 1;
       const then: Then = (end) => {
-        local.nestedUnderWay -= 1;
+        local.nestedInProgress -= 1;
         onEnd(end);
       };
       const isTraced = local.trace && tally.take();
@@ -546,7 +548,7 @@ function withState(end: CallEnd, path: string, value: string | undefined): CallE
 /** Nothing catches it: which call is one too many depends on timing. */
 function tooManyAt({ path }: CallId): CallOutcome {
   const detail =
-    `With ${path}, more than ${NESTED_CALLS_UNDER_WAY_MAX} nested calls would be under way at once. ` +
+    `With ${path}, more than ${NESTED_CALLS_IN_PROGRESS_MAX} nested calls would be in progress concurrently. ` +
     'Lower the concurrency, or await cloud.invoke in batches.';
   return {
     status: 'failed',

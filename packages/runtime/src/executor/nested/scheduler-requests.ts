@@ -90,7 +90,7 @@ export class SchedulerRequests {
   }
 
   onReply(reply: Reply): void {
-    // The scheduler counts them as sent, also if the attempt has ended meanwhile.
+    // The scheduler counts them as sent, even if the attempt has ended meanwhile.
     if ('outcome' in reply && 'definitions' in reply.outcome)
       this.#options.definitions.add(reply.outcome.definitions);
     this.#requests.onReply(reply.request, reply);
@@ -181,7 +181,10 @@ export class SchedulerRequests {
     return this.#send(call.local, { type: 'scheduler.outbound', ...fields, ask }, then);
   }
 
-  /** `then` runs once the judge knows that this try replaces the ones before, which it may never repeat. */
+  /**
+   * `then` runs once the repeat guard knows that this try replaces the ones before, which it may never
+   * repeat.
+   */
   tellNextTry(local: LocalAttempt, call: CallId, then: () => void): void {
     const ask = { type: 'next-try', call: call.name } as const;
     this.#send(local, { type: 'scheduler.outbound', ...this.#fieldsOf(local, call), ask }, then);

@@ -1,6 +1,6 @@
 /**
- * Serves the `cloud.start`, `cloud.resume` and `cloud.cancel` requests of one call. Each is checked at once,
- * and then waits in the session for the commit.
+ * Serves the `cloud.start`, `cloud.resume` and `cloud.cancel` requests of one call. Each is checked
+ * immediately, and then waits in the session for the commit.
  */
 import {
   fail,

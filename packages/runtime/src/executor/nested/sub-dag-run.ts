@@ -97,7 +97,7 @@ export class SubDagRun {
     this.#advance();
   }
 
-  /** A loop, since a long row of nodes may end at once. */
+  /** A loop, since a long row of nodes may end synchronously. */
   #advance(): void {
     if (this.#isAdvancing || this.#hasEnded) return;
     this.#isAdvancing = true;

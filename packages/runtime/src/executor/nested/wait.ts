@@ -21,7 +21,7 @@ interface WaitPorts {
   readonly until?: EncodedValue | undefined;
 }
 
-/** In a dry run the wait times out at once. */
+/** In a dry run the wait times out immediately. */
 export function openWait(
   { local }: Frame,
   id: CallId,
@@ -45,7 +45,7 @@ export function openWait(
 }
 
 /**
- * Decides what a time-out is: the case of the wait's edge for it, or else a failure if the wait declares its
+ * Decides what a timeout is: the case of the wait's edge for it, or else a failure if the wait declares its
  * answer, or else a result like any other. A retry may have another version of the wait, so this is decided
  * where the edges are.
  */

@@ -201,10 +201,10 @@ test.each(
     checkpoint in=order
     try order~1
     key=k0 body=ben by=order~1/pay -> stop: reused-key of k0`,
-    'an equal request beside one that is under way is another thing': `
+    'an equal request beside one that is in flight is another thing': `
     key=k0 body=tea -> sent, …
     key=k1 body=tea -> sent, 201`,
-    'a rejection does not take back what the service has done': `
+    'a rejection does not undo what the service has done': `
     key=k0 body=ann -> sent, 201
     key=k0 body=ann -> sent, 429
     key=k1 body=ann -> sent as after-doubt, 201`,

@@ -1,6 +1,6 @@
 /**
- * Compares a keyed request with the earlier ones of its run (docs/internals/runs.md#the-judge). It is pure,
- * and knows nothing of the DAG. `compare-request.test.ts` has a short script for each branch.
+ * Compares a keyed request with the earlier ones of its run (docs/internals/runs.md#the-repeat-guard). It is
+ * pure, and knows nothing of the DAG. `compare-request.test.ts` has a short script for each branch.
  *
  * An example. A run bills a list of customers, each under `cloud.invocation.key`, which depends on the
  * position in the list. It bills Ann, and then fails. Before the retry, Ben is put in front of her.
@@ -49,7 +49,7 @@ export type Comparison =
   | {
       readonly type: 'conflict';
       readonly mismatch: Mismatch;
-      /** The earlier request's response, if the call can go on with that. */
+      /** The earlier request's response, if the call can continue with that. */
       readonly response?: FetchOutcome | undefined;
       /** Takes the place of `mismatch` if the request is sent, since nothing later can clear this one. */
       readonly afterDoubt?: Mismatch | undefined;
@@ -77,7 +77,7 @@ const reusableResponse = (
 const hasFailedItsTry = (earlier: EarlierRequest, related: Related): boolean =>
   !earlier.hasCallKey && earlier.outcome !== 'acted' && related.isOfEarlierTry(earlier);
 
-/** Two keys that the author has chosen stand for two things, also if their requests are equal. */
+/** Two keys that the author has chosen stand for two things, even if their requests are equal. */
 const mayBeSameThing = (
   request: KeyedRequest,
   earlier: EarlierRequest,

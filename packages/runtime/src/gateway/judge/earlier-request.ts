@@ -1,6 +1,6 @@
 /**
- * The judge's record of a keyed request that the run has sent, and its conversion from and to the stored
- * form, whose fields keep the names of the release that added them.
+ * The repeat guard's record of a keyed request that the run has sent, and its conversion from and to the
+ * stored form, whose fields keep the names of the release that added them.
  */
 import { tagOfText } from '@stormglass/core';
 import type {
@@ -10,8 +10,8 @@ import type {
 } from '../../protocol/values/keyed-requests.ts';
 
 /**
- * - `repeated`: a call has sent the request, or has got its recorded outcome.
- * - `response-reused`: a call with another key has got its response, and has sent nothing.
+ * - `repeated`: a call has sent the request, or has received its recorded outcome.
+ * - `response-reused`: a call with another key has received its response, and has sent nothing.
  */
 export type Use = 'repeated' | 'response-reused';
 
@@ -27,8 +27,10 @@ export interface EarlierRequest extends Omit<KeptRequest, Renamed> {
   /** The same for all requests with one key and one content. */
   readonly id: string;
   /** It has been sent, and its outcome may still come. */
-  isUnderWay: boolean;
-  /** That of its last sending among the segment's requests; 0 if only an earlier segment has sent it. */
+  isInProgress: boolean;
+  /**
+   * The ordinal of its last sending among the segment's requests; 0 if only an earlier segment has sent it.
+   */
   lastOrdinal: number;
   /** A digest of the URL of the last safe request to its host before it. */
   readonly lookup: string | undefined;
@@ -57,7 +59,7 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
   return {
     ...same,
     id: idOfRequest(stored),
-    isUnderWay: false,
+    isInProgress: false,
     lastOrdinal: 0,
     isAccountedFor: stored.isAccountedFor ?? committed !== undefined,
     lookup: question,
@@ -72,7 +74,7 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
 export function toStored(request: EarlierRequest): KeptRequest {
   const {
     id: _id,
-    isUnderWay: _isUnderWay,
+    isInProgress: _isInProgress,
     lastOrdinal: _lastOrdinal,
     keepsResponse: _keepsResponse,
     ...rest
@@ -91,5 +93,5 @@ export function toStored(request: EarlierRequest): KeptRequest {
 }
 
 /** Whether the service may have acted on the request, and its call does not know. */
-export const isInDoubt = ({ outcome, isUnderWay, isOutcomeMissed }: EarlierRequest): boolean =>
-  isOutcomeMissed === true || (outcome === 'unknown' && !isUnderWay);
+export const isInDoubt = ({ outcome, isInProgress, isOutcomeMissed }: EarlierRequest): boolean =>
+  isOutcomeMissed === true || (outcome === 'unknown' && !isInProgress);

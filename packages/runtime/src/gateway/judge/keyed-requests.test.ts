@@ -1,4 +1,4 @@
-// The judge's state, as sendings and saved records make it.
+// The repeat guard's state, as sendings and saved records make it.
 import { describe, expect, test } from 'vitest';
 import { textOfKeyedRequests } from '../../protocol/values/keyed-requests.ts';
 import { idOfRequest, isInDoubt } from './earlier-request.ts';
@@ -56,7 +56,7 @@ test('saved records give the same state in any order, and a request without a re
     requests.noteSaved(order);
     expect(requests.all).toMatchObject([
       { key: 'ann', outcome: 'acted', status: 201, lastOrdinal: 2 },
-      { key: 'ben', outcome: 'unknown', isUnderWay: false },
+      { key: 'ben', outcome: 'unknown', isInProgress: false },
     ]);
     expect(requests.all.map((one) => requests.statusOf(one, '2'))).toEqual(['repeated', 'open']);
   }
@@ -81,7 +81,7 @@ test('a dry run passes on only what it has sent itself', () => {
   expect(new KeyedRequests(requests.textOfSent({})).all).toMatchObject([{ key: 'ann' }]);
 });
 
-test('a later answer takes back neither a success nor its status, also of requests side by side', () => {
+test('a later answer undoes neither a success nor its status, also of requests side by side', () => {
   expect(sent(answer(201), answer(429)).get(ID)).toMatchObject({ outcome: 'acted', status: 201 });
   const requests = sent();
   for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
@@ -102,7 +102,7 @@ test.each([
 });
 
 describe('a request is in doubt', () => {
-  test('if its call has ended while it was under way', () => {
+  test('if its call has ended while it was in flight', () => {
     const requests = sent(answer(201));
     expect([1, 9].map((ordinal) => requests.noteCallEnded(ordinal))).toEqual([false, false]);
     expect(isInDoubt(requests.get(ID))).toBe(false);

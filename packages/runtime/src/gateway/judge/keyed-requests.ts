@@ -42,7 +42,7 @@ interface Sending {
   readonly denialBefore: KeptRequest['denial'];
 }
 
-/** A later answer never takes back what a service may have done. */
+/** A later answer never undoes what a service may have done. */
 const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
 
 function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {
@@ -115,7 +115,7 @@ export class KeyedRequests {
       const { entry } = this.noteSending(ordinal, intent.keyed.attempt, intent.keyed.request);
       const answer = answers.get(ordinal);
       if (answer !== undefined) this.noteOutcome(ordinal, answer.outcome, answer.isUnheard);
-      entry.isUnderWay = false;
+      entry.isInProgress = false;
     }
     for (const { claim } of records) if (claim !== undefined) this.noteClaim(claim);
   }
@@ -136,7 +136,7 @@ export class KeyedRequests {
     entry.denial = undefined;
     entry.lastOrdinal = ordinal;
     entry.mismatch = request.mismatch ?? entry.mismatch;
-    entry.isUnderWay = true;
+    entry.isInProgress = true;
     entry.wasLookedUpAgain = undefined;
     const { call, retriedIn } = request;
     this.noteClaim({ attempt, of: entry.id, call, retriedIn, how: 'repeated' });
@@ -149,7 +149,7 @@ export class KeyedRequests {
     if (sending === undefined) return;
     const { entry, before, keepsResponse } = sending;
     const own = outcomeOf(outcome);
-    entry.isUnderWay = false;
+    entry.isInProgress = false;
     // An equal request may have been answered meanwhile.
     setOutcome(entry, weightier(entry.outcome === 'acted' ? 'acted' : before, own));
     // A denial that is there has answered a later sending.
@@ -165,7 +165,7 @@ export class KeyedRequests {
   /** Its call has ended. Returns whether that was without a response. */
   noteCallEnded(ordinal: number): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
-    if (entry?.isUnderWay !== true) return false;
+    if (entry?.isInProgress !== true) return false;
     entry.isOutcomeMissed = true;
     return true;
   }

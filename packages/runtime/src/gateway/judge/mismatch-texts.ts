@@ -23,7 +23,7 @@ const shownOf = ({ call, method, url, idempotencyKey, body }: ShownRequest): Sho
 });
 
 function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
-  if (kind === 'unknown' || earlier === undefined) return `To go on, ${SEND}.`;
+  if (kind === 'unknown' || earlier === undefined) return `To continue, ${SEND}.`;
   if (request.exactDigest !== undefined)
     return `The key is in the URL or the body, so only the same call can repeat it. Retry with the former data, or ${SEND}.`;
   if (kind === 'moved' && !request.hasCallKey && !earlier.hasCallKey)
@@ -55,7 +55,7 @@ function causeOf({ kind, request, earlier }: StoppedRequest): string {
   if (kind === 'reused-key')
     return `${sent} with that key, ${earlier.url === request.url ? 'and another body' : 'for another URL'}. The service would take the two for one.`;
   const answer = earlier.status === undefined ? 'no answer' : `the answer ${earlier.status}`;
-  return `${sent} with the same content and the key ${earlier.idempotencyKey}, and has got ${answer}. The service may act twice.`;
+  return `${sent} with the same content and the key ${earlier.idempotencyKey}, and has received ${answer}. The service may act twice.`;
 }
 
 /** It leaves out the bodies, which an endpoint may keep out of the history. */

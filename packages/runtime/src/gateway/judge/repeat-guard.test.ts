@@ -91,7 +91,7 @@ test.each([
 });
 
 describe('two calls side by side', () => {
-  /** The failed run has sent `ann` under `k0`, which is still under way, or has had a redirect. */
+  /** The failed run has sent `ann` under `k0`, which is still in flight, or has had a redirect. */
   function start(onMismatch = 'stop', status?: number) {
     const timers = new Set<() => void>();
     const after = (_ms: number, due: () => void) => (timers.add(due), () => timers.delete(due));
@@ -127,7 +127,7 @@ describe('two calls side by side', () => {
     expect([await stateOf(waiting), timers.size]).toEqual(['settled', 0]);
   });
 
-  test('it waits only for a time, unless that one is still under way', async () => {
+  test('it waits only for a time, unless that one is still in flight', async () => {
     for (const [status, body, key, state] of [
       [303, 'ann', 'k1', 'settled'],
       [undefined, 'ben', 'k0', 'settled'],

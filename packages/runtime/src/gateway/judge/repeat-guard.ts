@@ -1,6 +1,6 @@
 /**
  * Keeps a restarted or retried run from making another service act twice, or not at all
- * (docs/internals/runs.md#the-judge).
+ * (docs/internals/runs.md#the-repeat-guard).
  *
  * A service recognizes a repeated request by its idempotency key. That works only if the repeat has the same
  * key and the same content, and a second attempt may read other data than the first:
@@ -144,7 +144,7 @@ export class RepeatGuard {
       };
       const onDue = (): void => {
         const { kind, earlier } = this.#conflictOf(request, attempt) ?? {};
-        if (kind !== 'moved' || earlier?.isUnderWay !== true || isGone()) end();
+        if (kind !== 'moved' || earlier?.isInProgress !== true || isGone()) end();
         else cancel = this.#timers.after(MISMATCH_WAIT_MS, onDue);
       };
       let cancel = this.#timers.after(MISMATCH_WAIT_MS, onDue);
@@ -223,7 +223,7 @@ export class RepeatGuard {
     return upTo === undefined ? undefined : receiptOfLookup(lookup, upTo);
   }
 
-  /** A try may make no keyed request, by which the judge would learn of it. */
+  /** A try may make no keyed request, by which the repeat guard would learn of it. */
   onNextTry(call: string, attempt: number): RequestClaim {
     const claim = { attempt: this.tagOf(attempt), of: '', call, how: 'next-try' } as const;
     this.requests.noteClaim(claim);

@@ -1,4 +1,4 @@
-// Which keyed requests need a person. `request-script.ts` explains the scripts.
+// Which keyed requests need attention. `request-script.ts` explains the scripts.
 import { describe, expect, test } from 'vitest';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import { linesOf, playRequests } from '../../testkit/request-script.ts';
@@ -91,7 +91,7 @@ test.each(
     checkpoint -> no mark
     checkpoint passed=pay -> open
     checkpoint -> open`,
-    "nor while a node's retry around it goes on": `
+    "nor while a node's retry around it continues": `
     key=ann body=ann by=order/pay retried=order dropped -> sent, 201
     checkpoint in=order -> no mark
     checkpoint passed=order -> uncommitted`,
@@ -106,7 +106,7 @@ test.each(
     checkpoint
     key=ben body=ben -> sent, 201
     cancel -> uncommitted`,
-    'a repeat of a committed request needs nobody, whatever becomes of its call': `
+    'a repeat of a committed request needs no action, whatever becomes of its call': `
     key=ann body=ann -> sent, 201
     checkpoint
     checkpoint
@@ -122,12 +122,12 @@ test.each(
     checkpoint
     key=ann body=ann dropped -> sent, 201
     end -> uncommitted`,
-    'a 503 that a round has handled needs nobody, also under a new key': `
+    'a 503 that a round has handled needs no action, also under a new key': `
     key=k0 body=ann by=pay[0] dropped -> sent, 503
     checkpoint -> no mark
     key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
     end -> no mark`,
-    'a 500 does, also if its call was committed': `
+    'a 500 does, even if its call was committed': `
     key=k0 body=ann by=pay[0] -> sent, 500
     key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
     checkpoint -> after-doubt
@@ -190,7 +190,7 @@ test.each(
     GET /all
     checkpoint passed=pay -> no mark
     end -> no mark`,
-    'a lookup that leads up to another request is not about the first, also if that is declined': `
+    'a lookup that leads up to another request is not about the first, even if that is declined': `
     key=ann body=ann after=/rates by=pay[0] dropped -> sent, 201
     GET /rates
     key=ben body=ben after=/rates by=pay[1] -> sent, 402
@@ -218,7 +218,7 @@ test.each(
     key=t4 body=refund -> gets the response of t1
     checkpoint -> reused-response
     end -> reused-response`,
-    'nor is a recorded response after a restart, also if its own request follows': `
+    'nor is a recorded response after a restart, even if its own request follows': `
     key=t1 body=refund -> sent, 201
     restart
     key=t4 body=refund replays=1 -> replay

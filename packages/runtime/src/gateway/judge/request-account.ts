@@ -2,8 +2,8 @@
  * Accounts for the keyed requests at the end of a segment (docs/internals/runs.md#accounting). It only tells,
  * and changes nothing that is sent.
  *
- * The rule: a keyed request is accounted for if a committed call has got its answer. Any other on which the
- * service may have acted needs a person. `request-account.test.ts` has a short script for each case.
+ * The rule: a keyed request is accounted for if a committed call has received its answer. Any other on which
+ * the service may have acted needs attention. `request-account.test.ts` has a short script for each case.
  */
 import { pathOfCallName } from '@stormglass/core';
 import { ACCOUNTED_KEPT_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
@@ -156,7 +156,7 @@ export class RequestAccount {
     );
   }
 
-  /** Whether a committed call has asked the service anew, and the run has sent nothing in its place. */
+  /** Whether a committed call has asked the service again, and the run has sent nothing in its place. */
   #wasLookedUp(request: EarlierRequest): boolean {
     const wasOpen = request.wasLookedUpAgain === true && this.#isOpen(request);
     const isCommitted =
@@ -191,7 +191,7 @@ export class RequestAccount {
     const calls = this.#calls;
     if (calls === undefined || request.isTold === true) return false;
     const { retriedIn } = this.#requests.claimOn(request, this.#end.attempt) ?? request;
-    if (calls.isUnderWay(retriedIn)) return true;
+    if (calls.isInProgress(retriedIn)) return true;
     return this.#isOpen(request) && !calls.isPassed(pathOfCallName(request.call));
   }
 
@@ -222,14 +222,14 @@ export class RequestAccount {
         mismatch: undefined,
       });
       const short = { ...kept, body: undefined, response: undefined };
-      if (calls.isUnderWay(retriedIn) || committedUse === 'response-reused') left.push(kept);
+      if (calls.isInProgress(retriedIn) || committedUse === 'response-reused') left.push(kept);
       else if (needsPerson) left.push(short);
-      else if (isInDoubt({ ...request, isUnderWay: false })) doubted.set(request.digest, short);
+      else if (isInDoubt({ ...request, isInProgress: false })) doubted.set(request.digest, short);
     }
     return [...left, ...doubted.values()];
   }
 
-  /** The fields by which the next segment goes on with the account. */
+  /** The fields by which the next segment continues with the account. */
   #accountOf(request: EarlierRequest, needsPerson: boolean): Partial<EarlierRequest> {
     // The request that has taken its place is not kept, so a later lookup must not count.
     const isReplaced = this.#isOpen(request)
@@ -242,7 +242,10 @@ export class RequestAccount {
     };
   }
 
-  /** The responses that a call has got for a request with another key, though nobody has said that it may. */
+  /**
+   * The responses that a call has received for a request with another key, though nobody has said that it
+   * may.
+   */
   #reuses(): RequestFinding[] {
     return this.#requests.all.flatMap((request) => {
       const otherKey = this.#requests.otherKeyOf(request, this.#end.attempt);
@@ -274,7 +277,7 @@ export class RequestAccount {
     const other = this.#requests.get(of);
     if (other === undefined) return false;
     if (kind === 'after-doubt')
-      return isInDoubt({ ...other, isUnderWay: false }) && this.#mayHaveActed(other);
+      return isInDoubt({ ...other, isInProgress: false }) && this.#mayHaveActed(other);
     // A committed call has reused the response to this very request.
     return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }

@@ -9,7 +9,7 @@ const ITEM_OR_ROUND = /^(.*)\[(\d+)\]$/su;
 
 export class UnfinishedCalls {
   readonly #checkpoint: GivenOutcomes;
-  #underWay: ReadonlySet<string> | undefined;
+  #inProgress: ReadonlySet<string> | undefined;
   readonly #doneItems = new Map<string, readonly (readonly [number, number])[]>();
 
   constructor(checkpoint: GivenOutcomes) {
@@ -17,10 +17,10 @@ export class UnfinishedCalls {
   }
 
   /** Whether the checkpoint lies inside the call at this path. */
-  isUnderWay(path: string | undefined): boolean {
+  isInProgress(path: string | undefined): boolean {
     if (path === undefined) return false;
-    this.#underWay ??= new Set(this.#checkpoint.keys().flatMap(outerPathsOf));
-    return this.#underWay.has(path);
+    this.#inProgress ??= new Set(this.#checkpoint.keys().flatMap(outerPathsOf));
+    return this.#inProgress.has(path);
   }
 
   /** Whether the call at this path has ended, or one around it. */

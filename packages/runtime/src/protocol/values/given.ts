@@ -7,7 +7,7 @@ import * as z from 'zod';
 import { outcomeWith } from '../../schemas/outcomes.ts';
 import { failure } from './failure.ts';
 
-/** A call that is under way at a checkpoint has its state under its path, followed by one of these. */
+/** A call that is in progress at a checkpoint has its state under its path, followed by one of these. */
 export const STATE = {
   retry: ':retry',
   round: ':round',

@@ -1,6 +1,6 @@
 /**
  * The unsafe requests with an idempotency key that a run may still repeat
- * (docs/internals/runs.md#the-judge). They pass to the next segment, and to a retry, as JSON text.
+ * (docs/internals/runs.md#the-repeat-guard). They pass to the next segment, and to a retry, as JSON text.
  */
 import { keyOrigins, mismatchRules } from '@stormglass/core';
 import * as z from 'zod';
@@ -64,11 +64,14 @@ export const requestClaim = z.object({
   call: z.string(),
   retriedIn: z.string().optional(),
   /**
-   * `asked`: the service was asked anew what had led up to the request. `next-try` names no request: `call`
+   * `asked`: the service was asked again what had led up to the request. `next-try` names no request: `call`
    * has begun, so those of its earlier tries are open.
    */
   how: z.enum([...holding.options, 'asked', 'next-try']),
-  /** The `key` of the request that has got the response, if that is another key of a call, or with `lent`. */
+  /**
+   * The `key` of the request that has received the response, if that is another key of a call, or with
+   * `lent`.
+   */
   lentTo: z.string().optional(),
   /** The call's own key as a person sees it, if that is another, and may stand for another thing. */
   otherKey: z.string().optional(),
@@ -82,14 +85,16 @@ const keptRequest = keyedRequest.extend({
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
   response: fetchOutcome.optional(),
-  /** Its last call has not learnt that outcome: it has ended before the response, or has got an error. */
+  /**
+   * Its last call has not learnt that outcome: it has ended before the response, or has received an error.
+   */
   isUnheard: z.boolean().optional(),
   /** It was refused, and its attempt has sent another under its key. */
   isMended: z.boolean().optional(),
   wasAsked: z.boolean().optional(),
   /** With the outcome `unknown`: the service has since `rejected` it for good, or has only answered 503. */
   denial: z.enum(['rejected', 'unavailable']).optional(),
-  /** It needs nobody. If absent, as up to 1.2.0, that holds of the `committed` ones. */
+  /** It needs no action. If absent, as up to 1.2.0, that holds of the `committed` ones. */
   isAccountedFor: z.boolean().optional(),
   /** A checkpoint has given its run an entry for it. */
   isTold: z.boolean().optional(),
@@ -101,7 +106,8 @@ export type KeptRequest = z.infer<typeof keptRequest>;
 
 /**
  * A reason for the mark `repeated-request`: a mismatch, or one of these.
- * - `reused-response`: a call with `otherKey` has got its response, and its function has not said that it
+ * - `reused-response`: a call with `otherKey` has received its response, and its function has not said that
+ *   it
  * may.
  * - `open`: an earlier attempt, try or run has sent it, and the last has not.
  * - `uncommitted`: the service has acted, and no call that knew of that was committed.
@@ -125,11 +131,11 @@ export type RequestFinding = z.infer<typeof requestFinding>;
 /** Each kind puts a run into *To do*, so a released edition can get no further one. */
 export const findingKinds = requestFinding.shape.kind.options;
 
-/** The judge's account of a segment's end. */
+/** The repeat guard's account of a segment's end. */
 export const findings = z.object({
   /** Nothing that follows can clear these. */
   mismatches: z.array(requestFinding),
-  /** The requests that need a person, and whose calls cannot come again. */
+  /** The requests that need attention, and whose calls cannot come again. */
   unaccounted: z.array(requestFinding),
   /** The ids of requests that a checkpoint has told of, and that are accounted for now. */
   withdrawn: z.array(z.string()),
@@ -168,11 +174,11 @@ export type StoppedRequest = z.infer<typeof stoppedRequest>;
 
 const keptKeyedRequests = z.object({
   requests: z.array(keptRequest).default([]),
-  /** Those of committed segments. The run, or its retry, tells them again at its end. */
+  /** The findings of committed segments. The run, or its retry, tells them again at its end. */
   findings: z.array(requestFinding).optional(),
   /** Likewise, those of the kind `reused-response`, which 1.2.0 could not read in `findings`. */
   reuses: z.array(requestFinding).optional(),
-  /** The ids of the last committed requests with an own key, whose repeats need nobody. */
+  /** The ids of the last committed requests with an own key, whose repeats need no action. */
   accounted: z.array(z.string()).optional(),
   /** Some requests are missing. */
   isIncomplete: z.boolean().optional(),
@@ -248,7 +254,7 @@ export function withDryRunRequests(text: string | undefined, dryRun: string, own
 }
 
 /**
- * The text for the history. A response that would have to be changed goes, since a retry must not go on
+ * The text for the history. A response that would have to be changed goes, since a retry must not continue
  * with it.
  *
  * @param hasBodies whether the run's bodies may be recorded

@@ -133,7 +133,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
     items: z.array(sentItem).optional(),
     key: requestKey.optional(),
   }),
-  /** Before a list begins anew: which of its keys the run has sent. */
+  /** Before a list begins again: which of its keys the run has sent. */
   z.object({ type: z.literal('sent-list'), list: z.string() }),
   /**
    * Asks about the streamed body of the fetch with the number `fetch`, and is answered like that. `part`: its
@@ -161,7 +161,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
   /** Ends the fetch with the same `request` number. It gets no answer. */
   z.object({
     type: z.literal('abort'),
-    /** Its call has been stopped. A request that has left goes on, for the next attempt. */
+    /** Its call has been stopped. A request that has left continues, for the next attempt. */
     ifUnsent: z.literal(true).optional(),
   }),
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),

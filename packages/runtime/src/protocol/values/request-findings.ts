@@ -1,6 +1,6 @@
 /**
- * Turns the judge's findings into lines of a run's log, and into its entries for *To do*: one for each host.
- * A scheduler does that, or the controller in its place.
+ * Turns the repeat guard's findings into lines of a run's log, and into its entries for *To do*: one for each
+ * host. A scheduler does that, or the controller in its place.
  */
 import { tagOfText, topNodeOf } from '@stormglass/core';
 import { MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
@@ -10,7 +10,9 @@ export const OWN_KEY = "Make the idempotency key from an id of your own, such as
 
 const KEYLESS = ' keyless';
 
-/** The id of the case for a segment's abandoned requests without a key, which the judge does not know. */
+/**
+ * The id of the case for a segment's abandoned requests without a key, which the repeat guard does not know.
+ */
 export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
@@ -78,14 +80,14 @@ const TEXTS: Readonly<
   unknown: (request) =>
     `The requests of the failed run were not kept, so nothing shows that the key of ${request} still stands for the same thing. ${CHECK}`,
   'reused-response': (request, finding) =>
-    `The run has not sent ${request} with the key ${JSON.stringify(finding.otherKey)}. Its call has got the response to an equal ` +
+    `The run has not sent ${request} with the key ${JSON.stringify(finding.otherKey)}. Its call has received the response to an equal ` +
     `request with the key ${JSON.stringify(finding.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
     'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
   open: (request, finding) =>
-    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has gone on without making it again. ` +
+    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has continued without making it again. ` +
     `The service may have acted on something that the run has not committed. ${CHECK}`,
   uncommitted: (request, finding) =>
-    `The service has taken ${request} ${withKey(finding)}, but no call that has got its answer was committed. So the run has no record of it. ${CHECK}`,
+    `The service has taken ${request} ${withKey(finding)}, but no call that has received its answer was committed. So the run has no record of it. ${CHECK}`,
   unanswered: (request, finding) =>
     `The run has sent ${request} ${withKey(finding)}, ` +
     `and has recorded no response, or only a server error such as 500. The service may have acted all the same. ${CHECK}`,
@@ -124,12 +126,12 @@ function markOf(host: string, first: RequestFinding, all: readonly RequestFindin
 }
 
 /**
- * @param goesOn a later segment may still account for a request, so the log warns of that once, and the trace
- * gets no mark for it yet
+ * @param continues a later segment may still account for a request, so the log warns of that once, and the
+ * trace gets no mark for it yet
  */
 export function marksOfFindings(
   { mismatches, unaccounted }: Pick<Findings, 'mismatches' | 'unaccounted'>,
-  goesOn: boolean,
+  continues: boolean,
 ): MarkLine[] {
   const byHost = Map.groupBy([...mismatches, ...unaccounted], ({ host }) => host);
   return [...byHost].slice(0, MARKED_HOSTS_MAX).flatMap(([host, all]) => {
@@ -137,8 +139,8 @@ export function marksOfFindings(
     const first = untold ?? all[0];
     if (first === undefined) return [];
     const mark = markOf(host, first, all);
-    if (goesOn && untold === undefined) return { mark };
-    const isFinal = !goesOn || mismatches.includes(first);
+    if (continues && untold === undefined) return { mark };
+    const isFinal = !continues || mismatches.includes(first);
     const line = { level: 'warn', node: mark.node, text: mark.message } as const;
     return { mark, line: isFinal ? { ...line, repeatedRequest: { host } } : line };
   });

@@ -41,7 +41,9 @@ export const invocationAnswer = z.object({
   leavesKeyFree: z.boolean().optional(),
   /** In a fact: the dropped answer was a result with a status below 400. */
   wasSuccess: z.boolean().optional(),
-  /** That of the request. With `attempts` it names the attempt whose keyed requests are committed. */
+  /**
+   * The try number of the request. With `attempts` it names the attempt whose keyed requests are committed.
+   */
   tryNumber: z.number().optional(),
   /** With keyed requests: the receipts that the segment has committed. */
   receipts: z.array(z.string()).optional(),
@@ -60,7 +62,7 @@ export const invocationAnswer = z.object({
       /** Counts those answers. */
       number: z.number(),
       /**
-       * The answer is provisional: the run goes on, on this machine, or on a single server if it is empty.
+       * The answer is provisional: the run continues, on this machine, or on a single server if it is empty.
        * The answer stands if that is lost.
        */
       runsOn: z.string().optional(),

@@ -79,7 +79,7 @@ test('nothing leaves if a value was lost', () => {
   expect(log).toEqual(['validate a,b', 'lost']);
 });
 
-test('nor if the executor has not said which values it has read', () => {
+test('releases no output when the executor never reported its early reads', () => {
   const { early, run, log, send } = start();
   early.beginAhead(run);
   early.onWaitEnded(run);

@@ -125,13 +125,13 @@ export class EarlyReads {
     this.#byRun.set(id, { values: undefined, versions: undefined, status: 'ahead', held: [] });
   }
 
-  /** The attempt has got these versions from its predecessor in a convoy. */
+  /** The attempt has received these versions from its predecessor in a convoy. */
   onReported(invocation: Invocation, versions: Dependencies): void {
     const state = this.#of(invocation);
     if (state !== undefined) state.versions ??= versions;
   }
 
-  /** The attempt that has begun ahead of its locks has got them, or has given them up. */
+  /** The attempt that has begun ahead of its locks has received them, or has given them up. */
   onWaitEnded(invocation: Invocation): void {
     const state = this.#of(invocation);
     if (state?.status !== 'ahead') return;

@@ -117,7 +117,7 @@ export class RunLocks {
     const locking = this.#lockingOf(invocation);
     const again = [...locking.asked];
     const added = this.#asksFor(locking, keys, readsEarly ? { readsEarly } : {});
-    const askAnew = (): void => {
+    const askAgain = (): void => {
       this.release(invocation.id);
       this.take(invocation, keys, readsEarly, then);
     };
@@ -130,7 +130,7 @@ export class RunLocks {
     const bePatientFor = (delayMs: number): void => {
       locking.cancelTimeout?.();
       if (again.length === 0) return;
-      locking.cancelTimeout = this.#options.ports.timers.after(delayMs, askAnew);
+      locking.cancelTimeout = this.#options.ports.timers.after(delayMs, askAgain);
     };
     bePatientFor(LOCK_EXTENSION_MS);
     this.#askInTurn(locking, added, nothingGranted(), (some) => {
@@ -330,7 +330,7 @@ export class RunLocks {
     }
   }
 
-  /** Its locks must not go on saying that it waits. */
+  /** Its locks must not keep saying that it waits. */
   #endWait(locking: Locking): void {
     const hasReportedWait = locking.wait?.path !== undefined;
     locking.wait = undefined;

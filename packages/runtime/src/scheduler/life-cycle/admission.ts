@@ -21,7 +21,7 @@ import { type Invocation, type InvocationTerms, openInvocation } from '../state/
 import type { Placement } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
-/** A function or DAG with fewer invocations under way may use the reserve. */
+/** A function or DAG with fewer invocations in progress may use the reserve. */
 const FEW_INVOCATIONS = 50;
 
 export const overloaded = (
@@ -38,11 +38,11 @@ const causeOfBacklog = (functionQueue: FunctionQueue, nowUs: number): string =>
     ? 'These calls come faster than their reads and writes can be served.'
     : 'These calls come faster than the workers can run them.';
 
-/** Whether the scheduler has room for another invocation of a target that has `ofTarget` under way. */
-const isWithinLimit = (underWay: number, ofTarget: number): boolean =>
-  underWay < INVOCATIONS_MAX + (ofTarget < FEW_INVOCATIONS ? INVOCATIONS_RESERVED : 0);
+/** Whether the scheduler has room for another invocation of a target that has `ofTarget` in progress. */
+const isWithinLimit = (inProgress: number, ofTarget: number): boolean =>
+  inProgress < INVOCATIONS_MAX + (ofTarget < FEW_INVOCATIONS ? INVOCATIONS_RESERVED : 0);
 
-/** Checks that the request fits its plan, and resolves its level and time-out. */
+/** Checks that the request fits its plan, and resolves its level and timeout. */
 export const admit = (
   request: MessageOf<'scheduler.invoke'>,
   plan: Plan,
@@ -87,7 +87,7 @@ type Entry =
       readonly reason: AdmissionRefusal;
       readonly excess: readonly Invocation[];
     }
-  /** With a `placement` the call starts at once, although its queue is full. */
+  /** With a `placement` the call starts immediately, although its queue is full. */
   | {
       readonly type: 'take';
       readonly invocation: Invocation;
@@ -104,8 +104,8 @@ export function entryOf(
 ): Entry {
   const nowUs = ports.clock.nowUs();
   const functionQueue = queue.functionQueueOf({ plan: terms.plan, request });
-  if (!isWithinLimit(running, functionQueue.underWay)) {
-    const failure = overloaded(request, `${INVOCATIONS_MAX} invocations are under way.`);
+  if (!isWithinLimit(running, functionQueue.inProgress)) {
+    const failure = overloaded(request, `${INVOCATIONS_MAX} invocations are in progress.`);
     return { type: 'refuse', failure, reason: { refusal: 'limit' }, excess: [] };
   }
   queue.catchUp();

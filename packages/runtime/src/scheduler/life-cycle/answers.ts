@@ -113,7 +113,7 @@ export class Answers {
   }
 
   /**
-   * Emits `invocation.finished`, unless the run goes on, and answers the gateway.
+   * Emits `invocation.finished`, unless the run continues, and answers the gateway.
    * @param answer this invocation's, or the earlier answer for the same idempotency key
    */
   send(
@@ -165,7 +165,7 @@ export class Answers {
       type: 'invoked',
       request: request.request,
       ...answer,
-      // An accepted run goes on after the time-out of another try, and must use no attempt's number twice.
+      // An accepted run continues after the timeout of another try, and must use no attempt's number twice.
       ...(request.isAccepted === true && isOpenTimeOut(answer) && { attempts: attempt.number }),
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },

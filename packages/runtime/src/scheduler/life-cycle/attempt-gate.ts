@@ -1,5 +1,5 @@
 /**
- * Holds back what is about to leave an attempt until the run has locked and validated what that rests on
+ * Holds back what is about to leave an attempt until the run has locked and validated what that depends on
  * (docs/internals/runs.md#what-leaves-a-run). While the run can restart, no call waits in a lock's queue,
  * since it would keep its instance from the holder: the attempt ends instead. A run that cannot restart
  * waits.
@@ -57,7 +57,7 @@ export class AttemptGate {
   readonly #invocation: Invocation;
   /** All versions that the external effects so far rest on. */
   readonly #seen = new Map<Key, VectorClock>();
-  /** Those of their keys that have been validated without a lock, and those that the run has written. */
+  /** The keys that have been validated without a lock, and those that the run has written. */
   #unlocked = new Set<Key>();
   readonly #writtenKeys = new Set<Key>();
   /** The locks and versions that storage has yet to be asked for. */
@@ -176,7 +176,7 @@ export class AttemptGate {
   #sideBySideKeyOf({ written, writtenBy, putSideBySide }: Basis, path: string): Key | undefined {
     const { attempt, contention, externalEffects, plan } = this.#invocation;
     if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
-    // A request of an earlier attempt has left for good, so the value that it rests on is taken.
+    // A request of an earlier attempt has left for good, so the value that it depends on is taken.
     for (const [key, writer] of mayRestart(externalEffects) ? (writtenBy ?? []) : []) {
       const overtaken = overtakenWriters(externalEffects, key, writer, attempt.number);
       if (overtaken.some((other) => mayOverlap(plan.dag, writer, other))) return key;

@@ -16,7 +16,7 @@ import { LAST_PROBE_MS, LOCK_STALL_MS, SUSPICION_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { type Attempt, isDecided, isUnderWay, scheduleOf } from '../state/attempt.ts';
+import { type Attempt, isDecided, isInProgress, scheduleOf } from '../state/attempt.ts';
 import { mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { deadlineUsOf } from '../state/run-time.ts';
@@ -32,7 +32,7 @@ export interface AttemptWatchOptions {
   readonly timeoutMs: number;
   readonly onDeadline: (invocation: Invocation) => void;
   readonly onStuck: (invocation: Invocation, cause: string) => void;
-  /** The attempt makes no progress at present. It may go on, and this may be called again. */
+  /** The attempt makes no progress at present. It may continue, and this may be called again. */
   readonly onStalled: (invocation: Invocation) => void;
 }
 
@@ -86,7 +86,7 @@ export class AttemptWatch {
     if (!executors.includes(message.executor)) return;
     this.#trust(message.executor);
     const probe = this.#probes.get(invocation.attempt);
-    // A worker that was blocked answers several probes at once. That is one observation, not two.
+    // A worker that was blocked answers several probes at the same time. That is one observation, not two.
     if (probe === undefined || probe.replies.has(message.executor)) return;
     probe.replies.set(message.executor, message);
     const answers = executors.flatMap((executor) => probe.replies.get(executor) ?? []);
@@ -112,13 +112,13 @@ export class AttemptWatch {
     if (isDecided(invocation.attempt)) return;
     const nowUs = this.#options.ports.clock.nowUs();
     if (nowUs >= deadlineUsOf(invocation)) {
-      if (invocation.request.isAccepted === true && isUnderWay(invocation.attempt))
+      if (invocation.request.isAccepted === true && isInProgress(invocation.attempt))
         this.#probeLast(invocation, nowUs);
       else this.#onDeadline(invocation);
       return;
     }
     this.begin(invocation);
-    if (isProbe && isUnderWay(invocation.attempt)) this.#probe(invocation);
+    if (isProbe && isInProgress(invocation.attempt)) this.#probe(invocation);
     else if (
       invocation.attempt.state.status === 'waiting' &&
       nowUs - invocation.time.waitingSinceUs >= LOCK_STALL_MS * 1_000
@@ -129,7 +129,7 @@ export class AttemptWatch {
   /** An executor that has been silent until now is to blame, and not the function. */
   #onDeadline(invocation: Invocation): void {
     const { attempt } = invocation;
-    const probe = isUnderWay(attempt) ? this.#probes.get(attempt) : undefined;
+    const probe = isInProgress(attempt) ? this.#probes.get(attempt) : undefined;
     const lost = probe?.silent?.filter((executor) => !probe.replies.has(executor)) ?? [];
     if (lost.length > 0) this.#giveUp(invocation, causeOfSilence(lost));
     else this.#options.onDeadline(invocation);
@@ -160,7 +160,7 @@ export class AttemptWatch {
       const lost = executorsOf(scheduleOf(attempt)).filter(
         (executor) => !probe.replies.has(executor) && !fleet.wasBusyAfter(executor, lastUs),
       );
-      if (invocation.attempt !== attempt || lost.length === 0 || !isUnderWay(attempt)) {
+      if (invocation.attempt !== attempt || lost.length === 0 || !isInProgress(attempt)) {
         this.#afterLastProbe(invocation);
         return;
       }

@@ -63,7 +63,7 @@ interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
   readonly ports: Ports;
   readonly answers: Answers;
   readonly onExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
-  /** The run has given up its locks, or its place in their queues, and its attempt goes on. */
+  /** The run has given up its locks, or its place in their queues, and its attempt continues. */
   readonly onUnlocked: (invocation: Invocation) => void;
   /** These three end the attempt of a `cloud.commit()`, as they would at its last commit. */
   readonly onVerdict: (invocation: Invocation, verdict: Verdict, session: Session) => void;
@@ -166,7 +166,7 @@ export class Gate {
     return true;
   }
 
-  /** The attempt makes no progress. One from which something has left keeps its keys, within its time-out. */
+  /** The attempt makes no progress. One from which something has left keeps its keys, within its timeout. */
   onStalled(invocation: Invocation): void {
     if (
       !keepsLocks(invocation.externalEffects) &&

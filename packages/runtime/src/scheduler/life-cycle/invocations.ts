@@ -48,8 +48,8 @@ import {
   attemptAfter,
   type AttemptState,
   isDecided,
-  isUnderWay,
-  placementUnderWay,
+  isInProgress,
+  placementInProgress,
   scheduleOf,
   processPauseUsOf,
   WAITING,
@@ -101,7 +101,7 @@ import type { Loss } from './attempt-gate.ts';
 import { warnOfCommit, warnOfDrop } from './error-responses.ts';
 import { unreadPageWarnings } from './run-warnings.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
-import { type Judgement, judgeTimeOut, type Occasion } from './judge-time-out.ts';
+import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
 import {
   causeOfConflict,
@@ -223,13 +223,13 @@ export class Invocations {
     return this.#inFlight.get(id);
   }
 
-  /** The invocation, if the message is of its current attempt and that is under way. */
+  /** The invocation, if the message is of its current attempt and that is in progress. */
   current(message: {
     readonly invocation: InvocationId;
     readonly attempt: number;
   }): Invocation | undefined {
     const invocation = this.#inFlight.get(message.invocation);
-    return invocation?.attempt.number === message.attempt && isUnderWay(invocation.attempt)
+    return invocation?.attempt.number === message.attempt && isInProgress(invocation.attempt)
       ? invocation
       : undefined;
   }
@@ -271,7 +271,7 @@ export class Invocations {
     const { invocation, functionQueue, placement } = entry;
     this.#inFlight.set(invocation.id, invocation);
     this.#parts.retired.onTaken(invocation);
-    functionQueue.underWay += 1;
+    functionQueue.inProgress += 1;
     this.#parts.watch.begin(invocation);
     if (!this.#turns.enter(invocation)) return;
     if (placement === undefined) this.#begin(invocation);
@@ -296,7 +296,7 @@ export class Invocations {
     for (const { invocation, failure } of failing) this.#fail(invocation, failure);
   }
 
-  /** Places the attempt and starts it; without a worker it goes on waiting. */
+  /** Places the attempt and starts it; without a worker it keeps waiting. */
   #begin(invocation: Owned): void {
     if (this.#parked.isPaused) {
       this.#park(invocation, this.#ports.clock.nowUs());
@@ -324,7 +324,7 @@ export class Invocations {
       functionQueue.noteHeldByLocks(nowMs);
       return undefined;
     }
-    // A later attempt may hold locks for which those under way wait.
+    // A later attempt may hold locks for which those in progress wait.
     const isNewPython =
       plan.python !== 'none' && attempt.number === 1 && contention.lost === undefined;
     if (isNewPython && functionQueue.isHeldByPython(Math.max(1, this.#fleet.size)))
@@ -411,7 +411,7 @@ export class Invocations {
 
   // A pause for a compaction.
 
-  /** No attempt begins until {@link resume}, and the time-outs of those that wait stand still. */
+  /** No attempt begins until {@link resume}, and the timeouts of those that wait stand still. */
   pause(): void {
     this.#parked.pause();
     const invocations = [...this.#inFlight.values()];
@@ -425,11 +425,11 @@ export class Invocations {
     }
   }
 
-  /** Stops the attempts that are under way. Neither the attempt limit nor the time-out counts them. */
+  /** Stops the attempts that are in progress. Neither the attempt limit nor the timeout counts them. */
   interrupt(): void {
     const reason = lostReason('The cluster was compacted.');
     for (const invocation of [...this.#inFlight.values()])
-      if (isUnderWay(invocation.attempt))
+      if (isInProgress(invocation.attempt))
         this.#replace(invocation, { cause: 'compaction', reason })?.();
   }
 
@@ -581,7 +581,7 @@ export class Invocations {
 
   #commitIfComplete(invocation: Owned): void {
     const { attempt } = invocation;
-    const placement = placementUnderWay(attempt);
+    const placement = placementInProgress(attempt);
     if (placement === undefined || !attempt.results.hasAllSinks) return;
     if (this.#defersResult(invocation, () => this.#commitIfComplete(invocation))) return;
     const awaited = attempt.results.awaited();
@@ -668,7 +668,7 @@ export class Invocations {
   onResponseTaken(message: MessageOf<'scheduler.outbound-taken'>): void {
     const invocation = this.current(message);
     const reason = lostReason(
-      'Two of its calls make equal requests, and one had got the response to the other.',
+      'Two of its calls make equal requests, and one had received the response to the other.',
     );
     if (invocation !== undefined) this.#restart(invocation, { cause: 'interference', reason });
   }
@@ -692,7 +692,7 @@ export class Invocations {
   }
 
   #judge(invocation: Invocation, occasion: Occasion): Judgement {
-    return judgeTimeOut(invocation.time, timeFactsOf(invocation, occasion, this.#options));
+    return judgeTimeout(invocation.time, timeFactsOf(invocation, occasion, this.#options));
   }
 
   #runInSequence(invocation: Owned, key: Key): void {
@@ -806,7 +806,7 @@ export class Invocations {
 
   /**
    * Call before an external effect. The run keeps its locks after that, so predicted ones stay only if the
-   * external effect rests on them.
+   * external effect depends on them.
    */
   #settlePrediction(invocation: Owned, validated: Dependencies | undefined): void {
     const { lost } = invocation.contention;
@@ -841,7 +841,7 @@ export class Invocations {
     this.queue.noteWorkerLost();
     for (const invocation of [...this.#inFlight.values()]) {
       const { id, attempt } = invocation;
-      const placement = placementUnderWay(attempt);
+      const placement = placementInProgress(attempt);
       if (placement === undefined || !workersOf(placement.schedule).includes(worker)) continue;
       if (isCrash === true && failedCall === undefined)
         invocation.isolation = afterCrash(invocation.isolation);
@@ -877,12 +877,12 @@ export class Invocations {
   #replace(invocation: Owned, restart: Restart): (() => void) | undefined {
     const rule: RestartRule = RESTART_RULES[restart.cause];
     const nowUs = this.#ports.clock.nowUs();
-    const placedUs = placementUnderWay(invocation.attempt)?.placedUs ?? nowUs;
+    const placedUs = placementInProgress(invocation.attempt)?.placedUs ?? nowUs;
     invocation.time = afterRestart(invocation, rule, nowUs);
     if (!rule.isCounted) invocation.isolation = afterMove(invocation.isolation, restart.isCutOff);
     if (rule.needsTimer) this.#parts.watch.begin(invocation);
     const keeps = rule.locks === 'kept' || (restart.keepsLocks === true && !this.#parked.isPaused);
-    // Its locks have come with values that may be lost, so it asks for them anew.
+    // Its locks have come with values that may be lost, so it asks for them again.
     const isEarly = this.#parts.early.has(invocation);
     if (isEarly) invocation.contention = afterEarlyRestart(invocation.contention);
     if (isEarly || !keeps) this.locks.release(invocation.id);
@@ -898,7 +898,7 @@ export class Invocations {
     const { cause, conflicts, minimumVersions } = reason;
     const { attempt } = invocation;
     const restartLater = (): void => {
-      if (!isUnderWay(attempt)) return;
+      if (!isInProgress(attempt)) return;
       if (this.#replaceAttempt(invocation, restart)) this.#beginAgain(invocation);
       this.queue.dispatch();
     };
@@ -927,7 +927,7 @@ export class Invocations {
     attempt.isUnconfirmed = this.#parts.early.has(invocation);
     attempt.results.cancelMerge();
     this.#parts.dispatcher.cancel(invocation, isCancelled);
-    const placement = placementUnderWay(attempt);
+    const placement = placementInProgress(attempt);
     if (placement?.sliceMs !== undefined)
       this.#fleet.noteSlicedStop(workersOf(placement.schedule), invocation.plan.versionIds);
     this.#parts.commits.notifyStopped(invocation, cachesOf(scheduleOf(attempt), participants));
@@ -1143,7 +1143,7 @@ export class Invocations {
     this.locks.release(id);
     if (this.#inFlight.delete(id)) {
       this.#parts.retired.onEnded(invocation);
-      this.queue.functionQueueOf(invocation).underWay -= 1;
+      this.queue.functionQueueOf(invocation).inProgress -= 1;
     }
     this.#ended.add(requestIdOf(invocation.request));
     this.#completed += 1;

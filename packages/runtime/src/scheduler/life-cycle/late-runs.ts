@@ -1,14 +1,14 @@
 /**
- * Gathers the facts of a run whose time is over, for `judgeTimeOut`, and words its time-out.
+ * Gathers the facts of a run whose time is over, for `judgeTimeout`, and words its timeout.
  */
 import type { Ports } from '../../ports/ports.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
-import { placementUnderWay } from '../state/attempt.ts';
+import { placementInProgress } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
 import { deadlineUsOf, requestedDeadlineUs } from '../state/run-time.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { freeWaitUs, type Occasion, type TimeFacts } from './judge-time-out.ts';
+import { freeWaitUs, type Occasion, type TimeFacts } from './judge-timeout.ts';
 
 export interface FaultContext {
   readonly ports: Pick<Ports, 'clock'>;
@@ -44,7 +44,7 @@ export function timeFactsOf(
 
 /** How long another invocation's call has kept the attempt from its worker. */
 function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): number {
-  const placement = placementUnderWay(attempt);
+  const placement = placementInProgress(attempt);
   if (placement === undefined) return 0;
   const sinceUs = workersOf(placement.schedule).map((worker) => {
     const call = fleet.worker(worker)?.computing;

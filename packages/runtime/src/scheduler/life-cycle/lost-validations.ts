@@ -36,7 +36,7 @@ export const causeOfConflict = (conflict: Conflict): string =>
 
 /** @param conflict absent if storage has not answered in time */
 export const reasonOfHeldEffect = (conflict: Conflict | undefined): string =>
-  conflict === undefined ? 'its keys could not be locked at once' : reasonOfConflict(conflict);
+  conflict === undefined ? 'its keys could not be locked immediately' : reasonOfConflict(conflict);
 
 export const causeOfDeadlock = (key: Key): string =>
   `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. ` +

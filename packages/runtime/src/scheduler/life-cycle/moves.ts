@@ -31,7 +31,7 @@ import { hasBulkWork } from '../placement/bulk-calls.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
 import { definitionAt } from '../registry/plan.ts';
-import { placementUnderWay } from '../state/attempt.ts';
+import { placementInProgress } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { deadlineUsOf } from '../state/run-time.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
@@ -58,7 +58,7 @@ interface Movable {
   readonly workers: readonly WorkerId[];
 }
 
-/** Stands in a cause for a function of another space. */
+/** Appears in a cause for a function of another space. */
 const UNNAMED = 'A function';
 
 export class Moves {
@@ -177,10 +177,10 @@ export class Moves {
     }
   }
 
-  /** The attempts that are under way and have had no effect. Each is checked only when its turn comes. */
+  /** The attempts that are in progress and have had no effect. Each is checked only when its turn comes. */
   *#movable(): Generator<Movable> {
     for (const invocation of this.#invocations.inFlight()) {
-      const placement = placementUnderWay(invocation.attempt);
+      const placement = placementInProgress(invocation.attempt);
       if (placement === undefined || invocation.attempt.hasEffects) continue;
       yield { invocation, placement, workers: workersOf(placement.schedule) };
     }
@@ -215,7 +215,7 @@ export class Moves {
    */
   #mayBeCutOffBeside(invocation: Invocation): boolean {
     const { attempt, plan } = invocation;
-    const placement = placementUnderWay(attempt);
+    const placement = placementInProgress(attempt);
     if (placement === undefined || isUnsliced(invocation, placement)) return false;
     return workersOf(placement.schedule).some((worker) => {
       const stops = this.#fleet.worker(worker)?.slicedStops;

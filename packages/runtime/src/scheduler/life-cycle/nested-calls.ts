@@ -76,7 +76,7 @@ export class NestedCalls {
     if (invocation === undefined || executor === undefined || worker === undefined) return;
     const refuse = (failure: Failure): void =>
       ports.transport.send(from, { type: 'executor.resolved', request, outcome: { failure } });
-    // Calls of the first version may still be under way, and the plan must go on knowing their nodes.
+    // Calls of the first version may still be in progress, and the plan must keep their nodes.
     const pinned = invocation.plan.invoked?.get(name);
     const found = pinned === undefined ? plans.ofCallee(invocation.request, name) : succeed(pinned);
     if (!found.ok) {

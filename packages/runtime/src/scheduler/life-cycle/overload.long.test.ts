@@ -59,7 +59,7 @@ test.each([
   [200, { computeMs: 140 }],
   [1_000, { computeMs: 12, commitMs: 1 }],
   [1_500, { computeMs: 0.1, sleepMs: 1_000, commitMs: 0.1 }],
-])('[QUEUE2] a burst of %i calls like %j is taken whole, also if others follow', (count, busy) => {
+])('[QUEUE2] a burst of %i calls like %j is taken whole, even if others follow', (count, busy) => {
   const load = new LoadStage({ busy });
   const burst = new Set(times(count, () => load.call('busy')));
   load.run(4_000, { busy: 5 });
@@ -93,13 +93,13 @@ test('[QUEUE2] Python calls that sleep hold no others back, and get no time slic
   expect(load.drain()).toBeLessThan(1_300);
 });
 
-test('[QUEUE2] a thousand calls sleep at once', () => {
+test('[QUEUE2] a thousand calls sleep concurrently', () => {
   const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 1_000 } });
   times(1_000, () => load.call('sleeps'));
   expect(load.drain()).toBeLessThan(1_100);
 });
 
-test('[QUEUE2] a thousand calls that sleep are taken also while the only worker is slow to begin them', () => {
+test('[QUEUE2] a thousand calls that sleep are taken even while the only worker is slow to begin them', () => {
   const functions = { sleeps: { computeMs: 0.1, sleepMs: 1_000 }, slows: { computeMs: 1_800 } };
   const load = new LoadStage(functions, { workers: 1, workersMax: 1 });
   load.call('sleeps');
@@ -220,7 +220,7 @@ test('[QUEUE3] accepted invocations are never refused, lose no time, and let cal
   expect(load.answers.find(({ invocation }) => invocation === called).tookMs).toBeLessThan(50);
 });
 
-test('[QUEUE3] the time-out of an accepted invocation counts from its start', () => {
+test('[QUEUE3] the timeout of an accepted invocation counts from its start', () => {
   const load = new LoadStage(
     { sleeps: { computeMs: 1, sleepMs: 9_000 } },
     { workers: 0, workersMax: 0 },
@@ -245,7 +245,7 @@ test.each([
   load.run(waitMs);
   load.scene.join('w1');
   load.run(1_000 - waitMs);
-  // Only a time-out becomes the answer under the idempotency key.
+  // Only a timeout becomes the answer under the idempotency key.
   const isRecorded = load.scene.stage.sent.some(({ message }) => message.type === 'storage.commit');
   load.drain();
   expect([failures(load.answers), isRecorded]).toEqual([[type], type === 'timeout']);

@@ -5,7 +5,7 @@
  */
 import type { Failure, InvocationId, NodeId } from '@stormglass/core';
 import { isUnansweredMail } from '../../protocol/values/failure.ts';
-import { placementUnderWay, scheduleOf } from '../state/attempt.ts';
+import { placementInProgress, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
 import type { FaultContext } from './late-runs.ts';
@@ -58,7 +58,7 @@ export class OwnFaults {
     if (worker === undefined) return true;
     const untilUs = this.#context.ports.clock.nowUs() - NEIGHBOUR_US_MIN;
     for (const other of this.#inFlight()) {
-      const placement = placementUnderWay(other.attempt);
+      const placement = placementInProgress(other.attempt);
       if (other.id === id || placement === undefined || placement.placedUs > untilUs) continue;
       if (workersOf(placement.schedule).includes(worker)) return true;
     }

@@ -154,7 +154,7 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     requests,
     hasOtherMachines: ordinalBase > 0,
     onAnswered: (invocation, earlier) => {
-      // The reply to a commit under way tells the same.
+      // The reply to a commit in progress tells the same.
       const isCommitting = gate.defersEnd(invocation, () => undefined);
       if (!isCommitting && !isDecided(invocation.attempt))
         cycle.endAsEarlier(invocation, [], earlier);

@@ -6,7 +6,7 @@ import { COMPACTION_GRACE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { RoleMessage } from '../../protocol/role-message.ts';
-import { isUnderWay, placementUnderWay } from '../state/attempt.ts';
+import { isInProgress, placementInProgress } from '../state/attempt.ts';
 import type { Invocations } from './invocations.ts';
 
 /** A pause is rare, so it polls, and the paths of ordinary runs need not report to it. */
@@ -38,7 +38,7 @@ export class Pause {
     this.#held ??= [];
     invocations.pause();
     await this.#until(() => {
-      const isRunning = invocations.inFlight().some(({ attempt }) => isUnderWay(attempt));
+      const isRunning = invocations.inFlight().some(({ attempt }) => isInProgress(attempt));
       if (isRunning && ports.clock.nowUs() < untilUs) return false;
       invocations.interrupt();
       return true;
@@ -84,7 +84,7 @@ export class Pause {
     const nowUs = ports.clock.nowUs();
     const counted = invocations.inFlight().filter((one) => !needsEffects || one.attempt.hasEffects);
     const firstUs = counted.reduce(
-      (least, { attempt }) => Math.min(least, placementUnderWay(attempt)?.placedUs ?? nowUs),
+      (least, { attempt }) => Math.min(least, placementInProgress(attempt)?.placedUs ?? nowUs),
       nowUs,
     );
     return (nowUs - firstUs) / 1_000;

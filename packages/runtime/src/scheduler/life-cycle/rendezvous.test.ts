@@ -30,7 +30,7 @@ test('a run waits for one of its batch that is still on its way to the scheduler
   expect(commit).toHaveBeenCalledOnce();
 });
 
-test('but only briefly, since that one may have been refused', () => {
+test('a run waits only briefly for another of its batch, which may have been refused', () => {
   const { commit } = afterFirst();
   expect(commit).not.toHaveBeenCalled();
   vi.advanceTimersByTime(500);

@@ -1,6 +1,7 @@
 /**
- * Gives a segment's answer and its run's log the mark `repeated-request`: for the judge's findings, and for
- * the requests without a key that an earlier attempt has abandoned (docs/internals/runs.md#accounting).
+ * Gives a segment's answer and its run's log the mark `repeated-request`: for the repeat guard's findings,
+ * and for the requests without a key that an earlier attempt has abandoned
+ * (docs/internals/runs.md#accounting).
  */
 import { localName, topNodeOf } from '@stormglass/core';
 import { MARKED_HOSTS_MAX } from '../../limits.ts';
@@ -31,7 +32,7 @@ function abandonedText(invocation: Invocation, first: Abandoned, others: number)
   const request = `a ${first.method} of ${first.node}${others === 0 ? '' : ` and ${others} more`} to ${first.host}`;
   if (first.wasInterrupted === true)
     return (
-      `A fault has interrupted ${request}, and the run has gone on without knowing its outcome. The service ` +
+      `A fault has interrupted ${request}, and the run has continued without knowing its outcome. The service ` +
       `may have acted twice. Send an idempotency key${first.hasAskedFirst === true ? '' : ', or first ask the service whether it has acted'}.`
     );
   const key = conflictKeyOf(invocation);
@@ -50,14 +51,15 @@ function abandonedText(invocation: Invocation, first: Abandoned, others: number)
   );
 }
 
-/** @param judged the judge's mark for that host */
+/** @param judged the repeat guard's mark for that host */
 function withAbandoned(
   invocation: Invocation,
   all: readonly Abandoned[],
   judged: MarkLine | undefined,
 ): MarkLine | undefined {
   const keyless = all.filter(({ isKeyed }) => isKeyed !== true);
-  // A keyed request counts only if the judge has found it, and then its restart is the better explanation.
+  // A keyed request counts only if the repeat guard has found it, and then its restart is the better
+  // explanation.
   const [first, ...others] = keyless.length > 0 || judged?.line === undefined ? keyless : all;
   if (first === undefined) return judged;
   const { host } = first;

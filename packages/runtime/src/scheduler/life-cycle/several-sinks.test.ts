@@ -197,7 +197,7 @@ test('[SCHED12] many small sessions share their turns', () => {
   expect(writes).toBe(2_000);
 });
 
-test('[SCHED8] a reader of a write whose attempt has stopped restarts at once', () => {
+test('[SCHED8] a reader of a write whose attempt has stopped restarts immediately', () => {
   const { scheduler, stage, cancel } = invoked({ consistency: 'causal', identity: IDENTITY });
   const request = { type: 'scheduler.invoke', request: 3, from: 'client', trace: false } as const;
   scheduler.receive({ ...request, invocation: 'j', target: { dag: 'd' }, arguments: new Map() });

@@ -41,7 +41,7 @@ export class SpaceTurns {
     return invocations.indexOf(invocation) >= holdersOf(invocations).length;
   }
 
-  /** @returns whether the invocation has the turn at once */
+  /** @returns whether the invocation has the turn immediately */
   enter(invocation: Invocation): boolean {
     const { space = MAIN_SPACE, limits } = invocation.plan;
     if (!limits.isSerial) return true;

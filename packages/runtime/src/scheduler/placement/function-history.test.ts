@@ -21,7 +21,7 @@ test('[POOL5] a DAG is untried until a call of each of its functions has succeed
   const edges = [{ from: 'first', to: 'last', parameter: 'x' }];
   registry.putDag({ name: 'both', version: 1, nodes, edges });
   const planOf = (target: Target): Plan => {
-    // A plan is made anew after every registration.
+    // A plan is made again after every registration.
     const plan = makePlan(target, registry);
     if (!plan.ok) throw new Error(plan.failure.detail);
     return plan.value;

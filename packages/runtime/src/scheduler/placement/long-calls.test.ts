@@ -48,7 +48,7 @@ function poolOfTwo(workersMax = 6) {
   return { scheduler, stage, call, computes, succeed, block, started, askToSend };
 }
 
-test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
+test('[POOL9] a call with other arguments than a long one is tried, and its like then run immediately', () => {
   const { call, succeed, block } = poolOfTwo();
   block('long', 'work', 5_000);
   expect(call('same', 'work', 5_000)).toEqual([]);
@@ -113,7 +113,7 @@ test('[POOL3] calls stay in line behind a computing call if there can be no othe
   expect(succeed('a', 'work')).toEqual([]);
 });
 
-test('[POOL9] a quick call does not let the long calls that wait all begin at once', () => {
+test('[POOL9] a quick call does not let the long calls that wait all begin at the same time', () => {
   const { call, succeed, block } = poolOfTwo();
   block('long', 'work', 5_000);
   call('short', 'work', 0);

@@ -18,7 +18,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { FunctionQueue } from '../queue/function-queue.ts';
 import type { Plan } from '../registry/plan.ts';
-import { isUnderWay, scheduleOf } from '../state/attempt.ts';
+import { isInProgress, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet, WorkerState } from '../workers/fleet.ts';
@@ -203,7 +203,8 @@ export class Placer {
     const mayBlock = plan.python !== 'all';
     const hasEffects = mayBlock && history.hasEffects(plan);
     const isLastWorker = this.#fleet.untaken === 1;
-    // Those that wait must not all begin at once, and nothing would cut off one without a time slice.
+    // Those that wait must not all begin at the same time, and nothing would cut off one without a time
+    // slice.
     const isSuspect = history.isLong(invocation, isWaiting || (isLastWorker && hasEffects));
     // Rather than wait for a worker, a suspect call may show within a time slice that it is short.
     const mayBeTried =
@@ -376,7 +377,7 @@ export class Placer {
     if (free.length < 2) return undefined;
     const withEffects = new Set(
       inFlight()
-        .filter(({ attempt, plan }) => isUnderWay(attempt) && history.hasEffects(plan))
+        .filter(({ attempt, plan }) => isInProgress(attempt) && history.hasEffects(plan))
         .flatMap(({ attempt }) => workersOf(scheduleOf(attempt))),
     );
     const nowUs = ports.clock.nowUs();

@@ -86,7 +86,7 @@ function start(
   return { scheduler, stage, added, asked, givenBack, ...steps };
 }
 
-test('a call is refused at once unless one machine has all its labels', () => {
+test('a call is refused immediately unless one machine has all its labels', () => {
   const { invoke, failures, asked } = start([M2], { needs: ['gpu', 'zone-a'], labels: ['zone-a'] });
   expect(invoke('i1')).toEqual([]);
   expect(failures()).toMatchObject([{ type: 'no-placement', function: 'infer', node: 'infer' }]);
@@ -118,7 +118,7 @@ test('a machine that has the labels runs the function itself', () => {
 });
 
 test.each([MAIN_SPACE, 'other'])(
-  'in %s, only the node that needs the label runs on the lent worker, also after a move',
+  'in %s, only the node that needs the label runs on the lent worker, even after a move',
   (space) => {
     const { scheduler, invoke, answer, placed, added } = start([M2], { space });
     expect(invoke('i1')).toEqual([]);

@@ -94,7 +94,7 @@ test('[SPACE3] a deadline whose timer fires early does not give the attempt anot
   expect(stage.take('invoked')).toMatchObject([{ attempts: 1, failure: { type: 'timeout' } }]);
 });
 
-test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
+test('[SPACE5] a crowd waits in the scheduler until the workers have reached the attempts before', () => {
   const { scheduler, invoke, started, added } = startScheduler(2, 6, { isSilent: true });
   expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
   scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor: 'w1/e1' });
@@ -116,7 +116,7 @@ function startWithRunaways() {
   return pool;
 }
 
-test('[SPACE5] a space that has timed out leaves the last reservation, also after a cancel', () => {
+test('[SPACE5] a space that has timed out leaves the last reservation, even after a cancel', () => {
   const { invoke, invokeAlone, cancel } = startWithRunaways();
   expect(invoke('b', 'short')).toHaveLength(1);
   cancel('short');
@@ -124,7 +124,7 @@ test('[SPACE5] a space that has timed out leaves the last reservation, also afte
   expect(invokeAlone('c', 'c')).toHaveLength(1);
 });
 
-test('[SPACE5] a time-out while waiting does not count against a space', () => {
+test('[SPACE5] a timeout while waiting does not count against a space', () => {
   const { stage, invokeAlone, cancel } = startWithRunaways();
   invokeAlone('c', 'c');
   expect(invokeAlone('d', 'd', 100)).toEqual([]);

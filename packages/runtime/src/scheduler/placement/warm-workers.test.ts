@@ -20,7 +20,7 @@ function start() {
       scheduler.receive({ type: 'scheduler.warmth', worker, versionId: 'f@1', isWarm }),
     lose: (worker: string) =>
       scheduler.receive({ type: 'scheduler.worker', worker, executors: [], status: 'lost' }),
-    /** The workers of two calls at once. */
+    /** The workers of two concurrent calls. */
     burst: (name: string) => {
       const ids = [`${name}1`, `${name}2`];
       for (const invocation of ids) {

@@ -1,7 +1,7 @@
 /**
  * Knows on which workers a version of a Python function is warm. Starting one may take seconds, and a worker
- * can run any number of its calls at once. So a call goes to a warm worker, and the cold one that the policy
- * has chosen loads the function meanwhile (docs/internals/scheduling.md#scheduling).
+ * can run any number of its calls concurrently. So a call goes to a warm worker, and the cold one that the
+ * policy has chosen loads the function meanwhile (docs/internals/scheduling.md#scheduling).
  */
 import {
   type DagNode,
@@ -134,7 +134,7 @@ export class WarmWorkers {
     return places;
   }
 
-  /** Those of these workers that may share a list with its home. The cold ones load its function instead. */
+  /** The given workers that may share a list with its home. The cold ones load its function instead. */
   sharersOf(
     workers: readonly WorkerState[],
     { plan, node, home }: { readonly plan: Plan; readonly node: DagNode; readonly home: WorkerId },

@@ -7,7 +7,7 @@ import { RecentCount } from './recent-count.ts';
 
 /** So many calls may wait, however slowly they leave. */
 const WAITING_MIN = 10;
-/** So many calls may come at once, however long they will take. */
+/** So many calls may come at the same time, however long they will take. */
 const BURST_MIN = 250;
 /** The longest wait, in multiples of `QUEUE_MS`, for the calls that came before an overload was recognised. */
 const FIRST_WAIT_MAX = 4;

@@ -1,8 +1,8 @@
 /**
  * The run queue's knowledge of one function or DAG: its calls that wait, what a call costs, and how many it
- * may begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what
- * it causes later: requests to storage, and computing after a wait. A third covers Python, which computes
- * beside the worker's thread.
+ * may begin now. A worker's window bounds only the work that a call does without waiting. Two more bounds
+ * cover what it causes later: requests to storage, and computing after a wait. A third covers Python, which
+ * computes beside the worker's thread.
  */
 import type { WorkerId } from '@stormglass/core';
 import { WINDOW_MS } from '../../limits.ts';
@@ -19,7 +19,7 @@ const WORK_MS_UNKNOWN = 2;
 const OVERHEAD_MS = 0.1;
 /** The expected work follows about this many calls. */
 const WORK_CALLS = 4;
-/** So many calls may depend on storage at once, however slow it is. */
+/** So many calls may depend on storage concurrently, however slow it is. */
 const IN_STORAGE_MIN = 32;
 /** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
 const STORAGE_WAIT_MS = 250;
@@ -30,7 +30,7 @@ const PACED_SHARE = 0.9;
 /** How far calls that compute after a wait may run ahead of a worker's pace. */
 const PACE_LEAD_MS = 25;
 
-/** For each worker, so many calls with Python may compute at once, or as many as make this much work. */
+/** For each worker, so many calls with Python may compute concurrently, or as many as make this much work. */
 const IN_PYTHON_MIN = 2;
 const IN_PYTHON_MS = 10;
 
@@ -47,7 +47,7 @@ export class FunctionQueue {
   readonly isAccepted: boolean;
   readonly share: Share;
   /** Its invocations that have not been answered, waiting or not. */
-  underWay = 0;
+  inProgress = 0;
   /** Absent while no call waits. */
   backlog: Backlog | undefined;
   #workMs = WORK_MS_UNKNOWN;
@@ -64,7 +64,7 @@ export class FunctionQueue {
   /** The attempts with Python that have neither ended nor turned out to wait. */
   readonly #inPython = new Set<Attempt>();
   #pythonWaits = 0;
-  /** The work by which calls are paced; 0 if the last one did all its work at once. */
+  /** The work by which calls are paced; 0 if the last one did all its work without waiting. */
   #pacedMs = 0;
   readonly #pacedUntilMs = new Map<WorkerId, number>();
 

@@ -66,7 +66,7 @@ export interface Plan {
   readonly hasTimedNodes: boolean;
   /** The setting of the target. */
   readonly onMismatch: MismatchRule;
-  /** The time-out of an invocation that sets none. */
+  /** The timeout of an invocation that sets none. */
   readonly timeoutMs: number;
   readonly sinks: readonly NodeId[];
   /** The DAG's `respondWith`, without the sub-DAGs whose own result may be data. */

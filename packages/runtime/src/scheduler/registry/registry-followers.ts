@@ -2,7 +2,7 @@
  * Sends the registry of `main` from the controller's scheduler to those of the other machines: first all of
  * it, then each change. Other spaces run on the controller alone.
  *
- * A follower has one message under way at a time, which is repeated until it is answered. So it misses
+ * A follower has one message in flight at a time, which is repeated until it is answered. So it misses
  * nothing when a link breaks, and applies everything in order.
  */
 import type { MachineId } from '@stormglass/core';
@@ -23,7 +23,7 @@ type Update = Pick<MessageOf<'scheduler.follow'>, 'changes' | 'copy' | 'lastVers
 
 interface Follower {
   readonly member: Member;
-  /** The first is under way. */
+  /** The first is in flight. */
   readonly updates: Update[];
   request: number;
 }

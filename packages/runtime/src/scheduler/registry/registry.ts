@@ -27,7 +27,7 @@ export class Registries {
     return this.#bySpace;
   }
 
-  /** The space's versions then start anew, so executors must have evicted the old ones. */
+  /** The space's versions then start from scratch, so executors must have evicted the old ones. */
   dropIfEmpty(space: SpaceId): void {
     const registry = this.of(space);
     if (registry.functions().length + registry.dags().length === 0) this.#bySpace.delete(space);

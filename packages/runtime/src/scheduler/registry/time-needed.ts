@@ -1,5 +1,5 @@
 /**
- * The time-out of a run whose DAG and request set none.
+ * The timeout of a run whose DAG and request set none.
  */
 import {
   type Dag,
@@ -11,7 +11,7 @@ import {
 } from '@stormglass/core';
 import { INVOCATION_TIMEOUT_MS_DEFAULT, INVOCATION_TIMEOUT_MS_MAX } from '../../limits.ts';
 
-/** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
+/** The time that a run gets beside that of its functions, so that a function's own timeout comes first. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
 /** The time in which every call on the longest path can use all of its `timeoutMs` and retries. */

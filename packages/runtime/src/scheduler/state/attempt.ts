@@ -101,10 +101,11 @@ export const attemptAfter = (before: Attempt, plan: Plan, cause: string): Attemp
   );
 
 /** The placement of an attempt that has yet to report all its results. */
-export const placementUnderWay = ({ state }: Attempt): Placement | undefined =>
+export const placementInProgress = ({ state }: Attempt): Placement | undefined =>
   state.status === 'running' || state.status === 'pinning' ? state.placement : undefined;
 
-export const isUnderWay = (attempt: Attempt): boolean => placementUnderWay(attempt) !== undefined;
+export const isInProgress = (attempt: Attempt): boolean =>
+  placementInProgress(attempt) !== undefined;
 
 /** A commit in progress may take effect, so neither a cancel nor the deadline changes the answer. */
 export const isDecided = ({ state }: Attempt): boolean =>

@@ -89,7 +89,7 @@ export class CommitLog {
     (this.#flushes ??= new Map()).set(keyOf(id), flush);
   }
 
-  /** The state of a `cloud.commit()`, of which the attempt has one under way at a time. */
+  /** The state of a `cloud.commit()`, of which the attempt has one in progress at a time. */
   commitStatusOf(flush: number): 'new' | 'pending' | 'done' {
     const latest = this.#latestCommit;
     if (latest === undefined || flush > latest.flush) return 'new';

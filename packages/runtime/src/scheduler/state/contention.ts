@@ -5,7 +5,9 @@
 import { type Key, lockOf, shownKeyOf } from '@stormglass/core';
 
 export interface LostValidations {
-  /** It leaves out the losses before a request that have added a key, since those cannot go on for ever. */
+  /**
+   * It leaves out the losses before a request that have added a key, since those cannot continue for ever.
+   */
   readonly count: number;
   /** An attempt has ended before an unsafe request or its first chunk. */
   readonly hasHeldRequest: boolean;

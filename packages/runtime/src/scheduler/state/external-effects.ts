@@ -1,5 +1,5 @@
 /**
- * The record of what has left a run and cannot be taken back, and what follows from that
+ * The record of what has left a run and cannot be undone, and what follows from that
  * (docs/internals/runs.md#what-leaves-a-run).
  */
 import type { Failure, Key } from '@stormglass/core';
@@ -83,7 +83,7 @@ export function afterExternalEffect(
 export const mayRestart = ({ hasResponded, commit }: ExternalEffects): boolean =>
   hasResponded === undefined && commit === undefined;
 
-/** Whether something has left that rests on the run's updates. It keeps their locks until they commit. */
+/** Whether something has left that depends on the run's updates. It keeps their locks until they commit. */
 export const keepsLocks = (externalEffects: ExternalEffects): boolean =>
   externalEffects.senders !== undefined || !mayRestart(externalEffects);
 

@@ -13,7 +13,7 @@ export interface Placement {
   readonly isAlone: boolean;
   /** One of the functions has not yet succeeded in any invocation. */
   readonly isUntried: boolean;
-  /** The attempt has filled the window of a worker, which must say when it has got to it. */
+  /** The attempt has filled the window of a worker, which must say when it has reached it. */
   readonly reportsStart: boolean;
   /** `Fleet.slicedStops` at the placement. The cancels of those attempts reach the workers before this one. */
   readonly slicedStops: number;

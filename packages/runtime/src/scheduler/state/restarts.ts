@@ -10,7 +10,7 @@ export interface RestartRule {
   readonly isCounted: boolean;
   /**
    * The booking of the attempt's time.
-   * - `spent`: the run's time-out counts it.
+   * - `spent`: the run's timeout counts it.
    * - `lost`: an accepted run gets it back. For any other it is spent, and noted as the platform's.
    * - `excused`: the run gets it back, and has used one of its excuses.
    * - `paused`: the run waits for the end of the compaction, and then gets it back.
@@ -27,7 +27,7 @@ export const RESTART_RULES = {
   loss: { isCounted: true, time: 'lost', locks: 'kept' },
   /** Conflicting versions, found at a pin or a merge. */
   conflict: { isCounted: true, time: 'spent', locks: 'kept' },
-  /** A time-out that was the platform's. `EXCUSES_MAX` limits these. */
+  /** A timeout that was the platform's. `EXCUSES_MAX` limits these. */
   excuse: { isCounted: false, time: 'excused', locks: 'kept', needsTimer: true },
   /**
    * Writes side by side, an early read of a write that was lost, a key that was deleted meanwhile, or a

@@ -3,16 +3,16 @@
  * (docs/internals/scheduling.md#process-pauses).
  */
 import type { Plan } from '../registry/plan.ts';
-import { type Attempt, placementUnderWay, processPauseUsOf } from './attempt.ts';
+import { type Attempt, placementInProgress, processPauseUsOf } from './attempt.ts';
 import type { RestartRule } from './restarts.ts';
 
 export interface RunTime {
   readonly startedUs: number;
-  /** The time that compactions and faults have cost the run, which its time-out does not count. */
+  /** The time that compactions and faults have cost the run, which its timeout does not count. */
   readonly pausedUs: number;
-  /** The time of lost attempts that its time-out does count, because a caller waits. */
+  /** The time of lost attempts that its timeout does count, because a caller waits. */
   readonly lostUs: number;
-  /** Attempts that were repeated because their time-out was the platform's. */
+  /** Attempts that were repeated because their timeout was the platform's. */
   readonly excuses: number;
   /** How long its attempts have waited before they were placed, and since when the current one has. */
   readonly waitedUs: number;
@@ -61,7 +61,7 @@ export const afterPause = (time: RunTime, sinceUs: number, nowUs: number): RunTi
 export function afterRestart(run: Timed, rule: RestartRule, nowUs: number): RunTime {
   const { time, attempt, request } = run;
   if (rule.time === 'spent' || rule.time === 'paused') return time;
-  const placedUs = placementUnderWay(attempt)?.placedUs ?? nowUs;
+  const placedUs = placementInProgress(attempt)?.placedUs ?? nowUs;
   const ranUs = Math.max(0, nowUs - placedUs - processPauseUsOf(attempt));
   if (rule.time === 'excused')
     return { ...time, pausedUs: time.pausedUs + ranUs, excuses: time.excuses + 1 };

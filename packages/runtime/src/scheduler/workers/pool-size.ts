@@ -6,14 +6,14 @@
  * block no worker run on the free one too, so it counts for them: a worker without a core would only be a
  * cold process. Short calls get one less, since they keep the server's own thread busy.
  *
- * The policy adds workers at once, removes them slowly, and removes only those that it added.
+ * The policy adds workers immediately, removes them slowly, and removes only those that it added.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 
 /** A worker counts as blocked once a call has held its thread this long. */
 export const TAKEN_MS = 75;
-/** A call that computes for so long is likely to go on for longer than others can wait. */
+/** A call that computes for so long is likely to continue for longer than others can wait. */
 const LONG_MS = 250;
 /** Minimum time from any change of the pool to the next removal. */
 const RELEASE_INTERVAL_MS = 1_000;
@@ -37,9 +37,9 @@ export interface PoolSnapshot {
   readonly missing: number;
   /** Invocations that wait for a worker. */
   readonly waiting: number;
-  /** Those of `waiting` that take less than a worker's window, and only wait for others to begin. */
+  /** The calls in `waiting` that take less than a worker's window, and only wait for others to begin. */
   readonly waitingShort: number;
-  /** Those of `waiting` that take longer but block no worker, and only wait for their pace. */
+  /** The calls in `waiting` that take longer but block no worker, and only wait for their pace. */
   readonly waitingPaced: number;
   /** An invocation of a limited space waits for a worker, and none of the present ones will do. */
   readonly isIdleWanted?: boolean | undefined;

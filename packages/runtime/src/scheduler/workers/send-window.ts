@@ -26,7 +26,7 @@ export class SendWindow {
     this.#workMs += workMs;
   }
 
-  /** The worker has got to the attempt, and so to all that were sent before it. */
+  /** The worker has reached the attempt, and so to all that were sent before it. */
   acknowledge(attempt: Attempt): void {
     this.#drop(0, this.#indexOf(attempt) + 1);
   }

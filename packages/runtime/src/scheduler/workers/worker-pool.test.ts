@@ -66,7 +66,7 @@ class Load {
     this.stage.ports.timers.after(START_MS, () => {
       this.#missing -= 1;
       this.fleet.join(worker, [`${worker}/e1`], false);
-      // Waiting short calls finish at once.
+      // Waiting short calls finish immediately.
       this.#waiting = this.#waiting.filter(({ leftMs }) => leftMs > STEP_MS);
     });
   }

@@ -13,7 +13,7 @@ function running() {
   return { ...cluster, lose };
 }
 
-test('[SCHED15] an invocation that goes on elsewhere does not hold a family', () => {
+test('[SCHED15] an invocation that continues elsewhere does not hold a family', () => {
   const { scheduler, join, lose, started } = running();
   join('w2');
   lose();

@@ -17,7 +17,7 @@
  * therefore live in memory, and lapse after `LOCK_TTL_MS` unless they are renewed.
  *
  * Invariant: a holder is first in the queue of each of its keys. A request enters the queues of all its
- * keys in one step, so two requests stand in the same order in every queue that they share, and cannot wait
+ * keys in one step, so two requests are in the same order in every queue that they share, and cannot wait
  * for each other on this node. Runs ask the nodes in one fixed order, which extends this to the cluster. (A
  * run that cannot restart takes its locks one by one, and the scheduler detects its deadlocks.) The tries
  * of one request share a place, since only one of them can commit.

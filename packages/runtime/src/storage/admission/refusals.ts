@@ -30,7 +30,7 @@ export class Refusals {
 export class GatewayWrites {
   readonly #merge: Merge;
   readonly #refusals = new Refusals();
-  /** The conditional writes under way. Their refusal waits for a save, which no copy may overtake. */
+  /** The conditional writes in progress. Their refusal waits for a save, which no copy may overtake. */
   readonly #undecided = new Set<string>();
 
   constructor(merge: Merge) {

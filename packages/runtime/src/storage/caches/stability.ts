@@ -101,7 +101,7 @@ export class Stability {
   readonly #linked = new Map<Key, readonly Dependencies[]>();
   /** The stable clocks that owners have reported in this round. */
   readonly #reported = new Map<Key, VectorClock>();
-  /** The results of {@link pruned}. A set shrinks only once, so that its values go on sharing one set. */
+  /** The results of {@link pruned}. A set shrinks only once, so that its values still share one set. */
   readonly #prunedSets = new WeakMap<Dependencies, Dependencies>();
   /** Sets in which nothing was stable as of the last report. */
   #unprunable = new WeakSet<Dependencies>();
@@ -293,7 +293,7 @@ export class Stability {
     });
   }
 
-  /** A busy key's pushes are mostly just under way, so a large value comes as a delta without members. */
+  /** A busy key's pushes are mostly just in flight, so a large value comes as a delta without members. */
   #valuesOf(keys: readonly Key[]): Writes {
     return keys.flatMap((key): Writes => {
       const capsule = this.#options.durable(key);

@@ -1,7 +1,7 @@
 /**
  * The background work on idempotency records: it removes those that have expired, turns the oldest answers
  * of a full budget into facts, and indexes the records of earlier releases. Saves set it off, so an idle node
- * reads nothing. Each change happens in its key's turn, and rests on what the store has then.
+ * reads nothing. Each change happens in its key's turn, and depends on what the store has then.
  */
 import {
   type InvocationId,
@@ -82,7 +82,7 @@ function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[]
 
 export class AnswerMaintenance {
   readonly #options: AnswerMaintenanceOptions;
-  /** The passes under way → whether one more was asked for since. */
+  /** The passes in progress → whether one more was asked for since. */
   readonly #passes = new Map<string, boolean>();
   readonly #pauses = new Set<Cancel>();
   /** The time of the save that began the last period of grace. */
@@ -119,7 +119,8 @@ export class AnswerMaintenance {
       this.#lastPeriodMs = Math.min(graceSinceMs, keptAtMs);
       tally.mark({ graceSinceMs: keptAtMs });
     }
-    // It reaches the last period's beginning at this one's end, so an hour's records do not go at once.
+    // It reaches the last period's beginning at this one's end, so an hour's records do not go at the same
+    // time.
     const sinceMs = Math.max(0, keptAtMs - (tally.marks.graceSinceMs ?? keptAtMs));
     const asOfMs = this.#lastPeriodMs - ANSWER_GRACE_MS + sinceMs;
     if (Math.abs(asOfMs - this.#expireAsOfMs) >= EXPIRY_STEP_MS) {
@@ -194,9 +195,9 @@ export class AnswerMaintenance {
   }
 
   #start(name: string, pass: () => Promise<void>): void {
-    const isUnderWay = this.#passes.has(name);
-    this.#passes.set(name, isUnderWay);
-    if (isUnderWay) return;
+    const isInProgress = this.#passes.has(name);
+    this.#passes.set(name, isInProgress);
+    if (isInProgress) return;
     pass()
       .catch(this.#options.failed)
       .finally(() => {
@@ -258,7 +259,7 @@ export class AnswerMaintenance {
     const { tally, store } = this.#options;
     while (tally.marks.answersIndexed !== true) {
       const { names, last } = await this.#recordsAfter(ANSWER_PREFIX, tally.marks.answersIndexed);
-      // A refused batch would take waiting deletes with it. The next start goes on from here.
+      // A refused batch would take waiting deletes with it. The next start continues from here.
       if (names.length > 0 && store.reserve?.(PAGE.bytesMax / 8) !== undefined) return;
       await Promise.all(names.map(({ name, entry }) => this.index(name, entry)));
       tally.mark({ answersIndexed: last ?? true });

@@ -11,7 +11,7 @@
  *   4. The money has left one account and never reaches the other.
  *
  * So the coordinator first asks every owner to *prepare* its part. An owner checks the part's conditions,
- * and promises to accept it later. If any owner refuses, all promises are released and nothing has
+ * and promises to accept it later. If any owner refuses, all prepared writes are released and nothing has
  * changed. Otherwise the coordinator validates the commit's reads and saves a *commit record* with all the
  * writes. That save is the decision. The coordinator then merges each part at its owner, removes the
  * record, and replies. After a crash, `resume` repeats the merges from the record, which is safe because
@@ -181,8 +181,8 @@ export class CommitCoordinator {
   }
 
   /**
-   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own promises
-   * to them are back, which must be before it takes another write.
+   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own
+   * prepared writes for them are restored, which must be before it takes another write.
    */
   resume(records: readonly CommitRecord[], then: () => void): void {
     const { address, ownerOf, nodes, writesPerPartMax, work } = this.#options;
@@ -215,7 +215,8 @@ export class CommitCoordinator {
   }
 
   /**
-   * Has a node that begins a term make its promises again, and repeats what its last term left unanswered.
+   * Has a node that begins a term restore its prepared writes, and repeats what its last term left
+   * unanswered.
    */
   restoreAt(owner: Address, done: () => void): void {
     this.#requests.resend([parseAddress(owner).id]);
@@ -252,7 +253,7 @@ export class CommitCoordinator {
     );
   }
 
-  /** Calls back when no commit is under way. */
+  /** Calls back when no commit is in progress. */
   whenIdle(then: () => void): void {
     if (this.#inFlight.size === 0) then();
     else this.#whenIdle.push(then);
@@ -263,7 +264,9 @@ export class CommitCoordinator {
     this.#requests.close();
   }
 
-  /** The first commit for an idempotency key wins; later ones get its answer, unless they go on from it. */
+  /**
+   * The first commit for an idempotency key wins; later ones get its answer, unless they continue from it.
+   */
   #decideOnce(commit: Commit): void {
     const { idempotentResult } = commit;
     if (idempotentResult === undefined) return;

@@ -73,7 +73,10 @@ export class Commit {
     if (!this.isLarge) this.#makeParts();
   }
 
-  /** Sends every write to its owner. The parts get other ids, so that no late release ends their promises. */
+  /**
+   * Sends every write to its owner. The parts get other ids, so that no late release ends their prepared
+   * writes.
+   */
   reroute(): void {
     this.record = { ...this.record, replicas: undefined };
     this.isRerouted = true;
@@ -123,7 +126,7 @@ export class Commit {
     while (steps.next().done !== true);
   }
 
-  /** @param part `undefined` to merge all writes at once, without a prepare */
+  /** @param part `undefined` to merge all writes in one step, without a prepare */
   mergeOf(part?: CommitPart): MergeRequest {
     return {
       keyspace: 'user',

@@ -98,7 +98,7 @@ class Stage extends RoleStage {
   }
 }
 
-test('[STO50] a request whose answer has had to go does not run again, also after a restart', async () => {
+test('[STO50] a request whose answer has had to go does not run again, even after a restart', async () => {
   const stage = await new Stage().start();
   const keys = numbered('k', 6);
   await stage.commitAll(keys.slice(0, 3));
@@ -193,7 +193,7 @@ test('[STO52] the records of a format without indexes are indexed in the backgro
   expect(await stage.store.count('')).toBe(303);
   await stage.start();
   await stage.commitAll(['k3', 'k4']);
-  // The next term goes on where the first page has ended.
+  // The next term continues where the first page has ended.
   await stage.commit('meanwhile', 1);
   await stage.start();
   expect(await stage.store.count('!answer-age/')).toBe(306);

@@ -1,6 +1,6 @@
 /**
- * Gives the keys that were there before an index their entries, and removes those of a deleted index. Both go
- * on beside the writes, page by page, and each page saves how far the work has come.
+ * Gives the keys that were there before an index their entries, and removes those of a deleted index. Both
+ * continue beside the writes, page by page, and each page saves how far the work has come.
  */
 import {
   type Capsule,
@@ -45,7 +45,7 @@ export class IndexBuilder {
 
   /** Call when the node takes every write, and after each change of the definitions. */
   wake(): void {
-    if (this.#status === 'idle') this.#goOn(PAUSE_MS);
+    if (this.#status === 'idle') this.#proceed(PAUSE_MS);
   }
 
   onDurable(key: Key): void {
@@ -81,14 +81,14 @@ export class IndexBuilder {
     return failure;
   }
 
-  #goOn(delayMs: number): void {
+  #proceed(delayMs: number): void {
     if (this.#status === 'closed') return;
     const { timers, failed } = this.#options;
     this.#status = this.#nextStep() === undefined ? 'idle' : 'working';
     if (this.#status === 'idle') return;
     this.#cancelPause = timers.after(delayMs, () => {
       Promise.resolve(this.#nextStep()?.()).then(
-        (failure) => this.#goOn(failure ? RETRY_MS : PAUSE_MS),
+        (failure) => this.#proceed(failure ? RETRY_MS : PAUSE_MS),
         failed,
       );
     });
@@ -136,7 +136,7 @@ export class IndexBuilder {
       limit: KEYS_PER_STEP,
     });
     const built = complete || localName(page.at(-1)?.[0] ?? '');
-    // A key that has been written since has got its entry from that write.
+    // A key that has been written since has received its entry from that write.
     const entries = (written: ReadonlyMap<string, unknown>) =>
       page.flatMap(([key, capsule]) => {
         if (changed.has(key) || written.has(storeKeyOf('user', key))) return [];

@@ -54,7 +54,7 @@ export class IndexLists {
     this.#requests = new Requests(options.ports, options.term);
   }
 
-  /** Goes on with what an earlier term has left. Call once the node takes every write. */
+  /** Continues with what an earlier term has left. Call once the node takes every write. */
   start(): void {
     this.#options.builder.wake();
     this.#passOn(this.#options.indexes.spaces);

@@ -41,7 +41,7 @@ async function nodeWithDamage() {
   });
   await node.term.recover();
   // Before its first start, a node reads the values that it counts.
-  await node.term.startAnew(1);
+  await node.term.startFromScratch(1);
   const send = async (message: object): Promise<void> => {
     node.receive({ request: 1, from: 'cache/w1', keyspace: 'user', ...message } as RoleMessage);
     // A build has two steps, each after a pause.

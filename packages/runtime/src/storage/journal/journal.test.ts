@@ -89,7 +89,7 @@ test('[STO48] a checkpoint passes no record whose save is reported late', async 
   expect(await keysIn(bases.get('s2'))).toEqual(['a', 'b']);
 });
 
-test('[STO48] a small and a large save to one store stay behind a record under way', async () => {
+test('[STO48] a small and a large save to one store stay behind a record in progress', async () => {
   const bases = new Map(IDS.map((id) => [id, memoryStore()]));
   const first = bases.get('s1')!;
   const durable = Promise.withResolvers<void>();
@@ -108,7 +108,7 @@ test('[STO48] a small and a large save to one store stay behind a record under w
   expect((await store('s3').load('a'))?.length).toBe(1_100_000);
 });
 
-test('[STO48] a close waits for a record under way', async () => {
+test('[STO48] a close waits for a record in progress', async () => {
   const bases = new Map(IDS.map((id) => [id, memoryStore()]));
   const first = bases.get('s1')!;
   const save: Store['save'] = (entries, removed) =>

@@ -214,7 +214,7 @@ export class Journal implements StoreGroup {
     });
   }
 
-  /** Joins the checkpoint that is under way, if there is one. */
+  /** Joins the checkpoint that is in progress, if there is one. */
   #checkpointNow(): Promise<Failure | undefined> {
     if (this.#isClosed) return new Promise(() => undefined);
     this.#checkpoint ??= this.#applyRecorded().finally(() => {

@@ -18,7 +18,7 @@ interface Follower extends Backlog {
  * Rejects with `StoreRefusal` if a store has no room.
  * @param stores the first has the journal
  * @param onDamaged is called for each store that a damaged record keeps from being whole, before anything
- * changes. If it returns, the replay goes on without that record.
+ * changes. If it returns, the replay continues without that record.
  * @param findOutdated names the changes to leave out, if something else may have written to the stores
  */
 export async function replayJournal(

@@ -112,7 +112,7 @@ export class Outbox {
       : [];
     const noteOf = (trigger: string, more: Partial<ChangeNote>): EncodedNote => {
       this.#changes += 1;
-      // Terms begin anew after an import, while the idempotency records of earlier notes stay.
+      // Terms begin again after an import, while the idempotency records of earlier notes stay.
       const id = noteIdOf(`${address} ${term} ${this.#changes} ${nowMs} ${trigger}`);
       const note = { kind: 'change', id, depth: depth + 1, trigger, key, by, ...more } as const;
       const length = (more.before?.length ?? 0) + (more.value?.length ?? 0);

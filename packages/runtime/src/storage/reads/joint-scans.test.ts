@@ -42,7 +42,7 @@ test('[STO45] a scan of several nodes is one request for each other machine, and
   expect(stage.take('storage.scan-result')).toMatchObject([{ request: 7, names, complete: false }]);
 });
 
-test('[STO45] only the part of a node that has moved is asked for again, until the time-out', () => {
+test('[STO45] only the part of a node that has moved is asked for again, until the timeout', () => {
   const { stage, joint, ask, asked } = scanning();
   stage.take('storage.scan');
   joint.scans.resend(['b1']);

@@ -30,7 +30,7 @@ export class JointScans {
   readonly scans: ScanRequests;
   readonly #options: JointScansOptions;
   /** Scans in progress, by sender and request number. */
-  readonly #underWay = new Set<string>();
+  readonly #inProgress = new Set<string>();
 
   constructor(options: JointScansOptions) {
     this.#options = options;
@@ -52,15 +52,15 @@ export class JointScans {
     const { id, address, ports, holderOf } = this.#options;
     // Ignore a retry: the parts are repeated from here.
     const messageId = `${from} ${request}`;
-    if (this.#underWay.has(messageId)) return;
-    this.#underWay.add(messageId);
+    if (this.#inProgress.has(messageId)) return;
+    this.#inProgress.add(messageId);
     const machineOf = (node: StorageId) => holderOf?.(node)?.machine;
     const groups = groupsByMachine([id, ...moreNodes], machineOf(id), machineOf);
     this.scans.scan(
       groups,
       { prefix, after, limit, isNamesOnly, omitsEpochs, positions },
       (answers) => {
-        this.#underWay.delete(messageId);
+        this.#inProgress.delete(messageId);
         // The sender has given up by now, or asks again.
         if (answers === undefined) return;
         ports.transport.send(from, {

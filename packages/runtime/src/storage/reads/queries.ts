@@ -1,6 +1,6 @@
 /**
  * Answers a scan of positions for this node's keys (docs/internals/protocol.md#queries): after the writes
- * under way that touch the range, and from one durable state.
+ * in progress that touch the range, and from one durable state.
  */
 import {
   type Key,
@@ -136,7 +136,7 @@ export class Queries {
             : undefined;
         });
         if (found !== undefined) return found;
-        // A store in this process answers at once, and a long count must not hold the thread.
+        // A store in this process answers immediately, and a long count must not hold the thread.
         await new Promise<void>((resolve) => this.#parts.ports.timers.inLaterTurn(resolve));
       }
     } finally {

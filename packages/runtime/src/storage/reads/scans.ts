@@ -32,7 +32,7 @@ interface ScansParts {
 export class Scans {
   readonly #parts: ScansParts;
   /** Scans in progress, by sender and request number. */
-  readonly #underWay = new Set<string>();
+  readonly #inProgress = new Set<string>();
   #areTombstonesApart = false;
 
   constructor(parts: ScansParts) {
@@ -42,11 +42,11 @@ export class Scans {
   onScan(message: MessageOf<'storage.scan'>): void {
     // Ignore a retry: a second scan of the range would only delay the first.
     const messageId = `${message.from} ${message.request}`;
-    if (this.#underWay.has(messageId)) return;
-    this.#underWay.add(messageId);
+    if (this.#inProgress.has(messageId)) return;
+    this.#inProgress.add(messageId);
     const { address: from, ports, failed } = this.#parts;
     const reply = (page: Page): void => {
-      this.#underWay.delete(messageId);
+      this.#inProgress.delete(messageId);
       const { request } = message;
       ports.transport.send(message.from, { type: 'storage.scan-result', request, from, ...page });
     };

@@ -31,7 +31,7 @@ export const indexRecordEntry = (space: SpaceId, record: IndexRecord): StoreEntr
 
 /**
  * The record for a node that gets keys from the nodes with these records. A build that one of them had not
- * finished begins anew.
+ * finished begins again.
  */
 export function repartitionIndexRecord(all: readonly (IndexRecord | undefined)[]): IndexRecord {
   const records = all.filter((record) => record !== undefined);

@@ -64,7 +64,7 @@
  * 14: a line of the history may be a run line, whose hits have numbers within their block.
  * 15: a read or a write in a run line may have its `line`.
  *    An endpoint may say `async` and `rollbackOn4xx`, and the request of its run `on4xx`.
- *    A wait may have an `answer`, also while it is open, and its outcome may say `isTimedOut`.
+ *    A wait may have an `answer`, even while it is open, and its outcome may say `isTimedOut`.
  *    A list may have an `eachKey`, an intent its `items`, and the request of a retry its `family`.
  *    An accepted run has its `times`, and its record in the history those of its queue and its waits.
  *    A saved response may be the `intent` of a request. An answer may have `commit`, and be provisional.
@@ -92,7 +92,8 @@
  *    Named tokens, whose sign-ins name them. A version and a kept value may have an `actor`, and a run a
  *    record of what tokens have done to it.
  *    A space may have a record of its exclusive projects.
- *    A fact may have the failure `forgotten`. A space may have the record of a forgetting that is under way.
+ *    A fact may have the failure `forgotten`. A space may have the record of a forgetting that is in
+ *    progress.
  * 17: a function, a DAG and a trigger may have an `edition`, a function `annotations` and `locked`, and a
  *    trigger `open`, `publicAddress` and `decodeCharset`. A function's warning may have an `id`.
  *    An index may say `readsBrackets`, and a deploy names its `indexes` and those before it.

@@ -43,7 +43,7 @@ export class HeldReplicas {
     this.#reserve = reserve;
   }
 
-  /** Goes on with a replica of an earlier term, whose gossip may not have arrived. */
+  /** Continues with a replica of an earlier term, whose gossip may not have arrived. */
   restore(key: Key, value: Capsule, { tenure = '', nodes, isRecalled }: ReplicaList): void {
     const stage = isRecalled === true ? 'recalled' : 'active';
     const replica = new Replica(this.#context, { key, tenure, nodes, value, stage });

@@ -28,7 +28,7 @@ export class HotKeys {
   #counts = new Map<Key, number>();
   /** The last minute of the keys that the policy has given replicas. */
   readonly #rates = new Map<Key, readonly Rate[]>();
-  /** `undefined` while no round is under way. */
+  /** `undefined` while no round is in progress. */
   #roundFromMs: number | undefined;
 
   constructor(options: HotKeysOptions) {
@@ -45,7 +45,7 @@ export class HotKeys {
     this.#beginRound();
   }
 
-  /** Goes on with a key that an earlier term found hot. */
+  /** Continues with a key that an earlier term found hot. */
   watch(key: Key, writes: number): void {
     this.#rates.set(key, [{ atMs: this.#nowMs(), writes }]);
     this.#beginRound();

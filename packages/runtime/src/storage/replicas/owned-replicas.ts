@@ -76,7 +76,7 @@ export class OwnedReplicas {
         for (const to of this.schedulers)
           ports.transport.send(to, { type: 'scheduler.replicas', key, nodes: [...nodes] });
       },
-      // A timer of a key that was forgotten may end after the key has got replicas again.
+      // A timer of a key that was forgotten may end after the key has been given replicas again.
       onOrdinary: (known) => this.#keys.get(known.key) === known && this.#keys.delete(known.key),
     };
     this.#hotKeys = new HotKeys({
@@ -109,7 +109,7 @@ export class OwnedReplicas {
     this.#advanceAll();
   }
 
-  /** Resolves when each promotion or recall that is under way has ended. */
+  /** Resolves when each promotion or recall that is in progress has ended. */
   async whenSteady(): Promise<void> {
     await new Promise<void>((resolve) => this.settle(resolve));
   }
@@ -135,7 +135,7 @@ export class OwnedReplicas {
     return [...this.#keys.values()].flatMap(({ key, tenure }) => (tenure === undefined ? [] : key));
   }
 
-  /** Calls back when the owner has every write that is acknowledged by now; at once without replicas. */
+  /** Calls back when the owner has every write that is acknowledged by now; immediately without replicas. */
   collect(key: Key, then: () => void): void {
     const tenure = this.#keys.get(key)?.tenure;
     if (tenure === undefined) then();

@@ -1,5 +1,5 @@
 /**
- * This node's replica of one key that another node owns: its value, its promises, and its gossip.
+ * This node's replica of one key that another node owns: its value, its prepared writes, and its gossip.
  */
 import {
   type Capsule,
@@ -23,7 +23,9 @@ export interface ReplicaOptions {
   readonly tenure: string;
   readonly nodes: readonly StorageId[];
   readonly value: Capsule;
-  /** `new`: not saved yet. `recalled`: it only keeps its promises. `returned`: it takes nothing. */
+  /**
+   * `new`: not saved yet. `recalled`: it only completes its prepared writes. `returned`: it takes nothing.
+   */
   readonly stage: 'new' | 'active' | 'recalled' | 'returned';
 }
 

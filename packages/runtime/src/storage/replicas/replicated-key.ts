@@ -51,7 +51,7 @@ export class ReplicatedKey {
   #preferred: readonly StorageId[] = [];
   /** Set for a while after a write that needed the whole value, since more of them are likely. */
   #pause: { readonly why: string; readonly cancel: Cancel } | undefined;
-  #savesUnderWay = 0;
+  #savesInProgress = 0;
   readonly #whenSteady: (() => void)[] = [];
   #announcedAtUs = 0;
 
@@ -88,7 +88,7 @@ export class ReplicatedKey {
     });
   }
 
-  /** Calls back when neither a promotion nor a recall is under way. */
+  /** Calls back when neither a promotion nor a recall is in progress. */
   whenSteady(then: () => void): void {
     this.#whenSteady.push(then);
     this.advance();
@@ -117,7 +117,7 @@ export class ReplicatedKey {
   /** Takes the next step towards the wanted number. Call whenever something that decides it has changed. */
   advance(): void {
     this.#owner.values.withLoaded(this.key, () => {
-      if (this.#savesUnderWay > 0 || this.#isRecalling()) return;
+      if (this.#savesInProgress > 0 || this.#isRecalling()) return;
       if (this.tenure === undefined) this.#advanceAlone();
       else {
         const isOtherNumber = this.#count() !== this.tenure.nodes.length;
@@ -235,16 +235,16 @@ export class ReplicatedKey {
     context.ports.events.emit({ kind: 'storage.replicated', key, replicas, why, version });
   }
 
-  /** No step is taken while a list is being saved, so that each step rests on a durable one. */
+  /** No step is taken while a list is being saved, so that each step depends on a durable one. */
   #save(tenure: Tenure | undefined, done: Saved): void {
     const { records } = this.#owner.context;
     const { key, wanted } = this;
     const onSaved: Saved = (failure) => {
       done(failure);
-      this.#savesUnderWay -= 1;
+      this.#savesInProgress -= 1;
       this.advance();
     };
-    this.#savesUnderWay += 1;
+    this.#savesInProgress += 1;
     const list = { tenure: tenure?.id, nodes: [...(tenure?.nodes ?? [])], wanted };
     if ((tenure ?? wanted) === undefined) records.remove([replicaListKeyOf(key)], onSaved);
     else records.save([records.listEntry(key, list)], onSaved);

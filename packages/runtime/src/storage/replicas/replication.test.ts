@@ -1,7 +1,7 @@
 // Three storage nodes with stores in memory, whose messages and time the test moves.
 import { type Capsule, NO_DEPENDENCIES, type StorageId, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { createStorageNode, startStorageAnew } from '../../cluster/server-roles.ts';
+import { createStorageNode, startStorageFromScratch } from '../../cluster/server-roles.ts';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import type { Store } from '../../ports/store.ts';
@@ -90,7 +90,7 @@ async function startNodes({
     stage.advance(ms);
     return settle();
   };
-  await Promise.all([startStorageAnew(nodes, incarnation), settle()]);
+  await Promise.all([startStorageFromScratch(nodes, incarnation), settle()]);
   await settle();
   return { stage, stores, nodes, owner, settle, write, read, scan, replicas, pass };
 }

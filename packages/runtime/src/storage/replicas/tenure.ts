@@ -30,7 +30,7 @@ export class Tenure {
   readonly #context: ReplicaContext;
   readonly #options: TenureOptions;
   #invitations: readonly Cancel[] = [];
-  /** Those who wait for the next round of collecting; `undefined` while no round is under way. */
+  /** Those who wait for the next round of collecting; `undefined` while no round is in progress. */
   #collectors: (() => void)[] | undefined;
 
   constructor(context: ReplicaContext, options: TenureOptions) {

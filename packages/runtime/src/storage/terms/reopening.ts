@@ -19,7 +19,7 @@
  * update then meets the restored promise.
  *
  * Tests: reopening.test.ts covers the exchange. The planted defect `no-reopen` lets a node take writes
- * without its promises, to prove that the checker notices.
+ * without restoring its prepared writes, to prove that the checker notices.
  */
 import { InFlightMap, type StorageId } from '@stormglass/core';
 import { REOPEN_RETRY_MS } from '../../limits.ts';

@@ -39,7 +39,7 @@ test('[NOTE3] a note follows its key, and the watches of main reach every node',
   expect(placed).toEqual(expected);
 });
 
-test('[QRY1] entries follow their keys, and a build that a node had not finished begins anew', async () => {
+test('[QRY1] entries follow their keys, and a build that a node had not finished begins again', async () => {
   const to = ['s1', 's2', 's3'];
   const index = { id: '1.0', name: 'whole', prefix: '', fields: ['$value'] };
   const other = { ...index, id: '1.1', name: 'begun' };

@@ -55,7 +55,7 @@ export interface RepartitionOptions {
 const isOfCommit = (storeKey: string): boolean =>
   storeKey.startsWith(RECORD_PREFIX) || storeKey.startsWith(RECORD_PART_PREFIX);
 
-/** A record that describes its own store, that is made anew, or that the next start would drop unread. */
+/** A record that describes its own store, that is rebuilt, or that the next start would drop unread. */
 const staysBehind = (storeKey: string): boolean =>
   !storeKey.includes('/') ||
   storeKey.startsWith(INDEXES_PREFIX) ||
@@ -76,7 +76,7 @@ export async function readLastStart(nodes: Iterable<ReadableStore>): Promise<num
   return Math.max(0, ...starts.map((start) => Number(start) || 0));
 }
 
-/** Gives each node the records of its spaces' indexes. Resolves with the nodes that have got one. */
+/** Gives each node the records of its spaces' indexes. Resolves with the nodes that have received one. */
 async function repartitionIndexes(
   { from, add }: RepartitionOptions,
   [before, after]: readonly [HashRing, HashRing],

@@ -77,7 +77,7 @@ export class Term {
   }
 
   /**
-   * In place of {@link recover} and {@link startAnew}, while other nodes and the caches go on
+   * In place of {@link recover} and {@link startFromScratch}, while other nodes and the caches continue
    * (docs/internals/machines.md#take-over). Resolves when the node takes every message, for which all other
    * nodes must have answered. Never settles if the node is closed first.
    */
@@ -154,10 +154,10 @@ export class Term {
    * Begins a cluster start: values drop their causal context and dependencies. Call after every node has
    * finished its commits, while no cache holds a key and no gateway or scheduler writes.
    */
-  async startAnew(clusterStart: number): Promise<void> {
+  async startFromScratch(clusterStart: number): Promise<void> {
     await saveStart(this.#parts.store, clusterStart);
     this.#parts.index.onAllKnown();
-    this.#parts.values.startAnew(clusterStart);
+    this.#parts.values.startFromScratch(clusterStart);
     this.#parts.quotas.forget();
     this.#parts.values.deletedKeys.removeEarlier(clusterStart);
   }
@@ -173,7 +173,7 @@ export class Term {
     await this.whenIdle();
   }
 
-  /** Starts anew while it runs. Call when every node has settled. A second call joins the first. */
+  /** Starts again while it runs. Call when every node has settled. A second call joins the first. */
   compact(generation: number): Promise<void> {
     if (this.#compacted?.generation !== generation)
       this.#compacted = { generation, done: this.#compact(generation) };
@@ -187,8 +187,8 @@ export class Term {
   }
 
   /**
-   * Deletes the writes that are overdue, and others from now on, gives keys their replicas back, and goes on
-   * building indexes. Call after {@link startAnew}.
+   * Deletes the writes that are overdue, and others from now on, gives keys their replicas back, and
+   * continues building indexes. Call after {@link startFromScratch}.
    */
   startExpiring(): void {
     this.#parts.waiting.whenOpen(() => {
@@ -229,9 +229,9 @@ export class Term {
     await this.settle();
     this.#parts.waiting.enter('loading');
     await new Promise<void>((resolve) => this.#parts.work.whenEnded(resolve));
-    // Other nodes may have started anew already, so a full disk cannot call the compaction off.
+    // Other nodes may have started again already, so a full disk cannot call the compaction off.
     for (;;) {
-      await this.startAnew(generation).catch(ignoreRefusal);
+      await this.startFromScratch(generation).catch(ignoreRefusal);
       if (this.#parts.values.clusterStart === generation || this.#parts.isClosed()) break;
       await new Promise<void>(
         (wake) => void this.#parts.ports.timers.after(REQUEST_RETRY_MS, wake),

@@ -7,7 +7,7 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
 /**
  * The stages of a starting node, in order. It takes everything when it is `open`.
  * - `loading` its records: it takes nothing.
- * - `reopening`: it serves reads, and takes no write until its promises are back.
+ * - `reopening`: it serves reads, and takes no write until its prepared writes are restored.
  * - `finishing` its recovered commits: it takes the writes of `main`, which has no limits to count them for.
  */
 export type Stage = 'loading' | 'reopening' | 'finishing' | 'open';

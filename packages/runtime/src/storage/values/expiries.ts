@@ -42,7 +42,7 @@ export interface ExpiriesOptions {
 export class Expiries {
   readonly #options: ExpiriesOptions;
   #status: 'new' | 'waiting' | 'sweeping' | 'closed' = 'new';
-  /** No key is due before this time, other than those that a sweep under way will meet. */
+  /** No key is due before this time, other than those that a sweep in progress will meet. */
   #nextMs = Infinity;
   #cancelWait: Cancel | undefined;
   /** Keys that the current sweep has expired. Like a call, it traces only its first writes. */

@@ -1,6 +1,6 @@
 /**
  * Counts a node's keys, tombstones and bytes with the saves that change them. Records from before the tally
- * are counted once, in the background and page by page, while writes go on.
+ * are counted once, in the background and page by page, while writes continue.
  */
 import {
   type Capsule,
@@ -89,7 +89,7 @@ export class KeyCounts {
     return this.#options.tally.sumOf(KEYS);
   }
 
-  /** Those of the current cluster start. */
+  /** The tombstones of the current cluster start. */
   get tombstones(): number {
     return this.#options.tally.sumOf(TOMBSTONES);
   }
@@ -128,7 +128,7 @@ export class KeyCounts {
       records += page.entries.length;
       for (const entry of page.entries) bytes += entry.bytes.length;
     }
-    this.#goOn(PAUSE_MS);
+    this.#proceed(PAUSE_MS);
   }
 
   /** Call when the cluster start may have changed. Tombstones of earlier ones do not count. */
@@ -175,7 +175,7 @@ export class KeyCounts {
     return amountsOfRecord(key, this.#options.tally.hasBytes ? bytesOf(state) : 0, sign);
   }
 
-  #goOn(delayMs: number): void {
+  #proceed(delayMs: number): void {
     const { timers, failed } = this.#options;
     if (this.#isClosed) return;
     this.#cancelPause = timers.after(delayMs, () => void this.#countBesideWrites().catch(failed));
@@ -190,7 +190,7 @@ export class KeyCounts {
     // Without a page, the batch saves the end of the count.
     const hasRun = await betweenBatches(() => page && this.#count(page, changed));
     this.#changed = undefined;
-    if (page !== undefined) this.#goOn(hasRun ? PAUSE_MS : RETRY_MS);
+    if (page !== undefined) this.#proceed(hasRun ? PAUSE_MS : RETRY_MS);
   }
 
   /** `undefined` when all is counted. */

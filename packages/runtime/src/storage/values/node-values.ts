@@ -133,7 +133,7 @@ export class NodeValues {
   }
 
   /** Drops the causal context and the dependencies of all values. */
-  startAnew(clusterStart: number): void {
+  startFromScratch(clusterStart: number): void {
     this.clusterStart = clusterStart;
     this.counts.onStart();
     this.records.forget();

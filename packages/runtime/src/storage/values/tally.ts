@@ -70,7 +70,7 @@ export class Tally {
     );
   }
 
-  /** Like {@link mark} and {@link reset}, it holds at once, and is saved with the next batch. */
+  /** Like {@link mark} and {@link reset}, it holds immediately, and is saved with the next batch. */
   add(amounts: Amounts): void {
     addAmounts(this.#sums, this.#kept(amounts));
     this.#revision += 1;

@@ -155,7 +155,7 @@ test('[STO34] a scan, the usage of a space and a move to other nodes have the wh
   ]);
 });
 
-test('[STO34] a delete removes the layers, and a map that has shrunk is saved anew', async () => {
+test('[STO34] a delete removes the layers, and a map that has shrunk is saved again', async () => {
   const stage = await layered('map');
   await stage.merge('map', ['large'], JSON.stringify('x'.repeat(50_000)));
   await stage.merge('map', ['large']);

@@ -21,7 +21,7 @@ import { describeStoreKey, isUserStoreKey, layerKeyOf } from '../records/store-k
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 
 const LAYERS_MAX = 8;
-/** A layer is saved anew with the members above it unless it is more than this many times as large. */
+/** A layer is saved again with the members above it unless it is more than this many times as large. */
 const GROWTH = 8;
 
 /** The stored layers of a value, as far as its next save needs them. Members are shared with the value. */

@@ -1,7 +1,7 @@
 // Three storage nodes of one machine, whose saves end when the test says.
 import { type Capsule, type Key, NO_DEPENDENCIES, type StorageId } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { createStorageNode, startStorageAnew } from '../../cluster/server-roles.ts';
+import { createStorageNode, startStorageFromScratch } from '../../cluster/server-roles.ts';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import { type StoreGroup, StoreRefusal } from '../../ports/store.ts';
@@ -48,7 +48,7 @@ async function startMachine() {
   const nodes = [...stores].map(([id, store]) =>
     createStorageNode(options, { id, incarnation: 1, ports: stage.ports, store, ring, localNodes }),
   );
-  await startStorageAnew(nodes, 1);
+  await startStorageFromScratch(nodes, 1);
   let request = 0;
   const commit = (keys: readonly Key[], fields?: Partial<MessageOf<'storage.commit'>>) => {
     const invocation = `i${(request += 1)}`;

@@ -49,8 +49,8 @@ export class LocalNodes {
   readonly #options: LocalNodesOptions;
   /** The nodes that take part in new commits. */
   readonly #nodes = new Map<StorageId, LocalNode>();
-  /** The shares of each commit under way → who waits for its end. */
-  readonly #underWay = new Map<readonly Share[], (() => void)[]>();
+  /** The shares of each commit in progress → who waits for its end. */
+  readonly #inProgress = new Map<readonly Share[], (() => void)[]>();
 
   constructor(options: LocalNodesOptions) {
     this.#options = options;
@@ -65,7 +65,7 @@ export class LocalNodes {
     this.#nodes.delete(id);
     const [open] = this.#commitsOf(id);
     if (open === undefined) then();
-    else this.#underWay.get(open)?.push(() => this.withdraw(id, then));
+    else this.#inProgress.get(open)?.push(() => this.withdraw(id, then));
   }
 
   /**
@@ -75,7 +75,7 @@ export class LocalNodes {
   remove(id: StorageId): readonly StorageId[] {
     this.#nodes.delete(id);
     const open = this.#commitsOf(id);
-    for (const shares of open) this.#underWay.delete(shares);
+    for (const shares of open) this.#inProgress.delete(shares);
     return open.flat().map(({ node }) => node.id);
   }
 
@@ -86,14 +86,14 @@ export class LocalNodes {
       return;
     }
     const ends = shares.map(({ node }) => node.work.begin());
-    this.#underWay.set(shares, ends);
+    this.#inProgress.set(shares, ends);
     const endWith = (then: () => void): void => {
-      if (!this.#underWay.delete(shares)) return;
+      if (!this.#inProgress.delete(shares)) return;
       then();
       for (const end of ends) end();
     };
     whenLoaded(shares, () => {
-      if (!this.#underWay.has(shares)) return;
+      if (!this.#inProgress.has(shares)) return;
       // While one node has loaded, another may have evicted a key, or begun to leave.
       if (!this.#canTake(shares) || !shares.every(isLoaded)) endWith(commit.inTwoPhases);
       else this.#merge(shares, (failure) => endWith(() => commit.done(failure)));
@@ -101,7 +101,9 @@ export class LocalNodes {
   }
 
   #commitsOf(id: StorageId): (readonly Share[])[] {
-    return [...this.#underWay.keys()].filter((shares) => shares.some(({ node }) => node.id === id));
+    return [...this.#inProgress.keys()].filter((shares) =>
+      shares.some(({ node }) => node.id === id),
+    );
   }
 
   /** `undefined` unless the machine has every key. The coordinator has a share even if it has no key. */

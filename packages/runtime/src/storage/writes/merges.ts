@@ -245,7 +245,7 @@ export class Merges {
         this.#parts.pieces.each(events, WRITES_PER_TURN_MAX, emit, done);
         return;
       }
-      // The coordinator retries this part of a recorded commit, so its promises must stay.
+      // The coordinator retries this part of a recorded commit, so its prepared writes must stay.
       if (commit !== undefined) {
         this.#parts.prepares.restore(
           prepareRequestOf({ id: commit, writes: writes.map((write) => [...write]) }),

@@ -79,7 +79,7 @@ export class Validation {
 
   /**
    * The second round. The keys must be in memory.
-   * @param commit its own promises do not count
+   * @param commit its own prepared writes do not count
    */
   checkReads(reads: Dependencies | undefined, commit?: string): Conflict | undefined {
     for (const [key, version] of reads ?? []) {
@@ -97,7 +97,7 @@ export class Validation {
     return this.#conflict(key, this.#isDurable(key, version) ? 'prepared' : 'changed');
   }
 
-  /** A version that was read early passes only once it is durable, so nothing rests on one that is lost. */
+  /** A version that was read early passes only once it is durable, so nothing depends on one that is lost. */
   onValidate(
     { reads, commit }: MessageOf<'storage.validate'>,
     reply: (failure?: Failure) => void,
@@ -199,7 +199,7 @@ export class Validation {
     onCollected();
   }
 
-  /** The tombstone counts at once, as a pending write. */
+  /** The tombstone counts immediately, as a pending write. */
   #expireIfDue(key: Key): void {
     if (this.#isDue(key)) this.#parts.expiries.expire(userKeyOf(key), () => undefined);
   }

@@ -84,7 +84,7 @@ function drawSettings(random: Random): PoolSettings {
     // A single worker cannot keep itself free for short calls.
     workersMax: Math.max(2, workers.length + drawOne(random, [0, 1, 2, 4, 8])),
     cores: drawOne(random, [1, 2, 8]),
-    // A spare process is ready at once, and a new one is slow.
+    // A spare process is ready immediately, and a new one is slow.
     startMs: { min: 5, max: drawOne(random, [20, 800]) },
   };
 }

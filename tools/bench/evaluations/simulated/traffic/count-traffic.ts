@@ -27,7 +27,7 @@ export interface Traffic {
   readonly seconds: number;
   /** Between roles, also within a process. */
   readonly messages: number;
-  /** Those of them that crossed a link between machines. */
+  /** The messages that crossed a link between machines. */
   readonly linkMessages: number;
   readonly beats: number;
   /** All other statements. */

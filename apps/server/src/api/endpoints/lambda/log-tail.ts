@@ -1,5 +1,5 @@
 /**
- * Collects the end of one run's log, in the lines that Lambda writes. It listens while the run goes on,
+ * Collects the end of one run's log, in the lines that Lambda writes. It listens while the run continues,
  * because a machine of a cluster keeps no log of its own.
  */
 import { type InvocationId, MAIN_SPACE } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * The Likes example as an experiment for the Lab: three likes at once, each at another replica.
+ * The Likes example as an experiment for the Lab: three concurrent likes, each at another replica.
  */
 import type { Experiment } from '@stormglass/contract/lab';
 import { exampleExperiment } from '../example-experiment.ts';

@@ -24,7 +24,7 @@ export const retwis: ExampleDefinition = {
   title: 'Retwis',
   summary:
     'A small Twitter: Ada asks, Bo answers, two followers read their feeds. Run it twice: the late ' +
-    'reader sees the answer at once, through the session, and the early one only after the commit.',
+    'reader sees the answer immediately, through the session, and the early one only after the commit.',
   dag: 'retwis',
   arguments: {
     ask: { user: 'ada', text: 'Is the ferry running?' },

@@ -24,7 +24,7 @@ export const shop: ExampleDefinition = {
   id: 'shop',
   title: 'Shop under traffic',
   summary:
-    'Four callers order tea at once. Start the traffic and watch: the caches warm up, every run ' +
+    'Four callers order tea at the same time. Start the traffic and watch: the caches warm up, every run ' +
     'succeeds, and yet most updates of the stock are lost. Then repair it.',
   dag: 'shop',
   arguments: { order: { number: 1 } },

@@ -32,7 +32,7 @@ export const timeline: ExampleDefinition = {
   id: 'timeline',
   title: 'Timeline',
   summary:
-    'Ann posts from her phone and her laptop at once, Ben replies, Cleo and Dan read. Run it with ' +
+    'Ann posts from her phone and her laptop concurrently, Ben replies, Cleo and Dan read. Run it with ' +
     'last writer wins, then with causal: a post gets lost in one and becomes a sibling in the other.',
   dag: 'timeline',
   arguments: {

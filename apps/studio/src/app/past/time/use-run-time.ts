@@ -1,4 +1,4 @@
-/** The times of the run on the screen. While it goes on, its open bars grow. */
+/** The times of the run on the screen. While it continues, its open bars grow. */
 import type { DagDetail, InvocationStatus } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';

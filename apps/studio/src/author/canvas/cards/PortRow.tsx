@@ -28,7 +28,7 @@ interface PortRowProps {
   readonly port: PortGeometry;
   readonly width: number;
   readonly isWide: boolean;
-  /** The plain result stands in its row. */
+  /** The plain result appears in its row. */
   readonly isShared: boolean;
 }
 

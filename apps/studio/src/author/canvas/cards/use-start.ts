@@ -116,6 +116,6 @@ export function useStartRows(): StartRows {
     ].filter((parts) => parts !== false),
     hasAnswer: answer !== false,
   };
-  // The scene is made anew only if these differ.
+  // The scene is made again only if these differ.
   return useSameJson(rows);
 }

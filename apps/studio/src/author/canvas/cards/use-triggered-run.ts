@@ -1,4 +1,4 @@
-/** The input of the shown run if a trigger has started it. It stands in the place of the example's. */
+/** The input of the shown run if a trigger has started it. It takes the place of the example's. */
 import { parseJsonText } from '@stormglass/core';
 import { useRun } from '../../../base/backend/run-store.ts';
 import { isRecord } from '../../../base/document/stored-document.ts';

@@ -1,4 +1,6 @@
-/** Pans with two fingers on a trackpad. A pinch and a mouse's wheel go on to React Flow, which zooms. */
+/**
+ * Pans with two fingers on a trackpad. A pinch and a mouse's wheel pass through to React Flow, which zooms.
+ */
 import { useReactFlow } from '@xyflow/react';
 import { type RefObject, useEffect } from 'react';
 import { keepFitted } from '../viewport.ts';

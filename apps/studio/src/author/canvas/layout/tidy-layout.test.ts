@@ -55,7 +55,7 @@ describe('the tidy layout', () => {
     expect(places.get(upper)!.y).toBeLessThan(places.get(lower)!.y);
   });
 
-  test('in any tree of joins, the senders stand in the order of the ports', () => {
+  test('in any tree of joins, the senders are in the order of the ports', () => {
     const trees = fc
       .array(fc.nat(), { minLength: 2, maxLength: 9 })
       .map((draws) => draws.map((draw, at) => edge(`n${at + 1}`, `n${draw % (at + 1)}`)))

@@ -24,7 +24,7 @@ interface MarkCardProps {
   readonly mark: Mark;
   /** All that are open. */
   readonly marks: readonly Mark[];
-  /** Those of the mark's node and of all nodes, in canvas pixels. */
+  /** The bounds of the mark's node and of all nodes, in canvas pixels. */
   readonly box: Rect;
   readonly boxes: readonly Rect[];
   /** Around the two ends of each line that the mark is about. */

@@ -30,7 +30,7 @@ function focusNote({ id }: Note): void {
   });
 }
 
-/** Leaving the field keeps the text, by Esc too: undo takes it back. */
+/** Leaving the field keeps the text, by Esc too: undo reverts it. */
 function NoteField({ note }: { readonly note: Note }) {
   const [text, setText] = useState(note.text);
   const field = useRef<HTMLTextAreaElement>(null);

@@ -71,7 +71,7 @@ function jsonOf(data: string, note: Note): Template {
         : `${number} is sent as ${JSON.stringify(Number(number))}.`,
     );
   if (before.length > after.length) note('The JSON has a name twice. Only its last value is sent.');
-  if (sent !== data) note('The JSON is written anew, without spaces between its values.', 'usual');
+  if (sent !== data) note('The JSON is rewritten, without spaces between its values.', 'usual');
   return withSecrets(templateOf(value));
 }
 

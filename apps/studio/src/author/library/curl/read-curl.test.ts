@@ -76,7 +76,7 @@ test.each([
   expect(templateText(taken(command).body ?? { text: [] })).toBe(text);
 });
 
-test('cookies are joined, and --max-time is the time-out', () => {
+test('cookies are joined, and --max-time is thetimeoutt', () => {
   expect(taken('curl a.example -b a=1 -b b=2 -m 60')).toMatchObject({
     headers: [['Cookie', { text: ['a=1; b=2'] }]],
     timeoutMs: 60_000,

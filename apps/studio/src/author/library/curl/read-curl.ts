@@ -16,11 +16,11 @@ export interface CurlRequest {
   readonly url: readonly Part[];
   readonly headers: readonly Member[];
   readonly body: Template | undefined;
-  /** That of `--max-time`. */
+  /** The value of `--max-time`. */
   readonly timeoutMs: number | undefined;
   /** Each says what differs from the command. */
   readonly notes: readonly string[];
-  /** Those of the notes that nearly every command has. */
+  /** The notes that nearly every command has. */
   readonly usual: readonly string[];
 }
 

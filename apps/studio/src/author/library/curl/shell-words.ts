@@ -57,7 +57,7 @@ function endOfCommand({ input, index }: RegExpExecArray, note: Note): 'end' {
   return 'end';
 }
 
-/** The rules for line ends and for what follows a command, which bash and PowerShell share. */
+/** The rules for newlines and for what follows a command, which bash and PowerShell share. */
 const endings = (note: Note): Rules => [
   [
     /\s*\n\s*(?=-)/uy,

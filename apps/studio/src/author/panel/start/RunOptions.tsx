@@ -36,8 +36,8 @@ export function RunOptions({ example }: { readonly example: StartExample }) {
           : 'Nothing but the result is kept of the next run.'}
       </Hint>
       <Hint>
-        <Link href={dagConcurrentAddress(dag.name)}>Concurrent runs</Link> plays many runs at once
-        in the Lab, at two levels side by side.
+        <Link href={dagConcurrentAddress(dag.name)}>Concurrent runs</Link> plays many concurrent
+        runs in the Lab, at two levels side by side.
       </Hint>
       {others.length > 0 && (
         <Section title="In place of a fixed value" note="for this example">

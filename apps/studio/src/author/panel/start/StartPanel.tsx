@@ -253,7 +253,9 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
           row="more"
           title="More"
           summary={
-            isEndpoint ? '202 at once, CORS, rollbacks, ports, delete' : 'Arguments, level, delete'
+            isEndpoint
+              ? '202 immediately, CORS, rollbacks, ports, delete'
+              : 'Arguments, level, delete'
           }
         >
           <div className={styles['trigger']} onBlur={endTyping}>

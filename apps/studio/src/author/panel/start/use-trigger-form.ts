@@ -1,4 +1,4 @@
-/** The form of one trigger of the open DAG. Each valid state of it goes into the draft at once. */
+/** The form of one trigger of the open DAG. Each valid state of it goes into the draft immediately. */
 import { triggerBody } from '@stormglass/contract';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';

@@ -7,7 +7,7 @@ import { refreshAuth } from '../auth.ts';
 import { type AuthState, type Backend, type ClusterClock, nowOf } from '../backend.ts';
 import { createLiveStore } from '../live-store.ts';
 
-/** Connects at once, and keeps the stream open for as long as the browser is signed in. */
+/** Connects immediately, and keeps the stream open for as long as the browser is signed in. */
 export function connectToServer(url: string, space?: string): Backend {
   const client = createClient({ url, space });
   const auth = createStore<AuthState>(() => ({ status: 'unknown' }));

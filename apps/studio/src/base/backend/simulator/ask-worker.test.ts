@@ -54,7 +54,7 @@ test.each([done('text'), '{', '{"type":"navigate"}', { type: 'done', value: 1 }]
 
 test.each([
   ['keeps a worker that stops', [done(1)], 0],
-  ['ends a worker that goes on', [], 1],
+  ['ends a worker that continues', [], 1],
 ])('stopping cancels all requests, and %s', async (_title, answer, terminated) => {
   const { ask, workers } = queueAnswering([PROGRESS], answer);
   const stop = new AbortController();

@@ -76,7 +76,7 @@ export function WhatThen({ detail }: { readonly detail: ClassDetail | undefined 
             </li>
             <li>Use this laptop's own hotspot, for a small group.</li>
             <li>
-              Go on without phones: count hands with <kbd>H</kbd> while you present, print the
+              Continue without phones: count hands with <kbd>H</kbd> while you present, print the
               hand-outs, and put the lesson on the course page as one file (
               <code>npm run lesson -- pack</code>).
             </li>

@@ -1,4 +1,4 @@
-/** Blanks the wall on `B`. */
+/** Clears the wall on `B`. */
 import { useState } from 'react';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { Modal } from '../Modal.tsx';

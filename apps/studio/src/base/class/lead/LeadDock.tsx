@@ -81,7 +81,7 @@ function Controls({ question, here }: { readonly question: QuestionState; readon
         variant="primary"
         onClick={() => (status === 'shown' ? sendLead() : void setQuestionStatus('shown'))}
       >
-        {status === 'shown' ? 'Go on' : 'Reveal'}
+        {status === 'shown' ? 'Continue' : 'Reveal'}
       </TouchButton>
     </>
   );

@@ -1,5 +1,5 @@
 /**
- * Setting the DAG's own level, time-out and settings.
+ * Setting the DAG's own level, timeout and settings.
  */
 import { type DagSettings, haveEqualSettings, settingNames, settingsOf } from '@stormglass/core';
 import type { DagDocument } from '../document.ts';

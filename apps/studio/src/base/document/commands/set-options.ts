@@ -1,5 +1,5 @@
 /**
- * Setting how a node is called: its fixed values, retries, time-out, items and rounds.
+ * Setting how a node is called: its fixed values, retries, timeout, items and rounds.
  */
 import { type FunctionName, type NodeId, type Wait, withCallee } from '@stormglass/core';
 import { calleeFieldOf, type DagDocument, nodeBody, type NodeOptions } from '../document.ts';

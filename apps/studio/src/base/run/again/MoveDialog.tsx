@@ -51,8 +51,8 @@ export function MoveDialog({ runs, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        A moved run goes on with the newest DAG and functions. It keeps its links, its deadlines and
-        its keys.
+        A moved run continues with the newest DAG and functions. It keeps its links, its deadlines
+        and its keys.
       </p>
       <p role="status">
         <strong>

@@ -49,7 +49,7 @@ export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
       </p>
       <label className={styles['choice']}>
         <input type="checkbox" checked={dryRun} onChange={() => setDryRun(!dryRun)} />
-        Dry run: it writes no key, and waits time out at once
+        Dry run: it writes no key, and waits time out immediately
       </label>
       {dryRun ? (
         <p data-testid="repeats">

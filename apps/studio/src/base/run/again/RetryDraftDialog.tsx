@@ -26,7 +26,7 @@ export function RetryDraftDialog({ run, onClose }: RetryDraftDialogProps) {
   return (
     <ActionDialog title="Retry with your draft?" action="Retry" perform={start} onClose={onClose}>
       <strong>{runTitleOf(run)}</strong>
-      <p>The run goes on from its last checkpoint, or else from its start, {codeWords(run)}.</p>
+      <p>The run continues from its last checkpoint, or else from its start, {codeWords(run)}.</p>
       {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
       {questions}
     </ActionDialog>

@@ -28,7 +28,7 @@ interface HeldRequestsProps {
   readonly requests: readonly TriedRequest[];
   /** The dry run has the keys of a real run. */
   readonly isOfRun: boolean;
-  /** Another try would not make the requests that are shown, or one is under way. */
+  /** Another try would not make the requests that are shown, or one is in flight. */
   readonly isDisabled: boolean;
   /** Tries again. `send` names the one request that may leave. */
   readonly onAgain: (send?: string) => void;

@@ -19,7 +19,7 @@ export interface AccessTableProps {
   readonly conflictOf: ConflictOf;
 }
 
-/** Concurrent values stand in the order of their versions. */
+/** Concurrent values are in the order of their versions. */
 function valuesOf(access: Access): readonly string[] {
   if (access.kind === 'cache.read' && access.values !== undefined && access.siblings <= 3)
     return access.values

@@ -69,7 +69,7 @@ function Body(props: NodeRunBodyProps & { readonly run: NodeRun; readonly isComm
   const conflictOf = (access: Access) => conflictKindOf(kinds, access);
   const lead = leadingAccessOf(run, conflictOf);
   const isDryRun = useRun(({ outcome }) => outcome?.isDryRun === true);
-  // In a dry run a wait times out at once, which is no fault of the drawing.
+  // In a dry run a wait times out immediately, which is no fault of the drawing.
   const isPassedOver = isDryRun && node.wait !== undefined && run.error?.type === 'timeout';
   const status = wait === undefined && !isPassedOver ? run.status : 'suspended';
   const word = isPassedOver ? 'would wait here' : wait && promptOf(wait);

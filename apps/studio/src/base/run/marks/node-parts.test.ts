@@ -104,7 +104,7 @@ test('the words count every read and write, also those that the trace leaves out
   ]);
 });
 
-test('marks stand in the order in which things happened', () => {
+test('marks are in the order in which things happened', () => {
   const marked = firstAccessesOf({ reads: [read(1), read(5)], writes: [write(3)] }, 5, none);
   expect(marked.map(({ seq }) => seq)).toEqual([1, 3, 5]);
 });

@@ -45,7 +45,7 @@ export function skippedBehind(origin: NodeId, edges: readonly DagEdge[], nodes: 
   return [...reached].slice(1);
 }
 
-/** The first refusal: `approve got No, so pay did not run`. A time-out leaves `null`. */
+/** The first refusal: `approve got No, so pay did not run`. A timeout leaves `null`. */
 export function refusalOf(graph: Graph | undefined, nodes: Nodes) {
   const edges = graph?.edges ?? [];
   const refusals = (graph?.nodes ?? []).flatMap((node) => {

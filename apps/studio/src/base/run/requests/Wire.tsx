@@ -104,7 +104,7 @@ function BodyLine({
 interface BodyProps {
   readonly body: string;
   readonly type: string;
-  /** Those of the block that has sent it. */
+  /** The rows of the block that has sent it. */
   readonly rows?: readonly Row[] | undefined;
 }
 

@@ -8,12 +8,12 @@ interface ClausesProps {
   /** They follow a subject, and the last follows "and". */
   readonly hasSubject?: boolean;
   /** Another clause follows. */
-  readonly goesOn?: boolean;
+  readonly continues?: boolean;
 }
 
-export function Clauses({ clauses, hasSubject = false, goesOn = false }: ClausesProps) {
+export function Clauses({ clauses, hasSubject = false, continues = false }: ClausesProps) {
   const jointOf = (at: number) =>
-    hasSubject && !goesOn && at === clauses.length - 1 ? ' and ' : ', ';
+    hasSubject && !continues && at === clauses.length - 1 ? ' and ' : ', ';
   return clauses.map(({ verb, object, isCode, more }, at) => (
     <Fragment key={verb}>
       <span data-part="verb">

@@ -16,7 +16,7 @@ const UNINDENTED_LENGTH_MAX = 120;
 function questionText(question: unknown): string {
   const indented = JSON.stringify(question, undefined, 2);
   if (JSON.stringify(question).length > UNINDENTED_LENGTH_MAX) return indented;
-  // The blanks let a line break between values, and not within a number.
+  // The spaces let a line break between values, and not within a number.
   return indented.replaceAll(/\n */g, ' ');
 }
 

@@ -79,7 +79,7 @@ export function WaitAnswers(props: WaitAnswersProps) {
     try {
       return void send(JSON.parse(text));
     } catch {
-      return setRefusal('This is not JSON. A text needs quotes, as in "yes".');
+      return setRefusal('This is not JSON. A string needs quotes, as in "yes".');
     }
   }
 

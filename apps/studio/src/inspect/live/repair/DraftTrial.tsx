@@ -99,7 +99,7 @@ export function DraftTrial({ dag, draft, offer, figures }: DraftTrialProps) {
         {offer.applied.includes('serializable') &&
           exceptions.map(({ text, href }) => (
             <Notice key={text} tone="warning">
-              {text} <Link href={href}>Change it</Link>, or its runs go on losing updates.
+              {text} <Link href={href}>Change it</Link>, or its runs keep losing updates.
             </Notice>
           ))}
         {offer.applied.includes('serializable') &&

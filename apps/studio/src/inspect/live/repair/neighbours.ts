@@ -7,7 +7,7 @@ type Dag = Pick<DagDetail, 'name' | 'nodes' | 'consistency'>;
 const reachedBy = (dag: Dag, dags: readonly Dag[]): ReadonlyMap<string, Dag> =>
   withSubDags([dag.name], (name) => [dag, ...dags].find((one) => one.name === name));
 
-/** Those of the DAG and of its sub-DAGs. */
+/** The functions of the DAG and of its sub-DAGs. */
 export const functionsOf = (dag: Dag, dags: readonly Dag[]): readonly string[] => [
   ...new Set([...reachedBy(dag, dags).values()].flatMap((one) => functionsCalledBy(one))),
 ];

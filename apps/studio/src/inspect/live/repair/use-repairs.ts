@@ -27,9 +27,9 @@ const useRepairModule = deferredModule(() => import('@stormglass/functions/repai
 
 interface Published {
   readonly dags: readonly DagDetail[];
-  /** Those of the DAG and of its sub-DAGs. */
+  /** The functions of the DAG and of its sub-DAGs. */
   readonly functions: readonly FunctionDetail[];
-  /** Those of each other DAG that shares one of them. */
+  /** The functions of each other DAG that shares one of them. */
   readonly sharers: readonly (readonly FunctionDetail[])[];
 }
 
@@ -58,7 +58,7 @@ export interface Offer extends Repairs, Published {
   readonly block: string | undefined;
   /** The repairs that the draft holds. */
   readonly applied: readonly Repair['kind'][];
-  /** Takes back the other repair, and keeps what the user has changed. */
+  /** Undoes the other repair, and keeps what the user has changed. */
   readonly apply: (repair: Repair) => void;
 }
 
@@ -110,7 +110,7 @@ export function useRepairs(dag: DagDetail, loss: Pick<Loss, 'key' | 'node'> | un
       apply(repair) {
         // A repair by hand changes nothing yet, so it takes nothing back.
         if (repair.draft === undefined) return;
-        // The old code must not go on writing the key while the draft is judged.
+        // The old code must not keep writing the key while the draft is judged.
         const sent = trafficStoreOf(backend).getState();
         if (sent?.dag === dag.name) sent.stop();
         if (isRewritten && unpublishedOf(functionStoreOf(backend).getState(), name) === undefined)

@@ -26,7 +26,7 @@ export interface Bar {
 
 const ROOMY = { outside: 25, services: 28, call: 28, cache: 48, storage: 31 };
 const LOW = { outside: 22, services: 24, call: 25, cache: 42, storage: 24 };
-/** More calls at once on one worker get thinner bars. */
+/** More concurrent calls on one worker get thinner bars. */
 const TRACKS_IN_FULL_MAX = 3;
 /** More storage nodes without replicas, such as a cluster's 32, share a lane. */
 const STORAGE_LANES_MAX = 8;

@@ -82,7 +82,7 @@ export function useKeyRows(view: TableView) {
   const { value: loaded, problem } = useSnapshot(
     ['keys', asked, cursor, view.index?.status === 'building'],
     () => {
-      // A search for an earlier text must not go on through the whole store.
+      // A search for an earlier text must not continue through the whole store.
       search.current.isOver = true;
       search.current = { isOver: false };
       return loadPage(backend, view, cursor, search.current);

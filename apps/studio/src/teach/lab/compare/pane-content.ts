@@ -110,16 +110,16 @@ function valuesAt(
   };
 }
 
-/** The content for a side that goes on while the other one restarts. */
+/** The content for a side that continues while the other one restarts. */
 function continuationOf({ steps }: Side, step: number, run: string): PaneContent {
   const restart = steps
     .slice(0, step)
     .map(restartOf)
     .findLast((one) => one?.invocation === run);
   return {
-    figure: restart === undefined ? 'goes on' : runsText(restart.attempt),
+    figure: restart === undefined ? 'continues' : runsText(restart.attempt),
     cards: [],
-    sentence: 'The run goes on with what it has read.',
+    sentence: 'The run continues with what it has read.',
   };
 }
 

@@ -43,7 +43,7 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
   const both = [other, level] as const;
   const outcomes = useCrowdOutcomes(experiment, crowd, [level, other]);
   const [left, right] = [outcomes[other], outcomes[level]];
-  const head = `${count} runs of ${experiment.dag.name} at once`;
+  const head = `${count} concurrent runs of ${experiment.dag.name}`;
   const sentence =
     hasTwo && left?.ok && right?.ok
       ? crowdHeadline(
@@ -84,7 +84,7 @@ export function ConcurrentScreen({ experiment }: { readonly experiment: Experime
         }
       >
         <div className={styles['counts']}>
-          <Select label="Runs at once" choices={counts} value={count} onChange={setCount} />
+          <Select label="Number of runs" choices={counts} value={count} onChange={setCount} />
           <Select
             label="Inputs"
             choices={[

@@ -65,11 +65,11 @@ test('refused attempts lose nothing', () => {
 
 test('the headline names the key that ends differently', () => {
   expect(crowdHeadline(3, racing, inTurn)).toEqual([
-    '3 runs at once: ',
+    '3 concurrent runs: ',
     { key: 'stock' },
     ' ends as 1 at Last writer wins, and as 0 at Serializable.',
   ]);
   expect(crowdHeadline(3, inTurn, inTurn)).toEqual([
-    '3 runs at once: no update is lost at either level.',
+    '3 concurrent runs: no update is lost at either level.',
   ]);
 });

@@ -66,7 +66,7 @@ export interface CrowdSummary {
   readonly clash:
     | { readonly key: string; readonly value: unknown; readonly runs: number }
     | undefined;
-  /** Those of that key, or else of the most updated one. */
+  /** The updates of that key, or else of the most updated one. */
   readonly updates: readonly CrowdUpdate[];
   /** The function that makes the first of them, and the line of its put. */
   readonly writer:
@@ -87,7 +87,7 @@ interface Update {
 }
 
 export interface CrowdUpdate extends Update {
-  /** That of its run, from 1. */
+  /** The number of its run, from 1. */
   readonly number: number;
   readonly isLost: boolean;
 }

@@ -25,7 +25,7 @@ export function crowdOutcome(played: Result<CrowdSummary>): LevelOutcome {
 
 /** Names the first shared key that ends differently, or else counts the lost updates. */
 export function crowdHeadline(count: number, left: Side, right: Side): Sentence {
-  const head = `${count} runs at once: `;
+  const head = `${count} concurrent runs: `;
   const [leftWords, rightWords] = [levelWords(left.level), levelWords(right.level)];
   for (const { key, value } of left.summary.keys) {
     const there = right.summary.keys.find((held) => held.key === key);

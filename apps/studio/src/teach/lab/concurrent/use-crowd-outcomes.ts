@@ -1,4 +1,4 @@
-/** Plays many runs at once at all seven levels. */
+/** Plays many concurrent runs at all seven levels. */
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, type Result, succeed } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
@@ -8,7 +8,7 @@ import { type Crowd, crowdExperiment, type CrowdSummary, summaryOf } from './con
 
 type Outcomes = Partial<Record<ConsistencyLevel, Result<CrowdSummary>>>;
 
-/** A level is absent until its play has ended. The `shown` ones are played first, also after they change. */
+/** A level is absent until its play has ended. The `shown` ones are played first, even after they change. */
 export function useCrowdOutcomes(
   experiment: Experiment,
   crowd: Crowd,

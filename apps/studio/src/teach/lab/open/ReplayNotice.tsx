@@ -8,7 +8,7 @@ import { replayText } from './replay-text.ts';
 import styles from '../../../inspect/step/Step.module.css';
 
 /** The recorded steps after a difference no longer mean anything, so the replayed interleaving ends there. */
-function goOnFrom(step: number): void {
+function continueFrom(step: number): void {
   const lines = scheduleLines(labStore.getState().open?.ways[0]?.schedule ?? '');
   changeExperiment({ schedule: lines.slice(0, step).join('\n') });
   changeView({ step });
@@ -27,8 +27,8 @@ export function ReplayNotice() {
   const actions = (
     <>
       {divergence !== undefined && (
-        <Button size="small" onPress={() => goOnFrom(divergence.step)}>
-          Go on from here
+        <Button size="small" onPress={() => continueFrom(divergence.step)}>
+          Continue from here
         </Button>
       )}
       <Button size="small" variant="plain" onPress={dismissReport}>

@@ -17,7 +17,7 @@ const batchOf = (event: CallEvent): string =>
     ? `${callOf(event)} ${event.together}`
     : `${event.seq}`;
 
-/** A real attempt goes on until its workers hear that it is over. In the Lab it stops at once. */
+/** A real attempt continues until its workers hear that it is over. In the Lab it stops immediately. */
 function withStragglersFirst(moments: readonly Moment[]): Moment[] {
   const lastOfAttempt = new Map<number, number>();
   for (const { record, isOwn, index } of moments)
@@ -119,8 +119,8 @@ class CueWriter {
 }
 
 /**
- * A cache in the Lab fetches the dependencies of an update at once, which can put it ahead of the real one.
- * With `on-demand`, others' writes and pushes therefore wait until the run is known to have met them.
+ * A cache in the Lab fetches the dependencies of an update immediately, which can put it ahead of the real
+ * one. With `on-demand`, others' writes and pushes therefore wait until the run is known to have met them.
  */
 export type Timing = 'as-recorded' | 'on-demand';
 

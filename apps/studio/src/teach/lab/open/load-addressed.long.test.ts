@@ -24,7 +24,7 @@ const readsOf = async (run: string) =>
   (await api.trace(run)).filter(({ kind }) => kind === 'cache.read');
 
 test(
-  'runs of the examples at all levels replay, also after a restart',
+  'runs of the examples at all levels replay, even after a restart',
   { timeout: 60_000 + RUNS * 10_000 },
   async () => {
     // The keys of gossip have the run's id in their names, and a replay has another id.

@@ -36,7 +36,10 @@ export async function loadResponses(
   );
 }
 
-/** Those of the DAG's newest run. Without them, the Lab would find no key that is read after a request. */
+/**
+ * The responses of the DAG's newest run. Without them, the Lab would find no key that is read after a
+ * request.
+ */
 export async function lastResponses(
   backend: Backend,
   { kind, name }: Subject,

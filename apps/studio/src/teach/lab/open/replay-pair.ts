@@ -1,7 +1,7 @@
 /**
  * Turns two recorded runs into one experiment, in which the first misses the second's write of a key. Each
  * run gets a worker of its own and the values that it read then. The first reads, the second runs to its
- * end, and the first goes on.
+ * end, and the first continues.
  */
 import { getInvocation, getTrace } from '@stormglass/client';
 import { coversVersion, type InvocationTrace, isScan, timelineOf } from '@stormglass/contract';

@@ -14,7 +14,7 @@ import { type Actor, goLabel, isAsked } from '../play/actors.ts';
 import menuStyles from '../../../base/ui/Menu.module.css';
 import styles from './Picture.module.css';
 
-/** A play, with the way to go on from it. */
+/** A play, with the way to continue from it. */
 export interface Controls {
   readonly experiment: Experiment;
   readonly play: PlayResult;
@@ -84,7 +84,7 @@ function Ask({ title, isNext, children }: AskProps) {
   );
 }
 
-/** Lets a call go on, or asks for what it waits for. */
+/** Lets a call continue, or asks for what it waits for. */
 export function ActorButton({
   controls,
   actor,

@@ -94,7 +94,7 @@ export function tableOf({ kind, rows, reader, put }: LabComparison): Comparison 
   return { rows: rows.map(rowOf), caption, reader, put: put && rowOf(put) };
 }
 
-/** Those of the comparison and of the unfolded calls come first. */
+/** The caches of the comparison and of the unfolded calls come first. */
 function shownCaches({ caches, comparison }: KeyFloors, unfolded: readonly Actor[], count: number) {
   const wanted = [
     ...(comparison?.workers ?? []),

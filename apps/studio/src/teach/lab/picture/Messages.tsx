@@ -62,7 +62,7 @@ function wordsOf(
       'Deliver',
     ];
   if (move.kind === 'write') return ['A client', `will write ${move.key}`, 'Let it write'];
-  if (move.kind === 'wait') return ['Time', 'until a retry or a time-out', 'Let it pass'];
+  if (move.kind === 'wait') return ['Time', 'until a retry or a timeout', 'Let it pass'];
   return ['A signal', cellOfMove(move).label, 'Deliver'];
 }
 

@@ -57,7 +57,7 @@ export interface Actor {
   readonly worker: string | undefined;
   /** Its inputs: `amount 20`. */
   readonly inputs: string;
-  /** The step with which it can go on. */
+  /** The step with which it can continue. */
   readonly choice: LabChoice | undefined;
   readonly wait: OpenWait | undefined;
   /** It waits for a response, or for a result that the simulator cannot give. */

@@ -13,7 +13,7 @@ import { changeView, labStore, openInterleaving } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 import { trayEntries } from './tray-entries.ts';
 
-/** Bounds how long a held key goes on after its release. */
+/** Bounds how long a held key continues after its release. */
 const WAITING_MAX = 16;
 /** The most steps that one jump adds, since a function may never end. */
 const FURTHER_STEPS_MAX = 500;
@@ -69,12 +69,12 @@ export function takeClicked(
 }
 
 /** Follows the interleaving, and beyond its end the seed. */
-export const goOn = (): void =>
+export const proceed = (): void =>
   takePicked(
     ({ steps, nextLine }, { schedule }) => scheduleLines(schedule)[steps.length] ?? nextLine,
   );
 
-export const takeBack = (): void =>
+export const undoStep = (): void =>
   enqueue((experiment) => changeView({ step: Math.max(0, shownLines(experiment).length - 1) }));
 
 export const goToStart = (): void => enqueue(() => changeView({ step: 0 }));

@@ -1,8 +1,8 @@
-/** Step's navigation within an interleaving: going to an event takes back, or plays again, up to its step. */
+/** Step's navigation within an interleaving: going to an event undoes or replays the steps up to its step. */
 import type { Moment, Timeline } from '@stormglass/contract';
 import { landmarksOf, type Moves, movesOf } from '../../../inspect/step/moves.ts';
 import { changeView } from '../lab-store.ts';
-import { goAhead, goOn, takeBack } from './play-actions.ts';
+import { goAhead, proceed, undoStep } from './play-actions.ts';
 import type { PlayScene, Selection } from './play-scene.ts';
 import { stepOfSeq, timelineOfRun } from './play-timeline.ts';
 import type { Played } from './use-played.ts';
@@ -38,7 +38,7 @@ export function playMovesOf(
     goAhead((ahead) => {
       const seq = among(timelineOfRun(ahead, run)).find(({ step }) => step > head.step)?.record.seq;
       if (seq === undefined) {
-        onNote(`No further ${noun} comes if the cluster goes on by itself.`);
+        onNote(`No further ${noun} comes if the cluster continues by itself.`);
         return undefined;
       }
       const step = stepOfSeq(ahead, seq);
@@ -47,7 +47,7 @@ export function playMovesOf(
     }, onNote);
   return {
     ...moves,
-    by: anchor === undefined ? (direction) => (direction > 0 ? goOn() : takeBack()) : moves.by,
+    by: anchor === undefined ? (direction) => (direction > 0 ? proceed() : undoStep()) : moves.by,
     compare: (other, stays?: Moment) => moves.compare(other, stays ?? anchor ?? lead),
     follow: (key) => changeView({ key }),
     jump: (kind, direction) =>

@@ -64,8 +64,8 @@ export function moveSentence(move: Move): Sentence {
 export function choiceDetail({ move, worker, from, source }: LabChoice): string | undefined {
   if (move.kind === 'gossip') return 'gossip';
   if (isMessageMove(move)) return `sent by ${from}`;
-  if (move.kind === 'wait') return 'until a retry or a time-out';
-  if (move.kind === 'resume' && move.value === null) return 'as by its time-out';
+  if (move.kind === 'wait') return 'until a retry or a timeout';
+  if (move.kind === 'resume' && move.value === null) return 'as by its timeout';
   if (move.kind !== 'node') return undefined;
   if (source === undefined) return `on ${worker}`;
   return {

@@ -1,14 +1,14 @@
-/** Lets the cluster go on by itself, until nothing is left to happen or a function needs an answer. */
+/** Lets the cluster continue by itself, until nothing is left to happen or a function needs an answer. */
 import { useEffect, useState } from 'react';
 import { steadySpeedNames, useSpeed } from '../../../inspect/step/use-player.ts';
 import { changeView } from '../lab-store.ts';
-import { goOn, goToStart } from './play-actions.ts';
+import { proceed, goToStart } from './play-actions.ts';
 import type { Played } from './use-played.ts';
 
 export function useAutoPlay({ play, wholePlay }: Played) {
   /** The play at which it was switched on. */
   const [start, setStart] = useState<Played['play']>();
-  /** A find ends with its last step, also if updates are still on their way. */
+  /** A find ends with its last step, even if updates are still on their way. */
   const [isFind, setFind] = useState(false);
   const { stepMs, ...speed } = useSpeed(steadySpeedNames);
   const isLast = play.steps.length === wholePlay.steps.length;
@@ -23,7 +23,7 @@ export function useAutoPlay({ play, wholePlay }: Played) {
   const isPlaying = start !== undefined;
   useEffect(() => {
     if (!isPlaying) return undefined;
-    const timer = setTimeout(isAtEnd ? () => setStart(undefined) : goOn, waitMs);
+    const timer = setTimeout(isAtEnd ? () => setStart(undefined) : proceed, waitMs);
     return () => clearTimeout(timer);
   }, [isPlaying, isAtEnd, play, waitMs]);
   return {
@@ -40,7 +40,7 @@ export function useAutoPlay({ play, wholePlay }: Played) {
     toggle: () => {
       setStart(isPlaying ? undefined : play);
       setFind(false);
-      if (!isPlaying) (isAtEnd ? goToStart : goOn)();
+      if (!isPlaying) (isAtEnd ? goToStart : proceed)();
     },
   };
 }

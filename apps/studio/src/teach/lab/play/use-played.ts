@@ -10,7 +10,7 @@ export interface Played {
   readonly experiment: Experiment;
   /** The play up to the shown step. */
   readonly play: PlayResult;
-  /** The play of the whole interleaving, including the steps that were taken back. */
+  /** The play of the whole interleaving, including the steps that were undone. */
   readonly wholePlay: PlayResult;
   /** Both at the second level, while there are two. */
   readonly other?: Plays & { readonly level: ConsistencyLevel };

@@ -13,7 +13,7 @@ import { DIGIT_MAX, moveSentence } from '../play/tray-entries.ts';
 import type { Played } from '../play/use-played.ts';
 import styles from '../play/Play.module.css';
 
-/** The lanes grow by this many columns at once, so that most steps leave the picture where it is. */
+/** The lanes grow by this many columns at a time, so that most steps leave the picture where it is. */
 const COLUMNS_PER_GROWTH = 12;
 const FREE_COLUMNS_MIN = 10;
 const DISC_OFFSET = 48;

@@ -5,7 +5,7 @@ import { useCommandKeys } from '../../../base/ui/commands.ts';
 import { HeadlineBand } from '../../../inspect/step/HeadlineBand.tsx';
 import { changeView } from '../lab-store.ts';
 import { SetupButton } from '../setup/SetupButton.tsx';
-import { goToStart, takeBack } from '../play/play-actions.ts';
+import { goToStart, undoStep } from '../play/play-actions.ts';
 import { forgetPlays, shownLines } from '../play-cache.ts';
 import { Player } from './Player.tsx';
 import { usePlayed } from '../play/use-played.ts';
@@ -34,7 +34,7 @@ function retry(): void {
 }
 
 function Failed({ step, detail }: { readonly step: number; readonly detail: string }) {
-  useCommandKeys({ 'previous-step': takeBack, 'take-back': takeBack, 'first-step': goToStart });
+  useCommandKeys({ 'previous-step': undoStep, 'take-back': undoStep, 'first-step': goToStart });
   return (
     <main className={messageStyles['message']}>
       <h2 className={messageStyles['title']}>
@@ -45,8 +45,8 @@ function Failed({ step, detail }: { readonly step: number; readonly detail: stri
       </p>
       <div className={messageStyles['actions']}>
         {step > 0 && (
-          <Button variant="primary" onPress={takeBack}>
-            Take back
+          <Button variant="primary" onPress={undoStep}>
+            Undo step
           </Button>
         )}
         <SetupButton />

@@ -32,11 +32,11 @@ import { StripRow } from '../strip/StripRow.tsx';
 import { AddRunMenu, OrderMenu } from './Menus.tsx';
 import { Panel, Reason } from './Panel.tsx';
 import {
-  goOn,
+  proceed,
   goToEnd,
   goToStart,
   interceptMessage,
-  takeBack,
+  undoStep,
   takeClicked,
   takeDigit,
   takeFirst,
@@ -139,15 +139,15 @@ function PlayerView({ played }: { readonly played: Played }) {
   useCommandKeys({
     ...moveCommands(moves),
     'previous-step': pausing(() => moves.by(-1)),
-    'take-back': pausing(takeBack),
+    'take-back': pausing(undoStep),
     'first-step': pausing(goToStart),
     'last-step': () => goToEnd(onNote),
     'first-choice': takeFirst,
     choose: (digit = 1) => takeDigit(digit, addRun),
     hold: () => interceptMessage('hold', focusedLine()),
     drop: () => interceptMessage('drop', focusedLine()),
-    play: () => (isPresenting && !player.isPlaying ? goOn() : player.toggle()),
-    faster: () => (isPresenting ? goOn() : player.changeSpeed(1)),
+    play: () => (isPresenting && !player.isPlaying ? proceed() : player.toggle()),
+    faster: () => (isPresenting ? proceed() : player.changeSpeed(1)),
     slower: () => player.changeSpeed(-1),
     follow: () => setPickingKey(shown.keys.length > 0),
     why: () => {

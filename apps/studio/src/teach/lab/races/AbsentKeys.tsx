@@ -22,7 +22,7 @@ export function AbsentKeys({ experiment }: { readonly experiment: Experiment }) 
   if (keys.length === 0) return null;
   return (
     <Notice tone="warning">
-      It reads {namesText(keys)} and finds nothing. If the code needs a value to go on, enter one
+      It reads {namesText(keys)} and finds nothing. If the code needs a value to continue, enter one
       under Code and data.
     </Notice>
   );

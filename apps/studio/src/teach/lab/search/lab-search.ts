@@ -59,7 +59,7 @@ let running: AbortController | undefined;
 const change = (fields: Partial<LabSearch>): void =>
   searchStore.setState(({ search }) => ({ search: search && { ...search, ...fields } }));
 
-/** Those of the searched level come first. */
+/** The finds of the searched level come first. */
 export function findsOf(search: LabSearch | undefined): Find[] {
   if (search === undefined) return [];
   const { experiment, levels, report } = search;
@@ -180,7 +180,7 @@ export async function startSearch(
   const openFirst = (): void => {
     const { search } = searchStore.getState();
     const [first] = findsOf(search);
-    // Whoever has gone on meanwhile is not pulled away.
+    // Whoever has moved on meanwhile is not pulled away.
     if (
       first?.experiment.level !== experiment.level ||
       signal.aborted ||

@@ -14,7 +14,7 @@ export function searchHeadline({
   problem,
 }: LabSearch): string {
   const stopped = status === 'stopped' ? 'Stopped. ' : '';
-  if (problem !== undefined) return 'The search could not go on.';
+  if (problem !== undefined) return 'The search could not continue.';
   if (report !== undefined) {
     const sum = report.trials.reduce((all, { result }) => all + (result?.tried ?? 0), 0);
     const isLooking = status === 'searching' && report.races.length === 0 && sum > 0;

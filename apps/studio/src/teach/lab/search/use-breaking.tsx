@@ -56,7 +56,7 @@ export function useBreaking(experiment: Experiment, onOpened: () => void) {
   return {
     search,
     isSearching,
-    /** The search has the headline until it has opened a find, or the user goes on. */
+    /** The search has the headline until it has opened a find, or the user continues. */
     headline:
       search && shownId === undefined && isAtStart(search, experiment)
         ? searchHeadline(search)

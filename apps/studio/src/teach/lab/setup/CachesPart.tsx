@@ -53,7 +53,7 @@ export function CachesPart({ experiment: { caches, workers }, onChange }: PartPr
       </div>
       <p>
         {isFixed
-          ? 'A copy with a value of its own is stale, and its update is under way.'
+          ? 'A copy with a value of its own is stale, and its update is in flight.'
           : 'A search tries warm and empty caches. Play starts with empty ones, or with those of a find.'}
       </p>
       {(isFixed ? workers : []).map((worker) => (

@@ -27,7 +27,7 @@ const textsOf = ({ title = '', workers, storages, seed, startMs }: Experiment) =
 const textFields = [
   ['workers', 'Workers', 'Names, separated by commas'],
   ['storages', 'Storage nodes', 'Names, separated by commas'],
-  ['seed', 'Seed', 'Decides random numbers, and the order when the cluster goes on by itself'],
+  ['seed', 'Seed', 'Decides random numbers, and the order when the cluster continues by itself'],
   ['start', 'Start time', 'ISO 8601. Empty means later than all data'],
   ['title', 'Title of the experiment', 'Travels with its link and its file'],
 ] as const;

@@ -39,7 +39,7 @@ const MOVES = new Map([
   ['ArrowLeft', -1],
   ['PageUp', -1],
 ]);
-/** A lecture needs those keys for going on. */
+/** A lecture needs those keys for advancing. */
 const MOVES_IN_LECTURE = new Map([
   ['ArrowDown', 1],
   ['ArrowUp', -1],

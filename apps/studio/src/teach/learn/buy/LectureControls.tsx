@@ -1,4 +1,4 @@
-/** The wall's footer in a lecture. One key opens a round, repairs it, opens another, and goes on. */
+/** The wall's footer in a lecture. One key opens a round, repairs it, opens another, and continues. */
 import type { RoundState, ShopRepairs } from '@stormglass/contract';
 import { useState } from 'react';
 import { DueButtons, Footer } from '../present/Footer.tsx';
@@ -19,12 +19,13 @@ export function LectureControls({ lecture, round }: LectureControlsProps) {
     round?.status === 'open' && round.repair === undefined ? undefined : round?.round,
   );
   const [found, setFound] = useState<ShopRepairs>();
-  // A step that the server has refused is not tried again, or the key could never go on.
+  // A step that the server has refused is not tried again, or the key could never continue.
   const [tried, setTried] = useState<'open' | 'repair'>();
   const isOwn = round !== undefined && round.round !== earlier;
   const needsRepair =
     isOwn && round.repair === undefined && round.counts.lost > 0 && tried !== 'repair';
-  const due = !isOwn && tried === undefined ? 'Open a round' : needsRepair ? 'Repair it' : 'Go on';
+  const due =
+    !isOwn && tried === undefined ? 'Open a round' : needsRepair ? 'Repair it' : 'Continue';
   const choose = (repair: Repair | undefined) => {
     setFound(undefined);
     setTried('repair');
@@ -32,7 +33,7 @@ export function LectureControls({ lecture, round }: LectureControlsProps) {
   };
   const next = () => {
     if (found !== undefined) return choose(found.repairs.find(({ draft }) => draft !== undefined));
-    if (due === 'Go on') return lecture.go(1);
+    if (due === 'Continue') return lecture.go(1);
     if (due === 'Repair it')
       return void findRepairs().then((all) => (all ? setFound(all) : setTried('repair')));
     setTried('open');
@@ -49,7 +50,7 @@ export function LectureControls({ lecture, round }: LectureControlsProps) {
   };
   useKeys(lecture.notes, press);
   return (
-    <Footer sentence={due === 'Go on' ? '' : due}>
+    <Footer sentence={due === 'Continue' ? '' : due}>
       <span aria-busy={isBusy} style={{ display: 'contents' }}>
         <DueButtons
           buttons={[...(isOwn ? [['o', 'New round'] as const] : []), ['ArrowRight', due]]}

@@ -22,7 +22,7 @@ interface RepairsProps {
   readonly isRepaired: boolean;
   readonly onChoose: (repair: Repair | undefined) => void;
   readonly onClose: () => void;
-  /** In a lecture, the key that goes on takes the first repair. */
+  /** In a lecture, the key that continues takes the first repair. */
   readonly onNext?: () => void;
 }
 

@@ -116,7 +116,7 @@ export function RoundPicture({
       >
         <div className={styles['door']} data-anchor="door">
           <b>Functions</b>
-          <ul aria-label="Under way">
+          <ul aria-label="In progress">
             {waiting.slice(0, WAITING_NAMED_MAX).map((tap, at) => (
               <li key={at} className={styles['mark']}>
                 <i />

@@ -44,7 +44,7 @@ test.each([
 test('a failed or waiting tap is no sale, and the wall says so', () => {
   const round = roundOf([...tapsOf([2]), { status: 'failed' }, { status: 'waiting' }], 499);
   expect(headlineOf(round, undefined).text).toBe('2 bought a tea.');
-  expect(remarksOn(round)).toBe('1 order is under way. 1 order failed.');
+  expect(remarksOn(round)).toBe('1 order is in progress. 1 order failed.');
   expect(stacksOf(round.taps!).map(({ id, taps }) => [id, taps[0]?.status])).toEqual([
     ['500', 'counted'],
     ['failed', 'failed'],
@@ -69,13 +69,13 @@ test('a counted write stands beside a lost one of another worker, and a lone one
   expect(comparedIn(stacks, stacks[1]!)).toEqual([taps[3], taps[4]]);
 });
 
-test('a tap whose mark still travels is under way, and has not changed the stock', () => {
+test('a tap whose mark still travels is in progress, and has not changed the stock', () => {
   const shown = withoutTaps(roundOf(tapsOf([2, 2]), 498), [2, 3]);
   expect(headlineOf(shown, undefined)).toMatchObject({
     text: '2 bought a tea.',
     verdict: 'The stock fell by 1.',
   });
-  expect(remarksOn(shown)).toBe('2 orders are under way.');
+  expect(remarksOn(shown)).toBe('2 orders are in progress.');
 });
 
 test('a phone says who else read its stock', () => {

@@ -64,7 +64,7 @@ export function headlineOf(round: RoundState, before: RoundState | undefined): H
 /** The taps that the headline does not count, or cannot judge. */
 export function remarksOn({ counts: { waiting, failed, unjudged } }: RoundState): string {
   return [
-    waiting > 0 && `${some(waiting, 'order is', 'orders are')} under way.`,
+    waiting > 0 && `${some(waiting, 'order is', 'orders are')} in progress.`,
     failed > 0 && `${some(failed, 'order', 'orders')} failed.`,
     unjudged > 0 && `No trace shows the update of ${some(unjudged, 'sale', 'sales')}.`,
   ]
@@ -89,7 +89,7 @@ export function outcomeOf(mine: Tap, { others = [], otherCount = 0 }: RoundState
   const read = readSentence(mine, others, otherCount);
   if (mine.status === 'waiting')
     return {
-      title: 'Your order is under way.',
+      title: 'Your order is in progress.',
       detail: 'It waits up to ten seconds for a classmate’s, so that they run together.',
     };
   if (mine.status === 'failed') return { title: 'Your order failed.', detail: mine.detail ?? '' };
@@ -99,7 +99,7 @@ export function outcomeOf(mine: Tap, { others = [], otherCount = 0 }: RoundState
     const why = others[0]?.status === 'counted' ? '' : ' A run that had not seen this replaced it.';
     return { title: 'Your update was lost.', detail: read + why };
   }
-  const beside = otherCount > 0 ? ' The stock went on from your write alone.' : '';
+  const beside = otherCount > 0 ? ' The stock continued from your write alone.' : '';
   const again = (mine.attempts ?? 1) > 1 ? ' Your run had to start again.' : '';
   const alone = mine.isAlone === true ? ' Nobody else tapped in time, so it ran alone.' : '';
   return { title: 'Your update counted.', detail: read + beside + again + alone };

@@ -6,7 +6,9 @@ import type { RoundState, Tap } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 
 const MOVING_MAX = 8;
-/** Beyond this many, the oldest taps arrive at once, so that the wall never lags far behind the phones. */
+/**
+ * Beyond this many, the oldest taps arrive immediately, so that the wall never lags far behind the phones.
+ */
 const QUEUED_MAX = 16;
 const START_INTERVAL_MS = 260;
 export const TRIP_MS = 2_600;

@@ -3,7 +3,7 @@ import '../../../base/ui/polyfills.ts';
 import { gradeSolution, type PlayedInterleavings, playStory } from '@stormglass/lessons/engine';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
-/** Shared by all searches, so that one which goes on begins where it stopped. */
+/** Shared by all searches, so that one which continues begins where it stopped. */
 const played: PlayedInterleavings = new Map();
 
 const reply = (message: EngineReply): void => postMessage(message);

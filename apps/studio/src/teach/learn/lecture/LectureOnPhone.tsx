@@ -26,7 +26,7 @@ export function LectureOnPhone({
         )}
         {item && !slide && (
           <p lang="en">
-            This part is on the projector. This page follows when the lecture goes on.
+            This part is on the projector. This page follows when the lecture continues.
           </p>
         )}
         {!item && (

@@ -42,7 +42,7 @@ const modeOfKey: Readonly<Record<string, Mode>> = { b: 'blank', i: 'invitation',
 type Mode = 'blank' | 'invitation' | 'keys' | 'hands';
 
 export function OwnSlide(props: OwnSlideProps) {
-  const { lecture, question, slide, label = 'Go on', due = '', onMove } = props;
+  const { lecture, question, slide, label = 'Continue', due = '', onMove } = props;
   const [mode, setMode] = useState<Mode>();
   const here = useClass(({ people }) => people?.here ?? 0);
   const vote = useVote(question?.subject ?? NO_QUESTION);

@@ -1,4 +1,4 @@
-/** Which link of an item plays, and where the item stands in its lecture. Pure. */
+/** Which link of an item plays, and where the item appears in its lecture. Pure. */
 import {
   type Lecture,
   type LectureItem,

@@ -100,7 +100,7 @@ function Card({ lesson }: CardProps) {
             <Check size={16} /> Done
           </strong>
         ) : (
-          step > 1 && <strong>Go on at step {step}</strong>
+          step > 1 && <strong>Continue at step {step}</strong>
         )}
       </span>
     </RouteLink>

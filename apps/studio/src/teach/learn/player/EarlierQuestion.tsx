@@ -1,4 +1,4 @@
-/** Keeps the right answer and one's own in sight while the story of their question goes on. */
+/** Keeps the right answer and one's own in sight while the story of their question continues. */
 import type { Lesson } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
 import { numberOf } from '../../../base/class/AnswerGroup.tsx';

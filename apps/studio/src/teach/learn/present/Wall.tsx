@@ -36,7 +36,7 @@ function useSearches(lesson: LessonWithTask, solutions: readonly string[]) {
   }, [lesson, next, interleavingsMax]);
   return {
     searchOf: (solution: string): Search => searches.get(solution) ?? { status: 'running' },
-    goOn: (solution: string) => {
+    proceed: (solution: string) => {
       setLimits(new Map(limits).set(solution, nextLimitOf(searches.get(solution))));
       setSearches((all) => new Map([...all].filter(([each]) => each !== solution)));
     },
@@ -65,7 +65,7 @@ export function Wall({ lesson, presentation }: WallProps) {
   const selected = rows[index];
   // The first row stays selected when another one overtakes it.
   if (hasPhones && selected?.solution !== chosen) choose(selected?.solution);
-  const { searchOf, goOn } = useSearches(
+  const { searchOf, proceed } = useSearches(
     lesson,
     [selected, ...rows].flatMap((row) => row?.solution ?? []),
   );
@@ -118,8 +118,8 @@ export function Wall({ lesson, presentation }: WallProps) {
       </main>
       <Footer sentence={promptOf(selected)}>
         {selected && nextLimitOf(searchOf(selected.solution)) !== undefined && (
-          <button type="button" onClick={() => goOn(selected.solution)}>
-            Go on
+          <button type="button" onClick={() => proceed(selected.solution)}>
+            Continue
           </button>
         )}
         {hasPhones && (

@@ -46,7 +46,7 @@ export const voteButtons: Readonly<Record<Vote['status'], readonly DueButton[]>>
     ['t', 'Second vote'],
     ['r', 'Reveal'],
   ],
-  shown: [['ArrowRight', 'Go on']],
+  shown: [['ArrowRight', 'Continue']],
 };
 
 export function listButtons(lesson: Lesson, step: number): readonly DueButton[] {

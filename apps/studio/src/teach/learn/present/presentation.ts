@@ -67,7 +67,7 @@ export class Presentation {
   readonly #lesson: Lesson;
   readonly #leave: () => void;
   readonly #excerpt: Excerpt | undefined;
-  /** The lecture has gone on, so keys that still wait are not for this lesson. */
+  /** The lecture has moved on, so keys that still wait are not for this lesson. */
   #isLeft = false;
   readonly #inTurn = oneAtATime();
 
@@ -78,7 +78,7 @@ export class Presentation {
   }
 
   /**
-   * Letters are in lower case. Keys take effect in order, also while a story is still being played.
+   * Letters are in lower case. Keys take effect in order, even while a story is still being played.
    * @param isHeld the key repeats because it is held down
    */
   press(key: string, isHeld = false, isShifted = false): void {

@@ -1,6 +1,6 @@
 /**
- * The presenter's votes. They change at once and without a server; in a class the server follows, and adds
- * the answers from the phones to the hands.
+ * The presenter's votes. They change immediately and without a server; in a class the server follows, and
+ * adds the answers from the phones to the hands.
  */
 import type { QuestionState, QuestionStatus } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';

@@ -50,7 +50,7 @@ function Dial({ title, about, stops, value, unit, onChange }: DialProps) {
         max={stops.length - 1}
         value={stops.indexOf(value)}
         onInput={({ currentTarget }) => onChange(stops[Number(currentTarget.value)] ?? value)}
-        // After a drag, the arrow keys go on with the lesson.
+        // After a drag, the arrow keys continue with the lesson.
         onPointerUp={({ currentTarget }) => currentTarget.blur()}
       />
       <p aria-hidden>

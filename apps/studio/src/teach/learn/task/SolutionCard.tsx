@@ -27,7 +27,7 @@ interface SolutionCardProps extends SolutionProps {
   readonly search: Search | undefined;
   readonly isOpen: boolean;
   readonly onPress: () => void;
-  readonly onGoOn: () => void;
+  readonly onContinue: () => void;
 }
 
 function lookOf(search: Search) {
@@ -45,7 +45,7 @@ export function SolutionCard({
   search,
   isOpen,
   onPress,
-  onGoOn,
+  onContinue,
 }: SolutionCardProps) {
   const grade = search?.status === 'done' ? search.grade : undefined;
   const progress = search?.status === 'running' ? search.progress : undefined;
@@ -86,7 +86,9 @@ export function SolutionCard({
             </p>
           )}
           <Evidence lesson={lesson} grade={grade} />
-          {nextLimitOf(search) !== undefined && <TouchButton onClick={onGoOn}>Go on</TouchButton>}
+          {nextLimitOf(search) !== undefined && (
+            <TouchButton onClick={onContinue}>Continue</TouchButton>
+          )}
           {!('reason' in grade) && <Share key={solution} lesson={lesson} solution={solution} />}
         </div>
       )}

@@ -51,7 +51,7 @@ export function TaskText({ lesson, task }: TaskProps) {
                 search={task.searchOf(each.solution)}
                 isOpen={isOpen}
                 onPress={toggle}
-                onGoOn={() => void task.attempt(each.solution, false)}
+                onContinue={() => void task.attempt(each.solution, false)}
               />
             </li>
           );
@@ -135,7 +135,7 @@ export function TaskStage({ lesson, task }: TaskProps) {
           search={search}
           isOpen
           onPress={() => task.select({ isWriting })}
-          onGoOn={() => void task.attempt(solution, true)}
+          onContinue={() => void task.attempt(solution, true)}
         />
       )}
       {story}

@@ -6,7 +6,7 @@ export type Search =
   | { readonly status: 'failed'; readonly reason: string }
   | { readonly status: 'done'; readonly grade: Grade };
 
-/** The limit with which a search goes on; `undefined` unless it has stopped at its limit. */
+/** The limit with which a search continues; `undefined` unless it has stopped at its limit. */
 export const nextLimitOf = (search: Search | undefined): number | undefined =>
   search?.status === 'done' && 'stoppedAt' in search.grade
     ? search.grade.stoppedAt.ways + INTERLEAVINGS_MAX

@@ -75,7 +75,7 @@ export function useTask(lesson: Lesson) {
     return grade === undefined || isOutdated ? unsaved.get(solution) : { status: 'done', grade };
   };
 
-  /** Selects the solution, searches it or goes on with its search, and hands it in. */
+  /** Selects the solution, searches it or continues with its search, and hands it in. */
   const attempt = async (text: string, isWriting: boolean) => {
     if (!hasTask(lesson)) return;
     const solution = canonicalSolution(lesson.task, text);

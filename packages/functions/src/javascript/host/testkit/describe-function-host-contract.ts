@@ -314,7 +314,7 @@ function describeRequests({ define, openStage }: Suite): void {
     expect(await outcome).toEqual({ status: 'returned', value: '[5]' });
   });
 
-  test('absent is undefined, one key or several, at once or later', async () => {
+  test('absent is undefined, one key or several, immediately or later', async () => {
     const stage = openStage();
     const source = `export default async (cloud) => [
       await cloud.get('a') === undefined, await cloud.get(['a']), await cloud.get(['a', 'b']),
@@ -495,11 +495,11 @@ function describeRequests({ define, openStage }: Suite): void {
     expect(stage.requests).toEqual([]);
   });
 
-  test.each(['at once', 'later'])('a refusal %s is an error with a code', async (when) => {
+  test.each(['immediately', 'later'])('a refusal %s is an error with a code', async (when) => {
     const stage = openStage();
     const replies = new PendingReplies();
     const answer: RequestHandler =
-      when === 'at once'
+      when === 'immediately'
         ? (_request, reply) => {
             reply({ status: 'refused', failure: refusal });
           }

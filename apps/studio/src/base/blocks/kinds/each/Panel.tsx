@@ -45,7 +45,7 @@ const VERBS: Readonly<Partial<Record<string, string>>> = {
 
 const IF_FAILED = [
   { id: 'fails', label: 'The run fails' },
-  { id: 'goes-on', label: 'The others go on' },
+  { id: 'goes-on', label: 'The others continue' },
 ] as const;
 
 function Step({ card, preview }: { readonly card: Card; readonly preview: CardPreview }) {
@@ -103,7 +103,7 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
   const isKeyedByList = canKeyItems(useSketch(), card);
   // Until its first edit, a box of 1.3.0 has the key on its node.
   const keyBy = form.onlyNew === undefined ? (form.keyBy ?? node.eachKey) : undefined;
-  const goesOn = node.continueOnError === true;
+  const continues = node.continueOnError === true;
   const takesTurns =
     node.concurrency === 1 && needsTurns(card.row.map(({ kind }) => ({ block: kind })));
   const atOnce = node.concurrency ?? FLOW_LIMITS.concurrencyDefault;
@@ -114,13 +114,15 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
         holds={['fails']}
         title="If an item fails"
         summary={
-          goesOn ? 'The others go on, and their puts are kept' : 'The run fails, and keeps no put'
+          continues
+            ? 'The others continue, and their puts are kept'
+            : 'The run fails, and keeps no put'
         }
       >
         <Segments
           label="If an item fails"
           choices={form.onlyNew === undefined ? IF_FAILED : IF_FAILED.slice(1)}
-          value={goesOn ? 'goes-on' : 'fails'}
+          value={continues ? 'goes-on' : 'fails'}
           onChange={(id) =>
             changeOptions(
               node,
@@ -131,7 +133,7 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
           }
         />
         <Hint>
-          {goesOn ? (
+          {continues ? (
             <>
               The box then has the outcome <b>Some failed</b>.
             </>
@@ -143,10 +145,10 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
       </Fold>
       <MoreRow
         card={card}
-        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} at once`}${keyBy === undefined ? '' : `, told apart by ${keyBy}`}`}
+        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} concurrently`}${keyBy === undefined ? '' : `, told apart by ${keyBy}`}`}
       >
         <LiveField
-          label="Items at once"
+          label="Concurrent items"
           placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
           hint={
             takesTurns
@@ -157,14 +159,14 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
           value={node.concurrency}
           check={(text) => countError(text, 1, FLOW_LIMITS.concurrencyMax)}
           onChange={(text = '') =>
-            changeOptions(node, 'items at once', { concurrency: countOf(text) })
+            changeOptions(node, 'concurrent items', { concurrency: countOf(text) })
           }
         />
         {form.onlyNew === undefined && (
           <LiveField
             label="Items are told apart by"
             placeholder="their place in the list"
-            hint="A field such as id, or a dot for the item itself. Idempotency keys then follow it, also if the list changes."
+            hint="A field such as id, or a dot for the item itself. Idempotency keys then follow it, even if the list changes."
             value={keyBy}
             onChange={(path) =>
               isKeyedByList

@@ -45,7 +45,7 @@ export const ifBlock: Block<'if'> = {
       icon: Split,
       tone: 'flow',
       group: 'Flow',
-      hint: 'Go on by Yes or No',
+      hint: 'Continue by Yes or No',
       searchWords: 'condition branch when else switch case compare check',
       firstName: 'if',
       blank: { block: 'if', match: 'all', conditions: [{ left: EMPTY, test: 'is', right: EMPTY }] },

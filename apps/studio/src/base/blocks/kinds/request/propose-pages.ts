@@ -23,7 +23,9 @@ const queryOf = (url: FormValue) => new URLSearchParams(/\?([^#]*)/u.exec(typedT
 
 export const hasParameter = (url: FormValue, name: string): boolean => queryOf(url).has(name);
 
-/** Services count from 0 or from 1, so the first number stands in the URL, where its author can change it. */
+/**
+ * Services count from 0 or from 1, so the first number appears in the URL, where its author can change it.
+ */
 export function withFirstPage(url: FormValue, { by, parameter = '' }: Pages): FormValue {
   const parts = textPartsOf(url);
   if (by !== 'number' || parameter === '' || !parts || hasParameter(url, parameter)) return url;

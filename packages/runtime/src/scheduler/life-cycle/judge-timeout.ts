@@ -1,7 +1,7 @@
 /**
  * Decides whose fault it is that a run's time is over. Only a run that has used its time itself ends as
  * `timeout`, which is recorded under its idempotency key. One whose time went into the platform's waiting
- * ends with a failure that a retry may overcome, or runs again at once.
+ * ends with a failure that a retry may overcome, or runs again immediately.
  */
 import type { Failure } from '@stormglass/core';
 import { EXCUSED_SHARE, EXCUSES_MAX } from '../../limits.ts';
@@ -77,7 +77,7 @@ export type Judgement =
 
 const STANDS: Judgement = { type: 'stands' };
 
-export function judgeTimeOut(time: RunTime, facts: TimeFacts): Judgement {
+export function judgeTimeout(time: RunTime, facts: TimeFacts): Judgement {
   const { occasion, status } = facts;
   const failure = occasion.kind === 'call' ? undefined : platformFailureOf(time, facts);
   if (failure !== undefined) return { type: 'fail', failure };

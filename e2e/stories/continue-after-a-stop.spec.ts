@@ -18,7 +18,7 @@ const JOB = `export default async (cloud) => {
   if (isSlow) await cloud.sleep(25_000);
 }`;
 
-test('a stopped run shows both requests, and a person can let it go on', async ({
+test('a stopped run shows both requests, and a person can let it continue', async ({
   ownServer,
   page,
 }) => {

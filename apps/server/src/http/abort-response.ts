@@ -4,7 +4,7 @@
 import type { ServerResponse } from 'node:http';
 
 /** The bytes that were written still go out first, if the framing allows that. */
-export function breakOff(response: ServerResponse): void {
+export function abortResponse(response: ServerResponse): void {
   const { socket, req } = response;
   if (socket === null || socket.destroyed) response.destroy();
   // Without chunks, a connection that closes in order would mark the body's end.

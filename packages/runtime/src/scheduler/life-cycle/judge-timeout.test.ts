@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { firstTime } from '../state/run-time.ts';
-import { judgeTimeOut } from './judge-time-out.ts';
+import { judgeTimeout } from './judge-timeout.ts';
 
 /** A synchronous run of one second, at its deadline, that nothing has held up. */
 const FACTS = {
@@ -19,7 +19,7 @@ const FACTS = {
 };
 const lost = { count: 1, hasHeldRequest: false, key: 'k', keys: new Set(['k']) };
 const isAccepted = true;
-/** The time-out of a call that had 100 ms. */
+/** The timeout of a call that had 100 ms. */
 const call = (report) => ({ occasion: { kind: 'call', report: { spanUs: 100_000, ...report } } });
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   [{}, { ...call({ workerStillUs: 40_000 }), serverPauseUs: 50_000 }, 'run-again'],
   [{}, { ...call({}), serverPauseUs: 50_000 }, 'stands'],
   [{}, { ...call({}), hadOutage: true }, 'stands'],
-])('a time-out after %j with %j: %s', (time, facts, expected) => {
-  const judgement = judgeTimeOut({ ...firstTime(0), ...time }, { ...FACTS, ...facts });
+])('a timeout after %j with %j: %s', (time, facts, expected) => {
+  const judgement = judgeTimeout({ ...firstTime(0), ...time }, { ...FACTS, ...facts });
   expect(judgement.failure?.type ?? judgement.type).toBe(expected);
 });

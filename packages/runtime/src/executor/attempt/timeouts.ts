@@ -1,7 +1,7 @@
 /**
- * Holds a time-out back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses).
+ * Holds a timeout back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses).
  * Only the scheduler knows whether the server has been paused, and a retry or an error edge must not catch a
- * time-out that is the platform's.
+ * timeout that is the platform's.
  */
 import type { NodeId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -22,7 +22,7 @@ export interface TimeOut extends Pick<
   readonly mayHaveWaited: boolean;
 }
 
-export class TimeOuts {
+export class Timeouts {
   readonly #ports: Ports;
   readonly #from: Address;
   readonly #requests: Requests<undefined>;
