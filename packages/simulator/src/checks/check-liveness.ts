@@ -23,6 +23,10 @@ const RECOVERY_MS = { single: 8_000, machines: 12_000 };
 const PROBE_MS_MAX = 5_000;
 /** Slow messages alone may use up a timeout below this. */
 const SHORT_TIMEOUT_MS = 1_000;
+/** How long a resume by name waits for the starts that were committed before it. */
+const BACKLOG_WAIT_US = 3_000_000;
+/** A controller that works through a backlog saves at least this often. */
+const BACKLOG_GAP_US_MAX = 1_000_000;
 
 /** The refusals that clients of drawn workloads bring about themselves. */
 const OWN_DOING: ReadonlySet<ProblemType> = new Set([
@@ -94,6 +98,7 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
           (committing.has(entry.key) || billing.has(entry.key))
         )
           return hang(entry, faults);
+        if (wasBehindBacklog(entry, history)) return hang(entry, faults);
         return [
           ...hang(withoutTimeInQueue(entry, history, scenario), faults),
           ...unexcusedFailure(entry, faults),
@@ -134,6 +139,26 @@ function withoutTimeInQueue(
   const began = history.find((entry) => entry.kind === 'service-call' && entry.run === run);
   const isInTime = began !== undefined && began.atUs > sinceUs && began.atUs <= atUs;
   return isInTime ? { ...request, sinceUs: began.atUs } : request;
+}
+
+/**
+ * Whether a resume by name got 503 after its whole wait for earlier starts, while the controller never
+ * stopped saving for long (SIM39).
+ */
+function wasBehindBacklog({ failure, atUs, sinceUs }: WaitedEntry, history: SimHistory): boolean {
+  if (failure?.type !== 'unavailable' || atUs - sinceUs < BACKLOG_WAIT_US) return false;
+  const request = history
+    .filter((entry) => entry.kind === 'requested')
+    .find((entry) => entry.sinceUs === sinceUs && entry.atUs === atUs);
+  if (request?.what !== 'chat message') return false;
+  const savesUs = history.flatMap((entry) =>
+    entry.kind === 'controller-saved' && entry.atUs > sinceUs && entry.atUs < atUs
+      ? entry.atUs
+      : [],
+  );
+  return [...savesUs, atUs].every(
+    (saveUs, index) => saveUs - (savesUs[index - 1] ?? sinceUs) <= BACKLOG_GAP_US_MAX,
+  );
 }
 
 /** The request was open for longer than a recovery takes, while no fault lasted. */

@@ -369,3 +369,18 @@ test('[SIM38] a caller may wait for the turn of its run in a full queue, but not
     1, 1, 1,
   ]);
 });
+
+test('[SIM39] a resume by name may get 503 behind a backlog, but not from an idle controller', () => {
+  const span = { sinceUs: 0, atUs: 3_000_000 };
+  const failure = { type: 'unavailable', detail: 'Try again.' };
+  const refused = (savesMs, what = 'chat message') => [
+    ...savesMs.map((ms) => ({ kind: 'controller-saved', atUs: ms * 1_000, term: 1, keys: [] })),
+    { kind: 'waited', ...span, client: 0, key: 'chat', isAnswered: true, failure },
+    { kind: 'requested', ...span, what, name: 'chat', outcome: 'unavailable' },
+  ];
+  const alarms = (history) => checkLiveness(history, FAULT_FREE_SCENARIO).length;
+  expect(alarms(refused([700, 1_400, 2_100]))).toBe(0);
+  expect([refused([700, 1_400]), refused([700, 1_400, 2_100], 'cancel')].map(alarms)).toEqual([
+    1, 1,
+  ]);
+});
