@@ -57,7 +57,7 @@ function compositionIn(page: string) {
 }
 
 /** The exports of the virtual module. */
-export function evaluationFigures() {
+function evaluationFigures() {
   const page = readFileSync(PAGE, 'utf8');
   return { measured: measuredIn(page), composition: compositionIn(page) };
 }

@@ -70,10 +70,10 @@ test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
     expect.soft(await cutOffTexts(page), screen).toEqual([]);
     if (screen !== 'story') await expectAccessible(page, screen);
   });
-  await test.step("nor do a key's versions, or a counter's shares", async () => {
+  await test.step("nor do a key's versions, or its replicas", async () => {
     for (const place of ['before-after-or-concurrent?step=8', 'likes-in-any-order?step=5']) {
       await page.goto(`/learn/${place}`);
-      await page.getByRole('group', { name: /^The (?:writes|shares) of/u }).waitFor();
+      await page.getByRole('group', { name: /^The (?:writes|replicas) of/u }).waitFor();
       expect.soft(await cutOffTexts(page), place).toEqual([]);
       await expectAccessible(page, place);
     }

@@ -190,6 +190,9 @@ export function Architecture({ story, sentCount, arrivedCount, hasLabels }: Arch
             'result and session',
           )}
           {worker(1)}
+          <p className={styles['more']} data-sent={hasLabels}>
+            more workers
+          </p>
           {message(
             'result',
             <>
@@ -202,9 +205,6 @@ export function Architecture({ story, sentCount, arrivedCount, hasLabels }: Arch
             </>,
           )}
           <b className={styles['caches']}>Caches</b>
-          <p className={styles['more']} data-sent={hasLabels}>
-            more workers
-          </p>
           {message(
             'commit',
             <>

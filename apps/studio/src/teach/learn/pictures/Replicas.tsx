@@ -102,11 +102,12 @@ export interface ReplicasProps {
   readonly past: readonly StoryEvent[];
   /** The event after `past`, while its message travels. */
   readonly coming: StoryEvent | undefined;
+  readonly messagesIndex: number;
   readonly heading: ReactNode;
 }
 
-export function Replicas({ story, storyKey, past, coming, heading }: ReplicasProps) {
-  const { writers, replicas } = replicasViewOf(story, storyKey, past, coming);
+export function Replicas({ story, storyKey, past, coming, messagesIndex, heading }: ReplicasProps) {
+  const { writers, replicas } = replicasViewOf(story, storyKey, past, coming, messagesIndex);
   const people = story.runs.map(({ person }) => person);
   return (
     <div className={frame['frame']}>
@@ -156,6 +157,7 @@ export function Replicas({ story, storyKey, past, coming, heading }: ReplicasPro
                         <span>
                           from {replicas[sender]?.name}
                           {gossip.count > 1 && ` ×${gossip.count}`}
+                          {gossip.status === 'merged' && <span aria-hidden> ✓</span>}
                           <span className="visually-hidden">, {gossip.status}:</span>
                         </span>
                         <Sum copy={gossip} before={compared} />

@@ -8,7 +8,8 @@ export interface ShownCopy {
 }
 
 export interface Gossip extends ShownCopy {
-  readonly status: 'waiting' | 'travelling' | 'arrived';
+  /** `arrived`: with the last event. `merged`: with an earlier event of the same step. */
+  readonly status: 'waiting' | 'travelling' | 'arrived' | 'merged';
   /** The messages on this route. The copy is that of the newest, which includes the others. */
   readonly count: number;
 }
@@ -42,12 +43,16 @@ const deliveredBy = (event: StoryEvent | undefined, before: StoryEvent | undefin
       )
     : [];
 
-/** @param coming the event after `past`, while its message travels */
+/**
+ * @param coming the event after `past`, while its message travels
+ * @param messagesIndex the first line whose delivered gossip stays in view
+ */
 export function replicasViewOf(
   story: PlayedStory,
   key: string,
   past: readonly StoryEvent[],
   coming?: StoryEvent,
+  messagesIndex = Infinity,
 ): ReplicasView {
   const writers = [
     ...new Set(
@@ -76,6 +81,12 @@ export function replicasViewOf(
     ['travelling', deliveredBy(coming, last)],
     ['arrived', coming ? [] : deliveredBy(last, previous)],
     ['waiting', last?.waiting ?? []],
+    [
+      'merged',
+      past.flatMap((event, at) =>
+        event.turnIndex < messagesIndex ? [] : deliveredBy(event, past[at - 1]),
+      ),
+    ],
   ] as const;
   const gossipOn = (sender: string, recipient: string): Gossip | undefined =>
     lists.flatMap(([status, messages]) => {

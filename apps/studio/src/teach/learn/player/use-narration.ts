@@ -15,7 +15,11 @@ function stepSentence(lesson: Lesson, number: number): string {
   const step = lesson.steps[number - 1];
   const leader = isWithPresenter(state) ? state.lead?.by : undefined;
   if (step === undefined)
-    return leader === undefined ? 'Why it holds.' : `${leader} goes to the reveal.`;
+    return leader === undefined
+      ? lesson.task
+        ? 'Why it holds.'
+        : 'Summary.'
+      : `${leader} goes to the reveal.`;
   const place = leader === undefined ? `Step ${number}.` : `${leader} goes to step ${number}.`;
   if (step.answers === undefined) return `${place} ${plainText(step.title)}`;
   const { length } = step.answers;

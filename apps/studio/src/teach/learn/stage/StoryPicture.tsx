@@ -130,6 +130,7 @@ export function StoryPicture(props: StoryPictureProps) {
         storyKey={scene.replicatedKey}
         past={eventsOf(scene.rows.slice(0, scene.event), side)}
         coming={eventsOf(scene.rows.slice(scene.event, props.scene.event), side).at(-1)}
+        messagesIndex={scene.script.messagesIndex}
         heading={heading}
       />
     );

@@ -19,10 +19,16 @@ function sceneAt(text: string, step: number, isAnswerHidden = false) {
 const likes = lessonText('likes-in-any-order');
 
 async function replicasAt(step: number, moment: 'asked' | 'travelling' | 'over') {
-  const { stories, rows, replicatedKey } = await sceneAt(likes, step, moment === 'asked');
+  const { stories, rows, replicatedKey, script } = await sceneAt(likes, step, moment === 'asked');
   const past = eventsOf(rows, 0);
   const coming = moment === 'travelling' ? past.pop() : undefined;
-  const { replicas } = replicasViewOf(stories[0]!, replicatedKey!, past, coming);
+  const { replicas } = replicasViewOf(
+    stories[0]!,
+    replicatedKey!,
+    past,
+    coming,
+    script.messagesIndex,
+  );
   const gossip = replicas.flatMap(({ name, routes }) =>
     routes.flatMap(({ sender, gossip: message }) =>
       message ? `s${sender + 1}>${name} ${message.shares.join('+')} ${message.status}` : [],
@@ -55,6 +61,14 @@ it.each([
     expect(shown.gossip).toContain(`s3>s2 1+0+11 ${status}`);
   },
 );
+
+it("keeps the gossip of a step in view after the step's last event", async () => {
+  expect((await replicasAt(6, 'over')).gossip).toEqual([
+    's2>s1 0+1+10 merged',
+    's3>s1 1+0+11 merged',
+    's2>s3 0+1+10 merged',
+  ]);
+});
 
 it('divides the whole ring among three replicas, with the owner that the story fixes', async () => {
   const { replicas } = await replicasAt(1, 'over');
