@@ -20,7 +20,9 @@ export const lessonText = (number: number): string =>
   );
 
 /** In the order of the course. */
-export const lessonTexts = Array.from({ length: 15 }, (_, number) => lessonText(number));
+export const lessonTexts = files
+  .filter((name) => name.endsWith('.md'))
+  .map((_, number) => lessonText(number));
 
 const plain = (markdown: string): string => markdown.replaceAll(/[*`]/gu, '');
 const first = (pattern: RegExp, text: string): string => plain(pattern.exec(text)![1]!);

@@ -43,7 +43,8 @@ test('a student breaks a law by keyboard, and finishes a lesson that has no task
   await expectAccessible(page, 'the figures');
   await page.getByRole('button', { name: 'To the summary' }).click();
   await expect(page.getByRole('heading', { name: 'Summary' })).toBeVisible();
-  await page.goto('/learn');
+  await page.goto('/learn/three-laws?step=7');
+  await page.getByRole('button', { name: 'All lessons' }).press('Enter');
   await expect(page.getByRole('link', { name: /One call.*Done$/u })).toBeVisible();
 });
 

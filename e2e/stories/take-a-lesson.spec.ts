@@ -53,9 +53,8 @@ test('lessons work on a phone, by keyboard and with the network off', async ({ p
   await takeLesson(page, lessonText(13));
   await pressByKeyboard(page.getByRole('button', { name: 'Next lesson' }));
   await takeLesson(page, lessonText(14));
-  await pressByKeyboard(page.getByRole('button', { name: 'All lessons' }));
   await context.setOffline(false);
-  await page.reload();
+  await page.goto('/learn');
   await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(3);
   await expectAccessible(page, 'list');
 });
@@ -70,10 +69,19 @@ test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
     expect.soft(await cutOffTexts(page), screen).toEqual([]);
     if (screen !== 'story') await expectAccessible(page, screen);
   });
-  await test.step("nor do a key's versions, or its replicas", async () => {
-    for (const place of ['before-after-or-concurrent?step=8', 'likes-in-any-order?step=5']) {
+  await test.step("nor do a key's versions, or the other pictures", async () => {
+    for (const place of [
+      'before-after-or-concurrent?step=8',
+      'likes-in-any-order?step=5',
+      'one-call?step=4',
+      'one-call?step=6',
+      'three-laws?step=2',
+    ]) {
       await page.goto(`/learn/${place}`);
-      await page.getByRole('group', { name: /^The (?:writes|replicas) of/u }).waitFor();
+      await page
+        .getByRole('group', { name: /^(?:The (?:writes|replicas) of|One call|The three laws)/u })
+        .or(page.getByTestId('composition'))
+        .waitFor();
       expect.soft(await cutOffTexts(page), place).toEqual([]);
       await expectAccessible(page, place);
     }

@@ -6,7 +6,7 @@ import { isInClass, useClass } from '../../../base/class/class-store.ts';
 import { Invitation } from '../../../base/class/invite/Invitation.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
-import type { Script } from '../stage/script.ts';
+import { hasNamedPicture, type Script } from '../stage/script.ts';
 import { showsCut, showsRule, useScene } from '../stage/use-scene.ts';
 import type { Place } from '../state/place-store.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
@@ -64,8 +64,9 @@ export function Slide(props: SlideProps) {
     const next = lesson.steps[(excerpt.steps.find((candidate) => candidate > place.step) ?? 0) - 1];
     return next === undefined ? '' : `Next: ${plainText(next.title)}`;
   };
+  const hasVoteHint = isCounting || vote.isRepeat || vote.status === 'closed';
   const voteAside = () => {
-    if (isCounting || vote.isRepeat || vote.status === 'closed') return <p>{footerWords()}</p>;
+    if (hasVoteHint) return <p>{footerWords()}</p>;
     if (!hasClass || vote.status !== 'open') return undefined;
     return (
       <div className={styles['invitation']}>
@@ -96,6 +97,8 @@ export function Slide(props: SlideProps) {
               ) : (
                 <Phrase prose={words.prose} />
               )}
+              {/* These pictures have no heading that could take the hint. */}
+              {isAsking && hasVoteHint && hasNamedPicture(script) && <b> {footerWords()}</b>}
             </div>
           </div>
           {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
