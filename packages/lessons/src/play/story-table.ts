@@ -78,7 +78,7 @@ export class StoryTable {
         key: replica.key,
         ...contentOf(replica.copy),
       })),
-      waiting: turn.gossip.map(({ from, to, key: sentKey, copy }) => ({
+      waiting: turn.waiting.map(({ from, to, key: sentKey, copy }) => ({
         from,
         to,
         copy: { machine: from, key: sentKey, ...contentOf(copy) },

@@ -77,7 +77,7 @@ test.each([
   ['12\n\n  Newer', '12\nNewer', 'Add an indented line'],
   ['program level, cleo', 'program level, clea', 'Choose from level, order, ann, cleo'],
   ['maybe push price', 'maybe settle', 'cannot be read'],
-  ['minutes: 8', 'minutes: [8]', 'must be a text'],
+  ['minutes: 8', 'minutes: [8]', 'must be a string'],
   ['minutes: 8', '- minutes', 'no YAML'],
   ['This time', '![A map](map.png) This time', 'no images'],
   ['This time', 'This[^1] time', 'no footnotes'],

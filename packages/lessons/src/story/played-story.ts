@@ -107,7 +107,7 @@ interface EventBase {
   readonly copies: readonly StoryCopy[];
   /** The contents of the replicas then, with a storage node as `machine`. The store has their join. */
   readonly replicas: readonly StoryCopy[];
-  /** The gossip that has left its sender and is still held back then, oldest first. */
+  /** The gossip and the updates of caches that have been sent and are still held back then, oldest first. */
   readonly waiting: readonly {
     readonly from: string;
     readonly to: string;

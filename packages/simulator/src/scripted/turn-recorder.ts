@@ -14,6 +14,7 @@ import {
 import type { EventSink, MessageOf, RoleMessage } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import { withCollected } from '../cluster/steered-replicas.ts';
+import { updatesIn } from '../world/sim-network.ts';
 import type { StepResult } from './scripted-scenario.ts';
 import {
   keysOf,
@@ -47,10 +48,10 @@ export interface Turn {
     readonly key: Key;
     readonly copy: Capsule | undefined;
   }[];
-  /** The gossip that waits at the gate, oldest first. */
-  readonly gossip: readonly {
+  /** The gossip and the updates of caches that wait at the gate, oldest first. */
+  readonly waiting: readonly {
     readonly from: StorageId;
-    readonly to: StorageId;
+    readonly to: string;
     readonly key: Key;
     readonly copy: Capsule;
   }[];
@@ -123,14 +124,14 @@ export class TurnRecorder {
           }));
     });
     const stored = withCollected(cluster, owned, replicated);
-    const gossip = cluster.network
+    const waiting = cluster.network
       .waitingAtGate()
       .flatMap(({ message, fromMachine: from, toMachine: to }) =>
         message.type === 'storage.gossip'
           ? { from, to, key: message.key, copy: message.capsule }
-          : [],
+          : updatesIn(message).map(([key, copy]) => ({ from, to, key, copy })),
       );
-    this.turns.push({ step, accesses, stored, replicas, gossip, cached });
+    this.turns.push({ step, accesses, stored, replicas, waiting, cached });
   };
 
   #add(step: RunLine, attempt: number, result: Access['result']): void {

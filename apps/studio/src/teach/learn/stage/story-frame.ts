@@ -142,10 +142,9 @@ export function storyFrameOf(scene: Scene, story: PlayedStory, side: number): St
   const caches = new Map<string, Map<string, StageCopy>>();
   const tiles = new Map<string, StageTile>();
   const held: StageMessage[] = [];
-  // The schedule holds an update back until its `push` line, unless a fault or a replica is in between.
-  const holdsUpdates = !events.some((event) =>
-    ['lose', 'crash', 'replicate'].some((verb) => hasVerb(event, verb)),
-  );
+  // An update is drawn with the store's value. A lost one never brings it, and one replica may not have it.
+  const isUncertain = replicas.length > 0 || events.some((event) => hasVerb(event, 'lose'));
+  const waiting = isUncertain ? [] : (last?.waiting ?? []);
   for (const copy of copies) {
     const { machine: worker, key } = copy;
     const shown = shownOf(copy, worker === undefined);
@@ -157,7 +156,8 @@ export function storyFrameOf(scene: Scene, story: PlayedStory, side: number): St
     }
     caches.set(worker, (caches.get(worker) ?? new Map<string, StageCopy>()).set(key, shown));
     const newest = storedOf(key);
-    if (shown.isStale && holdsUpdates && newest && !isHidden(newest))
+    const isAwaited = waiting.some(({ to, copy: sent }) => to === worker && sent.key === key);
+    if (shown.isStale && isAwaited && newest && !isHidden(newest))
       held.push({
         worker,
         key,
