@@ -19,7 +19,8 @@
  */
 import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';
-import { isAnswer, receiptOfAnswer } from '../gateway/judge/receipts.ts';
+import { receiptOfAnswer } from '../gateway/judge/earlier-request.ts';
+import { isAnswer } from '../gateway/judge/receipts.ts';
 import { RequestAccount } from '../gateway/judge/request-account.ts';
 import type { Given, GivenOutcomes } from '../protocol/values/given.ts';
 import { type Findings, UNKNOWN_KEYED_REQUESTS } from '../protocol/values/keyed-requests.ts';

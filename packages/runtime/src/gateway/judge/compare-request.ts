@@ -18,7 +18,8 @@
 import { pathOfCallName } from '@stormglass/core';
 import type { KeyedRequest, MismatchKind } from '../../protocol/values/keyed-requests.ts';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
-import { type EarlierRequest, isInDoubt, type RequestStatus } from './earlier-request.ts';
+import type { EarlierRequest, RequestStatus } from './earlier-request.ts';
+import { isInDoubt } from './request-state.ts';
 
 /** The earlier requests that have something in common with the new one, as one attempt sees them. */
 export interface Related {
@@ -75,7 +76,9 @@ const reusableResponse = (
  * A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help.
  */
 const hasFailedItsTry = (earlier: EarlierRequest, related: Related): boolean =>
-  !earlier.hasCallKey && earlier.outcome !== 'acted' && related.isOfEarlierTry(earlier);
+  !earlier.hasCallKey &&
+  earlier.state.effect.delivery !== 'acted' &&
+  related.isOfEarlierTry(earlier);
 
 /** Two keys that the author has chosen stand for two things, even if their requests are equal. */
 const mayBeSameThing = (
@@ -89,7 +92,7 @@ function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch |
   const doubted = related.withContent.findLast(
     (earlier) =>
       mayBeSameThing(request, earlier, related) &&
-      isInDoubt(earlier) &&
+      isInDoubt(earlier.state) &&
       (related.statusOf(earlier) === 'repeated' || hasFailedItsTry(earlier, related)),
   );
   return doubted && { kind: 'after-doubt', earlier: doubted };
@@ -100,7 +103,7 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
   const open = related.withContent.filter(
     (earlier) =>
       mayBeSameThing(request, earlier, related) &&
-      earlier.outcome !== 'refused' &&
+      earlier.state.effect.delivery !== 'rejected' &&
       related.statusOf(earlier) === 'open' &&
       !hasFailedItsTry(earlier, related) &&
       !related.isExpectedAgain(earlier),
@@ -137,7 +140,7 @@ function asReusedKey(
   { statusOf }: Related,
 ): Comparison | undefined {
   const earlier = others.find(
-    (other) => other.outcome !== 'refused' && statusOf(other) !== 'repeated',
+    (other) => other.state.effect.delivery !== 'rejected' && statusOf(other) !== 'repeated',
   );
   if (earlier === undefined) return undefined;
   const isPositional = request.hasCallKey || statusOf(earlier) !== 'open';
@@ -174,8 +177,8 @@ const allowedAnyway = (comparison: Comparison): Comparison =>
 export function compareRequest(request: KeyedRequest, related: Related): Comparison {
   const { same, withKey } = related;
   // The call has corrected this request after a rejection. It may send it again, to be rejected again.
-  const isRejectedAgain = same?.isCorrected === true && same.outcome !== 'acted';
-  if (same !== undefined && same.outcome !== 'refused' && !isRejectedAgain)
+  const isRejectedAgain = same?.isCorrected === true && same.state.effect.delivery !== 'acted';
+  if (same !== undefined && same.state.effect.delivery !== 'rejected' && !isRejectedAgain)
     return asRepeat(request, same, related);
   const others = withKey.filter((one) => one !== same);
   const reused = asReusedKey(request, others, related);

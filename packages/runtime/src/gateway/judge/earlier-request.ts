@@ -8,6 +8,16 @@ import type {
   KeyedRequest,
   RequestClaim,
 } from '../../protocol/values/keyed-requests.ts';
+import {
+  accountOf,
+  denialOf,
+  type Effect,
+  effectOf,
+  isAccountedFor,
+  isMissed,
+  type RequestState,
+  wasReported,
+} from './request-state.ts';
 
 /**
  * - `repeated`: a call has sent the request, or has received its recorded outcome.
@@ -21,21 +31,19 @@ export type Use = 'repeated' | 'response-reused';
  */
 export type RequestStatus = Use | 'open' | 'reuse-committed';
 
-type Renamed = 'question' | 'isUnheard' | 'isMended' | 'wasAsked' | 'committed' | 'lentTo';
+type OfState = 'outcome' | 'denial' | 'isUnheard' | 'isAccountedFor' | 'isTold';
+type Renamed = 'question' | 'isMended' | 'wasAsked' | 'committed' | 'lentTo';
 
-export interface EarlierRequest extends Omit<KeptRequest, Renamed> {
+export interface EarlierRequest extends Omit<KeptRequest, OfState | Renamed> {
   /** The same for all requests with one key and one content. */
   readonly id: string;
-  /** It has been sent, and its outcome may still come. */
-  isInProgress: boolean;
+  state: RequestState;
   /**
    * The ordinal of its last sending among the segment's requests; 0 if only an earlier segment has sent it.
    */
   lastOrdinal: number;
   /** A digest of the URL of the last safe request to its host before it. */
   readonly lookup: string | undefined;
-  /** Its last call has not learnt its `outcome`: the call ended first, or got an error for a repeat. */
-  isOutcomeMissed: boolean | undefined;
   /** It was rejected, and the same try then sent other content under its key. */
   isCorrected: boolean | undefined;
   /** The run has sent its `lookup` again, and so has asked the service what became of it. */
@@ -54,16 +62,33 @@ type StoredUse = Extract<RequestClaim['how'], 'repeated' | 'lent'>;
 export const useOfStored = (how: StoredUse): Use => (how === 'lent' ? 'response-reused' : how);
 export const storedUseOf = (use: Use): StoredUse => (use === 'response-reused' ? 'lent' : use);
 
+/** Records and receipts call the delivery `rejected` by an earlier name. */
+const storedOutcomeOf = ({ delivery }: Effect): KeptRequest['outcome'] =>
+  delivery === 'rejected' ? 'refused' : delivery;
+
+/** It names the effect, since an error that a call has committed does not account for a later success. */
+export const receiptOfEffect = (id: string, effect: Effect): string =>
+  `${id} ${storedOutcomeOf(effect)}`;
+
+export const receiptOfAnswer = ({ id, state }: EarlierRequest): string =>
+  receiptOfEffect(id, state.effect);
+
 export function fromStored(stored: KeptRequest): EarlierRequest {
-  const { question, isUnheard, isMended, wasAsked, committed, lentTo, ...same } = stored;
+  const { outcome, denial, isUnheard, isAccountedFor: isAccounted, isTold, ...rest } = stored;
+  const { question, isMended, wasAsked, committed, lentTo, ...same } = rest;
   return {
     ...same,
     id: idOfRequest(stored),
-    isInProgress: false,
+    state: {
+      effect: effectOf(outcome === 'refused' ? 'rejected' : outcome, denial),
+      reply: isUnheard === true ? 'missed' : 'received',
+      account: accountOf({
+        isAccountedFor: isAccounted ?? committed !== undefined,
+        wasReported: isTold === true,
+      }),
+    },
     lastOrdinal: 0,
-    isAccountedFor: stored.isAccountedFor ?? committed !== undefined,
     lookup: question,
-    isOutcomeMissed: isUnheard,
     isCorrected: isMended,
     wasLookedUpAgain: wasAsked,
     committedUse: committed && useOfStored(committed),
@@ -72,26 +97,19 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
 }
 
 export function toStored(request: EarlierRequest): KeptRequest {
-  const {
-    id: _id,
-    isInProgress: _isInProgress,
-    lastOrdinal: _lastOrdinal,
-    keepsResponse: _keepsResponse,
-    ...rest
-  } = request;
-  const { lookup, isOutcomeMissed, isCorrected, wasLookedUpAgain, ...others } = rest;
-  const { committedUse, reusedByKey, ...same } = others;
+  const { id: _id, lastOrdinal: _lastOrdinal, keepsResponse: _keepsResponse, ...rest } = request;
+  const { state, lookup, isCorrected, wasLookedUpAgain, committedUse, reusedByKey, ...same } = rest;
   return {
     ...same,
+    outcome: storedOutcomeOf(state.effect),
+    denial: denialOf(state.effect),
+    isUnheard: isMissed(state) || undefined,
+    isAccountedFor: isAccountedFor(state),
+    isTold: wasReported(state) || undefined,
     question: lookup,
-    isUnheard: isOutcomeMissed,
     isMended: isCorrected,
     wasAsked: wasLookedUpAgain,
     committed: committedUse && storedUseOf(committedUse),
     lentTo: reusedByKey,
   };
 }
-
-/** Whether the service may have acted on the request, and its call does not know. */
-export const isInDoubt = ({ outcome, isInProgress, isOutcomeMissed }: EarlierRequest): boolean =>
-  isOutcomeMissed === true || (outcome === 'unknown' && !isInProgress);

@@ -1,11 +1,12 @@
 // The repeat guard's state, as sendings and saved records make it.
 import { describe, expect, test } from 'vitest';
 import { textOfKeyedRequests } from '../../protocol/values/keyed-requests.ts';
-import { idOfRequest, isInDoubt } from './earlier-request.ts';
+import { idOfRequest } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
 import { LaterTries } from './later-tries.ts';
 import { PrecedingLookups } from './preceding-lookups.ts';
 import { RequestAccount } from './request-account.ts';
+import { isInDoubt } from './request-state.ts';
 
 const requestOf = (key: string, more = {}) => ({
   ...{ call: 'pay', method: 'POST', url: 'https://pay.example/', host: 'pay.example' },
@@ -24,6 +25,7 @@ const answer = (status: number, more = {}) => ({
   ...more,
 });
 const LOST = { type: 'error', code: 'fetch-failed', detail: '', delivery: 'unknown' };
+const ACTED = { effect: { delivery: 'acted' } };
 const ANN = requestOf('ann');
 const ID = idOfRequest(ANN);
 
@@ -55,8 +57,8 @@ test('saved records give the same state in any order, and a request without a re
     const requests = new KeyedRequests(undefined);
     requests.noteSaved(order);
     expect(requests.all).toMatchObject([
-      { key: 'ann', outcome: 'acted', status: 201, lastOrdinal: 2 },
-      { key: 'ben', outcome: 'unknown', isInProgress: false },
+      { key: 'ann', state: ACTED, status: 201, lastOrdinal: 2 },
+      { key: 'ben', state: { effect: { delivery: 'unknown' }, reply: 'received' } },
     ]);
     expect(requests.all.map((one) => requests.statusOf(one, '2'))).toEqual(['repeated', 'open']);
   }
@@ -69,7 +71,7 @@ test('of two stored entries of one request, the one on which the service has act
   ];
   for (const requests of [entries, entries.toReversed()])
     expect(new KeyedRequests(textOfKeyedRequests({ requests })).all).toMatchObject([
-      { outcome: 'acted', status: 201 },
+      { state: ACTED, status: 201 },
     ]);
 });
 
@@ -82,12 +84,12 @@ test('a dry run passes on only what it has sent itself', () => {
 });
 
 test('a later answer undoes neither a success nor its status, also of requests side by side', () => {
-  expect(sent(answer(201), answer(429)).get(ID)).toMatchObject({ outcome: 'acted', status: 201 });
+  expect(sent(answer(201), answer(429)).get(ID)).toMatchObject({ state: ACTED, status: 201 });
   const requests = sent();
   for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
   requests.noteOutcome(2, answer(201));
   requests.noteOutcome(1, LOST);
-  expect(requests.get(ID)).toMatchObject({ outcome: 'acted', status: 201 });
+  expect(requests.get(ID)).toMatchObject({ state: ACTED, status: 201 });
 });
 
 test.each([
@@ -105,9 +107,9 @@ describe('a request is in doubt', () => {
   test('if its call has ended while it was in flight', () => {
     const requests = sent(answer(201));
     expect([1, 9].map((ordinal) => requests.noteCallEnded(ordinal))).toEqual([false, false]);
-    expect(isInDoubt(requests.get(ID))).toBe(false);
+    expect(isInDoubt(requests.get(ID).state)).toBe(false);
     const { entry } = requests.noteSending(2, '1', requestOf('ben'));
-    expect([isInDoubt(entry), requests.noteCallEnded(2), isInDoubt(entry)]).toEqual([
+    expect([isInDoubt(entry.state), requests.noteCallEnded(2), isInDoubt(entry.state)]).toEqual([
       false,
       true,
       true,
@@ -121,7 +123,7 @@ describe('a request is in doubt', () => {
     const requests = sent();
     const { entry } = requests.noteSending(1, '1', ANN);
     requests.noteOutcome(1, answer(status), true);
-    expect(isInDoubt(entry)).toBe(expected);
+    expect(isInDoubt(entry.state)).toBe(expected);
   });
 });
 
@@ -241,5 +243,5 @@ test('a final rejection of a repeat holds, whatever the earlier sending gets aft
   for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
   requests.noteOutcome(2, answer(402));
   requests.noteOutcome(1, LOST);
-  expect(requests.get(ID).denial).toBe('rejected');
+  expect(requests.get(ID).state.effect.denial).toBe('rejected');
 });

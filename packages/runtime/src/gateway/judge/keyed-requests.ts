@@ -2,7 +2,7 @@
  * The keyed requests of one segment and of those before it, and which of them each attempt has used. All
  * follows from the segment's records, so the controller of an accepted run agrees with its gateway.
  */
-import { assert, deliveryOf, mayHaveActed, must } from '@stormglass/core';
+import { must } from '@stormglass/core';
 import type { ResponseRecord } from '../../ports/fetch-service.ts';
 import {
   type KeptKeyedRequests,
@@ -24,7 +24,17 @@ import {
   useOfStored,
 } from './earlier-request.ts';
 import { LaterTries } from './later-tries.ts';
-import { isFinalRejection } from './receipts.ts';
+import {
+  accountOf,
+  afterFlight,
+  afterOutcome,
+  afterSending,
+  type Effect,
+  isInFlight,
+  knownDeliveryOf,
+  outweighs,
+  wasReported,
+} from './request-state.ts';
 
 /** A call of an attempt has used a request. */
 interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn' | 'otherKey'> {
@@ -37,48 +47,30 @@ interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn' | 'o
 interface Sending {
   readonly entry: EarlierRequest;
   readonly keepsResponse: boolean;
-  /** The entry's outcome without this sending; `undefined` if it is the first. */
-  readonly before: KeptRequest['outcome'] | undefined;
-  readonly denialBefore: KeptRequest['denial'];
-}
-
-/** A later answer never undoes what a service may have done. */
-const WEIGHT = { refused: 0, unknown: 1, acted: 2 } as const;
-
-function outcomeOf(outcome: FetchOutcome): KeptRequest['outcome'] {
-  const delivery = deliveryOf(outcome);
-  if (delivery === 'acted') return delivery;
-  return mayHaveActed(delivery) ? 'unknown' : 'refused';
-}
-
-/** The service's word that it has not acted, after this outcome of a sending. */
-function denialAfter(
-  { before, denialBefore }: Sending,
-  outcome: FetchOutcome,
-): KeptRequest['denial'] {
-  if (isFinalRejection(outcome)) return 'rejected';
-  if (outcomeOf(outcome) === 'refused') return denialBefore;
-  const wasClear = before === undefined || before === 'refused' || denialBefore !== undefined;
-  return wasClear && outcome.type === 'response' && outcome.status === 503
-    ? 'unavailable'
-    : undefined;
+  /** The request's effect without this sending; `undefined` if it is the first. */
+  readonly before: Effect | undefined;
 }
 
 const isWholeSuccess = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' && outcome.status < 300 && outcome.isStreamed === undefined;
 
-const weightier = (a: KeptRequest['outcome'] | undefined, b: KeptRequest['outcome']) =>
-  a !== undefined && WEIGHT[a] > WEIGHT[b] ? a : b;
-
-function setOutcome(entry: EarlierRequest, outcome: KeptRequest['outcome']): void {
-  assert(entry.outcome !== 'acted' || outcome === 'acted', 'an outcome of acted never changes');
-  entry.outcome = outcome;
-}
-
 function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: EarlierRequest): void {
   const group = index.get(name);
   if (group === undefined) index.set(name, [entry]);
   else group.push(entry);
+}
+
+/** Joins a second stored entry of the same request, such as that of a dry run. */
+function takeGreaterEffect(entry: EarlierRequest, kept: KeptRequest): void {
+  const { effect } = fromStored(kept).state;
+  if (!outweighs(effect, entry.state.effect)) return;
+  const account = accountOf({
+    isAccountedFor: kept.isAccountedFor === true,
+    wasReported: wasReported(entry.state),
+  });
+  entry.state = { ...entry.state, effect, account };
+  entry.status = kept.status;
+  entry.response = kept.response;
 }
 
 export class KeyedRequests {
@@ -97,10 +89,7 @@ export class KeyedRequests {
     for (const kept of this.inherited.requests) {
       const entry = this.#entries.get(idOfRequest(kept));
       if (entry === undefined) this.#add(kept);
-      else if (WEIGHT[kept.outcome] > WEIGHT[entry.outcome]) {
-        const { outcome, status, response, denial, isAccountedFor } = kept;
-        Object.assign(entry, { outcome, status, response, denial, isAccountedFor });
-      }
+      else takeGreaterEffect(entry, kept);
     }
   }
 
@@ -115,7 +104,7 @@ export class KeyedRequests {
       const { entry } = this.noteSending(ordinal, intent.keyed.attempt, intent.keyed.request);
       const answer = answers.get(ordinal);
       if (answer !== undefined) this.noteOutcome(ordinal, answer.outcome, answer.isUnheard);
-      entry.isInProgress = false;
+      entry.state = afterFlight(entry.state);
     }
     for (const { claim } of records) if (claim !== undefined) this.noteClaim(claim);
   }
@@ -126,38 +115,25 @@ export class KeyedRequests {
     const sending = {
       entry,
       keepsResponse: request.keepsResponse === true,
-      before: known?.outcome,
-      denialBefore: known?.denial,
+      before: known?.state.effect,
     };
     this.#sendings.set(ordinal, sending);
-    // A committed error does not account for what the service may do now.
-    entry.isAccountedFor &&= entry.outcome === 'acted';
-    setOutcome(entry, weightier(known?.outcome, 'unknown'));
-    entry.denial = undefined;
+    entry.state = afterSending(entry.state);
     entry.lastOrdinal = ordinal;
     entry.mismatch = request.mismatch ?? entry.mismatch;
-    entry.isInProgress = true;
     entry.wasLookedUpAgain = undefined;
     const { call, retriedIn } = request;
     this.noteClaim({ attempt, of: entry.id, call, retriedIn, how: 'repeated' });
     return sending;
   }
 
-  /** @param isMissed its call has ended before the outcome came */
-  noteOutcome(ordinal: number, outcome: FetchOutcome, isMissed = false): void {
+  /** @param hasCallEnded its call has ended before the outcome came */
+  noteOutcome(ordinal: number, outcome: FetchOutcome, hasCallEnded = false): void {
     const sending = this.#sendings.get(ordinal);
     if (sending === undefined) return;
     const { entry, before, keepsResponse } = sending;
-    const own = outcomeOf(outcome);
-    entry.isInProgress = false;
-    // An equal request may have been answered meanwhile.
-    setOutcome(entry, weightier(entry.outcome === 'acted' ? 'acted' : before, own));
-    // A denial that is there has answered a later sending.
-    const denial = entry.denial === 'rejected' ? entry.denial : denialAfter(sending, outcome);
-    entry.denial = entry.outcome === 'unknown' ? denial : undefined;
-    // The call knows only this answer, and may take what an earlier sending has done for undone.
-    entry.isOutcomeMissed = entry.outcome !== own || (isMissed && own !== 'refused') || undefined;
-    if (entry.outcome !== own) return;
+    entry.state = afterOutcome(entry.state, before, outcome, hasCallEnded);
+    if (entry.state.effect.delivery !== knownDeliveryOf(outcome)) return;
     entry.status = outcome.type === 'response' ? outcome.status : undefined;
     if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
   }
@@ -165,8 +141,8 @@ export class KeyedRequests {
   /** Its call has ended. Returns whether that was without a response. */
   noteCallEnded(ordinal: number): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
-    if (entry?.isInProgress !== true) return false;
-    entry.isOutcomeMissed = true;
+    if (entry === undefined || !isInFlight(entry.state)) return false;
+    entry.state = { ...entry.state, reply: 'abandoned' };
     return true;
   }
 
@@ -204,7 +180,7 @@ export class KeyedRequests {
       (one) => this.claimOn(one, attempt) !== undefined,
     );
     for (const earlier of ofAttempt.length > 1 ? ofAttempt : [])
-      if (earlier.outcome === 'refused') earlier.isCorrected = true;
+      if (earlier.state.effect.delivery === 'rejected') earlier.isCorrected = true;
   }
 
   /** The attempt has come to this call, which may be a later try of another. */
@@ -228,7 +204,9 @@ export class KeyedRequests {
    */
   onlyOneAfter(lookup: string): EarlierRequest | undefined {
     const all = this.#byLookup.get(lookup) ?? [];
-    const [first, second] = all.values().filter(({ outcome }) => outcome !== 'refused');
+    const [first, second] = all
+      .values()
+      .filter(({ state }) => state.effect.delivery !== 'rejected');
     if (first === undefined || second !== undefined) return undefined;
     const hasMovedOn = all.some(
       ({ key, digest, lastOrdinal }) =>

@@ -4,7 +4,6 @@
  */
 import { deliveryOf } from '@stormglass/core';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
-import type { EarlierRequest } from './earlier-request.ts';
 
 /** With these a service turns a request away before it looks at its key. */
 const TURNED_AWAY = new Set([401, 403, 408, 425, 429, 503]);
@@ -22,10 +21,6 @@ export const isFinalRejection = (outcome: FetchOutcome): boolean =>
   deliveryOf(outcome) === 'rejected' &&
   outcome.status !== CONFLICT &&
   isAnswer(outcome);
-
-/** It names the outcome, since an error that a call has committed does not account for a later success. */
-export const receiptOfAnswer = ({ id, outcome }: Pick<EarlierRequest, 'id' | 'outcome'>): string =>
-  `${id} ${outcome}`;
 
 const LOOKUP_RECEIPT = /^lookup (?<lookup>\S+) (?<upTo>\d+)$/u;
 

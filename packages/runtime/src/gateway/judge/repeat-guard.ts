@@ -11,12 +11,13 @@
  *   4. The retry sends key k1 for Ann. The service takes it for a new payment, and charges her again.
  *
  * So every keyed request is compared with the earlier requests of its run before it is sent.
- * keyed-requests.ts records those requests and their outcomes, and compare-request.ts makes the comparison.
+ * keyed-requests.ts records those requests, request-state.ts says what became of each, and compare-request.ts
+ * makes the comparison.
  * This class turns the result into a `Decision`. With `onMismatch: "stop"`, the request of step 3 stops the
  * run, and a request like that of step 4 gets the earlier response without being sent. With `"send"`, both
  * are sent and the run is marked for a person to look at.
  *
- * Invariant: once a request's outcome is `acted`, it never changes. A later error for a repeat does not undo
+ * Invariant: once a request's effect is `acted`, it never changes. A later error for a repeat does not undo
  * what the service did the first time.
  *
  * Tests: repeat-guard.test.ts covers the decisions, compare-request.test.ts each branch of the comparison,
@@ -44,6 +45,7 @@ import { type EarlierRequest, storedUseOf, type Use } from './earlier-request.ts
 import { KeyedRequests } from './keyed-requests.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 import { receiptOfLookup } from './receipts.ts';
+import { isInFlight } from './request-state.ts';
 
 export type Decision =
   | { readonly type: 'send'; readonly keyed: Intent['keyed'] }
@@ -144,7 +146,9 @@ export class RepeatGuard {
       };
       const onDue = (): void => {
         const { kind, earlier } = this.#conflictOf(request, attempt) ?? {};
-        if (kind !== 'moved' || earlier?.isInProgress !== true || isGone()) end();
+        const mayBeAnswered =
+          kind === 'moved' && earlier !== undefined && isInFlight(earlier.state);
+        if (!mayBeAnswered || isGone()) end();
         else cancel = this.#timers.after(MISMATCH_WAIT_MS, onDue);
       };
       let cancel = this.#timers.after(MISMATCH_WAIT_MS, onDue);

@@ -15,9 +15,18 @@ import {
   type SegmentEnd,
   textOfKeyedRequests,
 } from '../../protocol/values/keyed-requests.ts';
-import { type EarlierRequest, isInDoubt, toStored } from './earlier-request.ts';
+import { type EarlierRequest, receiptOfEffect, toStored } from './earlier-request.ts';
 import type { KeyedRequests } from './keyed-requests.ts';
-import { lookupsIn, receiptOfAnswer } from './receipts.ts';
+import { lookupsIn } from './receipts.ts';
+import {
+  accountOf,
+  afterFlight,
+  denialOf,
+  effectOf,
+  isAccountedFor,
+  isInDoubt,
+  wasReported,
+} from './request-state.ts';
 import { UnfinishedCalls } from './unfinished-calls.ts';
 
 const findingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
@@ -34,7 +43,7 @@ const findingOf = (kind: RequestFinding['kind'], request: EarlierRequest): Reque
 const openFindingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
   ...findingOf(kind, request),
   id: request.id,
-  isTold: request.isTold,
+  isTold: wasReported(request.state) || undefined,
 });
 
 const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
@@ -87,7 +96,7 @@ export class RequestAccount {
         .filter((one) => !this.#mayComeAgain(one))
         .map((one) => openFindingOf(this.#causeOf(one), one)),
       withdrawn: all
-        .filter((one) => one.isTold === true && !unaccounted.has(one))
+        .filter((request) => wasReported(request.state) && !unaccounted.has(request))
         .map(({ id }) => id),
     };
   }
@@ -101,7 +110,10 @@ export class RequestAccount {
       ...inherited,
       requests:
         calls === undefined
-          ? all.map((one) => toStored({ ...one, isAccountedFor: this.#hasCommittedAnswer(one) }))
+          ? all.map((request) => ({
+              ...toStored(request),
+              isAccountedFor: this.#hasCommittedAnswer(request),
+            }))
           : this.#leftAt(calls),
       findings: firstOfEachHost([...findings, ...(calls ? this.#mismatches() : [])]),
       reuses: firstOfEachHost([...reuses, ...(calls ? this.#reuses() : [])]),
@@ -114,7 +126,7 @@ export class RequestAccount {
   #accountedIds(): string[] | undefined {
     const added = this.#requests.all.filter(
       (request) =>
-        request.outcome === 'acted' &&
+        request.state.effect.delivery === 'acted' &&
         !request.hasCallKey &&
         request.idempotencyKeys !== 'drawn' &&
         this.#hasCommittedAnswer(request),
@@ -133,26 +145,24 @@ export class RequestAccount {
   }
 
   #mayHaveActed(request: EarlierRequest): boolean {
-    if (request.outcome === 'refused' || request.denial === 'rejected') return false;
-    return request.denial !== 'unavailable' || !this.#hasMet(request);
+    const { effect } = request.state;
+    if (effect.delivery === 'rejected' || denialOf(effect) === 'rejected') return false;
+    return denialOf(effect) !== 'unavailable' || !this.#hasMet(request);
   }
 
   /** Whether a call of the attempt has met the request's outcome, or one that a checkpoint has passed. */
   #hasMet(request: EarlierRequest): boolean {
     const claims = this.#requests.claimsIn(request, this.#end.attempt);
-    return (
-      claims.length > 0 || request.committedUse !== undefined || request.isAccountedFor === true
-    );
+    return claims.length > 0 || request.committedUse !== undefined || isAccountedFor(request.state);
   }
 
   #hasCommittedAnswer(request: EarlierRequest): boolean {
-    if (request.isAccountedFor === true || this.#accountedBefore.has(request.id)) return true;
+    if (isAccountedFor(request.state) || this.#accountedBefore.has(request.id)) return true;
     // A stored answer of 1.2.0 has no receipts, so there every call of a committed attempt counts.
     if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(request);
     // A full disk may have kept a response from the records.
-    const outcomes = [request.outcome, 'acted'] as const;
-    return outcomes.some((outcome) =>
-      this.#receipts?.has(receiptOfAnswer({ ...request, outcome })),
+    return [request.state.effect, effectOf('acted')].some((effect) =>
+      this.#receipts?.has(receiptOfEffect(request.id, effect)),
     );
   }
 
@@ -183,13 +193,13 @@ export class RequestAccount {
 
   #causeOf(request: EarlierRequest): RequestFinding['kind'] {
     if (!this.#end.hasFailed && this.#isOpen(request)) return 'open';
-    return request.outcome === 'acted' ? 'uncommitted' : 'unanswered';
+    return request.state.effect.delivery === 'acted' ? 'uncommitted' : 'unanswered';
   }
 
   /** Whether the request's call lies ahead of the checkpoint, or inside a `retry` that is not over. */
   #mayComeAgain(request: EarlierRequest): boolean {
     const calls = this.#calls;
-    if (calls === undefined || request.isTold === true) return false;
+    if (calls === undefined || wasReported(request.state)) return false;
     const { retriedIn } = this.#requests.claimOn(request, this.#end.attempt) ?? request;
     if (calls.isInProgress(retriedIn)) return true;
     return this.#isOpen(request) && !calls.isPassed(pathOfCallName(request.call));
@@ -224,7 +234,7 @@ export class RequestAccount {
       const short = { ...kept, body: undefined, response: undefined };
       if (calls.isInProgress(retriedIn) || committedUse === 'response-reused') left.push(kept);
       else if (needsPerson) left.push(short);
-      else if (isInDoubt({ ...request, isInProgress: false })) doubted.set(request.digest, short);
+      else if (isInDoubt(afterFlight(request.state))) doubted.set(request.digest, short);
     }
     return [...left, ...doubted.values()];
   }
@@ -235,9 +245,12 @@ export class RequestAccount {
     const isReplaced = this.#isOpen(request)
       ? this.#isPlaceTaken(request)
       : !this.#hasOwnLookup(request);
-    return {
+    const account = accountOf({
       isAccountedFor: !needsPerson,
-      isTold: (needsPerson && !this.#mayComeAgain(request)) || undefined,
+      wasReported: needsPerson && !this.#mayComeAgain(request),
+    });
+    return {
+      state: { ...request.state, account },
       ...(needsPerson && isReplaced && { lookup: undefined, wasLookedUpAgain: undefined }),
     };
   }
@@ -257,7 +270,7 @@ export class RequestAccount {
   #mismatches(): RequestFinding[] {
     const { attempt } = this.#end;
     return this.#requests.all.flatMap((request) => {
-      if (request.outcome === 'refused') return [];
+      if (request.state.effect.delivery === 'rejected') return [];
       const hasGoneToOtherKey = this.#requests
         .claimsIn(request, attempt)
         .some(({ use, reusedByKey }) => use === 'repeated' && reusedByKey !== undefined);
@@ -277,7 +290,7 @@ export class RequestAccount {
     const other = this.#requests.get(of);
     if (other === undefined) return false;
     if (kind === 'after-doubt')
-      return isInDoubt({ ...other, isInProgress: false }) && this.#mayHaveActed(other);
+      return isInDoubt(afterFlight(other.state)) && this.#mayHaveActed(other);
     // A committed call has reused the response to this very request.
     return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }

@@ -107,8 +107,7 @@ export type KeptRequest = z.infer<typeof keptRequest>;
 /**
  * A reason for the mark `repeated-request`: a mismatch, or one of these.
  * - `reused-response`: a call with `otherKey` has received its response, and its function has not said that
- *   it
- * may.
+ *   it may.
  * - `open`: an earlier attempt, try or run has sent it, and the last has not.
  * - `uncommitted`: the service has acted, and no call that knew of that was committed.
  * - `unanswered`: the service may have acted, and no committed call knows.
