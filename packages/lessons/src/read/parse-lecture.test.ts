@@ -66,7 +66,7 @@ test.each([
   [withItem('[Go](/learn/a-cache-hit?step=3,2)'), 'do not rise'],
   [withItem('[Go](/lab#example=none)'), '7: The Lab has no example "none"'],
   [withItem('[Go](/lab#example=deposit&many=41)'), '2 to 40 runs'],
-  [withItem('[Go](/learn?buy=1)\n\nText'), '9: An item has links or a text'],
+  [withItem('[Go](/learn?buy=1)\n\nText'), '9: An item has links or text'],
 ])('a mistake is named at its line: %#', (text, problem) => {
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
 });

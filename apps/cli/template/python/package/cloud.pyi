@@ -97,8 +97,8 @@ class Cloud:
         >>> cloud.count(prefix="seat:")
         """
     def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
-        """Writes. Visible to this session at once, to others when the invocation commits. With ttl_ms
-        this version is deleted after so many milliseconds.
+        """Writes. Visible to this session immediately, to others when the invocation commits. With
+        ttl_ms this version is deleted after so many milliseconds.
 
         >>> cloud.put("user:ann", {"city": "Oslo"})
         """
