@@ -39,12 +39,13 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
   });
   expect(await json('GET', '/lessons')).toMatchObject({
     11: { ways: 30, isBuiltIn: true },
-    15: added.json<object>(),
+    15: { id: 'one-call', ways: 0 },
+    17: added.json<object>(),
   });
   await send('PUT', '/lessons/own/mine', { ...work, isDone: true });
   await send('PUT', '/lessons/own/mine', work);
-  expect(await json('GET', '/lessons')).toHaveProperty('15.isDone', true);
-  expect(await (await room.join('follow')).json('GET', '/lessons')).not.toHaveProperty('15.isDone');
+  expect(await json('GET', '/lessons')).toHaveProperty('17.isDone', true);
+  expect(await (await room.join('follow')).json('GET', '/lessons')).not.toHaveProperty('17.isDone');
   expect((await send('DELETE', '/lessons/own')).statusCode).toBe(204);
   expect(await json('GET', '/lessons/own')).toMatchObject({ type: 'lesson-not-found' });
   expect(await json('GET', '/class/export')).toMatchObject({ solutions: [] });
