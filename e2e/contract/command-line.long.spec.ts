@@ -70,6 +70,8 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
   await Promise.all([run('export', exported), run('export', file, '--data')]);
   expect(await json('deploy', exported)).toEqual([{ created: [], updated: [], unchanged: names }]);
   expect(await json('import', file, '--space', other)).toMatchObject([{ created: names }]);
+  const csv = await startCommand(['import', '-'], env, 'key,value\na,1').ended;
+  expect(csv.stderr).toContain('takes only a bundle, not CSV or JSON lines');
   expect((await run('get', '../a b', '--space', other)).stdout).toBe('-5\n');
   const copies = [
     JSON.parse(readFileSync(join(exported, 'dags/price.json'), 'utf8')),

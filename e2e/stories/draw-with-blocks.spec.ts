@@ -240,8 +240,10 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   await block.add('Respond');
   await block.choose('Status', '502 Bad Gateway');
   await expect(page.getByTestId('mark')).toBeHidden();
+  await expect(page.getByTestId('marks')).toHaveText('2 marks');
   await block.button('Keep the puts').click();
-  await expect(page.getByTestId('marks')).toBeHidden();
+  // The Put follows a Get of its key, so the warning of a lost update stays.
+  await expect(page.getByTestId('marks')).toHaveText('1 mark');
   await block.add('Respond');
   await studio.pressPublish();
   await page.getByRole('dialog').getByRole('button', { name: 'Run at Serializable' }).click();
@@ -285,7 +287,7 @@ test('a feed posts only the items that it has not seen', async ({ api, page, stu
   await block.addRow('Body', 'text', 'New: {title}');
   await block.add('Put a key');
   await block.type('Key', 'seen:{id}');
-  await block.drag('start day', block.slot('Value'));
+  await block.drag('start day in UTC', block.slot('Value'));
   await block.fit();
   await page.getByTestId('output-each-items-Some failed').click();
   await studio.selectNode('each-items');

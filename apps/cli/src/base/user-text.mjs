@@ -135,11 +135,15 @@ export const isObject = (value) =>
 /**
  * @param {string} text
  * @param {string} file for messages
+ * @param {string} [advice] ends the message, with a space before it
  */
-export function parseJsonObject(text, file) {
-  const value = parseJson(text, file);
+export function parseJsonObject(text, file, advice = '') {
+  const value = parseJson(text, file, advice);
   if (isObject(value)) return value;
-  throw unreadable('This must be a JSON object: { … }.', { file, ...placeOfField(text, []) });
+  throw unreadable(`This must be a JSON object: { … }.${advice}`, {
+    file,
+    ...placeOfField(text, []),
+  });
 }
 
 /**

@@ -117,6 +117,9 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
   await remark(`Exported ${new Intl.ListFormat('en-GB').format(counts)} to ${path}.`);
 }
 
+const ONLY_BUNDLES =
+  ' `import` takes only a bundle, not CSV or JSON lines. Keys go into its field "data".';
+
 /** @param {CommandCall} call */
 export async function importBundle(call) {
   const [path = ''] = call.operands;
@@ -127,7 +130,7 @@ export async function importBundle(call) {
     throw wrongUsage(`${path} is a folder. \`stormglass deploy\` takes those.`);
   const file = path === '-' ? STANDARD_INPUT : path;
   const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
-  const { blobs } = blobsBeside(path, parseJsonObject(text, file)['functions']);
+  const { blobs } = blobsBeside(path, parseJsonObject(text, file, ONLY_BUNDLES)['functions']);
   // The server may have the others, and otherwise names them.
   const present = blobs.filter((blob) => existsSync(blob.path));
   if (!call.options['dry-run']) await uploadBlobs(call.server, present);

@@ -6,7 +6,7 @@ import { listExamples } from '@stormglass/client';
 import type { Example } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect } from 'react';
-import { useBackend } from '../base/backend/backend.ts';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { exampleOf } from '../base/run/form/example-of.ts';
 import { typedTexts } from '../base/run/form/invocation-form.ts';
 import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
@@ -17,18 +17,28 @@ export function fillForm(dag: DagName, example: Example): void {
   if (formOf(dag).texts.size === 0) changeForm(dag, { texts: typedTexts(example.arguments) });
 }
 
+async function fillFromServer(backend: Backend, dag: DagName): Promise<void> {
+  const response = await listExamples(backend);
+  const example = response.ok ? exampleOf(dag, response.value) : undefined;
+  if (example !== undefined) return fillForm(dag, example);
+  // The run of the address fills the form with its own input.
+  if (new URLSearchParams(location.search).has('run')) return;
+  const { textsOfNewestRun } = await import('../author/example/newest-run.ts');
+  const texts = await textsOfNewestRun(backend, dag);
+  const form = formOf(dag);
+  if (texts.size > 0 && form.texts.size + form.saved.size === 0) changeForm(dag, { texts });
+}
+
 /**
- * Fills an empty input with the example's arguments, so that an example opened by a link is ready to
- * run.
+ * Fills an empty input with the arguments of the DAG's built-in example, or else of its newest run, so that
+ * a DAG that is opened in another browser is ready to run.
  */
 export function useExampleArguments(dag: DagName): void {
   const backend = useBackend();
   useEffect(() => {
     openForm(dag);
-    if (formOf(dag).texts.size > 0) return;
-    void whileBusy(listExamples(backend)).then((response) => {
-      const example = response.ok ? exampleOf(dag, response.value) : undefined;
-      if (example !== undefined) fillForm(dag, example);
-    });
+    // Without the example, the user can still type one.
+    if (formOf(dag).texts.size === 0)
+      void whileBusy(fillFromServer(backend, dag)).catch(() => undefined);
   }, [backend, dag]);
 }

@@ -8,7 +8,7 @@ import { showVerdict } from '../author/canvas/interaction-store.ts';
 import { editAddress, whyAddress } from '../base/address/addresses.ts';
 import { useAddressQuery } from '../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
-import { useRun } from '../base/backend/run-store.ts';
+import { shownStatus, useRun } from '../base/backend/run-store.ts';
 import { getCallees } from '../base/document/callee-store.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';
 import { toDagDetail } from '../base/document/document.ts';
@@ -60,7 +60,7 @@ export function useRunForm() {
   const { dag, form, fields } = input;
   const { name } = dag;
   const [, navigate] = useLocation();
-  const { from } = useAddressQuery();
+  const { from, run: opened } = useAddressQuery();
   const [problem, setProblem] = useRefusal();
   const [isStarting, setIsStarting] = useState(false);
   const [question, setQuestion] = useState<{
@@ -74,8 +74,13 @@ export function useRunForm() {
     openForm(name);
   }, [name]);
 
-  // Fill an empty form with the arguments of the shown run.
-  const nodes = useRun((shown) => (shown.dag === name ? shown.nodes : undefined));
+  // Fill an empty form with the arguments of the shown run. A failed one is a poor example, unless the user
+  // has opened it.
+  const nodes = useRun((shown) =>
+    shown.dag === name && (opened !== undefined || shownStatus(shown) !== 'failed')
+      ? shown.nodes
+      : undefined,
+  );
   useEffect(() => {
     if (formOf(name).texts.size > 0 || nodes === undefined) return;
     const texts = textsOfRun(fields, nodes);

@@ -58,7 +58,7 @@ function FormPanel({ card, stored }: { readonly card: Card; readonly stored: For
   };
   const filling = {
     card: card.id,
-    faultAt: tried === undefined ? preview?.error?.at : undefined,
+    faultAt: tried === undefined && preview?.isErrorMoot !== true ? preview?.error?.at : undefined,
     // Only a request takes a secret out of the server's hands safely.
     takes: (chip: Chip) => !('$secret' in chip) || form.block === 'request',
     endTrial: () => trial(undefined),

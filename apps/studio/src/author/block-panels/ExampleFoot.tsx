@@ -4,8 +4,9 @@ import { leavesOf } from '../../base/document/form-values.ts';
 import { type Form, type SlotPath, slotsOf } from '../../base/document/forms.ts';
 import { useDrawing } from '../drawing/use-drawing.ts';
 import { type CardPreview, readable } from '../../base/blocks/preview.ts';
-import { Hint, PreviewBox, PreviewFoot } from '../panel-parts/parts.tsx';
+import { PreviewBox, PreviewFoot } from '../panel-parts/parts.tsx';
 import { useFilling } from '../slots/FormSlot.tsx';
+import { OtherExample } from './OtherExample.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './BlockPanels.module.css';
 
@@ -49,6 +50,8 @@ export function Problem({
         Fill in <b>{placeText(empty)}</b>.
       </div>
     );
+  if (preview?.isErrorMoot === true)
+    return <i>Not known. {placeText(error?.at ?? [])} needs an example that comes this way.</i>;
   return (
     <div className={styles['error']} data-testid="example-error">
       {error?.at !== undefined && <b>{placeText(error.at)}: </b>}
@@ -87,7 +90,8 @@ export function ExampleFoot({
   const { card } = useFilling();
   const box = useDrawing().cardById.get(card)?.box ?? card;
   const isSkipped = preview?.way === 'skipped';
-  const heading = preview?.error !== undefined && !isEmpty ? 'It will fail' : title;
+  const fails = preview?.error !== undefined && preview.isErrorMoot !== true;
+  const heading = fails && !isEmpty ? 'It will fail' : title;
   const would = heading.replace(' will ', ' would ').replace(' says ', ' would say ');
   return (
     <PreviewFoot
@@ -110,7 +114,7 @@ export function ExampleFoot({
         <Problem form={form} preview={preview} />
         {children}
       </PreviewBox>
-      {isSkipped && <Hint>This example does not come here.</Hint>}
+      {isSkipped && <OtherExample card={card} />}
       {after}
     </PreviewFoot>
   );

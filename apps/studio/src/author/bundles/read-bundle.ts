@@ -9,13 +9,16 @@ export type ReadBundle =
   | { readonly ok: true; readonly bundle: Bundle }
   | { readonly ok: false; readonly reason: string };
 
+const ONLY_BUNDLES =
+  'Only a bundle can be imported, not CSV or JSON lines. Keys go into its field "data".';
+
 const refuse = (reason: string): ReadBundle => ({ ok: false, reason });
 
 export async function readBundle(item: File | string): Promise<ReadBundle> {
   const read =
     typeof item === 'string' ? ({ ok: true, text: item } as const) : await readTextFile(item);
   const parsed = read.ok ? parseJsonText(read.text) : read;
-  if (!parsed.ok) return refuse(parsed.reason);
+  if (!parsed.ok) return refuse(read.ok ? `${parsed.reason} ${ONLY_BUNDLES}` : parsed.reason);
   const { value } = parsed;
   if (!isRecord(value) || !('stormglass' in value))
     return refuse('has no field "stormglass". A single DAG or function goes onto the canvas.');

@@ -49,8 +49,8 @@ import { focusNode } from './focus-node.ts';
 import { closeMark, markStore } from '../paths/mark-store.ts';
 import { findProblems, isOpenWarning } from '../problems/find-problems.ts';
 import { showNextWarning } from '../problems/show-problem.ts';
-import type { Rollbacks } from '../triggers/rollbacks.ts';
-import { useRollbacks } from '../triggers/use-rollbacks.ts';
+import type { ProblemContext } from '../problems/context.ts';
+import { useProblemContext } from '../problems/use-problem-context.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
@@ -120,9 +120,9 @@ function stepBack(backend: Backend): void {
   else if (refusal === undefined) leaveSubDag();
 }
 
-function nextMark(backend: Backend, rollbacks: Rollbacks): void {
+function nextMark(backend: Backend, context: ProblemContext): void {
   const published = documentStore.getState().saved?.document;
-  const marks = findProblems(getSketch(backend), published, rollbacks).filter(isOpenWarning);
+  const marks = findProblems(getSketch(backend), published, context).filter(isOpenWarning);
   const { name, isAsked } = markStore.getState();
   // What is amber or grey comes first, since it stops a run.
   const [fault] = getFaults(backend);
@@ -187,7 +187,7 @@ function useFocusReturn(): void {
 }
 
 export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
-  const [backend, rollbacks] = [useBackend(), useRollbacks()];
+  const [backend, context] = [useBackend(), useProblemContext()];
   const { zoomTo, screenToFlowPosition } = useReactFlow();
   const fit = useFit();
   const tidyAll = useTidy();
@@ -224,7 +224,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       options: () =>
         selectionStore.getState().nodes.size > 1 ? askForTries(backend) : openFails(),
       mock: onSelected((node) => openPanel(node, 'mock')),
-      'next-mark': () => nextMark(backend, rollbacks),
+      'next-mark': () => nextMark(backend, context),
       remove: () => removeSelection(backend),
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),

@@ -11,7 +11,7 @@ import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/doc
 import type { Sketch } from '../drawing/sketch.ts';
 import { findProblems, isOpenWarning, type Problem } from '../problems/find-problems.ts';
 import { type Paths, pathsOf } from '../paths/paths.ts';
-import type { Rollbacks } from '../triggers/rollbacks.ts';
+import type { ProblemContext } from '../problems/context.ts';
 
 export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
   /** The warnings of `findProblems` that nobody has dismissed. */
@@ -28,7 +28,7 @@ export interface FlowProblems extends Pick<Paths, 'sentences' | 'marks'> {
 export function flowProblemsOf(
   sketch: Sketch,
   published?: DagDocument,
-  rollbacks?: Rollbacks,
+  context?: ProblemContext,
 ): FlowProblems {
   const { document, callees } = sketch;
   const [nodes, edges] = [new Map<NodeId, string>(), new Map<EdgeKey, string>()];
@@ -44,6 +44,6 @@ export function flowProblemsOf(
     nodes.set(edge.from, text);
     edges.set(edgeKey(edge), text);
   }
-  const warnings = findProblems(sketch, published, rollbacks).filter(isOpenWarning);
-  return { ...pathsOf(document, callees, rollbacks), warnings, nodes, edges };
+  const warnings = findProblems(sketch, published, context).filter(isOpenWarning);
+  return { ...pathsOf(document, callees, context), warnings, nodes, edges };
 }

@@ -15,7 +15,7 @@ import { hasDraft } from '../../base/document/open-document.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { mergingNodeOf, useMergedRuns } from '../../base/picture/merged-runs-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
-import { useRollbacks } from '../triggers/use-rollbacks.ts';
+import { useProblemContext } from '../problems/use-problem-context.ts';
 import { useFaults } from '../drawing/use-faults.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { insertCard, isAlone } from './adding.ts';
@@ -102,10 +102,10 @@ function useFindings({ input: { sketch } }: Scene) {
   const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
   const problems = useFunctions((state) => state.problems);
   const faults = useFaults();
-  const rollbacks = useRollbacks();
+  const context = useProblemContext();
   const flow = useMemo(
-    () => problemsOf?.(sketch, published, rollbacks),
-    [problemsOf, sketch, published, rollbacks],
+    () => problemsOf?.(sketch, published, context),
+    [problemsOf, sketch, published, context],
   );
   return useMemo(() => {
     const ofFunctions = [...problems].map(([name, { detail }]) => [name, detail] as const);

@@ -12,11 +12,12 @@ import { amendGesture, documentStore, performGesture } from '../../base/document
 import { optionsOf } from '../../base/document/document.ts';
 import { type FieldChip, isChip } from '../../base/document/form-values.ts';
 import type { Form, StoredBlock } from '../../base/document/forms.ts';
-import { fieldId, renameFields } from '../../base/document/run-form-store.ts';
+import { fieldId, forgetResults, renameFields } from '../../base/document/run-form-store.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { getPreview } from '../example/example-store.ts';
 import { valueOfChip } from '../example/fields.ts';
+import { forgetTriedResult } from '../fields/tried-store.ts';
 import {
   addCommands,
   formOfNew,
@@ -174,6 +175,10 @@ export function addCard(
     const added = addCommands(sketch, card, where, place, functionOf);
     if (typeof added === 'string') return added;
     const { id } = added;
+    // A deleted card keeps its results for an undo, and the new one may have its name.
+    const { name } = documentStore.getState();
+    forgetResults(name, id);
+    forgetTriedResult(backend, name, id);
     const updates = updateCodeCommands(sketch.after(added.commands), boxes, functionOf);
     const commands = [...added.commands, ...updates];
     const after = sketch.after(commands);
@@ -299,6 +304,7 @@ export function settleNames(backend: Backend, { all = false } = {}): void {
     const commands = renameCommands(sketch, card.id, name, { isNew: true });
     if (typeof commands === 'string') continue;
     amendGesture(last.label, ...last.commands, ...commands);
+    forgetTriedResult(backend, documentStore.getState().name, name);
     followInner(backend, card.id, name);
   }
 }

@@ -11,8 +11,9 @@ import {
   type Origin,
   originOf,
 } from '../../base/document/form-values.ts';
-import type { FormBlock, SlotPath } from '../../base/document/forms.ts';
+import { chipsInForm, type FormBlock, type SlotPath } from '../../base/document/forms.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
+import { zonePlaceOf } from '../../base/text/time-text.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { startOf } from '../../base/blocks/code/start-of.ts';
@@ -151,6 +152,13 @@ export function fieldGroupsOf(
   if (card === undefined) return [];
   const box = card.kind === 'each' ? card : sketch.card(card.box);
   const { entry } = card;
+  // A field that a block uses is listed even if the example lacks it. An item belongs to its own box.
+  const usedOrigins = [...drawing.cardById.values()].flatMap((user) =>
+    (user.form === undefined ? [] : chipsInForm(user.form))
+      .filter(isFieldChip)
+      .map(originOf)
+      .filter(({ node }) => node !== undefined || (user.box ?? user.id) === box?.id),
+  );
 
   function fieldOf(chip: Chip, depth: number, rest?: Partial<Field>): Field {
     const value = valueOfChip(sketch, preview, chip, id);
@@ -167,8 +175,14 @@ export function fieldGroupsOf(
 
   function fieldsOf(origin: Origin, rest?: Partial<Field>): Field[] {
     const whole = valueOfChip(sketch, preview, chipAt(origin), id);
-    return [...namesIn(whole).take(FIELDS_MAX)].map((names) =>
-      fieldOf(chipAt({ ...origin, names: [...origin.names, ...names] }), names.length, rest),
+    const used = usedOrigins
+      .filter(({ node, isError }) => node === origin.node && isError === origin.isError)
+      .filter(({ names }) => origin.names.every((name, at) => names[at] === name))
+      .map(({ names }) => names.slice(origin.names.length));
+    const paths = [...namesIn(whole).take(FIELDS_MAX), ...used];
+    return [...new Map(paths.map((names) => [JSON.stringify(names), names])).values()].map(
+      (names) =>
+        fieldOf(chipAt({ ...origin, names: [...origin.names, ...names] }), names.length, rest),
     );
   }
 
@@ -257,11 +271,14 @@ export function fieldGroupsOf(
           named('headers', 'Its headers', partOf('headers'), isFed),
         ]),
     ...groups,
-    named(
-      'run',
-      'This run',
-      card.form === undefined ? [] : [...run.map((chip) => fieldOf(chip, 0)), ...links],
-    ),
+    {
+      ...named(
+        'run',
+        'This run',
+        card.form === undefined ? [] : [...run.map((chip) => fieldOf(chip, 0)), ...links],
+      ),
+      note: `day in ${zonePlaceOf(zone ?? 'UTC')}`,
+    },
   ].filter(({ fields }) => fields.length > 0);
   return [...all.filter(({ isUsable }) => isUsable), ...all.filter(({ isUsable }) => !isUsable)];
 }

@@ -20,6 +20,7 @@ import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { triedKey, triedStoreOf } from '../fields/tried-store.ts';
 import { exampleLabelOf } from './examples.ts';
+import { nodesAddedSince } from './new-cards.ts';
 import { choiceStore, previewStore } from './preview-store.ts';
 import { type Example, playExample } from './play-example.ts';
 import { type CardPreview, NO_PREVIEW, type Preview, UNKNOWN } from '../../base/blocks/preview.ts';
@@ -49,12 +50,14 @@ function knownResults(
   form: RunForm,
   sketch: Sketch,
   run: RunState,
+  added: ReadonlySet<string>,
 ): Example['known'] {
   return (card) => {
     const tried = triedStoreOf(backend).getState().get(triedKey(dag, card));
     // A wait's last answer says nothing about this example, and a try's requests were never answered.
     const isTelling =
       sketch.card(card)?.kind !== 'wait' &&
+      !added.has(card) &&
       (tried === undefined || run.invocation !== tried.beside);
     const texts = [
       ['mock', form.mocks.get(mockId(card))],
@@ -93,7 +96,8 @@ export function followExample(backend: Backend): () => void {
   const startedAtMs = nowOf(backend).setMilliseconds(0);
   let [round, isEnded] = [0, false];
   // An edit takes the run off the canvas, and its results still count.
-  let last: { readonly name: string; readonly run: RunState } | undefined;
+  // `edits` counts the gestures that came before it.
+  let last: { readonly name: string; readonly run: RunState; readonly edits: number } | undefined;
   let cancelLoading: (() => void) | undefined;
 
   async function loadKey(key: string): Promise<void> {
@@ -119,7 +123,7 @@ export function followExample(backend: Backend): () => void {
     // Several stores may change in one step.
     await Promise.resolve();
     if (mine !== round || isEnded) return;
-    const { name } = documentStore.getState();
+    const { name, history } = documentStore.getState();
     const [form, sketch, wanted] = [
       formOf(name),
       trialSketch(getSketch(backend)),
@@ -141,8 +145,12 @@ export function followExample(backend: Backend): () => void {
       return typeof key === 'string' ? read(key) : value;
     };
     const shown = runStoreOf(backend).state.getState();
-    if (shown.invocation !== undefined) last = { name, run: shown };
-    const known = knownResults(backend, name, form, sketch, last?.name === name ? last.run : shown);
+    const isSameRun = (shown.invocation ?? last?.run.invocation) === last?.run.invocation;
+    const before = last?.name === name && isSameRun ? last : undefined;
+    const run = shown.invocation === undefined ? (before?.run ?? shown) : shown;
+    last = { name, run, edits: Math.min(before?.edits ?? Infinity, history.done) };
+    const added = nodesAddedSince(history, last.edits);
+    const known = knownResults(backend, name, form, sketch, run, added);
     const preview = await playExample(sketch, {
       ...choiceStore.getState(),
       label: '',

@@ -371,7 +371,10 @@ export async function playExample(sketch: Sketch, example: Example): Promise<Pre
   const cards = new Map(
     [...play.cards].map(([id, played]) => {
       const [card, named] = [sketch.card(id), withChipNames(played, sketch)];
-      return [id, { ...named, doubt: card && failureOnItsWay(sketch, card, named) }];
+      const doubt = card && failureOnItsWay(sketch, card, named);
+      const isErrorMoot =
+        way === 'runs' && named.way === 'skipped' && named.error?.at !== undefined && !doubt;
+      return [id, { ...named, doubt, ...(isErrorMoot && { isErrorMoot }) }];
     }),
   );
   return {

@@ -1,6 +1,7 @@
 /** The example of a request as an endpoint hands it to the port `request`, and its parts as texts. Pure. */
 import type { HttpTrigger } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
+import { PARAMETER, parametersIn, takesBody } from '../../base/document/request-paths.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -18,13 +19,6 @@ export interface ExampleRequest {
 export type Route = Pick<HttpTrigger, 'method' | 'path'>;
 
 export const FIRST_BODY = { id: 1042, total: 640, email: 'ann@example.com' };
-
-const PARAMETER = /\{([^{}+]+)\+?\}/gu;
-
-export const parametersIn = (path: string): string[] =>
-  [...path.matchAll(PARAMETER)].map(([, name = '']) => name);
-
-export const takesBody = (method: string): boolean => method !== 'GET' && method !== 'HEAD';
 
 const membersOf = (value: unknown): Members => (isRecord(value) ? value : {});
 

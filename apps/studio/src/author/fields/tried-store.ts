@@ -29,3 +29,8 @@ export function noteTriedResult(
     true,
   );
 }
+
+export function forgetTriedResult(backend: Backend, dag: DagName, node: NodeId): void {
+  const all = new Map(triedStoreOf(backend).getState());
+  if (all.delete(triedKey(dag, node))) triedStoreOf(backend).setState(all, true);
+}

@@ -12,6 +12,7 @@ import { pathsOf } from '../paths/paths.ts';
 import { type Rollbacks, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import { estimateWarnings, lostUpdateWarnings, racingDeleteWarnings } from './lost-updates.ts';
 import { boxWarnings } from './box-warnings.ts';
+import type { ProblemContext } from './context.ts';
 import { textWarningsOf } from './text-warnings.ts';
 
 export interface Problem extends CardFinding {
@@ -31,7 +32,7 @@ const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [
   boxWarnings,
 ];
 
-function cardWarnings(sketch: Sketch): Problem[] {
+function cardWarnings(sketch: Sketch, { checkOutside }: ProblemContext): Problem[] {
   const dismissed = new Set(sketch.document.intents?.map(intentName));
   const ofForms = [...sketch.drawing.cardById.values()].flatMap((card) => {
     const { form, id } = card;
@@ -40,7 +41,8 @@ function cardWarnings(sketch: Sketch): Problem[] {
       .filter(({ severity }) => severity === 'warning')
       .map((finding) => ({ ...finding, card: id }));
   });
-  return [...ofForms, ...CHECKS.flatMap((check) => check(sketch))].map((finding) => {
+  const ofCards = [...CHECKS, checkOutside].flatMap((check) => check?.(sketch) ?? []);
+  return [...ofForms, ...ofCards].map((finding) => {
     // A block in a box is no node, so its box keeps the entry.
     const node = sketch.card(finding.card)?.box ?? finding.card;
     const intent = { kind: finding.kind, node, subject: finding.card };
@@ -78,14 +80,14 @@ let last: { readonly key: readonly unknown[]; readonly problems: readonly Proble
 export function findProblems(
   sketch: Sketch,
   published?: DagDocument,
-  rollbacks = ROLLS_BACK,
+  context: ProblemContext = ROLLS_BACK,
 ): readonly Problem[] {
-  const key = [sketch, published, ...Object.values(rollbacks)];
+  const key = [sketch, published, ...Object.values(context)];
   if (last !== undefined && shallow(last.key, key)) return last.problems;
   const problems = [
     ...faultsOf(sketch, published),
-    ...pathWarnings(sketch, rollbacks),
-    ...cardWarnings(sketch),
+    ...pathWarnings(sketch, context),
+    ...cardWarnings(sketch, context),
   ];
   last = { key, problems };
   return problems;

@@ -35,6 +35,7 @@ test.each<[Part, RegExp]>([
   [{ body: ' {"a": 1}' }, /looks like JSON, but it is kept as one text/u],
   [{ headers: FORM, body: { payload: { $text: ['{"text":"', ID, '"}'] } } }, /cannot be escaped/u],
   [{ body: { a: '“paid”' } }, /^The quotes are part of “paid”/u],
+  [{ body: { a: '９００' } }, /full-width digits, so it is text\. For a number, type 900/u],
   [{ body: { a: 'Since {start day}' } }, /^\{start day\} is only text/u],
   [{ body: { a: 'id\u200B' } }, /invisible character/u],
   [{ url: 'https://pay.example/{{ id }}' }, /^\{\{ id \}\} is only text/u],

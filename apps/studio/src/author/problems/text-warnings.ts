@@ -105,6 +105,14 @@ const padding: Check = ({ text }) =>
     ? ['A text has an invisible character, U+200B.', 'Its field shows it as a red dot. Delete it.']
     : undefined;
 
+const wideDigits: Check = ({ text, hasChips }) =>
+  !hasChips && /[０-９]/u.test(text) && numberOf(text.normalize('NFKC')) !== undefined
+    ? [
+        `\`${shortText(text)}\` has full-width digits, so it is text.`,
+        `For a number, type \`${text.normalize('NFKC')}\`.`,
+      ]
+    : undefined;
+
 const unordered: Check = ({ form, at, text, hasChips }) => {
   const isCondition = 'conditions' in form && at[0] === 'conditions';
   const test = isCondition ? form.conditions[Number(at[1])]?.test : undefined;
@@ -124,6 +132,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   quotes: quotedValue,
   'outer-space': outerSpace,
   invisible: padding,
+  'wide-digits': wideDigits,
   unordered,
 };
 

@@ -5,6 +5,9 @@ import { performGesture, useOpenDocument } from '../../base/document/document-st
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
+import { usePreview } from '../example/example-store.ts';
+import { exampleWordsOf } from '../example/example-words.ts';
+import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import { headlineOf } from '../paths/mark.ts';
 import { withCode } from '../paths/Words.tsx';
 import { isOpenWarning, type Problem } from '../problems/find-problems.ts';
@@ -34,6 +37,8 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
   const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
   const first = all.find(({ mark }) => mark !== undefined);
   const sketch = useSketch();
+  const example = exampleWordsOf(sketch, usePreview(), useRollbacks());
+  const failing = isPublished ? example.failing : undefined;
   // The dialog has its own notice of fixed idempotency keys, which also covers older blocks.
   const ofCards = all.filter(({ mark, kind }) => mark === undefined && kind !== 'fixed-key');
   function apply(warning: Problem, fix: Fix) {
@@ -50,6 +55,11 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
   }
   return (
     <>
+      {failing !== undefined && (
+        <Notice tone="warning" data-testid="failing-example">
+          <strong>{withCode(example.lead)}</strong> {withCode(example.rest)}
+        </Notice>
+      )}
       {first && (
         <Notice
           tone="warning"

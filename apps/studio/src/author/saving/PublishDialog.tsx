@@ -11,6 +11,7 @@ import { Field } from '../../base/ui/Field.tsx';
 import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
+import { withCode } from '../paths/Words.tsx';
 import { DagWarnings } from './DagWarnings.tsx';
 import { followInAddress } from './catch-up.ts';
 import type { Change, Publication } from './publication.ts';
@@ -81,7 +82,7 @@ const changedRows = ({ changes, followers, open }: Publication, typed: string, n
         : { key, kind: 'DAG', name, note };
     });
 
-const reachedRows = ({ triggers, dags, breaks }: Publication, now: Date): Row[] => [
+const reachedRows = ({ triggers, dags, breaks, resumers = [] }: Publication, now: Date): Row[] => [
   ...triggers.map(({ name, http, schedule, enabled, dag, function: alone }) => ({
     key: `trigger ${name}`,
     kind: schedule === undefined ? 'Endpoint' : 'Schedule',
@@ -93,6 +94,12 @@ const reachedRows = ({ triggers, dags, breaks }: Publication, now: Date): Row[] 
     kind: 'DAG',
     name,
     note: breaks.includes(name) ? 'no longer fits' : '',
+  })),
+  ...resumers.map(({ name, misfit }) => ({
+    key: `resumer ${name}`,
+    kind: 'DAG',
+    name,
+    note: misfit === undefined ? 'resumes its runs' : 'no longer fits',
   })),
 ];
 
@@ -122,7 +129,8 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     choose('confirm');
   }
   const { signatures, breaks, warnings, dagWarnings, exposing = [], fixedKeys = [] } = question;
-  const isHarmful = breaks.length > 0;
+  const unfit = question.resumers?.filter(({ misfit }) => misfit !== undefined) ?? [];
+  const isHarmful = breaks.length + unfit.length > 0;
   return (
     <Dialog
       title="Publish the draft?"
@@ -205,7 +213,13 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             The <code>{name}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}
           </Notice>
         ))}
-        {isHarmful && (
+        {unfit.map(({ name, misfit = '' }) => (
+          <Notice key={name} tone="warning" data-testid="unfit-resumer">
+            <strong>{name}</strong> will resume no new run until you change its <i>Resume a run</i>.{' '}
+            {withCode(misfit)}
+          </Notice>
+        ))}
+        {breaks.length > 0 && (
           <Notice tone="warning">
             The new parameters do not fit <strong>{breaks.join(', ')}</strong>, or its callers must
             send other arguments.

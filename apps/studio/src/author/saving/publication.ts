@@ -12,6 +12,7 @@ import { templatesOf } from '../../base/document/templates.ts';
 import { blockOf } from '../../base/document/block-functions.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
+import type { Resumer } from '../problems/unfit-resumes.ts';
 
 export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
@@ -37,6 +38,8 @@ export interface Publication {
   /** The DAGs among `changes` whose edges only move to renamed parameters. */
   readonly followers: readonly DagName[];
   readonly breaks: readonly DagName[];
+  /** The DAGs whose blocks resume the runs of the open DAG. */
+  readonly resumers?: readonly Resumer[];
   /** The open DAG, if it is among `changes`, with the lines that say how it changes. */
   readonly open?:
     | {

@@ -37,6 +37,7 @@ import { moveDocument } from '../../base/document/rename-document.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp, followInAddress } from './catch-up.ts';
 import { differenceLinesOf } from '../drawing/block-updates.ts';
+import { resumersOf, resumesAmong } from '../problems/unfit-resumes.ts';
 import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { fixedKeysOf } from '../../base/document/fixed-key.ts';
@@ -168,6 +169,18 @@ function nameFromPath(
   return dags.some((dag) => dag.name === name) ? undefined : name;
 }
 
+/** A block keeps the name by which it was drawn, and the server still resolves a DAG's former name. */
+async function namesInResumes(
+  backend: Backend,
+  name: DagName,
+  dags: readonly DagDetail[],
+): Promise<DagName[]> {
+  const used = new Set(dags.flatMap(({ nodes }) => resumesAmong(nodes)).map(({ dag }) => dag));
+  const unlisted = [...used].filter((former) => dags.every((dag) => dag.name !== former));
+  const found = await Promise.all(unlisted.map((former) => getDag(backend, former)));
+  return [name, ...unlisted.filter((_, at) => found[at]?.ok && found[at].value.name === name)];
+}
+
 async function confirmAndSend(
   backend: Backend,
   parts: Parts,
@@ -222,12 +235,17 @@ async function confirmAndSend(
   }
   const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
   const fixedKeys = dag && fixedKeysOf(dag.document);
+  const resumers =
+    before && after
+      ? resumersOf(dags, await namesInResumes(backend, after.name, dags), before, after)
+      : [];
   const question = {
     kind: 'publish',
     ...reach,
     signatures,
     followers,
     open,
+    resumers,
     exposing,
     fixedKeys,
   } as const;

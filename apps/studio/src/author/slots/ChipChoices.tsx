@@ -96,6 +96,10 @@ function FieldChoices({ card, chip, holders, isUrl, onChange, slotFor }: Choosin
               Otherwise empty text counts as missing. A service may ignore an empty filter, and list
               everything.
             </Hint>
+            <Hint>
+              The field is percent-encoded, so a / in it is sent as %2F. Use one field for each part
+              of the path.
+            </Hint>
           </>
         )}
       </Section>

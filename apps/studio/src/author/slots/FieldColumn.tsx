@@ -1,5 +1,6 @@
 /** The fields that a card may use, with the example's values. Each is dragged into a slot, or clicked. */
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import { RUN_NAMES } from '../../base/blocks/form-words.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { type Chip, chipId, isFieldChip, originOf } from '../../base/document/form-values.ts';
@@ -139,8 +140,13 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
   const count = stayingOf(items).length;
   const max = !isUsable ? 1 : source === 'headers' ? 4 : SHOWN_MAX;
   const listed = isAll || (isUsable && fields.length <= max + 1) ? fields : fields.slice(0, max);
-  const nameOf = ({ chip, depth, name }: Field) =>
-    isFieldChip(chip) && depth > 1 ? (originOf(chip).names.at(-1) ?? name) : name;
+  function nameOf({ chip, depth, name }: Field): string {
+    // The zone would leave no room for the value, so the group's note names it.
+    if ('$run' in chip) return RUN_NAMES[chip.$run];
+    return isFieldChip(chip) && (depth > 1 || source === 'headers')
+      ? (originOf(chip).names.at(-1) ?? name)
+      : name;
+  }
   function textOf({ chip, value }: Field): string {
     if ('$link' in chip) return `to ${chip.$link}`;
     return chipId(chip) === chipId({ $run: 'key' }) ? '' : shortText(value);

@@ -175,7 +175,7 @@ export function Slot(props: SlotProps) {
   }, []);
 
   function readInput({ content, caret, inserted, isReplacingAll }: SlotInput) {
-    search.follow(content.text, caret, inserted === '{');
+    search.follow(content.text, caret, inserted.normalize('NFKC') === '{');
     const isQuoted = slot.isQuoted && content.text !== '' && !isReplacingAll;
     change({ ...content, isQuoted }, undefined, true);
   }
@@ -244,6 +244,7 @@ export function Slot(props: SlotProps) {
   useLayoutEffect(() => {
     editor.setAttributes({
       role: search.isOpen ? 'combobox' : 'textbox',
+      dir: 'auto',
       'aria-label': label,
       'aria-multiline': `${props.isMultiline === true}`,
       ...(props.isAtFault !== undefined && { 'aria-invalid': `${props.isAtFault}` }),

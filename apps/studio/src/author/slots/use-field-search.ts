@@ -19,7 +19,7 @@ export function useFieldSearch({ card, text, mode, takes, onPick }: Searching) {
   const { groups } = useCardFields(card);
   const [search, setSearch] = useState<{ readonly span: Span; readonly active: number }>();
   const secrets = useSecrets(takes?.({ $secret: '' }) === true) ?? [];
-  const query = search && text.slice(...search.span).replace(/^\{/u, '');
+  const query = search && text.slice(...search.span).replace(/^[{｛]/u, '');
   const others = secrets.map(({ name }) => ({ name, chip: { $secret: name } }));
   const found = (query === undefined ? [] : findFields(groups, query, others)).filter(
     ({ chip }) => takes?.(chip) !== false,
@@ -36,13 +36,13 @@ export function useFieldSearch({ card, text, mode, takes, onPick }: Searching) {
     active,
     pick,
     close,
-    /** @param isBrace a `{` has just been typed */
+    /** @param isBrace a `{` has just been typed, or the full-width one of an input method */
     follow(next: string, caret: number, isBrace: boolean) {
       const own = mode === 'field' ? next.lastIndexOf(CHIP, caret - 1) + 1 : search?.span[0];
       const start = isBrace ? caret - 1 : own;
       const typed = next.slice(start, caret);
       const continues =
-        mode === 'field' ? typed !== '' : typed.startsWith('{') && isQuery(typed.slice(1));
+        mode === 'field' ? typed !== '' : /^[{｛]/u.test(typed) && isQuery(typed.slice(1));
       setSearch(start !== undefined && continues ? { span: [start, caret], active: 0 } : undefined);
     },
     /** Returns whether the key was the search's. */

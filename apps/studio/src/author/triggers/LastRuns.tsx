@@ -1,6 +1,11 @@
 /** The newest runs of a trigger, and the requests that it has refused. */
-import { type ApiResult, getDag } from '@stormglass/client';
-import type { DagDetail, TriggerDetail } from '@stormglass/contract';
+import { type ApiResult, getDagVersion, getTrace } from '@stormglass/client';
+import type {
+  DagDetail,
+  InvocationStatus,
+  InvocationTrace,
+  TriggerDetail,
+} from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import { runsAddress } from '../../base/address/addresses.ts';
@@ -11,7 +16,7 @@ import { RunRow } from '../../base/run/result/RunRow.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { HEALTH_SPAN } from '../../base/text/time-text.ts';
 import { refusalText } from '../../base/text/refusal-text.ts';
-import { httpStatusOf } from './trigger-texts.ts';
+import { needsTrace, sentStatusOf } from './sent-status.ts';
 import styles from './Triggers.module.css';
 
 const RUNS_SHOWN = 6;
@@ -34,18 +39,43 @@ function Refused({ name }: { readonly name: string }) {
   );
 }
 
-export function LastRuns({ trigger: { name, http, dag } }: { readonly trigger: TriggerDetail }) {
+interface EndpointRunProps {
+  readonly run: InvocationStatus;
+  readonly isAsync: boolean | undefined;
+}
+
+const NOTHING = { ok: true, value: null } as const;
+
+function EndpointRun({ run, isAsync }: EndpointRunProps) {
+  const backend = useBackend();
+  const { dag: name, dagVersion, invocation, error } = run;
+  const dag =
+    useRequest(['DAG of run', name, dagVersion], async (): Promise<ApiResult<DagDetail | null>> =>
+      name === undefined || dagVersion === undefined
+        ? NOTHING
+        : getDagVersion(backend, name, dagVersion),
+    ).value ?? undefined;
+  const isTraceNeeded = needsTrace(run, dag);
+  const events = useRequest(
+    ['trace for status', invocation, isTraceNeeded],
+    async (): Promise<ApiResult<InvocationTrace | null>> =>
+      isTraceNeeded ? getTrace(backend, invocation) : NOTHING,
+  ).value?.events;
+  const response = events
+    ?.filter((event) => event.kind === 'function.finished')
+    .findLast(({ node }) => node === (error?.['node'] ?? node))?.result;
+  const hasWaited = events?.some(({ kind }) => kind === 'invocation.suspended') === true;
+  const trace = events?.length ? { hasWaited, response } : undefined;
+  return <RunRow run={run} code={sentStatusOf(run, { isAsync, dag, trace })} />;
+}
+
+export function LastRuns({ trigger: { name, http } }: { readonly trigger: TriggerDetail }) {
   const backend = useBackend();
   const runs = useRequest(
     ['runs of trigger', name],
     () => listNewestRuns(backend, { trigger: name, limit: RUNS_SHOWN, with: 'marks' }),
     POLL_INTERVAL_MS,
   ).value?.invocations;
-  const target = useRequest(
-    ['DAG of endpoint', dag],
-    async (): Promise<ApiResult<DagDetail | null>> =>
-      dag === undefined ? { ok: true, value: null } : getDag(backend, dag),
-  ).value;
   return (
     <>
       {http !== undefined && <Refused name={name} />}
@@ -56,13 +86,13 @@ export function LastRuns({ trigger: { name, http, dag } }: { readonly trigger: T
       {runs?.length === 0 && <p>It has not run yet.</p>}
       {runs !== undefined && runs.length > 0 && (
         <ol aria-label={`Last runs of ${name}`}>
-          {runs.map((run) => (
-            <RunRow
-              key={run.invocation}
-              run={run}
-              code={http && httpStatusOf(run, target ?? undefined)}
-            />
-          ))}
+          {runs.map((run) =>
+            http === undefined ? (
+              <RunRow key={run.invocation} run={run} />
+            ) : (
+              <EndpointRun key={run.invocation} run={run} isAsync={http.async} />
+            ),
+          )}
         </ol>
       )}
     </>

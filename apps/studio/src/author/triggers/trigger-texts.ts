@@ -1,5 +1,5 @@
 /** Short texts about a trigger and its runs. Pure. */
-import type { DagDetail, InvocationStatus, TriggerDetail } from '@stormglass/contract';
+import type { InvocationStatus, TriggerDetail } from '@stormglass/contract';
 import type { Subject } from '../../base/address/addresses.ts';
 import { ageText } from '../../base/text/format-amount.ts';
 import { scheduleText } from '../../base/text/schedule-text.ts';
@@ -52,29 +52,4 @@ export function nearestRunText(
   if (!enabled) return 'off';
   const at = nextRunAt ?? last?.startedAt;
   return at === undefined ? 'no run today' : distanceText(at, now);
-}
-
-/**
- * The status that the caller got; `undefined` while the run continues, or if it cannot be told from a list.
- * @param dag today's version of the run's DAG
- */
-export function httpStatusOf(run: InvocationStatus, dag?: DagDetail): number | undefined {
-  const { status, error, result, results, resultPreview } = run;
-  if (status === 'running' || status === 'suspended') return undefined;
-  if (error !== undefined) return error.status === 503 ? 503 : 500;
-  if (dag?.respondWith !== undefined) {
-    if (run.dagVersion !== dag.version) return undefined;
-    const hasResult = (resultPreview ?? results) !== undefined || result !== undefined;
-    if (dag.respondWith.length === 0) return hasResult ? 200 : 204;
-    if (dag.sinks.length > 1) return undefined;
-  }
-  if (resultPreview !== undefined) {
-    const stated = /^\{"statusCode":"?(?<code>\d{3})/u.exec(resultPreview)?.groups?.['code'];
-    if (stated !== undefined) return Number(stated);
-    return resultPreview.startsWith('{') ? undefined : 200;
-  }
-  if (result === undefined && results === undefined) return 204;
-  if (typeof result !== 'object' || result === null || !('statusCode' in result)) return 200;
-  const code = Number(result.statusCode);
-  return code >= 200 && code <= 599 ? code : 500;
 }

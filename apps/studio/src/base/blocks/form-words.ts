@@ -19,6 +19,7 @@ import {
   storedFormOf,
 } from '../document/forms.ts';
 import { countText } from '../text/format-amount.ts';
+import { zonePlaceOf } from '../text/time-text.ts';
 import { saying, type Wording } from './wording.ts';
 import { type Look, LOOKS } from './looks.ts';
 import { code, type FieldChip, namesInBraces, type Part, valueText, words } from './parts.ts';
@@ -67,7 +68,7 @@ export function lookOf(node: DagNode | undefined, program: Pick<Program, 'functi
   return node?.dag === undefined ? LOOKS.function : LOOKS.dag;
 }
 
-const RUN_NAMES = { key: 'this run’s key', day: 'start day', time: 'start time' };
+export const RUN_NAMES = { key: 'this run’s key', day: 'start day', time: 'start time' };
 
 /** A field by its path, and a whole result by its node. */
 export function chipNameOf(
@@ -78,9 +79,10 @@ export function chipNameOf(
   if ('$token' in chip) return { name: 'a token?', look: LOOKS.secret };
   if ('$link' in chip) return { name: 'link', look: LOOKS.link };
   if ('$run' in chip) {
-    const { $run, days = 0 } = chip;
+    const { $run, days = 0, zone = 'UTC' } = chip;
+    const place = $run === 'day' ? ` in ${zonePlaceOf(zone)}` : '';
     const shift = days === 0 ? '' : ` ${days < 0 ? '−' : '+'} ${countText(Math.abs(days), 'day')}`;
-    return { name: RUN_NAMES[$run] + shift, look: LOOKS.run };
+    return { name: RUN_NAMES[$run] + place + shift, look: LOOKS.run };
   }
   const { node: id, isError, names } = originOf(chip);
   if (id === undefined) return { name: names.join('.') || 'item', look: lookOfKind('each') };

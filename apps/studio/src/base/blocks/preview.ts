@@ -96,6 +96,8 @@ export interface CardPreview {
   readonly isTimedOut?: boolean;
   /** The example passes it by, but a run that comes here would fail for this reason. */
   readonly doubt?: string | undefined;
+  /** The example passes it by, so `error` comes from values that a run on this way would not have. */
+  readonly isErrorMoot?: boolean;
   readonly operations: readonly PreviewOperation[];
   /** The value at each port of a function, a sub-DAG or a wait that has one. */
   readonly ports: ReadonlyMap<string, unknown>;

@@ -106,6 +106,15 @@ export function renameFields(
   });
 }
 
+/** Removes the mock and the answer that a deleted node of this name has left. */
+export function forgetResults(dag: DagName, node: NodeId): void {
+  const { mocks, answers } = formOf(dag);
+  const without = (texts: Texts): Texts =>
+    new Map([...texts].filter(([id]) => id !== mockId(node)));
+  if (mocks.has(mockId(node)) || answers.has(mockId(node)))
+    changeForm(dag, { mocks: without(mocks), answers: without(answers) });
+}
+
 function put(dag: DagName, form: RunForm): void {
   runFormStore.setState(new Map(runFormStore.getState()).set(dag, form), true);
 }

@@ -25,3 +25,7 @@ export const dateTimeText = (at: string | number, now: Date): string =>
 
 /** The time that the figures of health cover. */
 export const HEALTH_SPAN = 'last 30 minutes';
+
+/** `Los Angeles` for `America/Los_Angeles`. */
+export const zonePlaceOf = (zone: string): string =>
+  zone.startsWith('Etc/') ? zone : zone.replace(/^.*\//u, '').replaceAll('_', ' ');

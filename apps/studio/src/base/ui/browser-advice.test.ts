@@ -1,5 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { browserAdvice } from './browser-advice.ts';
+
+const VERSIONS = /(?:Edge|Firefox|Safari) \d+(?:\.\d+)?/gu;
+const INSTALL_PAGE = readFileSync(
+  new URL('../../../../../docs/start/install.md', import.meta.url),
+  'utf8',
+);
 
 test.each<[string, object]>([
   ['groupBy', Map],
@@ -10,6 +17,6 @@ test.each<[string, object]>([
   Reflect.deleteProperty(owner, name);
   const advice = browserAdvice();
   Object.defineProperty(owner, name, method);
-  expect(advice).toContain('Firefox 131');
+  expect(advice?.match(VERSIONS)).toEqual(INSTALL_PAGE.match(VERSIONS)?.slice(0, 3));
   expect(browserAdvice()).toBeUndefined();
 });

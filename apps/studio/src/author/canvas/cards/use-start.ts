@@ -18,6 +18,7 @@ import { useCallerGets } from '../../example/use-caller-gets.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
 import { briefValue } from '../../../base/blocks/preview-pieces.ts';
+import { zonePlaceOf } from '../../../base/text/time-text.ts';
 import {
   BY_HAND,
   type StartField,
@@ -33,9 +34,7 @@ function scheduleWords(schedule: NonNullable<TriggerDetail['schedule']>, now: Da
   if ('everyMs' in schedule) return [verb('Every'), words(` ${ttlText(schedule.everyMs)}`)];
   if (!('cron' in schedule)) return [verb('Once'), words(`, ${timeText(schedule.at, now)}`)];
   const [, days, time] = /^([A-Za-z]+) (\d\d:\d\d)$/u.exec(scheduleText(schedule, now)) ?? [];
-  const zone = words(
-    ` in ${(schedule.timezone ?? 'UTC').replace(/^.*\//u, '').replaceAll('_', ' ')}`,
-  );
+  const zone = words(` in ${zonePlaceOf(schedule.timezone ?? 'UTC')}`);
   if (time === undefined) return [verb('At'), words(' '), code(schedule.cron), zone];
   return [verb(days === 'daily' ? 'Every day' : `On ${days}`), words(` at ${time}`), zone];
 }

@@ -1,5 +1,6 @@
 /** The fields of an example that can name a run or tell a repeat, each with its path. Pure. */
 import { isRecord } from '../../../base/document/stored-document.ts';
+import { pathStep } from '../../../base/document/request-paths.ts';
 import type { ExampleRequest } from '../../example/request-example.ts';
 
 export interface ExampleField {
@@ -11,9 +12,6 @@ export interface ExampleField {
 const DEPTH_MAX = 4;
 const FIELDS_MAX = 40;
 
-const step = (name: string): string =>
-  /^[^.[\]"\s]+$/u.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`;
-
 /** The texts and numbers in a value. */
 export function fieldsIn(value: unknown, path: string, name = '', depth = 0): ExampleField[] {
   if (typeof value === 'string' || typeof value === 'number')
@@ -21,7 +19,7 @@ export function fieldsIn(value: unknown, path: string, name = '', depth = 0): Ex
   const members = Array.isArray(value) ? value.slice(0, 1) : isRecord(value) ? value : {};
   return Object.entries(depth < DEPTH_MAX ? members : {})
     .flatMap(([own, member]) =>
-      fieldsIn(member, path + step(own), name === '' ? own : `${name}.${own}`, depth + 1),
+      fieldsIn(member, path + pathStep(own), name === '' ? own : `${name}.${own}`, depth + 1),
     )
     .slice(0, FIELDS_MAX);
 }

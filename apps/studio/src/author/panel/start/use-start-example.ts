@@ -4,13 +4,12 @@ import { readArguments } from '../../../base/run/form/invocation-form.ts';
 import { useInput } from '../../../base/run/form/use-input.ts';
 import { useDrawing } from '../../drawing/use-drawing.ts';
 import { editExample } from '../../example/examples.ts';
+import { parametersIn, takesBody } from '../../../base/document/request-paths.ts';
 import {
   type ExampleRequest,
   fittedTo,
-  parametersIn,
   requestIn,
   type Route,
-  takesBody,
 } from '../../example/request-example.ts';
 import { fieldsIn, fieldsOfRequest } from './example-fields.ts';
 

@@ -7,7 +7,7 @@ import { FORM_PORTS } from '../../../base/document/forms.ts';
 import { typeGesture } from '../../../base/document/typed-gesture.ts';
 import { zoneCommands } from '../../drawing/form-edits.ts';
 import { getSketch, useDrawing } from '../../drawing/use-drawing.ts';
-import { parametersIn } from '../../example/request-example.ts';
+import { parametersIn } from '../../../base/document/request-paths.ts';
 import {
   bodyOf,
   changedForm,

@@ -135,17 +135,6 @@ export function ResumePanel(props: PanelProps<'resume'>) {
           No published DAG has a wait. Publish the one that is to be resumed first.
         </PanelNotice>
       )}
-      {dag !== undefined && dag.runName === undefined && (
-        <PanelNotice asks>
-          <b>The runs of {dag.name} have no names,</b> so none would be found. Give them one in the
-          panel of its start, and publish it.
-        </PanelNotice>
-      )}
-      {dag !== undefined && form.wait !== '' && wait === undefined && (
-        <PanelNotice asks>
-          {dag.name} has no wait {form.wait}.
-        </PanelNotice>
-      )}
       <LabelledRow label="DAG" row="dag">
         <Select
           label="DAG"

@@ -1,0 +1,80 @@
+/** The HTTP status that an endpoint has sent for a run, by the rules of docs/reference/endpoints.md. Pure. */
+import type { DagDetail, InvocationStatus, Problem } from '@stormglass/contract';
+import { ownMemberOf } from '@stormglass/core';
+import { memberAt } from '../../base/blocks/preview.ts';
+
+export interface StatusEvidence {
+  /** The endpoint queues its requests. */
+  readonly isAsync?: boolean | undefined;
+  /** The version of the DAG that ran. Absent for a function, or if the history no longer has it. */
+  readonly dag?: Pick<DagDetail, 'nodes' | 'sinks' | 'respondWith'> | undefined;
+  /** From the run's trace, where {@link needsTrace} asks for it. */
+  readonly trace?:
+    | {
+        readonly hasWaited: boolean;
+        /** The beginning of the JSON text of the response that was rolled back. */
+        readonly response: string | undefined;
+      }
+    | undefined;
+}
+
+/** A wait of 0 s may leave no time in the run's record. */
+const mayHaveWaited = (run: InvocationStatus, dag: StatusEvidence['dag']): boolean =>
+  run.waitedMs === undefined && dag?.nodes.some(({ wait }) => wait !== undefined) === true;
+
+export const needsTrace = (run: InvocationStatus, dag: StatusEvidence['dag']): boolean =>
+  run.durationMs !== undefined && (run.error?.type === 'rolled-back' || mayHaveWaited(run, dag));
+
+/** A run that has sent a request before it met the field keeps the block's own error. */
+const isFaultOfRequest = (error: Problem): boolean =>
+  (error.type === 'invalid-request' && error['parameter'] !== undefined) ||
+  (memberAt(error, ['error', 'code']) === 'bad-field' &&
+    ['missing-in-request', 'unfit-in-request'].includes(
+      String(memberAt(error, ['error', 'cause', 'code'])),
+    ));
+
+function statusInText(beginning = ''): number | undefined {
+  const stated = /^\{"statusCode":"?(?<code>\d{3})\b/u.exec(beginning)?.groups?.['code'];
+  return stated === undefined ? undefined : Number(stated);
+}
+
+function statusOfResult(result: unknown): number {
+  if (result === undefined) return 204;
+  const stated = ownMemberOf(result, 'statusCode');
+  if (stated === undefined) return 200;
+  return Number(stated) >= 200 && Number(stated) <= 599 ? Number(stated) : 500;
+}
+
+function statusOfSuccess(run: InvocationStatus, dag: StatusEvidence['dag']): number | undefined {
+  const { result, results, resultPreview } = run;
+  const { respondWith, sinks = [] } = dag ?? {};
+  if (resultPreview !== undefined) {
+    if (respondWith?.length === 0 || !resultPreview.startsWith('{')) return 200;
+    const mayBeData = respondWith !== undefined && respondWith.length < sinks.length;
+    return mayBeData ? undefined : statusInText(resultPreview);
+  }
+  if (respondWith === undefined)
+    return result === undefined && results !== undefined ? 200 : statusOfResult(result);
+  const bySink = results ?? (result === undefined ? {} : { [sinks[0] ?? '']: result });
+  const [responder, other] = respondWith.filter((node) => Object.hasOwn(bySink, node));
+  if (responder !== undefined && other === undefined) return statusOfResult(bySink[responder]);
+  return (result ?? results) === undefined && result !== null ? 204 : 200;
+}
+
+/** `undefined` while the caller waits, for a run without a caller, or if the history cannot tell. */
+export function sentStatusOf(
+  run: InvocationStatus,
+  { isAsync = false, dag, trace }: StatusEvidence = {},
+): number | undefined {
+  const { status, error } = run;
+  if (run.retryOf !== undefined) return undefined;
+  const wasAccepted = status === 'suspended' || (run.queuedMs ?? run.waitedMs) !== undefined;
+  if (isAsync || wasAccepted || trace?.hasWaited === true) return 202;
+  if (status === 'running' || (run.dag !== undefined && dag === undefined && error === undefined))
+    return undefined;
+  if (needsTrace(run, dag) && trace === undefined) return undefined;
+  if (error === undefined) return statusOfSuccess(run, dag);
+  if (error.type === 'rolled-back') return statusInText(trace?.response);
+  if (isFaultOfRequest(error)) return 400;
+  return error.status === 503 ? 503 : 500;
+}
