@@ -79,7 +79,7 @@ export class TestCluster {
       .body;
   }
 
-  /** A status to which every member has answered. Waits until a dead machine is no member any more. */
+  /** A status to which every member has answered. Waits until a dead machine is not a member any more. */
   status(): Promise<ClusterStatus> {
     return this.#statusWhen('every machine answers', ({ machines = [] }) =>
       machines.every(({ state, isSilent }) => state !== 'joining' && !isSilent),

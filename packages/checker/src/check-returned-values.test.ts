@@ -26,7 +26,7 @@ const read = (text: string, given: ReadOperation['given']): ReadOperation => {
 /** Puts the JSON text of its name, at this time. */
 const put = (text: string, time: number): WriteOperation => {
   const made = operation(text);
-  if (made.kind === 'read') throw new Error(`${text} is no write`);
+  if (made.kind === 'read') throw new Error(`${text} is not a write`);
   return { ...made, text: `"${made.value}"`, rank: { time, writer: 'w' } };
 };
 

@@ -129,7 +129,7 @@ interface Seen {
 }
 
 function writeOf(op: Op): WriteOperation {
-  if (op.operation.kind === 'read') throw new Error(`${op.sessionId}[${op.index}] is no write`);
+  if (op.operation.kind === 'read') throw new Error(`${op.sessionId}[${op.index}] is not a write`);
   return op.operation;
 }
 

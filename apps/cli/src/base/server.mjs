@@ -34,7 +34,7 @@ function parseUrl(text) {
   const whole = withScheme(text);
   const url = URL.canParse(whole) ? new URL(whole) : undefined;
   if (url === undefined || !/^https?:$/u.test(url.protocol) || /^[\d:]*$/u.test(text))
-    throw wrongUsage(`'${text}' is no address of a server, such as ${URL_DEFAULT}.`);
+    throw wrongUsage(`'${text}' is not the address of a server, such as ${URL_DEFAULT}.`);
   return url;
 }
 

@@ -65,7 +65,7 @@ class TomlReader {
   /** @param {string} what */
   #expected(what) {
     const place = { file: this.#file, ...placeAt(this.#text, this.#at) };
-    return unreadable(`This is no TOML: ${what} should be here.`, place);
+    return unreadable(`This is not valid TOML: ${what} should be here.`, place);
   }
 
   /**

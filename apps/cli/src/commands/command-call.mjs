@@ -540,7 +540,7 @@ export function readCall(name, args, env) {
   const takesMore = expected.at(-1)?.includes('…') === true || name === 'races';
   const [extra] = takesMore ? [] : operands.slice(expected.length);
   if (extra !== undefined && name === 'secret set')
-    throw wrongUsage('The value comes from standard input, and is no argument.');
+    throw wrongUsage('The value comes from standard input, and is not an argument.');
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
   for (const [at, operand] of expected.entries()) {
     if (operands[at] === '') throw wrongUsage(`${operand.replaceAll(/\W/gu, '')} is empty.`);

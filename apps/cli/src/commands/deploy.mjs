@@ -412,7 +412,7 @@ function projectAt(path) {
 export async function rollback(call) {
   const [folder = '.'] = call.operands;
   if (new FolderReader(folder).kindOf('.') !== 'folder')
-    throw unreadable(`${folder} is no folder.`);
+    throw unreadable(`${folder} is not a folder.`);
   const project = projectAt(folder);
   const path = '/bundles/rollback';
   const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(

@@ -236,7 +236,7 @@ class LogReader {
    */
   async #showLines(invocation, { status, dag, nodes, events, clusterStartedAt = '' }, shown) {
     const only = dag !== undefined && this.#target?.kind === 'function' && this.#target.name;
-    // A nested call is no node of the DAG, so only its start names its function.
+    // A nested call is not a node of the DAG, so only its start names its function.
     const started = events.filter(({ kind }) => kind === 'function.started');
     const calls = [...nodes, ...started.map((event) => ({ ...event, id: event.node }))];
     const others = new Set(

@@ -49,11 +49,11 @@ function readText(file) {
 
 /** @param {string} file */
 function questionOfFile(file) {
-  if (!isFile(file)) throw wrongUsage(`'${file}' is no .json file, but the first argument is.`);
+  if (!isFile(file)) throw wrongUsage(`'${file}' is not a .json file, but the first argument is.`);
   const experiment = parseJsonObject(readText(file), file);
   if (!('stormglass' in experiment && 'dag' in experiment)) {
     const hint = 'nodes' in experiment ? ` For this DAG, say dags/${basename(file, '.json')}.` : '';
-    throw unreadable(`This is no test that --save or the Lab has written.${hint}`, { file });
+    throw unreadable(`This is not a test that --save or the Lab has written.${hint}`, { file });
   }
   return { kind: 'file', file, experiment };
 }
@@ -160,7 +160,7 @@ function checkSavePath(file) {
   const text = readText(file);
   const present = isJson(text) ? JSON.parse(text) : undefined;
   if (text.trim() !== '' && !(isObject(present) && 'stormglass' in present && 'level' in present))
-    throw unreadable('--save replaces only a saved test, and this is none.', { file });
+    throw unreadable('--save replaces only a saved test, and this file is not one.', { file });
 }
 
 /**

@@ -329,7 +329,7 @@ test.each([
   expect(namesMeantBy(reader, file, deleted)).toEqual(expected);
 });
 
-test('a Python file beside scripts is left out if it is no function, unless something names it', () => {
+test('a Python file beside scripts is left out if it is not a function, unless something names it', () => {
   const folder = folderWith({
     'functions/one.js': `export default (cloud) => cloud.invoke("called")`,
     'functions/one.py': 'def main(): pass',
@@ -553,8 +553,8 @@ test.each([
   ['git+https://example.org/a.git#egg=a', 'no URL'],
   ['a @ file:///a.whl', 'no URL'],
   ['-e .', 'no URL'],
-  ['numpy=2.1', 'is no requirement'],
-  ['numpy pandas', 'is no requirement'],
+  ['numpy=2.1', 'is not a requirement'],
+  ['numpy pandas', 'is not a requirement'],
   ['-r gone.txt', 'no file gone.txt'],
   ['a; python_version < 3.9', 'a string in quotes'],
   ['a; os_name == "posix" an', '`and` or `or`'],

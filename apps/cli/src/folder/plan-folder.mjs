@@ -253,7 +253,7 @@ function patternsFor(reader, definition, entry) {
 /**
  * @param {FolderReader} reader the folder as it is, whose own settings and dependencies stay
  * @param {Bundle} bundle
- * @param {string} [environment] whose variables, like the shared ones, are no function's own
+ * @param {string} [environment] whose variables, like the shared ones, belong to no single function
  * @returns {{ files: Map<string, Content>, replaced: string[] }} `replaced` are sources of functions that
  * are at another path now
  */

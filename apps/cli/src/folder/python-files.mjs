@@ -351,7 +351,8 @@ export class PythonFiles {
       const isBeside = !name.split('/').some((part) => /^\.[^/]/u.test(part));
       if (isBeside && this.#reader.kindOf(named) === 'file') {
         if (this.#isSmallText(named)) this.#add(named, RANKS.named);
-        else this.#leftOut.set(named, `${path} names it, but it is no small text. ${ADVICE}`);
+        else
+          this.#leftOut.set(named, `${path} names it, but it is not a small text file. ${ADVICE}`);
       }
       // At home, the code may run in the top folder.
       const other = [named, posix.normalize(name)].find(

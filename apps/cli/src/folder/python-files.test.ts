@@ -213,7 +213,7 @@ test('a name in a source sends only a small text, and other data needs a folder 
   expect(bundleIn(bare).remarks.map((sentence) => sentence.split('. Name it in')[0])).toEqual([
     'functions/f/model.bin is not deployed: .gitignore names it',
     'lib/shared.bin is not deployed: .gitignore names it',
-    'functions/model.bin is not deployed: functions/g.py names it, but it is no small text',
+    'functions/model.bin is not deployed: functions/g.py names it, but it is not a small text file',
   ]);
   const declared = { f: { include: ['*.bin', '../../lib/*.bin'] }, g: { include: ['model.bin'] } };
   const home = folderWith({ ...files, 'stormglass.json': JSON.stringify({ functions: declared }) });

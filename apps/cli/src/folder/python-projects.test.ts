@@ -151,7 +151,7 @@ sha256 = "${sha(1).slice(7)}"
 test.each<[Files, string]>([
   [{ 'pyproject.toml': '[project]\ndependencies = ["a" "b"]' }, 'pyproject.toml:2:21: '],
   [{ 'pyproject.toml': Buffer.from([0xe9, 0x3d]), 'requirements.txt': '' }, 'pyproject.toml'],
-  [{ 'pyproject.toml': '[project]\ndependencies = ["a", "b c"]' }, "'b c' is no requirement"],
+  [{ 'pyproject.toml': '[project]\ndependencies = ["a", "b c"]' }, "'b c' is not a requirement"],
   [{ 'pyproject.toml': PROJECT, 'poetry.lock': '<<<<<<< HEAD' }, 'poetry.lock:1'],
   [{ 'pylock.toml': '=' }, 'pylock.toml:1'],
   [

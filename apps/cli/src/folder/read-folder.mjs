@@ -83,7 +83,7 @@ export class FolderBundle {
   #functions = new Map();
   /** @type {Map<string, string>} The texts of the DAGs, triggers and indexes, by path. */
   #bodies = new Map();
-  /** @type {Map<string, string>} By path, why a Python file is no function. */
+  /** @type {Map<string, string>} By path, why a Python file is not a function. */
   #helpers = new Map();
   /** @type {Map<string, CommandFailure>} By name, the Python files that were left out as they were read. */
   unread = new Map();
@@ -101,7 +101,7 @@ export class FolderBundle {
     this.#reader = reader;
     this.#target = target;
     if ([...LISTS, 'indexes'].every((list) => reader.kindOf(list) !== 'folder')) {
-      const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
+      const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is not a folder';
       const name = reader.folder === '.' ? 'This folder' : reader.folder;
       throw unreadable(`${name} ${what}. \`stormglass new FOLDER\` starts one.`);
     }
@@ -567,7 +567,7 @@ export class FolderBundle {
     if (field === 'packages' && !isOwn && required !== undefined) return required;
     if (setting !== undefined)
       return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
-    // An export that is no function fails where no line of the source runs.
+    // An export that is not a function fails where no line of the source runs.
     if (line === undefined && error?.name === 'TypeError')
       return { file: entry, ...placeOfExport(this.#reader.text(entry)) };
     return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };

@@ -400,7 +400,7 @@ export class Requirements {
     const clauses = range.replaceAll(/^\(|\)$|\s/gu, '').match(/[^,]+/gu) ?? [];
     if (name === undefined || !clauses.every((clause) => CLAUSE.test(clause)))
       throw unreadable(
-        `'${written}' is no requirement. Write one package a line, such as numpy or numpy==2.1.0.`,
+        `'${written}' is not a requirement. Write one package a line, such as numpy or numpy==2.1.0.`,
         place,
       );
     if (hashes.length > 0 && !(hashes.some((hash) => SHA256.test(hash)) && /==[^*]*$/u.test(range)))

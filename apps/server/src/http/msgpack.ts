@@ -32,7 +32,7 @@ function keyText(key: unknown): string {
   if (typeof key === 'string') return key;
   if (typeof key === 'bigint') return String(safeInteger(key));
   if (typeof key === 'object' && key !== null) {
-    throw new TypeError('it holds a map with a key that is no text, send text');
+    throw new TypeError('it holds a map with a key that is not a string; send strings');
   }
   return String(key);
 }

@@ -40,7 +40,7 @@ const CLOSE_AFTER_BUG_MS_MAX = 2_000;
  */
 const EXIT_CANNOT_START = 1;
 const EXIT_BUG = 70;
-/** The machine is no member of its cluster any more. */
+/** The machine is not a member of its cluster any more. */
 const EXIT_ENDED = 75;
 
 const STANDARD_ERROR = 2;

@@ -110,7 +110,7 @@ export class JointMerge {
     this.#wake();
   }
 
-  /** Returns false if the machine is no member. The summary counts only the first time. */
+  /** Returns false if the machine is not a member. The summary counts only the first time. */
   open(machine: MachineId, summary: readonly LogItem[]): boolean {
     const member = this.#members.find(({ id }) => id === machine);
     if (member === undefined || this.#options.signal.aborted) return false;

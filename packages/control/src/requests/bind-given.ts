@@ -269,7 +269,7 @@ async function bindGivenOfDag(
   const mocks = new Map<string, Given>();
   for (const [node, value] of entriesOf(body.get('mockResults'))) {
     if (nodeAtPath(dag, node, context.catalog.lookup(brought).dag) === undefined) {
-      const detail = `"mockResults" names ${shown(node)}, which is no node of ${dag.name} and no path into one.`;
+      const detail = `"mockResults" names ${shown(node)}, which is not a node of ${dag.name} or a path into one.`;
       return fail({ type: 'unknown-node', node, detail });
     }
     mocks.set(node, mocked(JSON.stringify(value)));

@@ -208,7 +208,7 @@ export class RunLimits {
   }
 
   /**
-   * A limit of one at a time for each name, for work that is no run yet. `work` begins immediately if the
+   * A limit of one at a time for each name, for work that is not a run yet. `work` begins immediately if the
    * name is free, and is told otherwise.
    */
   async inTurn(name: string, work: (hasWaited: boolean) => Promise<unknown>): Promise<void> {

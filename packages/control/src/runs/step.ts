@@ -739,7 +739,7 @@ function passCheckpoint(
     identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
     sessionToken: answer.sessionToken,
     isTokenBinding: true,
-    // The caller has its 202, so the result is no response.
+    // The caller has its 202, so the result is not a response.
     on5xx: undefined,
     on4xx: undefined,
     warnings: undefined,

@@ -117,7 +117,7 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
     );
     this.#notify();
     await Promise.all(marked.map((space) => this.#eraser.erase(space)));
-    // A space that another request has deleted meanwhile is no failure.
+    // A space that another request has deleted meanwhile is not a failure.
     const failed = outcomes[spaces.findIndex(({ record }) => record.isDeleted !== true)];
     if (failed?.status === 'rejected') throw failed.reason;
   }

@@ -172,7 +172,7 @@ function warningsOfPorts({ ports, target }: OpenPorts, { open, http }: Body): De
       .map((name) =>
         ineffective(
           'unknown-port',
-          `"open" names ${name}, which is no port that a caller could fill. The endpoint has: ${known}.`,
+          `"open" names ${name}, which is not a port that a caller could fill. The endpoint has: ${known}.`,
         ),
       ),
     ...ports

@@ -38,7 +38,7 @@ function schemaErrorOf(answer: DeclaredAnswer, value: unknown): string | undefin
   const others = [...fields.keys()].filter((name) => name !== field && name !== 'note');
   if (others.length > 0) return `It also has ${listText(others.map(shown))}`;
   return fields.has('note') && typeof fields.get('note') !== 'string'
-    ? 'Its "note" is no string'
+    ? 'Its "note" is not a string'
     : undefined;
 }
 

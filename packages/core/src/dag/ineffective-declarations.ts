@@ -88,7 +88,7 @@ const PATTERN = /\.?\*|\{\w+(?:=\*+)?\}|^\^|[$%?]$/u;
 export function warningsOfPrefix(prefix: string, effect: string): DeclarationWarning[] {
   if (!PATTERN.test(prefix)) return [];
   const plain = prefix.replace(/^\^/u, '').split(PATTERN)[0];
-  const finding = `The prefix ${JSON.stringify(prefix)} is no pattern: only keys that begin with these very characters ${effect}, and not all that begin with ${JSON.stringify(plain)}.`;
+  const finding = `The prefix ${JSON.stringify(prefix)} is not a pattern: only keys that begin with these very characters ${effect}, and not all that begin with ${JSON.stringify(plain)}.`;
   return [ineffective('pattern-as-prefix', finding)];
 }
 
@@ -97,12 +97,12 @@ export const ineffectiveOfIndex = ({ prefix, fields }: KeyIndex): DeclarationWar
   ...fields.flatMap((field) => (field === VALUE_FIELD ? [] : warningsOfPath('A field', field))),
 ];
 
-/** For a value that a definition gives the port `until` of a wait. `null` is no time limit. */
+/** For a value that a definition gives the port `until` of a wait. `null` means no time limit. */
 export function warningsOfUntil(node: string, until: unknown): DeclarationWarning[] {
   const isReference = typeof until === 'object' && until !== null && '$ref' in until;
   if (until === undefined || until === null || isReference || msOfIsoTime(until) !== undefined)
     return [];
-  const finding = `until of ${node} is ${JSON.stringify(until).slice(0, 40)}, which is no time, so the wait fails.`;
+  const finding = `until of ${node} is ${JSON.stringify(until).slice(0, 40)}, which is not a time, so the wait fails.`;
   return [ineffective('invalid-until', finding)];
 }
 

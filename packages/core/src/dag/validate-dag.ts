@@ -220,7 +220,7 @@ function sentenceParts(
     case 'invalid-request':
       if ('responder' in problem) {
         return [
-          `"respondWith" names ${problem.responder}, which is no sink of the DAG`,
+          `"respondWith" names ${problem.responder}, which is not a sink of the DAG`,
           'name only nodes that no edge leaves, except for an error',
         ];
       }
@@ -246,7 +246,7 @@ function sentenceParts(
     case 'unknown-parameter':
       if ('field' in problem) {
         return [
-          `"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`,
+          `"${problem.field}" names ${problem.parameter}, which is not a parameter of ${problem.node}`,
           'name one that it has',
         ];
       }

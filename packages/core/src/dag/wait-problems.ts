@@ -39,7 +39,7 @@ function schemaErrorIn(text: string | undefined, subject: AnswerSubject, isTeste
 function timeoutEdgeError({ id, wait, each }: DagNode): string | undefined {
   const remedy = "For a call that fails by its timeout, say `error.type == 'timeout'`";
   if (wait === undefined)
-    return `Only a wait has the edge \`timeout\`, and ${id} is none. ${remedy}`;
+    return `Only a wait has the edge \`timeout\`, and ${id} is not a wait. ${remedy}`;
   return each === undefined
     ? undefined
     : `${id} has a wait for each item, so it has no edge \`timeout\`. ${remedy}`;

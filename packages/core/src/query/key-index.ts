@@ -52,7 +52,7 @@ export const isPrefix = (text: unknown): text is string =>
   typeof text === 'string' && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
 
 function findFieldError(field: unknown): string | undefined {
-  if (field === KEY_FIELD) return `${KEY_FIELD} is no field: ties go by key anyway`;
+  if (field === KEY_FIELD) return `${KEY_FIELD} is not a field: ties go by key anyway`;
   const isPath =
     typeof field === 'string' &&
     field.length <= FIELD_LENGTH_MAX &&

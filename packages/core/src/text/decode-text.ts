@@ -33,7 +33,7 @@ const refused = (why: string): DecodedText => ({
 /** Decodes UTF-8 or UTF-16 and strips the byte order mark. Other encodings are refused, not guessed. */
 export function decodeText(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
   const encoding = encodingOf(bytes);
-  if (encoding === 'UTF-32') return refused('it looks like UTF-32, or is no text');
+  if (encoding === 'UTF-32') return refused('it looks like UTF-32, or is not text');
   try {
     return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
   } catch {

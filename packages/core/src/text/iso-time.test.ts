@@ -21,7 +21,7 @@ test.each(['+01:00', '+0100', '+01'])('the offset %s is an hour', (offset) => {
 });
 
 test.each(['2027-02-29', '2027-13-01', '2027-04-31', '2027-01-01T25:00Z', '2027-01-01T10:00', 5])(
-  '%s is no time',
+  '%s is not a time',
   (value) => expect(msOfIsoTime(value)).toBeUndefined(),
 );
 

@@ -49,12 +49,12 @@ const QUOTED = /\[(?:"[^"]*"|'[^']*')\]/gu;
 
 /** The parts of other languages' paths. Each pattern meets a path without its quoted names. */
 const FOREIGN: readonly (readonly [RegExp, string])[] = [
-  [/\{\{|\$\{|^\{.*\}$/u, 'a path is no template'],
+  [/\{\{|\$\{|^\{.*\}$/u, 'a path is not a template'],
   [/^\$(?:[.[]|$)|^\//u, 'a path begins with the name of a member'],
   [/^[-+]\D|\s(?:asc|desc)(?:ending)?$/iu, 'a path has no direction, which is up to each query'],
   [/(?:^|\.)\*(?:\.|$)|\[\*?\]/u, 'a path leads to one value, and has no wildcard'],
   [/\[-\d+\]/u, 'a position counts from the beginning of a list'],
-  [/\?\.|\|\||\?\?|\(.*\)$|\s\+\s|,/u, 'a path is no expression'],
+  [/\?\.|\|\||\?\?|\(.*\)$|\s\+\s|,/u, 'a path is not an expression'],
   [/^\s|\s$|\s\.|\.\s/u, 'a blank at the edge of a name is part of that name'],
   [/^\.|\.\.|\.$/u, 'a dot stands between two names'],
 ];

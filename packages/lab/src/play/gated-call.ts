@@ -201,7 +201,7 @@ export class GatedCall {
     }
   }
 
-  /** An abort is no step of its own. If its request still waits here, it follows that through. */
+  /** An abort is not a step of its own. If its request still waits here, it follows that through. */
   #onAbort(id: number, send: () => void): void {
     const fetch = this.#fetches.get(id);
     if (fetch !== undefined && this.#pending.includes(fetch)) fetch.actions.push(send);

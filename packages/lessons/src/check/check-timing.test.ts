@@ -24,7 +24,7 @@ test.each([
   ['warm ben → 1.5 ms', 'warm ann → 7.4 ms', 'A read of ann misses, so its caches are not warm.'],
   ['warm ben → 1.5 ms', 'cold ben → 1.5 ms', 'No read of ben misses, so its caches are not cold.'],
   ['warm ben → 1.5 ms', 'warm bob → 1.5 ms', 'There is no run "bob".'],
-  ['warm ben → 1.5 ms', 'hot ben → 1.5 ms', '"hot ben" is no line of a block "timing".'],
+  ['warm ben → 1.5 ms', 'hot ben → 1.5 ms', '"hot ben" is not a line of a block "timing".'],
   ['trip 1 ms', 'trip 1 s', 'A trip takes more than 0'],
   ['reads 20', 'reads 0', 'A run makes 1 to 200 reads'],
 ])('%s as %s', async (from, to, problem) => {

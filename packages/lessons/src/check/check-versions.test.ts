@@ -23,7 +23,7 @@ test.each([
   [14, '- [x] Concurrent', '- [x] After all', 'Tick "concurrent".'],
   [14, 'north, east → before', 'north, harbour → before', '0 writes so far'],
   [14, 'north, east → before', 'north, north → before', 'two different writes'],
-  [14, 'north, east → before', 'north, east → older', 'is no comparison'],
+  [14, 'north, east → before', 'north, east → older', 'is not a comparison'],
   [14, 'versions route', 'versions log', 'has not written "log" yet'],
   [14, 'versions route', 'versions', 'Name one key'],
   [14, 'schedule new causal', 'schedule new lww', 'has a timestamp and no vector'],

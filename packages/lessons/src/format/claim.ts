@@ -21,7 +21,7 @@ export interface Claim {
   readonly alternatives: readonly (readonly Condition[])[];
 }
 
-/** Returns `undefined` if the text is no claim. */
+/** Returns `undefined` if the text is not a claim. */
 export function parseClaim(text: string): Claim | undefined {
   const alternatives: Condition[][] = [];
   for (const alternative of text.split(' or ')) {

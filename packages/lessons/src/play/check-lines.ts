@@ -31,7 +31,7 @@ export function runNamed(name: string, line: SourceLine, { runs }: ScriptedSched
   demand(
     run !== undefined,
     line,
-    `names ${name}, which is no run. Use one of: ${[...runs.keys()].join(', ')}.`,
+    `names ${name}, which is not a run. Use one of: ${[...runs.keys()].join(', ')}.`,
   );
   return run;
 }

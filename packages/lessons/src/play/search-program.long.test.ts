@@ -80,7 +80,7 @@ test('a search can be aborted', async () => {
 
 test.each([
   ['a@A get k; b@B get k; a after b; b continues a', 'makes b wait for itself'],
-  ['a@A get k; a after bob', 'names bob, which is no run. Use one of: a.'],
+  ['a@A get k; a after bob', 'names bob, which is not a run. Use one of: a.'],
   ['a@A get k; maybe clock A +1min', 'Leave out "maybe"'],
   ['a@A get k; maybe a@A get l', 'is a part of a longer run'],
   ['maybe crash A; a@C get k', 'Run it on A.'],

@@ -78,7 +78,7 @@ test.each([
   ['program level, cleo', 'program level, clea', 'Choose from level, order, ann, cleo'],
   ['maybe push price', 'maybe settle', 'cannot be read'],
   ['minutes: 8', 'minutes: [8]', 'must be a string'],
-  ['minutes: 8', '- minutes', 'no YAML'],
+  ['minutes: 8', '- minutes', 'not valid YAML'],
   ['This time', '![A map](map.png) This time', 'no images'],
   ['This time', 'This[^1] time', 'no footnotes'],
   ['This time', 'This <!-- time', 'comment would be shown'],

@@ -89,7 +89,7 @@ function readTable(
     const verdict = verdicts.find((each) => each === cell.toLowerCase().replace(/^no, ?/u, ''));
     if (verdict === undefined) {
       const choices = verdicts.map(cellOf).map(quoted).join(', ');
-      report(row.lineNumber, `${quoted(cell)} is no verdict. Write one of ${choices}.`);
+      report(row.lineNumber, `${quoted(cell)} is not a verdict. Write one of ${choices}.`);
     }
     return [levels[index], verdict];
   });

@@ -59,7 +59,7 @@ function needsQuotes(name: string, value: string): boolean {
   return isCut || textIn(node, name, document) === undefined;
 }
 
-/** Lessons have always allowed any text after `name:`, also where that is no YAML. */
+/** Lessons have always allowed any text after `name:`, also where that is not valid YAML. */
 function asYaml(texts: readonly string[]): readonly string[] {
   return texts.map((text, index) => {
     const [, name, value = ''] = FIELD.exec(text) ?? [];
@@ -80,7 +80,7 @@ function parseHead(texts: readonly string[]) {
   return parsed.document.errors.length > 0 && isFlat ? parseYaml(asYaml(flush)) : parsed;
 }
 
-/** Returns `undefined` if the head is no YAML. */
+/** Returns `undefined` if the head is not valid YAML. */
 function readFields(
   lines: readonly Line[],
   report: Report,
@@ -93,7 +93,7 @@ function readFields(
   const [error] = document.errors;
   if (error !== undefined) {
     const remedy = 'Write "name: value", with quotes around a value that has ": ".';
-    report(lineAt(error.pos[0]), `The head is no YAML here: ${error.message}. ${remedy}`);
+    report(lineAt(error.pos[0]), `The head is not valid YAML here: ${error.message}. ${remedy}`);
     return undefined;
   }
   const fields = new Map<string, string>();

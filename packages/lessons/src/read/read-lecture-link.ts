@@ -59,7 +59,7 @@ function readSteps(list: string, refuse: Refuse): number[] {
     const [from, to] = [Number(first), Number(last)];
     if (from >= 1 && to >= from && to <= STEP_MAX)
       return Array.from({ length: to - from + 1 }, (_, at) => from + at);
-    refuse(`${quoted(piece)} is no step. Write "step=2,3,5" or "step=1-6".`);
+    refuse(`${quoted(piece)} is not a step. Write "step=2,3,5" or "step=1-6".`);
     return [];
   });
   if (steps.some((step, at) => step <= (steps[at - 1] ?? 0)))

@@ -19,7 +19,7 @@ export function readClaim(text: string, lineNumber: number, report: Report): Cla
   if (claim !== undefined) return claim;
   report(
     lineNumber,
-    `${quoted(text)} is no claim. Write "RUN KEY=VALUE", "stored KEY=VALUE", "trips KEY=NUMBER" ` +
+    `${quoted(text)} is not a claim. Write "RUN KEY=VALUE", "stored KEY=VALUE", "trips KEY=NUMBER" ` +
       'or "RUN restarted", joined by "and" or "or".',
   );
   return { text, alternatives: [] };

@@ -98,7 +98,10 @@ function readRule({ line, caption, lineNumber }: StoryLine, report: Report): Rul
       ...place,
     };
   }
-  report(place.lineNumber, `${quoted(line)} is no rule. Begin it with never, always or sometimes.`);
+  report(
+    place.lineNumber,
+    `${quoted(line)} is not a rule. Begin it with never, always or sometimes.`,
+  );
   return { kind: 'never', claim: { text: line, alternatives: [] }, text: line, ...place };
 }
 

@@ -44,7 +44,7 @@ export function readTiming(section: Section, report: Report): TimingBlock | unde
         report(lineNumber, `A run makes 1 to ${READS_MAX} reads, as in "reads 20".`);
     } else if (kind !== undefined && rest.length === 1 && !Number.isNaN(msIn(gives)))
       rows.push({ kind, run: value, totalMs: msIn(gives), lineNumber });
-    else report(lineNumber, `${quoted(line)} is no line of a block "timing". ${REMEDY}`);
+    else report(lineNumber, `${quoted(line)} is not a line of a block "timing". ${REMEDY}`);
   }
   if (rows.length === 0 || rows.length > ROWS_MAX)
     report(

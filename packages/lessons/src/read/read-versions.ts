@@ -27,7 +27,7 @@ export function readVersions(section: Section, report: Report): VersionsBlock | 
   if (order === undefined || third !== undefined)
     report(
       pair.lineNumber,
-      `${quoted(pair.line)} is no comparison. Name two values, then ${ORDERS}.`,
+      `${quoted(pair.line)} is not a comparison. Name two values, then ${ORDERS}.`,
     );
   const comparison = order && {
     values: [left, right] as const,

@@ -110,7 +110,7 @@ function remedyFor({ program, mayChange }: Task, line: string): string {
 
 function findLineError(task: Task, line: string, before: readonly string[]): string | undefined {
   if (partOf(line) === undefined)
-    return `${quoted(line)} is no line of a program. ${remedyFor(task, line)}`;
+    return `${quoted(line)} is not a line of a program. ${remedyFor(task, line)}`;
   const level = levelNameIn(line);
   if (level !== undefined && levelNamed(level) === undefined) return unknownLevel(level);
   const named = level === undefined ? undefined : levelNamed(level);

@@ -117,7 +117,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
       this.#admit(caller, member);
     }
     // Last, because a listener may call this method again.
-    for (const { link } of ended) link?.close('The machine is no member any more');
+    for (const { link } of ended) link?.close('The machine is not a member any more');
   };
 
   readonly send = (machine: MachineId, to: Address, message: RoleMessage): boolean => {
@@ -269,7 +269,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     });
     if (this.#isCurrent(member)) return socket;
     socket.destroy();
-    throw new Error(`${id} is no member any more`);
+    throw new Error(`${id} is not a member any more`);
   }
 
   async #connect(member: Member, redials: number): Promise<void> {

@@ -132,7 +132,7 @@ export class MachineSockets {
       lookup: keptLookup,
       pskCallback: () => ({ psk, identity: IDENTITY }),
       // Called only if the other end shows a certificate instead of knowing the key.
-      checkServerIdentity: () => new Error('The other end is no machine of this cluster'),
+      checkServerIdentity: () => new Error('The other end is not a machine of this cluster'),
     });
     const endHandshake = this.#beginHandshake(socket);
     socket.once('secureConnect', () => socket.write(lineOf(greeting)));

@@ -77,7 +77,7 @@ export interface MembershipOptions extends StalledMembersOptions {
   readonly onFailure: (failure: EngineFailure) => void;
   /** The detail of the condition `machine-unreachable`, after each beat. */
   readonly onUnreachable: (detail: string | undefined) => void;
-  /** The machine is no member any more, or cannot act as one. */
+  /** The machine is not a member any more, or cannot act as one. */
   readonly onEnd: (end: MachineEnd) => void;
   /** The machine is a member still, and has to {@link Membership.leave}. */
   readonly onMustLeave: (end: MachineEnd) => void;

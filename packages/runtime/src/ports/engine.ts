@@ -86,7 +86,7 @@ export interface EngineChange {
 }
 
 export interface Engine {
-  /** For a machine that is no member yet. */
+  /** For a machine that is not a member yet. */
   readonly view: () => Promise<EngineView>;
   /** Resolves to `undefined` if the member has been ended. */
   readonly beat: (member: MemberId, report: string) => Promise<EngineView | undefined>;

@@ -83,11 +83,11 @@ export interface ResponseRecord {
   /** Absent for a safe request, and in the records of early releases. */
   readonly unsafe?: UnsafeRequest | undefined;
   /**
-   * The record is no response: it is saved before an unsafe request leaves. Unless another record has its
+   * The record is not a response: it is saved before an unsafe request leaves. Unless another record has its
    * `ordinal`, the outcome of that request is unknown.
    */
   readonly intent?: Intent | undefined;
-  /** The record is no response, and its `ordinal` is 0: the node at this path has a shield, and begins. */
+  /** The record is not a response, and its `ordinal` is 0: the node at this path has a shield, and begins. */
   readonly shield?: string | undefined;
   /** Likewise: a call that has made an unsafe request has returned this JSON text. */
   readonly returned?: { readonly node: string; readonly value: string } | undefined;

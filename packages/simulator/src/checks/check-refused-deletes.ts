@@ -1,6 +1,6 @@
 /**
  * Checks that no refused delete of a counter, set, map or maximum takes effect. The checkers cannot see that,
- * since such a delete is no write in its capsule, and its version still covers the removed merges.
+ * since such a delete is not a write in its capsule, and its version still covers the removed merges.
  */
 import { type Capsule, epochOf, type Key, partsOf } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

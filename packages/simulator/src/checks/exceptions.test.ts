@@ -296,7 +296,7 @@ test('[SIM10] of two deletes that begin one epoch, a read shows the one whose do
   expect(alarmsIn(reading(refused))).toEqual(['dirty-read']);
 });
 
-test('[SIM17] a later dot of its writer is no proof of an unanswered write that the engine never took', () => {
+test('[SIM17] a later dot of its writer is not proof of an unanswered write that the engine never took', () => {
   const lost = dotted(
     '"lost"',
     'a 2',

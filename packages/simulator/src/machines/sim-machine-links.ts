@@ -210,7 +210,7 @@ export class SimMachineLinks {
     for (const [machine, socket] of endpoint.sockets) {
       if (lists(endpoint, socket.other)) continue;
       endpoint.sockets.delete(machine);
-      endpoint.calls.onBroken(socket, `${machine} is no member any more`);
+      endpoint.calls.onBroken(socket, `${machine} is not a member any more`);
       this.#hangUp(socket);
     }
     this.#options.queue.after(this.#delayUs(), () => this.#dialAll());

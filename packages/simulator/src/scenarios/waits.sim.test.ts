@@ -142,7 +142,7 @@ test('[WAIT4] a checkpoint keeps only the values that are still needed, and at m
   expect([asked.answer.failure?.type, asked.stored]).toEqual(['value-too-large', undefined]);
 });
 
-test('[WAIT5] a wait ends at `until` if that is earlier, and refuses what is no time', async () => {
+test('[WAIT5] a wait ends at `until` if that is earlier, and refuses what is not a time', async () => {
   const waitUntil = (until: unknown) => [
     { id: 'ok', wait: { prompt: 'Go?' }, arguments: { until } },
   ];

@@ -98,7 +98,7 @@ export interface EngineClusterOptions {
   readonly onJoined: (id: MachineId) => void;
   /** Somebody has asked this machine to stop in order. */
   readonly onStop: () => void;
-  /** This machine is no member any more, and its process has to end. */
+  /** This machine is not a member any more, and its process has to end. */
   readonly onEnd: (end: MachineEnd) => void;
 }
 

@@ -44,7 +44,7 @@ const machineCall = <Request, Answer>(
 export const machineIdsOf = (cluster: Cluster): readonly MachineId[] =>
   cluster.machines.view().machines.map(({ id }) => id);
 
-/** The machine that would have a worker of this name; `undefined` if that is no member. */
+/** The machine that would have a worker of this name; `undefined` if that is not a member. */
 export function homeOf(cluster: Cluster, worker: WorkerId): MachineId | undefined {
   if (cluster.machines.isAlone) return cluster.machines.self;
   return machineIdsOf(cluster).find((id) => id === machineOfWorker(worker));

@@ -40,18 +40,18 @@ function faultOf({ keeper, hasEngine }: WatchedClock): string | undefined {
   if (offByMs > 0)
     return (
       `${source} has jumped ${spanText(offByMs)} ahead, or the machine has slept. Reads hide the values that have ` +
-      `expired by that time. They are deleted once the jump has lasted ${spanText(CLOCK_JUMP_WAIT_MS)}. If the clock is wrong, put it right before then.`
+      `expired by that time. They are deleted once the jump has lasted ${spanText(CLOCK_JUMP_WAIT_MS)}. If the clock is wrong, correct it before then.`
     );
   if (offByMs < 0)
     return (
-      `${source} is ${spanText(offByMs)} behind the timestamps of writes. If it is wrong, put it right. ` +
+      `${source} is ${spanText(offByMs)} behind the timestamps of writes. If the clock is wrong, correct it. ` +
       'If it was ahead before, nothing is lost, and the timestamps slow down until it has caught up.'
     );
   const ownMs = Date.now() - keeper.sourceMs();
   if (!hasEngine || Math.abs(ownMs) <= CLOCK_OFF_MS_MIN) return undefined;
   return (
     `This machine's clock is ${spanText(ownMs)} ${ownMs > 0 ? 'ahead of' : 'behind'} that of PostgreSQL's primary. ` +
-    "The cluster follows PostgreSQL's, and functions read the machine's. Put the wrong one right."
+    "The cluster uses PostgreSQL's clock, but functions use this machine's clock. Correct whichever clock is wrong."
   );
 }
 

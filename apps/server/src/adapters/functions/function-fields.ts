@@ -59,7 +59,7 @@ async function checkProject(project: FunctionBody['project']): Promise<Failure |
   const wrong = (await import('@stormglass/functions/packages')).findLockError(project);
   return wrong === undefined
     ? undefined
-    : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
+    : invalid(`${shown(wrong)} of \`project.lock\` is not a version of a package of the registry.`);
 }
 
 function refusalInPython({ form, files = {}, blobs = {} }: FunctionBody): Failure | undefined {

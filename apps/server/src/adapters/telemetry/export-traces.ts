@@ -63,11 +63,11 @@ function makeProvider(
   const Exporter = EXPORTERS.get(protocol);
   const sampler = samplerOf(settings);
   if (!/^https?:\/\//iu.test(url) || !URL.canParse(url))
-    return 'OTEL_EXPORTER_OTLP_ENDPOINT is no address such as http://localhost:4318';
+    return 'OTEL_EXPORTER_OTLP_ENDPOINT is not an address such as http://localhost:4318';
   if (Exporter === undefined)
     return `OTEL_EXPORTER_OTLP_PROTOCOL is ${protocol}, and not http/protobuf or http/json`;
   if (sampler === undefined)
-    return 'OTEL_TRACES_SAMPLER is no standard sampler, or OTEL_TRACES_SAMPLER_ARG no number from 0 to 1';
+    return 'OTEL_TRACES_SAMPLER is not a standard sampler, or OTEL_TRACES_SAMPLER_ARG is not a number from 0 to 1';
   const maxQueueSize = countOf(settings.queueSpansMax, QUEUE_SPANS_DEFAULT);
   const processor = new BatchSpanProcessor({
     exporter: warningOnce(new Exporter({ url }), logger),

@@ -104,14 +104,14 @@ test('a repeat of a forgotten run gets the status that its first request got', a
   expect(await post()).toMatchObject({ status: 200, text: '' });
 });
 
-test.each(['missing', 'keep'])('%s, which is no sink, is refused', async (name) => {
+test.each(['missing', 'keep'])('%s, which is not a sink, is refused', async (name) => {
   await using shop = await start({ nodes: [KEEP] });
   const dag = {
     nodes: [KEEP, node('a', 200)],
     edges: [{ from: 'keep', to: 'a' }],
     respondWith: [name],
   };
-  await expect(shop.put('/dags/hook', dag)).rejects.toThrow(`names ${name}, which is no sink`);
+  await expect(shop.put('/dags/hook', dag)).rejects.toThrow(`names ${name}, which is not a sink`);
 });
 
 test('an empty list is exported, and an older client’s save keeps what still fits', async () => {

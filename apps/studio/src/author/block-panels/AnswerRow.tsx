@@ -95,7 +95,7 @@ function PasteAnswer({
     const typed = readTyped(text);
     if (typed.kind === 'refused') return typed.reason;
     if (typed.kind === 'text' && /^\s*[[{]/u.test(text))
-      return 'It begins like JSON, but is none. Look for a missing quote, comma or bracket.';
+      return 'This looks like JSON, but it is not valid. Look for a missing quote, comma or bracket.';
     setAnswer(card, typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text);
     onKept();
     return undefined;

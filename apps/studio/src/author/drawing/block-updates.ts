@@ -10,7 +10,7 @@ import { respondersOf } from '../../base/document/responders.ts';
 import { namesText } from '../../base/text/phrases.ts';
 
 const READS =
-  'keeps every digit of a long id, reads a response in its charset, and keeps a body that is no JSON';
+  'keeps every digit of a long id, reads a response in its charset, and keeps a body that is not JSON';
 const LISTS = 'takes fields inside lists';
 const LONG_IDS = 'reads every integer beyond 2^53 as text, and not only some';
 const MOVED = 'fails if an unsafe request gets 301, where it used to follow the redirect';

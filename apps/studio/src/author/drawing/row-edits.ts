@@ -58,7 +58,7 @@ export function withAdded(
 
 /**
  * The two rows of a value that is one field and gets another. `undefined` if the new field replaces the value:
- * that is no field, the same one, or only the editor's proposal.
+ * that is not a field, the same one, or only the editor's proposal.
  */
 export function withSecondField(
   value: FormValue,

@@ -27,7 +27,7 @@ export function spreadText(text: string): string {
   return parsed.ok ? editorText(parsed.value) : text;
 }
 
-/** The same value on one line, for an input. Text that is no JSON is kept, in quotes if it has lines. */
+/** The same value on one line, for an input. Text that is not JSON is kept, in quotes if it has lines. */
 export function lineText(text: string): string {
   const typed = readTyped(text);
   if (typed.kind === 'reference') return JSON.stringify({ $ref: typed.key });

@@ -186,7 +186,7 @@ function scheduleOf({ timing, cron, timezone, everySeconds, at }: TriggerForm): 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `undefined` if the text is no JSON object. */
+/** `undefined` if the text is not a JSON object. */
 function fixedArgumentsOf(form: TriggerForm): Record<string, unknown> | undefined {
   const parsed = parseJsonText(unlessBlank(form.arguments) ?? '{}');
   return parsed.ok && isRecord(parsed.value) ? parsed.value : undefined;

@@ -5,8 +5,9 @@ import { createContext, useContext } from 'react';
 import { type Column, columnsOf } from './vector-columns.ts';
 
 /**
- * The timestamps of the values with which a lesson's story begins. Such a value is no write of the story, and
- * the lesson's text gives it no entry, so its time has a column only where compared versions differ in it.
+ * The timestamps of the values with which a lesson's story begins. Such a value is not a write of the story,
+ * and the lesson's text gives it no entry, so its time has a column only where compared versions differ in
+ * it.
  */
 export const InitialTimes = createContext<readonly (number | undefined)[]>([]);
 

@@ -68,7 +68,7 @@ test('Stop sends nothing more, and still counts the calls in progress', async ()
   expect([bodies.length, traffic()?.answered]).toEqual([5, 5]);
 });
 
-test('a caller waits as long as Retry-After says, and a call that was put off is no failure', async () => {
+test('a caller waits as long as Retry-After says, and a call that was put off is not a failure', async () => {
   const { bodies, traffic } = start(
     { callers: 1 },
     refusal('overloaded', 503, 2_000),

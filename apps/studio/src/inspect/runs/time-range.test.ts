@@ -22,7 +22,7 @@ test.each([
   expect(parseTimeRange(timeRangeText(range, now), now)).toStrictEqual(range);
 });
 
-test.each(['soon', '25:99'])('"%s" is no time', (text) => {
+test.each(['soon', '25:99'])('"%s" is not a time', (text) => {
   expect(parseTimeRange(text, now)).toBeUndefined();
 });
 

@@ -110,7 +110,7 @@ test('any t leads to a step', () => {
   ]);
 });
 
-test('a write stored long before the run is no step, and still has a writer and a chain', () => {
+test('a write stored long before the run is not a step, and still has a writer and a chain', () => {
   const late = shifted((seq) => ([72, 73, 76, 77].includes(seq) ? -60_000_000 : 0));
   const read = momentAt(late, 119)!;
   expect(late.steps).toHaveLength(34);

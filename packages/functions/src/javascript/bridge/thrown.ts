@@ -56,7 +56,7 @@ export function thrownText(thrown: unknown): string {
   return stringify({
     __proto__: null,
     name: 'Error',
-    message: `${value} was thrown, which is no Error`,
+    message: `${value} was thrown, which is not an Error`,
     stack: '',
   });
 }

@@ -53,7 +53,8 @@ export function askHost(service: ComputingService, ...values: readonly unknown[]
 export const callService: CallWebService = (name, ...values) => {
   // A symbol that crosses by itself ends the process.
   for (let index = 0; index < values.length; index += 1)
-    if (typeof values[index] === 'symbol') throw new TypeError('A symbol is no value for this.');
+    if (typeof values[index] === 'symbol')
+      throw new TypeError('A symbol is not a valid value for this.');
   return hostServices?.(name, ...values);
 };
 

@@ -43,7 +43,7 @@ class NextResponse extends Response {
     const { status = 307, headers: given } = typeof init === 'number' ? { status: init } : init;
     const headers = new Headers(given);
     if (![301, 302, 303, 307, 308].includes(status))
-      throw new RangeError(`${status} is no status of a redirect.`);
+      throw new RangeError(`${status} is not the status of a redirect.`);
     headers.set('location', new URL(url).href);
     return new NextResponse(null, { status, headers });
   }

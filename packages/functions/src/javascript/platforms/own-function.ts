@@ -10,7 +10,7 @@ export const isFunction = (value: unknown): value is OwnFunction => typeof value
 /** Calls the function with the platform's arguments, and `cloud` between them where the signature has it. */
 export type Caller = (cloud: unknown, ...values: readonly unknown[]) => unknown;
 
-/** Throws while the module loads if the export is no function, so that a deploy is refused. */
+/** Throws while the module loads if the export is not a function, so that a deploy is refused. */
 export function callerOf(own: unknown, { form, cloudPosition }: AdapterSettings): Caller {
   if (!isFunction(own))
     throw new TypeError(`The form ${form} needs a function, and the export is ${typeof own}.`);

@@ -48,7 +48,7 @@ function responsesOf({ responses }: RaceOptions): Overrides['responses'] {
   const [issue] = parsed.error.issues;
   const place = issue?.path.length === 0 ? '' : ` at ${issue?.path.join('.')}`;
   throw unreadable(
-    `${responses.file} is no list like [{"url": "https://…", "body": …}]${place}: ${issue?.message}.`,
+    `${responses.file} is not a list like [{"url": "https://…", "body": …}]${place}: ${issue?.message}.`,
   );
 }
 

@@ -37,7 +37,7 @@ export function reportPromises(
   const verdict = isConclusive
     ? unmet.map(({ promise }) => `Error: no schedule met the promise that ${promise}`)
     : unmet.length > 0
-      ? [`No schedule met ${unmet.length} of the promises, which is no error in such a sweep`]
+      ? [`No schedule met ${unmet.length} of the promises, which is not an error in such a sweep`]
       : [];
   const shown = isConclusive ? rows : rows.filter(({ isMet }) => isMet);
   const head = ['Schedules that met each promise:', '    alone machines  rule'];

@@ -20,7 +20,7 @@ import { WITNESSED_KEYS, witnessScenario } from './witness-scenario.ts';
 const SEEDS = 167;
 const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 
-/** Leaves out the set-up, and the bookkeeping that is no step. */
+/** Leaves out the set-up, and the bookkeeping that is not a step. */
 function isWitnessed(event: RuntimeEvent): boolean {
   if (event.kind === 'cache.update')
     return event.via === undefined && WITNESSED_KEYS.includes(event.key);

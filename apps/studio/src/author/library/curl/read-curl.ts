@@ -133,7 +133,7 @@ function read(command: string, note: Note): Omit<CurlRequest, 'notes' | 'usual'>
     throw new Refusal('It has a text that only the shell can compute. Put the value in its place.');
   for (const [, name] of all.matchAll(/\{"secret":"(\w+)"\}/gu))
     note(
-      `The variable ${name} is taken for a secret. If it is none, put its value or a field in its place.`,
+      `The variable ${name} is taken for a secret. If it is not a secret, put its value or a field in its place.`,
     );
   const timeoutMs = timeoutOf(options, note);
   noteHabits(options, headers, note);

@@ -99,7 +99,7 @@ const ESCAPES = new Map(
   }),
 );
 
-/** Bash makes a byte of each. Firefox and Safari mean a character of Latin-1 by one that is no UTF-8. */
+/** Bash makes a byte of each. Firefox and Safari mean a character of Latin-1 by one that is not UTF-8. */
 function textOfBytes(escapes: string, note: Note): string {
   const codes = escapes.split('\\').slice(1);
   const bytes = Uint8Array.from(codes, (code) =>
@@ -110,7 +110,7 @@ function textOfBytes(escapes: string, note: Note): string {
   } catch {
     const text = String.fromCharCode(...bytes);
     note(
-      `${escapes} is read as ${text}, as a browser means it. bash would make bytes of it that are no UTF-8.`,
+      `${escapes} is read as ${text}, as a browser means it. bash would make bytes of it that are not UTF-8.`,
     );
     return text;
   }

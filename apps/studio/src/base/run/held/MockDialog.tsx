@@ -52,7 +52,7 @@ export function MockDialog({ method, before, onKept, onClose, ...request }: Mock
         autoFocus
         isSelectedAtFirst
         rows={5}
-        hint={isJson ? 'It is answered as JSON.' : 'It is no JSON, so it is answered as text.'}
+        hint={isJson ? 'It is answered as JSON.' : 'It is not JSON, so it is answered as text.'}
         value={body}
         onChange={setBody}
       />

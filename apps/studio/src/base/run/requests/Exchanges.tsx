@@ -40,7 +40,7 @@ function Answer({ fetch }: { readonly fetch: Fetch }) {
   return (
     <div className={styles['got']} role="group" aria-label="The answer" tabIndex={0}>
       {isBase64Encoded === true ? (
-        <p>The body has bytes that are no text.</p>
+        <p>The body has bytes that are not text.</p>
       ) : (
         body !== '' && <Body body={body} type={String(headers['content-type'])} />
       )}

@@ -136,7 +136,7 @@ function remarkOn({ truncated = [], isBinary, isNotKept, bodyBytes }: RecordedRe
   const cut = truncated.map((part) => names[part]).join(' and of ');
   return [
     cut !== '' && `The history has only the beginning of ${cut}.`,
-    isBinary === true && 'The body has bytes that are no text.',
+    isBinary === true && 'The body has bytes that are not text.',
   ]
     .filter(Boolean)
     .join(' ');

@@ -72,7 +72,7 @@ export function lengthOf(parameters: AlgorithmInput): number | null {
   const { keyType, name } = algorithmOf(parameters);
   if (keyType === 'password') return null;
   if (!SECRET_TYPES.has(keyType))
-    refuse('NotSupportedError', `A key for ${name} is no secret key.`);
+    refuse('NotSupportedError', `A key for ${name} is not a secret key.`);
   if (keyType === 'hmac' && parameters['length'] === undefined)
     return /^SHA-(?:1|256)$/u.test(hashIn(parameters)) ? 512 : 1_024;
   const length = numberIn(parameters, 'length');

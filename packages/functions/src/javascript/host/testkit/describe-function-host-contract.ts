@@ -560,11 +560,11 @@ function describeErrors({ define, openStage }: Suite): void {
   });
 
   test.each([
-    ['throw "text"', { name: 'Error', message: 'text was thrown, which is no Error' }],
-    ['throw undefined', { message: 'undefined was thrown, which is no Error' }],
-    ['throw { code: 1 }', { message: '{"code":1} was thrown, which is no Error' }],
-    ['throw Object.create(null)', { message: '{} was thrown, which is no Error' }],
-    ['throw Symbol("s")', { message: 'Symbol(s) was thrown, which is no Error' }],
+    ['throw "text"', { name: 'Error', message: 'text was thrown, which is not an Error' }],
+    ['throw undefined', { message: 'undefined was thrown, which is not an Error' }],
+    ['throw { code: 1 }', { message: '{"code":1} was thrown, which is not an Error' }],
+    ['throw Object.create(null)', { message: '{} was thrown, which is not an Error' }],
+    ['throw Symbol("s")', { message: 'Symbol(s) was thrown, which is not an Error' }],
     [
       'throw new (class Odd extends RangeError { name = "Odd" })("x")',
       { name: 'Odd', message: 'x', line: 1 },
