@@ -72,6 +72,8 @@ function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | numb
       return hashOfFields(capsule.fields);
     case 'max':
       return capsule.max;
+    default:
+      return capsule satisfies never;
   }
 }
 

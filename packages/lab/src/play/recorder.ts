@@ -321,6 +321,8 @@ export class Recorder {
         return operand.elements.map((text) => this.#decode(text));
       case 'map':
         return Object.fromEntries(operand.fields.map(([name, text]) => [name, this.#decode(text)]));
+      default:
+        return operand satisfies never;
     }
   }
 
