@@ -55,3 +55,14 @@ test('New DAG leaves the console empty while the replay moves', async ({ studio,
   await studio.startEmpty();
   expect(logged).toEqual([]);
 });
+
+test('on a phone, the replay’s cache cards end above the store', async ({ studio, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await studio.open();
+  await expect(page.getByTestId('cache-w2')).toBeVisible();
+  await idle(page);
+  const [picture, card] = [await boxOf(page, 'picture'), await boxOf(page, 'cache-w2')];
+  const store = must(await page.getByRole('group', { name: 'Store' }).boundingBox(), 'the store');
+  expect(card.y + card.height).toBeLessThanOrEqual(store.y);
+  expect(store.y + store.height).toBeLessThanOrEqual(picture.y + picture.height + 1);
+});
