@@ -25,6 +25,18 @@ test('two runs of a Count merge, and its function is in no list', async ({ studi
     /^A added 1, and saw 2/u,
     /^B added 1, and saw 2/u,
   ]);
+  await test.step('beside the library and the panel, each sum in a cache stays on one line', async () => {
+    await page.setViewportSize({ width: 1_440, height: 900 });
+    await idle(page);
+    const sums = page.getByRole('group', { name: 'Caches' }).getByTestId('counter-shares');
+    const wrapped = await sums.evaluateAll((elements) =>
+      elements.map(({ firstElementChild: first, lastElementChild: total }) => {
+        const top = total?.getBoundingClientRect().top ?? Infinity;
+        return top >= (first?.getBoundingClientRect().bottom ?? 0);
+      }),
+    );
+    expect(new Set(wrapped)).toEqual(new Set([false]));
+  });
   await expectAccessible(page);
   await expectLegible(page);
   expect((await unwrap(getKey(api.client, 'votes'))).kind).toBe('counter');
