@@ -12,6 +12,7 @@ import type { DagName, InvocationId, Key, WorkerId } from '@stormglass/core';
 import type { Backend } from '../base/backend/backend.ts';
 import { findMarkedRun } from '../base/backend/search-runs.ts';
 import { mergedKeyOf, type MergedRuns, mergedRunsOf } from '../base/picture/merged-runs.ts';
+import { hasRestarted, twoRunsNoteOf } from './two-runs-text.ts';
 
 export interface TwoRuns {
   /** The run to show: the one that has lost an update, failed or started again, or else the later one. */
@@ -32,21 +33,6 @@ async function markedRun(
   const [run] = await Promise.all([getInvocation(backend, id), getTrace(backend, id)]);
   const marked = run.ok ? await findMarkedRun(backend, run.value) : run;
   return (marked.ok && marked.value) || undefined;
-}
-
-const hasRestarted = (run: InvocationStatus | undefined): boolean => (run?.attempts ?? 1) > 1;
-
-function noteOf(runs: readonly (InvocationStatus | undefined)[]): string {
-  if (runs.some((run) => run?.status === 'suspended')) return 'Two runs have started, and wait.';
-  if (runs.some((run) => run?.status === 'failed'))
-    return 'Two runs have started, and not both succeeded.';
-  if (
-    runs.some((run) => run?.marks?.['lost-update'] === undefined || run.marks.incomplete === true)
-  )
-    return 'Both runs are done. The history cannot tell whether they lost an update.';
-  return runs.some(hasRestarted)
-    ? 'No update was lost: one of the two runs started again.'
-    : 'Both runs are done, and no update was lost this time.';
 }
 
 async function loadMergedRuns(
@@ -101,5 +87,8 @@ export async function runTwo(
   if (anomaly !== undefined) return { ok: true, value: anomaly };
   const hasSucceeded = runs.every((run) => run?.status === 'succeeded');
   const merged = hasSucceeded ? await loadMergedRuns(backend, invocations) : undefined;
-  return { ok: true, value: merged ? { invocation, merged } : { invocation, note: noteOf(runs) } };
+  return {
+    ok: true,
+    value: merged ? { invocation, merged } : { invocation, note: twoRunsNoteOf(runs) },
+  };
 }

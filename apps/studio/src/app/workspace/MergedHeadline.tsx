@@ -1,19 +1,8 @@
 /** The headline after *Run two at once*, if both runs have merged into one key. */
 import type { MergedRuns } from '../../base/picture/merged-runs.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { mergeExplanationOf } from '../two-runs-text.ts';
 import styles from './RunHeadline.module.css';
-
-function explanationOf({ lattice, runs, isConcurrent }: MergedRuns): string {
-  if (runs.some(({ hasRestarted }) => hasRestarted))
-    return 'One of the runs started again, and then saw the other’s contribution.';
-  if (!isConcurrent) return 'One of the runs already saw the other’s contribution.';
-  const [a, b] = runs.map(({ saw }) => saw.preview);
-  const saw =
-    lattice === 'set'
-      ? 'Each run read the set before the other’s merge had arrived'
-      : `${a === b ? `Each run saw ${a}` : `A saw ${a} and B ${b}`}, without the other’s ${lattice === 'counter' ? 'addition' : 'number'}`;
-  return `${saw}. Neither started again.`;
-}
 
 export function MergedHeadline({ merged }: { readonly merged: MergedRuns }) {
   const { key, lattice, before, joined } = merged;
@@ -39,7 +28,7 @@ export function MergedHeadline({ merged }: { readonly merged: MergedRuns }) {
           .
         </strong>
       </span>{' '}
-      <span>{explanationOf(merged)}</span>
+      <span>{mergeExplanationOf(merged)}</span>
     </>
   );
 }

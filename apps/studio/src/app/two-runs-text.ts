@@ -1,0 +1,35 @@
+/** The sentences that say how the two runs of *Run two at once* ended. Pure. */
+import type { InvocationStatus } from '@stormglass/contract';
+import type { MergedRuns } from '../base/picture/merged-runs.ts';
+
+export const hasRestarted = (run: InvocationStatus | undefined): boolean =>
+  (run?.attempts ?? 1) > 1;
+
+export function twoRunsNoteOf(runs: readonly (InvocationStatus | undefined)[]): string {
+  if (runs.some((run) => run?.status === 'suspended')) return 'Two runs have started, and wait.';
+  if (runs.some((run) => run?.status === 'failed' || run?.status === 'cancelled'))
+    return 'Two runs have started, and not both succeeded.';
+  if (
+    runs.some((run) => run?.marks?.['lost-update'] === undefined || run.marks.incomplete === true)
+  )
+    return 'Both runs are done. The history cannot tell whether they lost an update.';
+  if (runs.every(hasRestarted))
+    return 'No update was lost. Both runs started again, and the canvas shows one of them.';
+  return runs.some(hasRestarted)
+    ? 'No update was lost: one of the two runs started again. The canvas shows that run.'
+    : 'Both runs are done, and no update was lost this time.';
+}
+
+export function mergeExplanationOf({ lattice, runs, isConcurrent }: MergedRuns): string {
+  // Only the run that committed second can have seen the other.
+  if (!isConcurrent)
+    return runs[1].hasRestarted
+      ? 'One of the runs started again, and then saw the other’s contribution.'
+      : 'One of the runs already saw the other’s contribution.';
+  const [a, b] = runs.map(({ saw }) => saw.preview);
+  const saw =
+    lattice === 'set'
+      ? 'Each run read the set before the other’s merge had arrived'
+      : `${a === b ? `Each run saw ${a}` : `A saw ${a} and B ${b}`}, without the other’s ${lattice === 'counter' ? 'addition' : 'number'}`;
+  return runs.some((run) => run.hasRestarted) ? `${saw}.` : `${saw}. Neither started again.`;
+}
