@@ -115,3 +115,15 @@ test('a call without an end lasts as long as its attempt, or until now', () => {
     '  try 2 200',
   ]);
 });
+
+test('a recorded response that a new attempt uses again is not counted as a request', () => {
+  const fetch = { node: 'get', url: 'https://shop.example/orders', status: 200 };
+  const time = timeOf([
+    [0, 'invocation.started'],
+    ...call('get', 0, 900, [900, 'fetch.finished', { ...fetch, durationUs: 800e3 }]),
+    [900, 'invocation.started', { attempt: 2 }],
+    ...call('get', 900, 910, [905, 'fetch.finished', { ...fetch, durationUs: 0, replayed: true }]),
+    [910, 'invocation.finished', { status: 'succeeded', durationUs: 910e3 }],
+  ]);
+  expect(titleOf(time)).toMatch(/mostly in 1 request to shop\.example\.$/u);
+});

@@ -95,7 +95,8 @@ function triesOf(records: readonly EventRecord[]): ReadonlyMap<string, readonly 
     }
     const last = tries.get(path)?.at(-1);
     if (last === undefined) continue;
-    if (kind === 'fetch.finished') last.requests.push(record);
+    // A new attempt gets the recorded response, and does not send the request again.
+    if (kind === 'fetch.finished' && !record.replayed) last.requests.push(record);
     if (kind === 'function.retried') last.isRetried = true;
     if (kind === 'function.finished' && open.delete(path))
       Object.assign(last, { to: at, hasFailed: record.status === 'failed' });
