@@ -14,7 +14,12 @@ import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelledNote } from '../../base/run/result/CancelledNote.tsx';
 import { FailureReport } from '../../base/run/result/FailureReport.tsx';
 import { isShortResult, ResultPanel } from '../../base/run/result/ResultPanel.tsx';
-import { outcomeTexts, requestText, sentText } from '../../base/text/effect-texts.ts';
+import {
+  leavesKeyAbsent,
+  outcomeTexts,
+  requestText,
+  sentText,
+} from '../../base/text/effect-texts.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
 import { RUN_WORDS } from '../../base/text/run-headline.ts';
 import { shortValue } from '../../base/text/short-value.ts';
@@ -128,7 +133,8 @@ function Writes({
 }) {
   const now = nowOf(useBackend());
   const { status } = page.record;
-  const { committed, dropped, omitted, unknown } = effects;
+  const { dropped, omitted, unknown } = effects;
+  const committed = effects.committed.filter((write) => !leavesKeyAbsent(write));
   const at = committed.at(-1)?.at;
   const hasFailed = status === 'failed' || status === 'cancelled';
   if (committed.length + dropped.length === 0 && unknown.writes === undefined) return null;

@@ -1,5 +1,10 @@
 /** The words for a run's writes and requests. Pure. */
-import { type InvocationEffects, isRiskyToRepeat, type RequestEffect } from '@stormglass/contract';
+import {
+  type InvocationEffects,
+  isRiskyToRepeat,
+  type RequestEffect,
+  type WriteEffect,
+} from '@stormglass/contract';
 import { countText } from './format-amount.ts';
 
 export const requestText = ({ method, url }: RequestEffect): string =>
@@ -70,8 +75,12 @@ export function repeatWarning({ requests, unknown }: InvocationEffects): string 
     : `${start} Without a constant idempotency key the service may act twice.`;
 }
 
-/** The numbers of all writes, listed or not. */
+/** Whether the key had no value before the write and has none after it, like a claim that was released. */
+export const leavesKeyAbsent = ({ before, after }: WriteEffect): boolean =>
+  before === null && after === null;
+
+/** The numbers of writes, listed or not. A committed one counts unless it leaves an absent key absent. */
 export const writeCountsOf = ({ committed, dropped, omitted }: InvocationEffects) => ({
-  committed: committed.length + omitted.committed,
+  committed: committed.filter((write) => !leavesKeyAbsent(write)).length + omitted.committed,
   dropped: dropped.length + omitted.dropped,
 });

@@ -17,7 +17,7 @@ test.each([
 const FAILED = { id: 'g', status: 'failed', dag: 'd', node: 'pay', cause: 'No', runs: 1 };
 const POST = { node: 'pay', method: 'POST', isSafe: false, count: 3, mayRepeat: true };
 const effectsWith = (requests: object[], unknown = {}) => ({
-  ...{ runs: [{}], committed: [], requests, unknown },
+  ...{ runs: [{}], committed: [], dropped: [], requests, unknown },
   omitted: { committed: 0, requests: 0 },
 });
 
@@ -164,4 +164,21 @@ test('a row shows the question or else the input, and never calls unknown effect
     'nothing',
     'nothing',
   ]);
+});
+
+test('a key that a run has created and deleted again does not count as a write', () => {
+  const textOf = (...committed: object[]) => committedText({ ...effectsWith([]), committed });
+  const released = { before: null, after: null };
+  expect(textOf(released)).toBe('nothing');
+  // A deletion, a new key, and a deletion of a value that the history does not know.
+  expect(
+    textOf(released, { before: '1', after: null }, { before: null, after: '1' }, { after: null }),
+  ).toBe('3 writes');
+});
+
+test('further requests cannot be read as further idempotency keys', () => {
+  const post = { ...POST, count: 1, idempotencyKey: 'constant' };
+  expect(sentText(effectsWith([post, post, post]))).toBe(
+    'POST, once, with one idempotency key, and 2 other requests',
+  );
 });

@@ -9,6 +9,7 @@ import {
   type WaitAnswer,
 } from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
+import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { knownFieldsOf } from '../../base/text/run-label.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
@@ -100,13 +101,14 @@ export function sentText(
   if (first === undefined) return unknown.requests === undefined ? 'nothing' : 'unknown';
   const others = requests.length - 1 + omitted.requests;
   const more = unknown.requests === undefined ? '' : ', and perhaps more';
-  return requestText(first) + (others > 0 ? `, and ${countText(others, 'other')}` : more);
+  return requestText(first) + (others > 0 ? `, and ${countText(others, 'other request')}` : more);
 }
 
-export function committedText({ committed, omitted, unknown }: InvocationEffects): string {
-  const writes = countText(committed.length + omitted.committed, 'write');
-  if (unknown.writes !== undefined) return committed.length > 0 ? `at least ${writes}` : 'unknown';
-  return committed.length > 0 ? writes : 'nothing';
+export function committedText(effects: InvocationEffects): string {
+  const { committed } = writeCountsOf(effects);
+  const writes = countText(committed, 'write');
+  if (effects.unknown.writes !== undefined) return committed > 0 ? `at least ${writes}` : 'unknown';
+  return committed > 0 ? writes : 'nothing';
 }
 
 export const retriesText = ({ runs }: InvocationEffects): string =>
