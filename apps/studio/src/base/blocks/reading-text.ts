@@ -10,10 +10,10 @@ const READINGS = {
   largest: 'as its largest',
 } as const;
 
-/** Such as `as a count` or `as its sum of total`. */
+/** Such as `as a count` or `as the sum of total`. */
 export function readingText(chip: Chip): string | undefined {
   if (!isFieldChip(chip) || chip.as === undefined) return undefined;
-  return READINGS[chip.as] + (chip.of === undefined ? '' : ` of ${chip.of.join('.')}`);
+  return chip.of === undefined ? READINGS[chip.as] : `as the ${chip.as} of ${chip.of.join('.')}`;
 }
 
 /** The words before the chip in a sentence, such as `the sum of total in `. */
