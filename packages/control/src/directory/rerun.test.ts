@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { pastRunOf } from './rerun.ts';
 
-test('an end that a new controller tells again does not hide the keyed requests', () => {
+test('a last event that a new controller emits again does not hide the keyed requests', () => {
   const run = { id: 'r', status: 'failed', attempts: 1, program: { kind: 'dag' }, output: [] };
   const end = { kind: 'invocation.finished', status: 'failed' };
   const shown = { call: 'pay', method: 'POST', url: '', idempotencyKey: '', host: '', digest: '' };

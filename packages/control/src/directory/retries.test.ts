@@ -10,7 +10,7 @@ const host = hostOf((_call, listener) =>
   listener.finished({ status: 'failed', failure: { type: 'function-failed', detail: 'Planned.' } }),
 );
 
-test('the link of a cancelled failure goes when the history has forgotten its run, and no sooner', async () => {
+test('the cancellation of a failed run is removed when the history has forgotten the run, and no sooner', async () => {
   const clock = new ManualClock(Date.UTC(2030, 0));
   const { catalog, invocations, runs } = await startMemoryServer({ ...testOptions(), host, clock });
   await putFunction(catalog, 'f');

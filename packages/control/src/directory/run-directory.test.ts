@@ -5,7 +5,7 @@ import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
 import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
 import { SuspendedSearch } from './unfinished-runs.ts';
 
-test('a list has a run that wakes while the list is read', async () => {
+test('a list of runs includes a run that is resumed while the list is being read', async () => {
   const clock = new ManualClock();
   const neverEnds = hostOf(() => undefined);
   const server = await startMemoryServer({ ...testOptions(), clock, host: neverEnds });

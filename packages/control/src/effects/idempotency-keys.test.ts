@@ -36,7 +36,7 @@ test('the digest of an item’s claim is a constant idempotency key, also in a f
   expect(verdictOf('succeeded', CLAIM)).toBe('constant');
 });
 
-test('a digest proves nothing if its source is unknown or no claim, or a time follows it', () => {
+test('a digest is not a constant key if its source is unknown or not a claim, or if a time follows it', () => {
   expect(verdictOf('succeeded', 'seen:items-wbj4n1:o5')).toBe('unproven');
   expect(verdictOf('failed', CLAIM, KEY, 'drawKey')).toBe('unproven');
   expect(verdictOf('failed', CLAIM, KEY.replace('rows', 'v21'))).toBe('unproven');

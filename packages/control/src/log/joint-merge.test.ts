@@ -55,7 +55,7 @@ function merging(isWatched = false) {
   return { merge, logged, groups, offer, offerClosed, term, endTimers };
 }
 
-test('a feed stops at a mark until its sender has passed it, and holds up no other', async () => {
+test('a feed stops at a mark until the mark’s sender has passed it, and does not delay other feeds', async () => {
   const { logged, offer } = merging();
   const waiting = offer('m1', 1, event(1), received('m2', 5), event(4));
   await offer('m2', 1, sent(4));
@@ -80,7 +80,7 @@ test.each([false, true])(
   },
 );
 
-test('a batch that comes again after a broken link is logged once', async () => {
+test('a batch that is sent again after a broken link is logged once', async () => {
   const { merge, logged, offer } = merging();
   void offer('m1', 1, event(1));
   merge.open('m1', [event(9)]);
@@ -91,7 +91,7 @@ test('a batch that comes again after a broken link is logged once', async () => 
   expect(logged).toEqual([1, 2]);
 });
 
-test('a silent machine is given up, but not one that only waits for it', async () => {
+test('the merge stops waiting for a silent machine, but not for a machine that only waits for the silent one', async () => {
   const { logged, offer, endTimers } = merging();
   const offers = Promise.all([
     offer('m1', 1, received('m2', 1), event(2)),
@@ -102,7 +102,7 @@ test('a silent machine is given up, but not one that only waits for it', async (
   expect(logged).toEqual([1, 2]);
 });
 
-test('the marks of an ended machine are not waited for, and do not count for the next with its id', async () => {
+test('the merge does not wait for the marks of an ended machine, nor apply them to the next machine with its id', async () => {
   const { merge, logged, offer } = merging();
   await offer('m2', 1, sent(50));
   const waiting = offer('m1', 1, received('m2', 51), event(1), received('m2', 1, 2), event(3));
@@ -113,7 +113,7 @@ test('the marks of an ended machine are not waited for, and do not count for the
   expect(logged).toEqual([1, 2, 3]);
 });
 
-test('a merge that closes leaves no batch in part', async () => {
+test('closing the merge leaves no batch partly logged', async () => {
   const { term, logged, offer } = merging();
   const offers = [offer('m1', 1, event(1), received('m2', 1), event(2)), offer('m1', 2, event(3))];
   await expect.poll(() => logged).toEqual([1]);

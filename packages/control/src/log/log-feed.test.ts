@@ -46,7 +46,7 @@ function feeding() {
   return { feed, add, reports, endTimers };
 }
 
-test('without a controller a feed thins traces, then leaves out whole runs, and stays bounded', async () => {
+test('without a controller, a feed first omits events and then whole runs, and stays bounded', async () => {
   const { feed, add, reports } = feeding();
   add(started('early'));
   for (let count = 0; count < 1_000; count += 1) {

@@ -5,7 +5,7 @@ import { putFunction, testOptions } from '../testkit/test-server.ts';
 import { MemoryHistory } from './memory-history.ts';
 import { startMemoryServer } from './memory-server.ts';
 
-test('a history that has recalled its runs still tells which it had forgotten', async () => {
+test('a history that has reloaded its runs still knows which runs it had forgotten', async () => {
   using open = vi.spyOn(MemoryHistory.prototype, 'open');
   const clock = new ManualClock();
   const { catalog, invocations } = await startMemoryServer({ ...testOptions(), clock });

@@ -38,7 +38,7 @@ function startTwo() {
   return { m1: callsOf('m1'), m2: callsOf('m2'), handlers, sent, ...rest };
 }
 
-test('a request is encoded for another machine, and reaches the own handler as it is, but later', async () => {
+test('a request is encoded for another machine, but reaches a local handler unchanged and asynchronously', async () => {
   const { m1, m2, sent } = startTwo();
   const taken: unknown[] = [];
   m1.serve(TOTAL, (request, from) => taken.push([from, request === SIZES, request]));
@@ -52,7 +52,7 @@ test('a request is encoded for another machine, and reaches the own handler as i
   expect(sent).toEqual([expect.any(Uint8Array)]);
 });
 
-test('a body of another shape reaches neither handler nor caller', async () => {
+test('a body that does not match its schema reaches neither the handler nor the caller', async () => {
   const { m1, m2, handlers } = startTwo();
   m1.serve(TOTAL, () => 1);
   await expect(handlers.get('m1 total')?.('text', 'm2')).rejects.toThrow(z.ZodError);
@@ -76,7 +76,7 @@ test.each(['m1', 'm2'] as const)(
   },
 );
 
-test('the failure of the own handler is logged, and its caller gets no answer', async () => {
+test('a failure of the local handler is logged, and its caller gets no reply', async () => {
   const { m1, warnings } = startTwo();
   m1.serve(TOTAL, () => Promise.reject(new Error('no')));
   expect(await m1.call('m1', TOTAL, SIZES)).toBeUndefined();

@@ -72,7 +72,7 @@ test('a large request is cut between characters, and no part of a secret stays',
   });
 });
 
-test('bytes are kept as text, so that masking sees into them', () => {
+test('a binary body is recorded as text, so that secrets in it can be masked', () => {
   const ofBytes = (bytes: Buffer) =>
     recordOf({ body: bytes.toString('base64'), isBase64Encoded: true });
   const text = ofBytes(Buffer.from('€'.repeat(20_000)));

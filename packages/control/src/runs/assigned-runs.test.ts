@@ -33,7 +33,7 @@ test('a success whose answer is lost shows no attempt', async () => {
 test.each([
   ['whose try here has met a fault', 1],
   ['that has never come here', 0],
-])('a run %s is not started if it may only be joined', async (_name, attempts) => {
+])('a run %s is not started by a request that may only join it', async (_name, attempts) => {
   const served = new Map();
   const calls = { serve: (topic, serve) => served.set(topic, serve) };
   const failure = { type: 'unavailable', detail: 'Planned.' };

@@ -7,7 +7,7 @@ const entry = (host: string, cases: string[], more = {}) => ({
 });
 const SETTLED = { isDismissed: true, isTold: true };
 
-test('a known case changes nothing, and a new one reopens its entry alone', () => {
+test('adding a known case changes nothing, and adding a new case reopens only its own entry', () => {
   const before = [entry('bank', ['a'], SETTLED), entry('mail', ['b'], SETTLED)];
   expect(withConcerns(before, [entry('bank', ['a'])])[0]).toBe(before[0]);
   expect(withConcerns(before, [entry('bank', ['c'], { node: 'other' })])).toEqual([
@@ -16,19 +16,19 @@ test('a known case changes nothing, and a new one reopens its entry alone', () =
   ]);
 });
 
-test('an entry that is still open is not told again for a new case', () => {
+test('a new case does not notify anybody again if its entry is still open', () => {
   const [after] = withConcerns([entry('bank', ['a'], { isTold: true })], [entry('bank', ['b'])]);
   expect(after).toMatchObject({ cases: ['a', 'b'], isTold: true });
 });
 
-test('an entry goes with its last case, and no longer names a withdrawn one', () => {
+test('an entry is removed with its last case, and no longer names a withdrawn case', () => {
   const before = [entry('bank', ['a', 'b'], SETTLED), entry('mail', ['c'])];
   expect(withConcerns(before, [entry('bank', ['b'])], ['a', 'c'])).toEqual([
     entry('bank', ['b'], SETTLED),
   ]);
 });
 
-test('an entry of 1.2.0, which has neither host nor cases, stays the one for its host', () => {
+test('an entry from 1.2.0, which has neither host nor cases, remains the entry for its host', () => {
   const old = { type: 'repeated-request', node: 'pay', cause: 'bank', message: 'bank' };
   expect(withConcerns([old], [], ['a'])).toEqual([old]);
   expect(withConcerns([old], [entry('bank', ['a'])])).toEqual([entry('bank', ['a'])]);

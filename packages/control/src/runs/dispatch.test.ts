@@ -32,7 +32,7 @@ function makeQueue(capacity = 0) {
   return { queue, add, end, withdrawAll, running: () => [...running.keys()] };
 }
 
-test('a backlog holds up no other function, and no run of its own behind a wait', async () => {
+test('a backlog delays neither another function nor a resumed run of the same function', async () => {
   const { add, end, running } = makeQueue(8);
   add('job', 100);
   expect(running()).toEqual(['job0', 'job1', 'job2', 'job3']);
@@ -46,7 +46,7 @@ test('a backlog holds up no other function, and no run of its own behind a wait'
   expect(running()).toEqual(['job3', 'hook101', 'job4', 'hook102']);
 });
 
-test('a queue that one job has filled still takes others, up to twice its size', () => {
+test('a queue that one job has filled still accepts other jobs, up to twice its size', () => {
   const { queue, add } = makeQueue();
   add('job', 10_000);
   expect([queue.admits('job'), queue.admits('hook'), queue.hasRoom('job~')]).toEqual([
@@ -68,7 +68,7 @@ test('the outcomes that a segment is given count towards the size of the queue',
   expect(queue.isFull).toBe(false);
 });
 
-test('due runs of a crowded line hold back no later one, and are not read at each look', async () => {
+test('due runs whose queue is crowded do not delay later runs, and are not read at every check', async () => {
   const due = (index, line) => ({
     key: `${1e6 + index}`,
     id: `${line}${index}`,

@@ -100,7 +100,7 @@ test('a suspended run that is cancelled just before a crash is retried from its 
   expect((await next.runs.findPast(invocation)).given.get('first')).toMatchObject({ value: '1' });
 });
 
-test("a failure that its scheduler has told just before a crash keeps its node and its family's keys", async () => {
+test('a failure that the scheduler reported just before a crash keeps its node and its family’s keys', async () => {
   const failure = { type: 'function-failed', detail: 'Planned.' };
   const host = hostOf((_call, listener) => listener.finished({ status: 'failed', failure }));
   const server = await start({ host });

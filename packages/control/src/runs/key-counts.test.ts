@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { makeTestPorts } from '../testkit/test-ports.ts';
 import { KeyCounts } from './key-counts.ts';
 
-test('a count is exact, however its reading and the writes interleave', async () => {
+test('a count is exact, however its scan interleaves with writes', async () => {
   const { ports } = makeTestPorts();
   const keys = fc.array(fc.record({ isStored: fc.boolean(), writes: fc.nat(3) }), { maxLength: 6 });
   await fc.assert(

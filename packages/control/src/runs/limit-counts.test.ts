@@ -42,20 +42,20 @@ function makeCounts(limits, before?) {
   };
 }
 
-test('a key that waits holds up no other, also at a limit that they share', () => {
+test('a waiting run with one key does not delay runs with other keys, even at a shared limit', () => {
   const { wait, leave } = makeCounts([{ key: 'k', concurrent: 1 }, { concurrent: 2 }]);
   expect(wait('a1 a2 a3 b4 c5')).toBe('a1 b4');
   expect([leave('b4'), leave('a1'), leave('c5'), leave('a2')]).toEqual(['c5', 'a2', '', 'a3']);
 });
 
-test('a run that one limit holds is passed by no later run of its other key', () => {
+test('a run that one limit holds is not overtaken by a later run that shares its key at another limit', () => {
   const byKey = { key: 'k', concurrent: 1 };
   const { wait, leave } = makeCounts([byKey, byKey]);
   expect(wait('ax1 bx2 by3 cz4')).toBe('ax1 cz4');
   expect([leave('ax1'), leave('bx2')]).toEqual(['bx2', 'by3']);
 });
 
-test('a resumed run goes before those who wait for the place that it has kept', () => {
+test('a resumed run goes before the runs that wait for the slot that it has kept', () => {
   const limits = [
     { key: 'k', concurrent: 1 },
     { concurrent: 1, whileSuspended: true },
@@ -66,7 +66,7 @@ test('a resumed run goes before those who wait for the place that it has kept', 
   expect(leave('a5')).toBe('a1');
 });
 
-test('a rate holds in any period, counts a run once, and has a timer only while somebody waits', () => {
+test('a rate is respected in every period, counts a run once, and has a timer only while a run waits', () => {
   const { wait, leave, at, timers } = makeCounts([{ runs: 2, perMs: 1_000 }]);
   expect([wait('a1'), at(900), wait('a2'), timers.size]).toEqual(['a1', '', 'a2', 0]);
   expect([wait('a3 a4 a5'), leave('a1', 'suspended'), wait('a1', true)]).toEqual(['', '', 'a1']);
@@ -76,7 +76,7 @@ test('a rate holds in any period, counts a run once, and has a timer only while 
 
 const EACH_SECOND = { runs: 1, perMs: 1_000 };
 
-test('at most so many run concurrently, and of the others the oldest that fits goes next', () => {
+test('no more runs are concurrent than the limit allows, and the oldest waiting run that fits goes next', () => {
   const limits = [{ key: 'k', concurrent: 2 }, { concurrent: 3 }];
   const step = fc.oneof(fc.constantFrom('a', 'b', 'c'), fc.nat(9));
   const property = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
@@ -120,14 +120,14 @@ test('resumed runs take turns at a limit, before those that have not begun', () 
   expect([leave('a9'), leave('a5'), leave('a7', 'suspended')]).toEqual(['a5', 'a7', 'a1']);
 });
 
-test('a rate counts neither a refused start, nor a run that began earlier, nor the end of one that waited', () => {
+test('a rate ignores a refused start, a run that began earlier, and the end of a run that only waited', () => {
   const { wait, leave, counts, claimOf } = makeCounts([EACH_SECOND]);
   counts.occupy(claimOf('a0'));
   expect([wait('a1 a2 a3 a4'), leave('a1', 'refused')]).toEqual(['a1', 'a2']);
   expect([leave('a3', 'refused'), leave('a2')]).toEqual(['', '']);
 });
 
-test('a clock that is set back lengthens no wait for a rate', () => {
+test('setting the clock back does not lengthen the wait for a rate', () => {
   const { wait, at } = makeCounts([{ runs: 2, perMs: 1_000 }]);
   expect([wait('a0'), at(9_000), wait('a1 a2'), at(2_000), wait('a3')]).toEqual([
     'a0',
@@ -139,7 +139,7 @@ test('a clock that is set back lengthens no wait for a rate', () => {
   expect([at(2_999), at(3_000)]).toEqual(['', 'a3']);
 });
 
-test('new limits continue with the starts of the rate that has the same key, and at best the same period', () => {
+test('new limits inherit the starts of the rate with the same key, preferably the one with the same period', () => {
   const old = makeCounts([
     { key: 'k', concurrent: 9 },
     { key: 'k', runs: 9, perMs: 10 },
@@ -152,7 +152,7 @@ test('new limits continue with the starts of the rate that has the same key, and
   expect(placedUnder({ key: 'other', runs: 1, perMs: 1_000 })).toBe('a3 b4');
 });
 
-test('nobody gets a place, and no timer is left, once the limits are replaced', () => {
+test('replaced limits grant no more slots, and leave no timer', () => {
   const { wait, leave, counts, timers } = makeCounts([
     { concurrent: 1 },
     { key: 'k', ...EACH_SECOND },
@@ -162,7 +162,7 @@ test('nobody gets a place, and no timer is left, once the limits are replaced', 
   expect([leave('_a1'), timers.size]).toEqual(['', 0]);
 });
 
-test('a caller learns which limit is in its way, behind how many, and for how long', () => {
+test('a caller learns which limit blocks it, how many runs are ahead, and for how long', () => {
   const { wait, at, counts, claimOf } = makeCounts([
     { key: 'k', runs: 2, perMs: 1_000 },
     { concurrent: 9 },
@@ -180,7 +180,7 @@ test('a caller learns which limit is in its way, behind how many, and for how lo
   ]);
 });
 
-test('a run that waits at one limit is in the way of later ones at its other limit', () => {
+test('a run that waits at one limit blocks later runs at its other limit', () => {
   const byKey = { key: 'k', concurrent: 1 };
   const { wait, counts, claimOf } = makeCounts([byKey, byKey]);
   expect(wait('ax1 bx2')).toBe('ax1');
@@ -188,7 +188,7 @@ test('a run that waits at one limit is in the way of later ones at its other lim
   expect(['bx2', 'by3', 'bx3'].map(indexesOf)).toEqual([[1], [0], [1, 0]]);
 });
 
-test('thousands of keys are forgotten only when their rates and places are free', () => {
+test('thousands of keys are forgotten only when their rates and slots are free', () => {
   const { wait, leave, at, counts, settled } = makeCounts([
     { key: 'k', ...EACH_SECOND },
     { key: 'k', concurrent: 1, whileSuspended: true },
@@ -214,7 +214,7 @@ test('thousands of keys are forgotten only when their rates and places are free'
   expect([wait('aa3'), at(6_000), leave('aa1')]).toEqual(['', 'bb4', 'aa3']);
 });
 
-test('after a restart nobody gets a place until the suspended and resumed runs are counted', () => {
+test('after a restart no run gets a slot until the suspended and resumed runs are counted', () => {
   const { claimOf } = makeCounts([{}]);
   const limits = [{ concurrent: 2, whileSuspended: true }];
   const counts = new LimitCounts({ scope: {}, nowMs: () => 0 }, limits);
@@ -227,7 +227,7 @@ test('after a restart nobody gets a place until the suspended and resumed runs a
   expect(running()).toEqual(['a2']);
 });
 
-test('a suspended run counts only at the limit with whileSuspended, and a resumed one there while it waits', () => {
+test('a suspended run counts only at a limit with whileSuspended, where it also counts while it waits to resume', () => {
   const { wait, leave } = makeCounts([
     { key: 'k', concurrent: 1 },
     { concurrent: 2, whileSuspended: true },

@@ -37,7 +37,7 @@ test.each([
   expect(limitKeysOf([{ key: `take.${key}` }], 'dag', args)).toEqual([value]);
 });
 
-test('a long value makes a short key, which still tells it from others', () => {
+test('a long value gives a short key that still differs from the keys of other values', () => {
   const keyOf = (text: string) => {
     const args = new Map([['f', new Map([['id', { value: JSON.stringify(text) }]])]]);
     return limitKeysOf([{ key: 'id' }], 'function', args)[0];

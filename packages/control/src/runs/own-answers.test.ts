@@ -112,7 +112,7 @@ test("[WAIT8] under a caller's key, only the first and the last segment have rec
   expect(recorded()).toBe(2);
 });
 
-test('[WAIT8] a read-only try does not replace an earlier one whose commit was not answered', async () => {
+test('[WAIT8] a read-only try does not replace an earlier try whose commit was not acknowledged', async () => {
   const server = await start((call) => (call === 1 ? [PUT] : []));
   const { gateway } = server.cluster;
   const invoke = gateway.invokeUnlocked.bind(gateway);

@@ -106,7 +106,7 @@ test.each(ROWS)('each state takes %j', (event, expected) => {
     expect([name, outline(run, event)]).toEqual([name, expected[name] ?? '-']);
 });
 
-test('each way into the queue leads past the limits', () => {
+test('every path into the queue goes through the limits', () => {
   const full = { ...now, isHeld: () => true };
   for (const [name, event, expected] of [
     ['queued', { type: 'accepted', entries: [] }, 'held (record)'],
@@ -120,7 +120,7 @@ test('each way into the queue leads past the limits', () => {
     expect([name, outline(STATES[name], event, full)]).toEqual([name, expected]);
 });
 
-test('a hold stops each way into the queue, and each timeout', () => {
+test('a hold blocks every path into the queue, and every timeout', () => {
   const holding = { ...now, nowMs: NOW + 9, isOnHold: () => true };
   const onHold = waiting({ status: 'on-hold', segment: SEGMENT });
   for (const [run, event, expected] of [
@@ -165,8 +165,8 @@ test('a new run is saved in the state in which it begins, with its pin and its s
   expect(after(later, { type: 'accepted', entries: [] }).run.saved.waiting.dueMs).toBe(NOW + 7);
 });
 
-describe('a cancellation that crosses', () => {
-  test('a result is too late', () => {
+describe('when a cancellation races with another event', () => {
+  test('the cancellation is too late if the run has a result', () => {
     expect(after(STATES.running, CANCELLED, answered(RESULT)).write.answer.failure).toBeUndefined();
   });
 
@@ -182,7 +182,7 @@ describe('a cancellation that crosses', () => {
     },
   );
 
-  test('a fault counts only if storage has no commit', () => {
+  test('a fault counts only if storage has no commit of the run', () => {
     const asked = after(STATES.running, CANCELLED, answered({ ...RESULT, failure: FAULT }));
     const failureAfter = (answer) =>
       after(asked.run, { type: 'recalled', answer }).write.answer.failure;
@@ -190,23 +190,23 @@ describe('a cancellation that crosses', () => {
     expect(failureAfter(RESULT)).toBeUndefined();
   });
 
-  test('a change of controller goes to the machine that still has the run', () => {
+  test('after a change of controller, the cancellation goes to the machine that still has the run', () => {
     const segment = { ...SEGMENT, machine, isCancelled: true };
     const found = waiting({ status: 'recalling', segment });
     expect(outline(found, { type: 'recalled', answer: undefined })).toBe('queued cancel');
   });
 
-  test('a recovery in which storage could not be asked asks again', () => {
+  test('a recovery that could not reach storage asks again', () => {
     const unsure = after(STATES.recalling, { type: 'recalled', answer: undefined, isUnsure: true });
     expect(outline(unsure.run, CANCELLED)).toBe('recalling (record) recall');
   });
 
-  test('a resume refuses it', () => {
+  test('the cancellation refuses a resume', () => {
     expect(after(STATES.running, CANCELLED, resumed()).refusal.type).toBe('already-resumed');
   });
 });
 
-test('a value that comes early ends its wait at any later checkpoint, and only once', () => {
+test('a resume value that arrives early ends its wait at any later checkpoint, and only once', () => {
   const early = after(STATES.running, resumed('third'), answered(CHECKPOINT), resumed('next'));
   expect(after(early.run, resumed('third')).refusal.type).toBe('already-resumed');
   const third = { ...CHECKPOINT, sessionToken: 'newer', checkpoint: new Map([open('third')]) };
@@ -216,7 +216,7 @@ test('a value that comes early ends its wait at any later checkpoint, and only o
   expect(run.saved.request.given.get('third')).toMatchObject({ value: '1' });
 });
 
-test('a wait times out at its time and not before, and is on record with that time', () => {
+test('a wait times out at its due time and not before, and is recorded with that time', () => {
   const at = (nowMs) => step(STATES.suspended, { type: 'due' }, { ...now, nowMs });
   expect(at(NOW).run.state.status).toBe('suspended');
   expect(at(NOW + 9)).toMatchObject({
@@ -225,7 +225,7 @@ test('a wait times out at its time and not before, and is on record with that ti
   });
 });
 
-test('a run whose line is crowded stays suspended, and is due immediately', () => {
+test('a run whose queue is crowded stays suspended, and is due immediately', () => {
   const crowded = { ...now, hasRoom: () => false };
   const { run } = step(waiting({ status: 'suspended' }), resumed(), crowded);
   expect(run).toMatchObject({ state: { status: 'suspended' }, saved: { waiting: { dueMs: NOW } } });
@@ -233,14 +233,14 @@ test('a run whose line is crowded stays suspended, and is due immediately', () =
   expect(outline(run, { type: 'due' })).toBe('queued (record) begin');
 });
 
-test('a start that is due does not wait for the line of new runs, and is due only once', () => {
+test('a delayed start that is due does not wait behind the queue of new runs, and is due only once', () => {
   const later = makeRun({ status: 'suspended' }, { waiting: { startAtMs: NOW } });
   const { run } = step(later, { type: 'due' }, { ...now, hasRoom: (line) => line !== 'f' });
   const checkpoint = answered({ ...CHECKPOINT, invocation: 'r' });
   expect(outline(after(run, { type: 'dispatched', machine }).run, checkpoint)).toBe(SUSPENDS);
 });
 
-test('a refused write loses no answer, and acknowledges no request', () => {
+test('a refused write neither loses a result nor acknowledges a request', () => {
   const ifRefused = (state, event) => step(STATES[state], event, now).ifRefused;
   expect(ifRefused('running', answered(RESULT))).toMatchObject({ effects: [{ type: 'end' }] });
   expect(ifRefused('running', answered(CHECKPOINT))).toMatchObject({
@@ -252,7 +252,7 @@ test('a refused write loses no answer, and acknowledges no request', () => {
     for (const event of [resumed(), CANCELLED]) expect(ifRefused(state, event)).toBeUndefined();
 });
 
-test('a run that another has preceded with its idempotency key has that one’s answer, but not its wait', () => {
+test('a run whose idempotency key another run has already used gets that run’s result, but not its wait', () => {
   const first = makeRun({ status: 'running', segment: SEGMENT });
   expect(after(first, answered({ ...RESULT, invocation: 'other' })).effects).toMatchObject([
     { answer: { invocation: 'r' }, first: { invocation: 'other' } },
@@ -318,7 +318,7 @@ test('[SHIELD1] a shielded segment that is cancelled continues after a fault, an
   expect(outline(run, answered(CHECKPOINT), shielded)).toBe('ended (answer) end');
 });
 
-describe('the controller tells the end of a run that it has taken over', () => {
+describe('the controller reports the end of a run that it has taken over', () => {
   const takenOver = makeRun({ status: 'recalling', segment: { ...SEGMENT, isTakenOver: true } });
 
   test('when it cancels the run in the queue, since the run may have sent requests', () => {
@@ -327,7 +327,7 @@ describe('the controller tells the end of a run that it has taken over', () => {
     expect(after(makeRun(QUEUED), CANCELLED).effects).toMatchObject([{ isUnreported: false }]);
   });
 
-  test('whose recalled failure the store has refused at first', () => {
+  test('when the store at first refuses the run’s recalled failure', () => {
     const failure = { type: 'function-failed', detail: 'No.' };
     const recalled = { type: 'recalled', answer: { ...RESULT, invocation: 'r', failure } };
     const { ifRefused } = step(takenOver, recalled, { ...now, noticeOf: () => ({ entry: {} }) });

@@ -21,7 +21,7 @@ function startLoop() {
   };
 }
 
-test('after a second of long turns, only the target that fills them is refused, and only while it does', () => {
+test('after a second of long event loop turns, only the target that causes them is refused, and only while it does', () => {
   const turn = startLoop();
   const turns = Array.from({ length: 5 }, () => turn({ busy: 495, other: 5 }));
   expect(turns.map(([busy]) => Math.round(busy / 10) * 10)).toEqual([500, 500, 260, 260, 260]);
@@ -30,7 +30,7 @@ test('after a second of long turns, only the target that fills them is refused, 
   expect(turn({ busy: 495 })).toEqual([495]);
 });
 
-test('a burst and a pause refuse nothing', () => {
+test('a burst of calls or a process pause causes no refusal', () => {
   const turn = startLoop();
   expect([turn({ f: 900 }), turn({}, 200), turn({ f: 900 })]).toEqual([[900], [], [900]]);
   turn({}, 200);

@@ -11,7 +11,7 @@ test.each(['', 'plain', 'größer 🌩', 'half of a pair \uD83C'])(
   },
 );
 
-test('digests are the same only with all their bytes', () => {
+test('two digests are equal only if all their bytes are', () => {
   const digest = sha256Of('a');
   const others = [sha256Of('a'), digest.with(31, 0), digest.subarray(0, 31)];
   expect(others.map((other) => areSameDigests(other, digest))).toEqual([true, false, false]);

@@ -14,7 +14,7 @@ function scopeOf(onPause = (wake: () => void) => queueMicrotask(wake)) {
   return { term, pauses, scope: { timers, signal: term.signal } };
 }
 
-test('an attempt is repeated after a pause until it gives something, also `null`', async () => {
+test('an attempt is repeated after a pause until it returns a value, which may be `null`', async () => {
   const { scope, pauses } = scopeOf();
   const results = [undefined, undefined, null];
   const pauseMs = (failures: number) => failures * 10;

@@ -32,7 +32,7 @@ test('a start that has failed continues with the service that has failed', async
   expect(steps).toEqual(['start a', 'start b', 'start c']);
 });
 
-test("the list's signal ends all services without stopping them", async () => {
+test('aborting the list’s signal ends all services without calling their stop methods', async () => {
   const { list, steps } = makeServices();
   const term = new AbortController();
   await list.start(term.signal);

@@ -59,7 +59,7 @@ function start(ownStore: Store = memoryStore()) {
   return { ownStore, view, links, timers, warnings, open, join, settle };
 }
 
-test('changes are decided in turn, and a damaged record is left out after a restart', async () => {
+test('changes are applied one at a time, and a damaged record is left out after a restart', async () => {
   const { open, ownStore, warnings } = start();
   const { table, set } = await open();
   await set({ a: 1, b: 2, c: 3 });
@@ -70,7 +70,7 @@ test('changes are decided in turn, and a damaged record is left out after a rest
   expect(warnings).toEqual(['a record in table/sizes/ is damaged and left out']);
 });
 
-test('a full disk refuses a change whole, but no removal', async () => {
+test('a full disk refuses a change completely, but does not refuse a removal', async () => {
   const { open, ownStore } = start();
   const { table, set, all } = await open();
   await set({ a: 1, b: 2 });
@@ -81,7 +81,7 @@ test('a full disk refuses a change whole, but no removal', async () => {
   expect(all()).toEqual({ a: 1 });
 });
 
-test("a staged record is visible once another's write has saved it", async () => {
+test('a staged record becomes visible once another component’s write has saved it', async () => {
   const { open, ownStore } = start();
   const { table, all } = await open();
   const { entry, apply } = table.stage('a', 1);
@@ -119,7 +119,7 @@ test('an optimistic change is visible on a full disk, and is written when there 
   expect((await open()).table.get('b')).toBe(4);
 });
 
-test('copies have a change when it is answered, over a broken link and a new controller', async () => {
+test('all copies have a change when it is acknowledged, even across a broken link and a new controller', async () => {
   const { open, join, view, links, settle } = start();
   await (await open()).set({ a: 1 });
   const [m1, m2, m3] = ['m1', 'm2', 'm3'].map((id) => join(id));

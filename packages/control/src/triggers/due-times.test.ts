@@ -61,7 +61,7 @@ test.each<ScheduleTrigger>([
   expect(dueTimesOf(schedule)).toMatchObject({ failure: { type: 'invalid-request' } });
 });
 
-test('of the zones with three letters, only those of IANA can be saved', () => {
+test('of the time zones with three letters, only those that IANA defines can be saved', () => {
   const zones = ['UTC', 'cet', 'EST', 'Asia/Dhaka', 'BST', 'ist', 'PST'];
   const refused = zones.filter((timezone) => ambiguousZoneOf({ cron: '@daily', timezone }));
   expect(refused).toEqual(['BST', 'ist', 'PST']);

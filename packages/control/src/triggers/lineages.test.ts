@@ -50,18 +50,18 @@ test('a function that starts itself 40 times on two levels has all its leaves', 
   expect(played).toMatchObject({ ran: 40 + 1_600, slowed: 600, failed: 0 });
 });
 
-test('a circle of two counts too, and all starts of one run are one cause', () => {
+test('a cycle of two functions counts too, and all starts of one run are one cause', () => {
   const other = (name) => (name === 'a' ? ['b', 'b'] : ['a', 'a']);
   expect(play('start', ['a', 'a', 'a'], other).ran).toBe(3 + 6 + 2_000);
 });
 
-test('a wide job without a circle runs whole, and so does one repeat for each of many keys', () => {
+test('a wide job without a cycle runs to completion, and so does one repeat for each of many keys', () => {
   const wide = (name) => Array.from({ length: name === 'split' ? 1_500 : 0 }, () => 'work');
   expect(play('start', ['split'], wide)).toMatchObject({ ran: 1_501, failed: 0 });
   const keys = Array.from({ length: 1_500 }, () => 'tidy');
   expect(play('change', keys, (name, depth) => (depth === 1 ? [name] : [])).failed).toBe(0);
 });
 
-test('a lineage ends at its depth', () => {
+test('a lineage ends at the depth limit', () => {
   expect(play('start', ['f'], (name) => [name])).toMatchObject({ ran: 16, failed: 1 });
 });

@@ -16,7 +16,7 @@ test.each([invocationId(NOW_MS, 0), invocationId(NOW_MS, 0.5, 'm2'), noteIdOf('a
   },
 );
 
-test('another address with the same word stays', () => {
+test('another URL that contains the same word is not masked', () => {
   const address = 'https://jobs.example/resume/stefanie/2030/pdf';
   expect(maskLinks(address)).toBe(address);
 });

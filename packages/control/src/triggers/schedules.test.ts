@@ -79,7 +79,7 @@ async function startAt(minutes: number, { restarts, workers = 1 }: Start = {}) {
   };
 }
 
-test('each due time runs once, from the creation on, and after a long downtime only the newest', async () => {
+test('each due time since the schedule’s creation runs once, but after a long downtime only the newest does', async () => {
   const server = await startAt(0.5);
   expect(await server.put({ cron: '* * * * *' })).toMatchObject({ nextRunAt: iso(1) });
   expect(await server.visit(0.5, 0.999)).toEqual([]);
@@ -94,7 +94,7 @@ test('each due time runs once, from the creation on, and after a long downtime o
   expect(await late.count()).toBe(4);
 });
 
-test('no time runs from while it was disabled or had another schedule, and saving it again loses none', async () => {
+test('times from while a schedule was disabled or different do not run, and saving it again loses no time', async () => {
   const server = await startAt(0.5);
   expect(await server.put(MINUTELY, { enabled: false })).toHaveProperty('nextRunAt', undefined);
   expect(await server.visit(1.5)).toEqual([]);
@@ -112,7 +112,7 @@ test('no time runs from while it was disabled or had another schedule, and savin
   expect(await server.cluster.ownStore.count('schedule/')).toBe(0);
 });
 
-test('an `at` runs once: a past one now, a far one then, and neither again without its idempotency record', async () => {
+test('an `at` runs once, immediately if it is past, and not again even without its idempotency record', async () => {
   const server = await startAt(0);
   await server.put({ at: iso(-5) });
   expect(await server.visit(0)).toEqual([-5]);
@@ -177,7 +177,7 @@ async function startHeldRuns() {
   };
 }
 
-test('the times during a slow function are skipped', async () => {
+test('the times that fall into a slow run are skipped', async () => {
   const server = await startHeldRuns();
   await server.pass(1, 3.5);
   await server.end();
@@ -202,7 +202,7 @@ test.each(['paused', 'without its store'])(
   },
 );
 
-test('missed times are given up after two slow runs in a row', async () => {
+test('missed times are skipped after two slow runs in a row', async () => {
   const server = await startHeldRuns();
   await server.pass(9, 10.25);
   await server.end();
@@ -246,7 +246,7 @@ test('a due time that the disk refuses is tried again', async () => {
   expect(await server.visit(1.2)).toEqual([1]);
 });
 
-test('after a long set-back no time runs again, even after a restart', async () => {
+test('after the clock is set back a long way, no time runs again, even after a restart', async () => {
   const server = await startAt(0.5);
   await server.put(MINUTELY);
   await server.visit(1, 2, 3, 4, 5, 6, 7, 8, 1.5);
@@ -266,7 +266,7 @@ test('a schedule continues immediately when a jump ahead is reverted, and leaves
   expect(await server.count()).toBe(11);
 });
 
-test('a set-back to before its creation runs only the times that have not run', async () => {
+test('setting the clock back to before a schedule’s creation runs only the times that have not run', async () => {
   const server = await startAt(20.5);
   await server.put(MINUTELY);
   await server.visit(21, 22, 10.5, 11, 12);

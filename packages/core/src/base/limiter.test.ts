@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Limiter, oneAtATime } from './limiter.ts';
 
-test('a task waits for the one before it, and runs although that one fails', async () => {
+test('a task waits for the task before it, and runs even if that task fails', async () => {
   const inTurn = oneAtATime();
   const first = Promise.withResolvers();
   const started: string[] = [];
@@ -32,7 +32,7 @@ function usersOf(limiter: Limiter) {
   };
 }
 
-test('each key has its own places, which go out in the order of asking', async () => {
+test('each key has its own slots, which are granted in the order of the requests', async () => {
   const limiter = new Limiter(2);
   const { enter, entered } = usersOf(limiter);
   for (const name of ['a1', 'a2', 'a3', 'a4', 'b1']) enter(name, name[0]);
@@ -43,7 +43,7 @@ test('each key has its own places, which go out in the order of asking', async (
   expect([limiter.isBusy('a'), limiter.isBusy('b')]).toEqual([true, false]);
 });
 
-test('an exclusive user is alone, and no later one overtakes it', async () => {
+test('an exclusive user runs alone, and no later user overtakes it', async () => {
   const limiter = new Limiter(Infinity);
   const { enter, entered } = usersOf(limiter);
   for (const name of ['r1', 'r2', 'w', 'r3', 'r4']) enter(name, 'k', { isExclusive: name === 'w' });
@@ -54,7 +54,7 @@ test('an exclusive user is alone, and no later one overtakes it', async () => {
   expect(limiter.isBusy('k')).toBe(false);
 });
 
-test('an aborted wait holds no place and holds nobody up, and an abort after it changes nothing', async () => {
+test('an aborted wait holds no slot and delays nobody, and a late abort changes nothing', async () => {
   const limiter = new Limiter(2);
   const { enter, entered } = usersOf(limiter);
   const [early, late] = [new AbortController(), new AbortController()];

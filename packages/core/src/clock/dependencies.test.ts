@@ -25,7 +25,7 @@ test('[DEP1] p{m:3} joined with p{m:1,n:2}, q{r:1} is p{m:3,n:2}, q{r:1} (T3)', 
   expect(joined).toEqual(dependencies({ p: { m: 3, n: 2 }, q: { r: 1 } }));
 });
 
-test('[DEP1] the first argument comes back when nothing is added', () => {
+test('[DEP1] a join returns its first argument itself if nothing is added', () => {
   const held = dependencies({ p: { m: 3 }, q: { r: 1 } });
   expect(joinDependencies(held, dependencies({ p: { m: 2 } }))).toBe(held);
   expect(joinDependencies(held, NO_DEPENDENCIES)).toBe(held);
@@ -42,13 +42,13 @@ test('[DEP1] adding raises one key and leaves the argument as it was', () => {
   expect(dependenciesCover(held, dependencies({ q: { m: 1 } }))).toBe(false);
 });
 
-test('[VC3] a key named __proto__ is a key', () => {
+test('[VC3] a key named __proto__ is treated like any other key', () => {
   const held = addDependency(NO_DEPENDENCIES, '__proto__', clock({ w: 1 }));
   expect([...held.keys()]).toEqual(['__proto__']);
   expect(withoutKey(held, '__proto__').size).toBe(0);
 });
 
-test('[DEP2] a dependency is dropped whole, once every place covers it (X1)', () => {
+test('[DEP2] a dependency is dropped completely once every copy covers it (X1)', () => {
   const held = dependencies({ a: { i: 1, j: 2 }, b: { k: 1 } });
   const stable = (counts: Readonly<Record<string, number>>) => (key: string) =>
     key === 'a' ? clock(counts) : undefined;

@@ -10,7 +10,7 @@ test('[LWW4] a writer whose wall clock shows 40 writes above the version 100 tha
   expect(wallMsOf(written)).toBe(100);
 });
 
-test('[LWW4] a timestamp is larger than the previous one and not behind the wall', () => {
+test('[LWW4] a timestamp is larger than the previous one, and not behind the wall clock', () => {
   const wallMs = fc.double({ min: 0, max: 2_000_000_000_000, noNaN: true });
   fc.assert(
     fc.property(fc.nat(), wallMs, (previous, wall) => {

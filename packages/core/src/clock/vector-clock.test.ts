@@ -57,7 +57,7 @@ test('[VC2] over a small universe the join is the least upper bound, and keeps i
   }
 });
 
-test('[VC1] compare, covers and equality agree, whoever the writers are', () => {
+test('[VC1] compare, covers and equality agree for any set of writers', () => {
   fc.assert(
     fc.property(clockArbitrary, clockArbitrary, (a, b) => {
       const order = compareClocks(a, b);

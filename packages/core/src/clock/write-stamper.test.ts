@@ -7,7 +7,7 @@ import { writeStamper } from './write-stamper.ts';
 
 const NOW_MS = Date.UTC(2026, 0, 1);
 
-test('[LWW6] no two writers of 32 machines tie, in one instant or behind one version', () => {
+test('[LWW6] no two writers of 32 machines produce the same timestamp, in one instant or after reading one version', () => {
   const machines = Array.from({ length: MACHINES_MAX }, (_, at) => machineIdOf(at + 1));
   const stampers = machines.flatMap((machine) =>
     Array.from({ length: 16 }, (_, at) =>
@@ -32,7 +32,7 @@ test('[LWW4] a burst over many keys does not run ahead of the clock, even if it 
   expect(wallMsOf(Math.max(...issued))).toBe(NOW_MS);
 });
 
-test('[LWW4] a write is above the earlier ones of its key and all that was observed, whatever the clock does', () => {
+test('[LWW4] a write is stamped above the key’s earlier writes and all observed ones, whatever the clock does', () => {
   const step = fc.record({
     key: fc.constantFrom('a', 'b'),
     ticks: fc.nat(20_000),

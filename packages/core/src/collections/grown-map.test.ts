@@ -77,7 +77,7 @@ test('[DEP3] the entries that were set last are found without the others', () =>
 
 const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index);
 
-test('a map that another one has grown from does not change, and none gets smaller', () => {
+test('growing a map does not change the original, and no map gets smaller', () => {
   const first = new GrownMap(new Map([['a', 1]]));
   const second = new GrownMap(first).set('b', 2);
   expect(() => first.set('c', 3)).toThrow('does not change');

@@ -77,7 +77,7 @@ test.each([
   expect(valueOf(text, result)).toBe(expected);
 });
 
-test('a text means what it means in JavaScript, in each of its spellings', () => {
+test('a string literal means the same as in JavaScript, in each of its spellings', () => {
   const hex = (code: number, digits: number) => code.toString(16).padStart(digits, '0');
   const spelled = fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }).chain((character) => {
     const point = character.codePointAt(0) ?? 0;

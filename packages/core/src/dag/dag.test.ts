@@ -98,7 +98,7 @@ const drawn = fc.array(anyEdge, { maxLength: 12 }).map((edges) => {
   );
 });
 
-test('[DAG1] [DAG2] validation never throws, and every cycle it names is one', () => {
+test('[DAG1] [DAG2] validation never throws, and every cycle that it reports really is a cycle', () => {
   fc.assert(
     fc.property(anyBody, (body) => {
       for (const problem of problems(body)) {
@@ -123,7 +123,7 @@ test('[DAG4] an edge may be drawn exactly when the DAG stays valid with it', () 
   );
 });
 
-test('[DAG3] every node comes after those it waits for, and every node comes', () => {
+test('[DAG3] the order has every node, each after the nodes that it waits for', () => {
   fc.assert(
     fc.property(drawn, (so) => {
       const order = topologicalOrder(so);
@@ -155,7 +155,7 @@ test.each([
   );
 });
 
-test('[DAG4] an edge into a function without code may be drawn: there is nothing to compare with yet', () => {
+test('[DAG4] an edge into a function without code may be drawn, because there is no signature to check yet', () => {
   const so = { nodes: [...dag('a').nodes, { id: 'b', function: 'later' }], edges: [] };
   expect(canConnect(so, functionOf, edge('a b whatever'))).toEqual({ ok: true });
   const bound = { ...so, edges: [edge('a b whatever')] };

@@ -164,7 +164,7 @@ const runsIn = (way: readonly DagEdge[], id: string, edges: readonly DagEdge[]):
     (parameter) => parameter === 'needed',
   ).kind === 'run';
 
-test('saving warns of a node exactly if some run outvotes one of its edges', () => {
+test('saving warns about a node exactly if some run lets it run although one of its edges is not taken', () => {
   const ids = ['a', 'b', 'c', 'd'];
   const drawnEdge = fc
     .record({

@@ -21,18 +21,18 @@ function readAfter(
   return found === undefined ? 'any' : [...found].toSorted();
 }
 
-test('[DAG6] all nodes behind the edge count, and none before it or beside it', () => {
+test('[DAG6] all nodes after the edge count, and no node before it or parallel to it does', () => {
   const chain = 'a>f f>g g>h f>other';
   expect(readAfter(chain, ['f', 'g'], { g: 'k', h: 'lm' })).toEqual(['k', 'l', 'm']);
   expect(readAfter(chain, ['g', 'h'], { h: '' })).toEqual([]);
 });
 
-test('[DAG6] one function with cloud anywhere behind the edge may read any key', () => {
+test('[DAG6] a single function with cloud anywhere after the edge means that any key may be read', () => {
   expect(readAfter('f>g g>h g>i', ['f', 'g'], { g: 'k', h: 'l' })).toBe('any');
   expect(readAfter('f>g f>h', ['f', 'g'], { g: 'k' })).toEqual(['k']);
 });
 
-test('[DAG6] a branch that meets what is behind the edge counts where branches are compared', () => {
+test('[DAG6] a branch that joins the nodes after the edge counts at levels that compare branches', () => {
   const v = 'a>f f>join a>b b>join c>b join>end';
   const keys = { join: 'j', end: 'e', b: 'x', c: 'y' };
   expect(readAfter(v, ['f', 'join'], keys)).toEqual(['e', 'j']);

@@ -119,7 +119,7 @@ test.each([
   },
 );
 
-test('each text that a wait is compared with is an answer, with the nodes that follow it', () => {
+test('each string that a wait is compared with is an answer, with the nodes that follow it', () => {
   const nodes = ['take', 'ship', 'post', 'mail', 'undo'].map((id) => ({ id, function: id }));
   const dag = {
     name: 'd',

@@ -16,15 +16,18 @@ const withAbsence: Lattice<CapsuleOrAbsent> = {
   compare: (a, b) => orderOf<CapsuleOrAbsent>(joinCopies, a, b),
 };
 
-test.each(capsuleKinds)('[LAT12] a %s keeps the laws with absence as its bottom', (kind) => {
-  fc.assert(
-    fc.property(historyArbitrary, (steps) => {
-      const capsules = playHistory(kind, steps).capsules.slice(-6);
-      expect(lawViolations(withAbsence, [withAbsence.bottom, ...capsules])).toEqual([]);
-    }),
-    { numRuns: 30 },
-  );
-});
+test.each(capsuleKinds)(
+  '[LAT12] a %s obeys the lattice laws with absence as its bottom',
+  (kind) => {
+    fc.assert(
+      fc.property(historyArbitrary, (steps) => {
+        const capsules = playHistory(kind, steps).capsules.slice(-6);
+        expect(lawViolations(withAbsence, [withAbsence.bottom, ...capsules])).toEqual([]);
+      }),
+      { numRuns: 30 },
+    );
+  },
+);
 
 test('[LAT12] absence has the empty version, and a missing copy counts as absent', () => {
   expect(versionOf('absent')).toBe(EMPTY_CLOCK);

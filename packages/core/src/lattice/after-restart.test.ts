@@ -27,7 +27,7 @@ const restarted = (capsule: RegisterCapsule, start = 2) =>
   afterRestart(capsule, start) as RegisterCapsule;
 const valuesOf = ({ writes }: RegisterCapsule) => writes.map(({ value }) => value);
 
-test('[CR13] very many siblings stay in their order under one writer, and one put replaces them', () => {
+test('[CR13] very many siblings keep their order under one writer, and one put replaces them all', () => {
   const before = siblings(300);
   const after = restarted(before);
   expect(versionOf(after).size).toBe(1);

@@ -71,7 +71,7 @@ const everyStep: readonly HistoryStep[] = [
   { kind: 'gossip', from: 1, to: 0 },
 ];
 
-test('[LAT1] [CR1] every history of three steps keeps the laws of a register', () => {
+test('[LAT1] [CR1] a register obeys the lattice laws in every history of three steps', () => {
   const lattice = latticeOf('register');
   const histories = everyStep.flatMap((a) =>
     everyStep.flatMap((b) => everyStep.map((c) => [a, b, c])),
@@ -83,7 +83,7 @@ test('[LAT1] [CR1] every history of three steps keeps the laws of a register', (
   expect(broken).toEqual([]);
 });
 
-test.each(kinds)('[LAT1] [LAT2] [LAT3] a %s keeps the laws in random histories', (kind) => {
+test.each(kinds)('[LAT1] [LAT2] [LAT3] a %s obeys the lattice laws in random histories', (kind) => {
   const lattice = latticeOf(kind);
   fc.assert(
     fc.property(historyArbitrary, (steps) => {
@@ -143,7 +143,7 @@ function newestDot(capsule: Capsule): string | undefined {
   return newest[0] === undefined ? undefined : dotOf(newest[0]);
 }
 
-test('[CR11] [CR4] no causal write is lost while writers publish with what they published before', () => {
+test('[CR11] [CR4] no causal write is lost as long as each writer publishes its earlier writes with a new one', () => {
   fc.assert(
     fc.property(historyArbitrary, (steps) => {
       expect(lostWrites(steps, true)).toEqual([]);
@@ -176,7 +176,7 @@ function holdsWhatItCounts(steps: readonly HistoryStep[], keepsRule: boolean): b
   );
 }
 
-test('[LAT6] a clock that counts a merge means that the merge is inside, while writers keep the rule', () => {
+test('[LAT6] if writers follow the rule, a capsule contains every merge that its clock counts', () => {
   const keeping = historyArbitrary.map((steps) =>
     steps.map((step) => (step.kind === 'write' ? { ...step, remove: false } : step)),
   );

@@ -34,7 +34,7 @@ const adding = (writer: string, element: number): Step => ({
 const shown = (capsule: Capsule) => [valueOf(capsule), formatClock(versionOf(capsule))];
 const isWhole = (capsule: Capsule): boolean => !lacksBase('absent', capsule);
 
-test('[LAT13] a join of merges and pushes is whole only with every merge that it counts', () => {
+test('[LAT13] a join of merges and pushes is complete only if it contains every merge that it counts', () => {
   const kinds = fc.array(fc.constantFrom('a', 'a', 'b', 'b', 'delete'), { maxLength: 7 });
   const property = fc.property(kinds, fc.array(fc.nat(), { minLength: 1 }), (drawn, picks) => {
     const steps = ['a', ...drawn].map((writer, index): Step =>

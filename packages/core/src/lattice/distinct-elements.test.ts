@@ -5,7 +5,7 @@ import { canonicalJson } from '../text/canonical-json.ts';
 import { valueOf } from './capsule-view.ts';
 import { distinctFilter } from './distinct-elements.ts';
 
-test('exactly the elements with one canonical text are one', () => {
+test('two elements are the same exactly if their canonical JSON is the same', () => {
   fc.assert(
     fc.property(fc.array(fc.jsonValue()), (values) => {
       const canonical = new Set(values.map((value) => canonicalJson(value)));

@@ -64,12 +64,15 @@ const long = 'x'.repeat(300);
 test.each([
   ['many members', many, ['1001', '2002'], ['1002', '2001']],
   ['long members', [], [`"${long}a"`], [`"${long}b"`]],
-])('a set with %s that grows otherwise after a restore gets another tag', (_, base, lost, now) => {
-  const backup = setOf(base);
-  etagOf(backup);
-  expect(etagOf(setOf(now, backup))).not.toBe(etagOf(setOf(lost, backup)));
-  expect(etagOf(setOf(now, backup))).toBe(etagOf(setOf([...base, ...now].toReversed())));
-});
+])(
+  'a set with %s that grows differently after a restore gets a different tag',
+  (_, base, lost, now) => {
+    const backup = setOf(base);
+    etagOf(backup);
+    expect(etagOf(setOf(now, backup))).not.toBe(etagOf(setOf(lost, backup)));
+    expect(etagOf(setOf(now, backup))).toBe(etagOf(setOf([...base, ...now].toReversed())));
+  },
+);
 
 test('no two small sets of numbers share a tag', () => {
   const numbers = Array.from({ length: 100 }, (_, at) => `${at}`);

@@ -60,7 +60,7 @@ function maximal(writes: readonly RegisterWrite[]): RegisterCapsule {
   return { kind: 'register', writes: retained.toSorted((a, b) => b.timestamp - a.timestamp) };
 }
 
-test('[CR1] a join of many writes is the maximal writes of both, as one by one', () => {
+test('[CR1] joining many writes gives the maximal writes of both sides, as joining them one by one does', () => {
   const halves = fc.tuple(steps, fc.integer({ min: 2, max: 4 }));
   fc.assert(
     fc.property(halves, ([history, share]) => {
@@ -105,6 +105,6 @@ function looksPerWrite(siblings: number): number {
   return looks / siblings;
 }
 
-test('[CR12] a join looks at each write as often when there are ten times as many', () => {
+test('[CR12] a join visits each write equally often when there are ten times as many writes', () => {
   expect(looksPerWrite(1_000)).toBeLessThanOrEqual(1.5 * looksPerWrite(100));
 });

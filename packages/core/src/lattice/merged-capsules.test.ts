@@ -174,7 +174,7 @@ test('max keeps the largest number', () => {
   expect(valueOf(join(high, low))).toBe('2.5');
 });
 
-test('[LAT2] [LAT3] the relation of an incoming capsule to what a replica held', () => {
+test('[LAT2] [LAT3] an incoming capsule is classified by its relation to what a replica held', () => {
   const first = merged(undefined, { kind: 'set', elements: ['1'] }, by('a', 1, 1));
   const second = merged(undefined, { kind: 'set', elements: ['2'] }, by('b', 1, 1));
   const both = join(first, second);

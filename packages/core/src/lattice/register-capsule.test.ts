@@ -69,7 +69,7 @@ test('[LWW4] T2: a writer that has read (100, b) writes above it, though its wal
   expect(valueOf(joinRegisters(read, written))).toBe('"new"');
 });
 
-test('[LWW3] one writer, one timestamp, two values: the writer is broken', () => {
+test('[LWW3] two different values with the same writer and timestamp are reported as a broken writer', () => {
   expect(() => joinRegisters(lww(1, 'a', '1'), lww(1, 'a', '2'))).toThrow(
     'two values as one write',
   );
@@ -112,7 +112,7 @@ test('[LAT5] T3: the dependencies of siblings are joined', () => {
   );
 });
 
-test('[CR3] blind writes of one writer stay side by side, and get picks the later (T4)', () => {
+test('[CR3] concurrent blind writes of one writer stay as siblings, and get picks the later one (T4)', () => {
   const f = causal('e.1', 1, '"f"', { timestamp: 10 });
   const g = joinRegisters(f, causal('e.1', 2, '"g"', { timestamp: 11 }));
   const afterRestart = causal('e.2', 1, '"h"', { timestamp: 12 });
@@ -144,7 +144,7 @@ test('[CR5] a causal write replaces what it has seen; a later LWW write replaces
   expect(values(joinRegisters(later, lww(52, 'v', '"n"')))).toEqual(['"c"', '"n"']);
 });
 
-test('[CR10] a tombstone is ordered like any other write and is no sibling', () => {
+test('[CR10] a tombstone is ordered like any other write, and is not a sibling', () => {
   const written = causal('a', 1, '"x"');
   const gone = causal('b', 1, null, { sees: { a: 1 }, timestamp: 2 });
   const deleted = joinRegisters(written, gone);

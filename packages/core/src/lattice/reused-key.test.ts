@@ -38,7 +38,7 @@ function* brokenLaws(capsules: readonly Capsule[]): Generator<string> {
   }
 }
 
-test('[LAT1] [LAT2] [LAT5] [LAT11] a key that changes its kind keeps the laws', () => {
+test('[LAT1] [LAT2] [LAT5] [LAT11] a key that changes its kind obeys the lattice laws', () => {
   const met = new Set<number>();
   fc.assert(
     fc.property(reuseArbitrary, (steps) => {
@@ -102,7 +102,7 @@ test('[LAT11] a put that knows nothing of a deleted counter takes its place', ()
   expect(after.kind).toBe('register');
 });
 
-test('[LAT4] two kinds that have not seen each other deleted do not join', () => {
+test('[LAT4] two kinds of lattice do not join unless one has seen the other deleted', () => {
   const gone = deletion(put(undefined, '1', 1), by('a', 2));
   const counter = join(gone, certain(applyMerge(gone, ONE, by('a', 3))));
   const mismatch = { held: 'counter', offered: 'register' };

@@ -19,7 +19,7 @@ const changes = (before, after, nowMs: number, isExpiry = false) =>
     (change) => `${change.cause} ${change.before} ${change.value}`,
   );
 
-test('a join that replaces a due value is its expiry first', () => {
+test('a join that replaces an expired value reports the expiry first', () => {
   const cart = held('1', 100);
   expect(changes(cart, held('2'), 99)).toEqual(['write 1 2']);
   expect(changes(cart, held('2'), 100)).toEqual(['expiry 1 undefined', 'write undefined 2']);

@@ -37,7 +37,7 @@ test('a timestamp is a time in UTC, with its date unless it is of today', () => 
 const compared = (...versions: Record<string, number>[]) =>
   versions.map((version) => versionText(version, versions));
 
-test('braces hold the whole vector, whatever stands beside it', () => {
+test('braces contain the whole vector, regardless of the text beside it', () => {
   expect(compared({ a: 8, b: 4, c: 2 }, { a: 7, b: 5, c: 2 })).toEqual([
     '{a: 8, b: 4, c: 2}',
     '{a: 7, b: 5, c: 2}',
@@ -47,7 +47,7 @@ test('braces hold the whole vector, whatever stands beside it', () => {
 const many = (count: number, writerOf: (number: number) => string) =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [writerOf(at + 1), 1_000_001]));
 
-test('too many entries are summed up without braces, with the writes that another version lacks', () => {
+test('a vector with too many entries is summarized without braces, with the writes that another version lacks', () => {
   const slots = many(13, (number) => `w${1 + 16 * (number % 3)}.1-${number + 1}`);
   expect(versionText(slots)).toBe('13 entries of w1, w17, w33');
   expect(versionText(many(1_000, (number) => `w${number}.1`))).toBe('1000 entries of 1000 workers');
@@ -65,7 +65,7 @@ test('a write has its own entry, and a version that may join several has none', 
   ]);
 });
 
-test('earlier versions tell the writer only if they explain all other entries', () => {
+test('earlier versions identify the writer only if they explain all other entries', () => {
   expect(writerAfter({ a: 8, b: 4 }, [{ a: 7 }, { b: 4 }])).toBe('a');
   expect(writerAfter({ a: 8, b: 4 }, [{ a: 7 }])).toBeUndefined();
 });
@@ -98,7 +98,7 @@ test('two compared versions that differ in any entry never look alike', () => {
   );
 });
 
-test('the order in which a version lists its writers does not show', () => {
+test('the order in which a version lists its writers does not affect its text', () => {
   fc.assert(
     fc.property(fc.uniqueArray(entry, { selector: ([writer]) => writer }), (all) => {
       expect(versionText(Object.fromEntries(all.toReversed()))).toBe(

@@ -69,7 +69,7 @@ test.each(causalLevels)(
   },
 );
 
-test('[CR8] at a causal level a write depends on all else that the session saw', () => {
+test('[CR8] at a causal level a write depends on everything else that the session has seen', () => {
   const causalContext = new Map([...dependsOn('k', 'v', 3), ...dependsOn('m', 'n', 2)]);
   const write = registerWrite(input({ causalContext, seen: causalSeen }));
   expect(write.dependencies).toEqual(
@@ -124,7 +124,7 @@ test('[CR7] a version known by its clock alone is replaced, with dependencies fr
   }
 });
 
-test('[CR7] in random histories a write depends on at least what it replaced depended on', () => {
+test('[CR7] in random histories a write has at least the dependencies of the versions that it replaces', () => {
   fc.assert(
     fc.property(historyArbitrary, fc.constantFrom(...allLevels), (steps, level) => {
       const { capsules } = playHistory('register', steps);
@@ -140,7 +140,7 @@ test('[CR7] in random histories a write depends on at least what it replaced dep
   );
 });
 
-test('[CR10] a delete without a level is causal when there is anything causal to keep', () => {
+test('[CR10] a delete without a level is causal if the key has any causal metadata to keep', () => {
   const by = { writer: 'w', counter: 1, timestamp: 20, dependencies: NO_DEPENDENCIES };
   const countOf = (capsule: ReturnType<typeof deletion>) =>
     capsule.kind === 'register' ? capsule.writes[0]?.counter : NaN;

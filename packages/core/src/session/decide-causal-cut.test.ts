@@ -78,7 +78,7 @@ test('[SC8] a photo that needs a newer list than the one read is not served (S4b
   });
 });
 
-test('[SC8] an older version that fits is served, kept here, pinned here, or kept upstream (T24)', () => {
+test('[SC8] an older version that fits the cut is served, whether it is kept here, pinned here or kept upstream (T24)', () => {
   const input = inputWith({ session: publicRead, local: newPhoto });
   expect(decideRead({ ...input, snapshot: oldPhoto })).toMatchObject({
     kind: 'serve',
@@ -104,7 +104,7 @@ test('[SC8] an older version that fits is served, kept here, pinned here, or kep
   });
 });
 
-test('[SC8] an older version is served only where it covers what was read as well', () => {
+test('[SC8] an older version is served only if it also covers what was read', () => {
   const closure = new Map([['photo', clock({ q: 1, s: 1 })]]);
   const album = version({ t: 1 });
   const session = recordRead(publicRead, { key: 'album', capsule: album, self: 'w1', closure });
@@ -117,7 +117,7 @@ test('[SC8] an older version is served only where it covers what was read as wel
   expect(decideRead({ ...input, storeAsked: true }).kind).toBe('restart');
 });
 
-test('[SC8] what depends on the very version read, or on less, is served', () => {
+test('[SC8] a version that depends on exactly the version read, or on an older one, is served', () => {
   const session = having(begun, 'acl', newAcl);
   expect(decideRead(inputWith({ session, local: newPhoto }))).toMatchObject({
     kind: 'serve',
@@ -129,7 +129,7 @@ test('[SC8] what depends on the very version read, or on less, is served', () =>
   ).toBe('restart');
 });
 
-test('[SC7] a key that was read is the same version again, from wherever it is', () => {
+test('[SC7] reading a key again returns the same version, from whichever place has it', () => {
   const input = inputWith({ key: 'acl', session: publicRead, local: newAcl });
   expect(decideRead(input)).toMatchObject({ kind: 'fetch-upstream', holders: ['w1'] });
   expect(decideRead({ ...input, upstream: oldAcl })).toMatchObject({
@@ -147,7 +147,7 @@ test('[SC7] a key that was read is the same version again, from wherever it is',
 });
 
 test.each(['repeatable-read', 'causal-cut'] as const)(
-  '[RR3] %s: a lost version is looked for in storage where that can have it',
+  '[RR3] %s: a lost version is fetched from storage if storage may have it',
   (level) => {
     const session = having({ ...begun, level }, 'acl', newAcl);
     const input = inputWith({ key: 'acl', session, upstream: 'unreachable' });
@@ -163,7 +163,7 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
   },
 );
 
-test('[SC9] branches that together are no cut conflict, whichever of them comes first', () => {
+test('[SC9] branches whose reads do not form a causal cut conflict, in either order', () => {
   const left = having(begun, 'acl', oldAcl);
   const right = having(begun, 'photo', newPhoto);
   for (const sessions of [

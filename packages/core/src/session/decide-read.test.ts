@@ -81,7 +81,7 @@ test('[SES7] every rule is reachable', () => {
 
 const versionServed = (capsule: CapsuleOrAbsent) => versionOf(capsule);
 
-test('[RR1] [SC1] [SC7] [SC8] [SES6] no input is served a version that the level forbids', () => {
+test('[RR1] [SC1] [SC7] [SC8] [SES6] for no input is a version served that the level forbids', () => {
   for (const input of inputs) {
     const { session } = input;
     const decision = decideRead(input);
@@ -120,7 +120,7 @@ test('a first repeatable read does not serve the version for which a commit was 
   expect(kindFor(version(1, 1), false)).toBe('serve');
 });
 
-test('[SES8] whatever upstream and storage answer, asking again ends in serve or restart', () => {
+test('[SES8] whatever upstream caches and storage reply, the decision eventually is serve or restart', () => {
   const answer = fc.constantFrom<CapsuleOrAbsent>('absent', ...versions);
   const upstream = fc.constantFrom<CapsuleOrAbsent | 'unreachable'>(
     'absent',
@@ -150,7 +150,7 @@ test('[SES8] whatever upstream and storage answer, asking again ends in serve or
   );
 });
 
-test('[SES7] a storage that has not answered is asked, never taken for an empty one', () => {
+test('[SES7] storage that has not replied yet is asked, and never assumed to be empty', () => {
   for (const input of inputs) {
     if (input.local !== undefined) continue;
     const decision = decideRead(input);
@@ -170,7 +170,7 @@ const inputWith = (changes: Partial<ReadInput> & Pick<ReadInput, 'session'>): Re
 });
 
 test.each(['lww', 'single-key-causal'] as const)(
-  '[SES9] %s serves what is here and asks storage for what is not',
+  '[SES9] %s serves a cached key, and asks storage for any other',
   (level) => {
     const session = startSession({ invocation: 'i', attempt: 1, level });
     expect(decideRead(inputWith({ session, local: version(1, 0) }))).toMatchObject({
@@ -214,7 +214,7 @@ test.each(allLevels)('[SES2] at %s a merge is read back on top of what the key h
   );
 });
 
-test('[SES2] [RR1] a merge after a read does not make the version read unfindable', () => {
+test('[SES2] [RR1] after a read and a merge, the version that was read can still be found', () => {
   const stored = merge(undefined, 'other', 10);
   const begun = startSession({ invocation: 'i', attempt: 1, level: 'repeatable-read' });
   const reading = { key: 'k', capsule: stored, self: 'w2', closure: NO_DEPENDENCIES };
@@ -229,7 +229,7 @@ test('[SES2] [RR1] a merge after a read does not make the version read unfindabl
   expect(decideRead(inputWith({ session, local: newer })).kind).toBe('fetch-upstream');
 });
 
-test('[SES2] when the key holds another kind, the session sees its own share', () => {
+test('[SES2] when the key holds another kind of lattice, the session sees only its own write', () => {
   const begun = startSession({ invocation: 'i', attempt: 1, level: 'lww' });
   const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
   const register = registerOf({
@@ -247,7 +247,7 @@ const requiring = (session: object, required: Capsule) => ({
   readRequirements: new Map([['k', { clock: versionOf(required), holders: [] }]]),
 });
 
-test('at repeatable read, a retry is not served a version older than the one that its commit has lost to', () => {
+test('at repeatable read, a restart is not served a version older than the one that made its commit fail', () => {
   const session = requiring(
     startSession({ invocation: 'i', attempt: 2, level: 'repeatable-read' }),
     version(2, 0),

@@ -207,7 +207,7 @@ test('[SES1] own writes come first, at every level (T8)', () => {
   }
 });
 
-test('[RR3] the holder is dead: restart, unless the local copy is the same version (T9)', () => {
+test('[RR3] if the holder is dead, the attempt restarts unless the local copy is the same version (T9)', () => {
   const c1 = new Cache('c1', { k: at(10) });
   const c2 = new Cache('c2', { k: at(20) });
   const cluster = { caches: [c1, c2] };
@@ -299,7 +299,7 @@ test('[SC3] a concurrent local version is served joined with the upstream one (T
   expect(cluster.caches[1].live.get('l')).toEqual(version({ x: 1 }));
 });
 
-test('[SC1] what was read of a key does not hide what a later read requires of it (T20)', () => {
+test('[SC1] an earlier read of a key does not hide the newer version that a later read requires (T20)', () => {
   const c1 = new Cache('c1', { l: version({ w: 1 }) });
   const c2 = new Cache('c2', { l: version({ w: 1 }) });
   const cluster = { caches: [c1, c2] };
@@ -322,7 +322,7 @@ test('[SC5] dependencies bind transitively, through a key that nobody reads (T21
   expect(served(read(cluster, 'c2', 'l', f.session))).toBe('{u:1,z:1}');
 });
 
-test('[SC5] a key in nobody’s dependencies is recorded when it is first read (T22)', () => {
+test('[SC5] a key that no dependency names is recorded when it is first read (T22)', () => {
   for (const [level, expected] of [
     ['causal', '{y:1,z:1}'],
     ['multi-key-causal', '{z:1}'],
@@ -340,7 +340,7 @@ test('[SC5] a key in nobody’s dependencies is recorded when it is first read (
   }
 });
 
-test('[SC4] upstream is gone: storage serves if it can, else the attempt starts again (T23)', () => {
+test('[SC4] if the upstream cache is gone, storage serves the read if it can, or else the attempt restarts (T23)', () => {
   for (const [stored, expected] of [
     [version({ w: 1, u: 1 }), '{u:1,w:1}'],
     [version({ w: 1 }), 'restart: causal/unmet'],
@@ -355,7 +355,7 @@ test('[SC4] upstream is gone: storage serves if it can, else the attempt starts 
   }
 });
 
-test('[SC6] reading k, then an old l, is what weaker levels allow (T12, T24)', () => {
+test('[SC6] weaker levels allow reading k and then an old l (T12, T24)', () => {
   for (const level of ['lww', 'single-key-causal'] as const) {
     const c1 = new Cache('c1', {
       k: version({ v: 1 }, { l: { w: 1, u: 1 } }),

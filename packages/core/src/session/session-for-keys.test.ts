@@ -87,7 +87,7 @@ test('[SES10] a read of a named key is decided as with the whole session', () =>
   );
 });
 
-test('[SES10] merged with the reported session, commit and token lack nothing', () => {
+test('[SES10] merging with the reported session gives a complete commit and token', () => {
   fc.assert(
     fc.property(caseArbitrary, ({ whole, keys }) => {
       const left = sessionForKeys(whole, keys, 'f');
@@ -108,7 +108,7 @@ test('[SES10] merged with the reported session, commit and token lack nothing', 
   );
 });
 
-test('[SES10] branches conflict as whole ones do where the keys of the other are named', () => {
+test('[SES10] reduced sessions conflict as complete ones do, if each names the keys of the other', () => {
   fc.assert(
     fc.property(caseArbitrary, ({ whole, other, keys }) => {
       const named = new Set([...keys, ...other.reads.keys()]);

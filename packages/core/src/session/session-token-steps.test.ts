@@ -20,7 +20,7 @@ test('[SES5] a token of thousands of keys holds them all, whatever their order',
   expect(encodeSessionToken({ ...knowing([]), causalContext: turned })).toBe(token);
 });
 
-test('[SES13] no step of a token takes longer for more keys: there are more steps', () => {
+test('[SES13] a token with more keys takes more steps to process, but no step takes longer', () => {
   const stepsFor = (count: number): number => {
     const steps = sessionTokenSteps(knowing(KEYS.slice(0, count)));
     let taken = 1;

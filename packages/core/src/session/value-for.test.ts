@@ -31,7 +31,7 @@ const join = (a: Capsule, b: Capsule): Capsule => {
 const empty = startSession({ invocation: 'i1', attempt: 1, level: 'causal' });
 const other = written('w2.1', 9, 'other');
 
-test('[SES1] of concurrent values a session is given its own, whatever the clocks say', () => {
+test('[SES1] among concurrent values a session reads its own, regardless of the timestamps', () => {
   const own = written('w1.1', 1, 'own');
   const session = { ...empty, writes: new Map([['k', own]]) };
   expect(valueFor(session, 'k', join(own, other))).toBe('"own"');
@@ -50,7 +50,7 @@ test('[SES1] a key that a session deleted has no value for it, like an absent ke
   expect(valueFor(session, 'k', 'absent')).toBe(undefined);
 });
 
-test('[SES1] a tombstone that a merge carries along is not an own delete', () => {
+test('[SES1] a tombstone that a merge carries does not count as the session’s own delete', () => {
   const by = { writer: 'w1.2', counter: 1, timestamp: 2, dependencies: NO_DEPENDENCIES };
   const deleted = written('w1.1', 1, null);
   const counted = (held?: Capsule) => {

@@ -20,6 +20,6 @@ test.each([
 test.each([
   ['Ko', 'Ko\u0308ln'],
   ['Köln', 'Koln'],
-])('%j is not found in %j: another letter is not another case', (typed, text) => {
+])('%j is not found in %j, because the letters differ by more than case', (typed, text) => {
   expect(containing(typed)(text)).toBe(false);
 });

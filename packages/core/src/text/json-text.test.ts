@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseJsonText } from './json-text.ts';
 
-test('whatever JSON.stringify writes is read, and an error behind it is found there', () => {
+test('whatever JSON.stringify writes is accepted, and an error after it is found at its position', () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
       expect(parseJsonText(text)).toEqual({ ok: true, value: JSON.parse(text) });

@@ -22,7 +22,7 @@ test.each(['', 'u:', 'api:'])('a value is masked in base64 after "%s"', (before)
     expect(maskOf(value).inText(toBase64Url(`${before}${value}:x`))).toMatch(/^.{0,6}#.{2,4}$/u);
 });
 
-test('a cut text does not end with the start of a value', () => {
+test('a truncated string does not end with the start of a secret value', () => {
   const json = JSON.stringify(['x', VALUE]);
   expect(maskOf(VALUE).inJson(json.slice(0, -4))).toBe('["x","#');
   expect(maskOf(VALUE).inText(`${VALUE.slice(0, -1)}…`, true)).toBe('#…');
@@ -49,7 +49,7 @@ test('a failure is masked in the causes and the inner errors of its error', () =
   expect(maskFailure(failureWith(VALUE), (text) => mask.inText(text))).toEqual(failureWith('#'));
 });
 
-test('nothing is left of values that overlap, or of which one holds the other', () => {
+test('nothing is left of values that overlap, or of which one contains the other', () => {
   const [first, second, inner] = ['aaaa1111bbbb2222', 'bbbb2222cccc3333', 'aaaa1111bbbb'];
   const mask = new Mask([
     [inner, '<inner>'],

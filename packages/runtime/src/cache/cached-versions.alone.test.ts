@@ -41,7 +41,7 @@ test.each<[string, () => Capsule]>([
   ],
   ['Latin text', () => causal(decoded('a'.repeat(300_000)), ['w', 1])],
   ['Greek text', () => causal(decoded('α'.repeat(300_000)), ['w', 1])],
-])('%s count about what they take', (_name, make) => {
+])('%s are counted at roughly the memory that they use', (_name, make) => {
   const versions = new CachedVersions(correctedProtocol);
   const before = usedBytes();
   for (let n = 0; n < 40; n += 1) versions.merge(`k${n}`, make());

@@ -35,7 +35,7 @@ test('[CACHE43] a value is decoded at its second read, until a new version repla
   expect(log).toEqual(['decode old', 'release old', 'decode new']);
 });
 
-test('[CACHE43] forms that exceed the budget evict no key, and are not made again and again', () => {
+test('[CACHE43] decoded forms that exceed their budget evict no key, and are not rebuilt repeatedly', () => {
   const { stage, log, read } = cacheWith({ a: 'a', b: 'b' });
   for (const key of 'abababab') read(key, key);
   expect(log).toEqual(['decode a', 'decode b', 'release a']);
@@ -45,7 +45,7 @@ test('[CACHE43] forms that exceed the budget evict no key, and are not made agai
   expect(log.slice(3)).toEqual(['release b', 'decode a']);
 });
 
-test('[CACHE43] a full cache evicts keys for a quarter of its budget in forms', () => {
+test('[CACHE43] a full cache evicts keys to use up to a quarter of its budget for decoded forms', () => {
   const { stage, log, read } = cacheWith({ cold: 'x'.repeat(90_000), a: 'a' }, 20_000);
   expect(stage.cache.statistics().keys).toBe(2);
   for (const key of 'aaa') read(key, key);

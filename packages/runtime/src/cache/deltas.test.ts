@@ -39,7 +39,7 @@ test('[CACHE41] a merge carries only its own members', () => {
   expect(second).toMatchObject({ elements: new Set(['8']), base: clockOf([['w1.7', 7_000_001]]) });
 });
 
-test('[CACHE42] a push is joined if its base is here, also twice; after a lost one the key is fetched once', () => {
+test('[CACHE42] a push is joined if its base is cached, even twice, and after a lost push the key is fetched once', () => {
   const stage = holding(numbers(1));
   for (const push of [numbers(2, 1), numbers(2, 1), numbers(4, 3), numbers(5, 4)])
     stage.push('k', push);
@@ -50,7 +50,7 @@ test('[CACHE42] a push is joined if its base is here, also twice; after a lost o
   expect([cached(stage), stage.take('storage.get')]).toEqual(['[1,2,3,4,5,6]', []]);
 });
 
-test('[CACHE42] a writer whose commit could not be joined is not used until a fetch has brought it', () => {
+test('[CACHE42] a writer id whose commit could not be joined is not used until a fetch has brought that commit', () => {
   const stage = holding(numbers(1));
   const own = add(stage, stage.session('lww', 'i1'), '7');
   const withOthers = {

@@ -39,12 +39,15 @@ function warmStage() {
   return { stage, order };
 }
 
-test.each(['lww', 'causal'] as const)('[CACHE45] %s: hits keep their place', (level) => {
-  const { stage, order } = warmStage();
-  const session = stage.write(stage.session(level, 'i2'), 'c', { type: 'put', value: '1' });
-  stage.get(session, 'a', 'b', 'c', 'd');
-  expect(order).toEqual(['a b', 'one c', 'd', 'reply']);
-});
+test.each(['lww', 'causal'] as const)(
+  '[CACHE45] %s: the events of hits keep their order',
+  (level) => {
+    const { stage, order } = warmStage();
+    const session = stage.write(stage.session(level, 'i2'), 'c', { type: 'put', value: '1' });
+    stage.get(session, 'a', 'b', 'c', 'd');
+    expect(order).toEqual(['a b', 'one c', 'd', 'reply']);
+  },
+);
 
 test('[CACHE45] hits do not wait for the misses of their get', () => {
   const { stage, order } = warmStage();
@@ -54,7 +57,7 @@ test('[CACHE45] hits do not wait for the misses of their get', () => {
   expect(order).toEqual(['a b', 'one cold', 'reply']);
 });
 
-test('[CACHE45] hits in a space name it first, and have local keys', () => {
+test('[CACHE45] the events of hits in a space begin with the space, and have keys without its prefix', () => {
   const stage = new CacheStage();
   const emitted: PlainHits[] = [];
   const events = { ...stage.ports.events, emitHits: (hits: PlainHits) => emitted.push(hits) };

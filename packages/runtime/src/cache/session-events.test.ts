@@ -43,14 +43,14 @@ test('a read names the requirements that it raises, and only once', () => {
   ]);
 });
 
-test('it names at most 16', () => {
+test('a read names at most 16 raised requirements', () => {
   const stage = new CacheStage({ registration: 1 });
   readAnswer(stage, 'causal', ...Array.from({ length: 20 }, (_, at) => `k${at}`));
   expect(Object.keys(eventsOf(stage, 'cache.read')[0]!.raised!)).toHaveLength(16);
 });
 
 test.each(['lww', 'repeatable-read', 'single-key-causal', 'multi-key-causal'] as const)(
-  'at %s a read raises nothing',
+  'at %s a read raises no requirement',
   (level) => {
     const stage = new CacheStage({ registration: 1 });
     readAnswer(stage, level, 'question');
@@ -58,7 +58,7 @@ test.each(['lww', 'repeatable-read', 'single-key-causal', 'multi-key-causal'] as
   },
 );
 
-test('a read that restarts its run is an event, with the copies that would not do', () => {
+test('a read that restarts its run emits an event with the copies that were not acceptable', () => {
   const stage = new CacheStage({ registration: 1 });
   readTooNew(stage);
   expect(eventsOf(stage, 'cache.refused')).toMatchObject([
@@ -69,7 +69,7 @@ test('a read that restarts its run is an event, with the copies that would not d
   );
 });
 
-test('neither is told without a trace', () => {
+test('without a trace, neither raised requirements nor refused reads are reported', () => {
   const stage = new CacheStage({ registration: 1, trace: false });
   readTooNew(stage);
   stage.take('cache.get-result');

@@ -26,7 +26,7 @@ test.each(['lww', 'causal'] as const)('[CACHE44] %s: one request for each node',
   expect(stage.values()).toEqual(['"1a"', '"2a"', '"1b"', '"1a"', '"2b"']);
 });
 
-test('[CACHE44] a retry names the keys that have no answer, and ends with the last of them', () => {
+test('[CACHE44] a retry names only the unanswered keys, and the retries stop when the last one is answered', () => {
   const stage = new CacheStage({ ring });
   stage.get(stage.session('lww'), '1a', '1b', '1c');
   stage.reply(stage.takeFetches()[1]!, 'absent');

@@ -20,7 +20,7 @@ test('a delete that joins an earlier fetch fetches again if its session knows mo
   expect(covers(versionOf(deleted.session.writes.get('k')), versionOf(known))).toBe(true);
 });
 
-test('a call that ends as it is admitted leaves no second timer, which would cut short a later turn', () => {
+test('a call that ends as it is admitted leaves no second timer, which would shorten a later call’s turn', () => {
   const stage = new RoleStage();
   const attempts = { hasEnded: () => false, writers: { pendingCount: () => 1 } };
   const queues = new KeyQueues(stage.ports, attempts, 8);

@@ -99,7 +99,7 @@ const dotsOf = (session: Session, key: Key): readonly string[] => [
   ...versionOf(must(session.writes.get(key), 'it was written')).keys(),
 ];
 
-test('[CACHE4] keys that are written at the same time, each by one attempt, have one writer each', () => {
+test('[CACHE4] keys that are written concurrently, each by one attempt, have one writer id each', () => {
   const cache = new Writers();
   const sessions = Array.from({ length: 20 }, (_, index) => cache.invoke(`k${index}`, PUT));
   expect(new Set(sessions.flatMap((session, index) => dotsOf(session, `k${index}`)))).toEqual(
@@ -228,7 +228,7 @@ test('[CACHE30] a speculative write is withdrawn when only an earlier flush was 
 });
 
 test.each(['single-key-causal', 'multi-key-causal', 'causal'] as const)(
-  '[CACHE30] %s: an update does not go back behind a write that was read early',
+  '[CACHE30] %s: an update does not read an older version than a write that was read early',
   (level) => {
     const cache = new Writers();
     cache.commit(cache.invoke('k', PUT));
@@ -270,7 +270,7 @@ test('[CACHE29] a key admits twelve concurrent writers of multi-node invocations
   expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
-test('[CACHE29] the queue of a key is bypassed when its writers run for long', () => {
+test('[CACHE29] the queue of a key is bypassed when its writers run for a long time', () => {
   const cache = new Writers();
   for (let caller = 0; caller < 13; caller += 1) cache.invoke('k', PUT);
   cache.read('k');
@@ -319,7 +319,7 @@ test('[CACHE4] a merge that is refused for its kind occupies no writer id', () =
   expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
 });
 
-test('[CACHE29] an attempt that ends while it waits takes no place in the queue', () => {
+test('[CACHE29] an attempt that ends while it waits leaves the queue', () => {
   const cache = new Writers();
   cache.commit(cache.invoke('k', PUT));
   const first = cache.invoke('k', PUT, true);
@@ -422,7 +422,7 @@ test('[CACHE29] blind puts that waited for one fetch do not all write together',
   expect(cache.take('cache.write-result')).toHaveLength(13);
 });
 
-test('[CACHE29] a queued call writes a key that is not contended immediately', () => {
+test('[CACHE29] a queued call immediately writes a key that is not contended', () => {
   const cache = new Writers();
   for (let call = 0; call < 13; call += 1) cache.invoke('hot', PUT);
   const session = cache.session('causal', 'late');
@@ -445,7 +445,7 @@ test("a put takes a slot only if it replaces the slot's writes of earlier eras t
   expect(writerFor(new Map([['w1.1', 1_000_003]]))).toBe('w1.1~k3f9xa-2');
 });
 
-test('a dot that was read early keeps its slot when the reader, which had taken that, does not commit', () => {
+test('a dot that was read early keeps its slot even if the reader that took the slot does not commit', () => {
   const slots = new WriterSlots('w', 0);
   const [first, second, third] = [{}, {}, {}].map((attempt) => ({
     attempt,

@@ -13,7 +13,7 @@ async function indexed({ engine }: MachineStage): Promise<number> {
   return (await Promise.all(counts)).reduce((sum, { keys }) => sum + keys, 0);
 }
 
-test('[STO31] [STO32] keys expire unread after a take-over, and leave nothing in the index or the quota', async () => {
+test('[STO31] [STO32] keys expire after a take-over without being read, and leave nothing in the index or the quota', async () => {
   const stage = new MachineStage();
   const [a, b] = [await stage.start(), await stage.start()];
   const { client } = a.ready;
@@ -41,7 +41,7 @@ test('[STO31] [STO32] keys expire unread after a take-over, and leave nothing in
   expect(await keysLeft()).toEqual([1, 0, 0]);
 });
 
-test('[STO32] between two sweeps a due value is neither listed nor served', async () => {
+test('[STO32] between two sweeps an expired value is neither listed nor served', async () => {
   const stage = new MachineStage();
   const { client } = (await stage.start({ settings: { storageNodes: 1, tokenDigest: '' } })).ready;
   await stage.result(client.write({ key: 'first', value: '1', ttlMs: 100 }));

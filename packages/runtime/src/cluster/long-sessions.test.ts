@@ -88,7 +88,7 @@ const invoke = (scheduler: Scheduler, invocation: string, keys: number): void =>
     trace: false,
   });
 
-test('[SCHED9] a very long session begins immediately, and ends in turns of its own', async () => {
+test('[SCHED9] a very long session begins immediately, and ends in separate turns of the event loop', async () => {
   const { stage, scheduler } = await started();
   const begun = (): readonly string[] =>
     stage.take('executor.start').map(({ session }) => session.invocation);
@@ -118,7 +118,7 @@ test('[SCHED9] a very long session begins immediately, and ends in turns of its 
   scheduler.close();
 });
 
-test('[POOL8] small calls keep away from the worker of a bulk call until a while after it', async () => {
+test('[POOL8] small calls avoid the worker of a bulk call until a while after it has ended', async () => {
   const { stage, scheduler } = await started();
   scheduler.receive({
     type: 'scheduler.worker',
@@ -164,7 +164,7 @@ test('[POOL8] small calls keep away from the worker of a bulk call until a while
   scheduler.close();
 });
 
-test('[POOL8] a small call that was just placed beside a bulk call begins again elsewhere', async () => {
+test('[POOL8] a small call that was just placed beside a bulk call restarts elsewhere', async () => {
   const { stage, scheduler } = await started();
   const call = { attempt: 1, node: 'f' };
   invoke(scheduler, 'first', 1);

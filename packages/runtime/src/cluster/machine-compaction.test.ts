@@ -38,7 +38,7 @@ function killAt(stage: MachineStage, step: string, machine: StagedMachine): void
 }
 
 test.each(['pausing', 'settling', 'starting'])(
-  '[MEMBER20] the others finish a compaction whose controller dies at the step %s',
+  '[MEMBER20] the other machines finish a compaction whose controller dies at the step %s',
   async (step) => {
     const { stage, a, b, renew } = await withTombstones();
     renew();
@@ -68,7 +68,7 @@ test('[MEMBER20] a machine that joins during a compaction holds its writes until
   expect(nodes.reduce((sum, { totals }) => sum + (totals?.tombstones ?? 0), 0)).toBe(1);
 });
 
-test('[MEMBER20] a compaction is given up if a machine does not come to rest', async () => {
+test('[MEMBER20] a compaction is abandoned if a machine does not become idle', async () => {
   const { stage, a } = await withTombstones();
   const result = await stage.result(a.ready.compactor.compact());
   expect(result).toMatchObject({ ok: false, failure: { type: 'unavailable' } });

@@ -86,7 +86,7 @@ describe('joining', () => {
     ]);
   });
 
-  test('[MEMBER22] it gets the nodes and the controller only if no other machine is left', async () => {
+  test('[MEMBER22] a machine that is not ready gets the nodes and the controller only if no other machine is left', async () => {
     const stage = new MachineStage();
     const [a, b] = [await stage.start(), await stage.start()];
     const slow = await stage.start({ takesNodesLater: true });
@@ -98,7 +98,7 @@ describe('joining', () => {
     expect(slow.nodes).toHaveLength(6);
   });
 
-  test('[MEMBER2] of machines that start together one bootstraps the generation', async () => {
+  test('[MEMBER2] when machines start together, exactly one bootstraps the generation', async () => {
     const stage = new MachineStage();
     const all = [stage.launch(), stage.launch(), stage.launch()];
     await stage.advance(2_000);
@@ -121,7 +121,7 @@ describe('joining', () => {
     expect(other.nodes).toHaveLength(6);
   });
 
-  test('[MEMBER2] a machine that finds only dead members ends them, and has a new era and their data', async () => {
+  test('[MEMBER2] a machine that finds only dead members evicts them, and starts a new era with their data', async () => {
     const { stage, a, b, c } = await threeMachines();
     await put(stage, a, 'k', '7654');
     for (const machine of [a, b, c]) machine.kill();
@@ -133,7 +133,7 @@ describe('joining', () => {
     expect((await stage.start()).ready.id).toBe('m1');
   });
 
-  test('[MEMBER1] a join whose answer is lost counts once', async () => {
+  test('[MEMBER1] a join whose reply is lost counts once', async () => {
     const stage = new MachineStage();
     const { change } = stage.engine;
     const joiner = stage.launch();
@@ -231,7 +231,7 @@ describe('failures', () => {
     expect([b.controllerTerm, c.controllerTerm]).toEqual([undefined, 2]);
   });
 
-  test('[MEMBER5] an outage of the engine ends nobody', async () => {
+  test('[MEMBER5] an outage of the engine evicts no machine', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const machine of [a, b, c]) machine.engineFault = 'unreachable';
     await stage.advance(25_000);
@@ -282,7 +282,7 @@ describe('failures', () => {
     expect(slow.conditions.get('engine-unreachable')).toContain('No primary');
   });
 
-  test('[MEMBER6] without a lease no node answers and no run starts, until the next beat', async () => {
+  test('[MEMBER6] without a lease no storage node replies and no run starts, until the next heartbeat', async () => {
     const stage = new MachineStage();
     const only = await stage.start();
     await put(stage, only, 'k', '7654');
@@ -325,7 +325,7 @@ describe('failures', () => {
     expect((await stage.result(answer)).failure?.type).toBe(type);
   });
 
-  test('[MEMBER6] a machine that was paused beyond its lease answers nothing old, and ends', async () => {
+  test('[MEMBER6] a machine that was paused beyond its lease serves no old data, and exits', async () => {
     const { stage, a, b } = await threeMachines();
     const key = keyAt(b);
     await put(stage, a, key, '1');
@@ -343,7 +343,7 @@ describe('failures', () => {
     expect([...b.roles.keys()]).toEqual([]);
   });
 
-  test('[MEMBER7] the link to a member that has died is not blamed on its address', async () => {
+  test('[MEMBER7] a broken link to a member that has died is not blamed on its address', async () => {
     const stage = new MachineStage();
     const [a, b] = [await stage.start({ leaseMs: 12_000 }), await stage.start({ leaseMs: 12_000 })];
     await stage.advance(5_000);
@@ -354,7 +354,7 @@ describe('failures', () => {
     });
   });
 
-  test('[MEMBER7] of two members without a link the younger leaves', async () => {
+  test('[MEMBER7] of two members without a link, the one that joined later leaves', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one, other) => one === a && other === b;
     await stage.advance(9_000);
@@ -365,7 +365,7 @@ describe('failures', () => {
     expect(a.conditions.get('machine-unreachable')).toBeUndefined();
   });
 
-  test('[MEMBER15] a member that reaches no other says so and leaves early, even the oldest', async () => {
+  test('[MEMBER15] a member that reaches no other member reports that and leaves early, even if it is the oldest', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one) => one === a;
     await stage.advance(1_000);
@@ -375,7 +375,7 @@ describe('failures', () => {
     expect([a.end?.reason, b.end, c.end]).toEqual(['cut-off', undefined, undefined]);
   });
 
-  test('[MEMBER15] quiet links isolate a member before they break, but only while the others beat', async () => {
+  test('[MEMBER15] silent links isolate a member before they break, but only while the others send heartbeats', async () => {
     const { stage, a, b, c } = await threeMachines();
     await stage.advance(1_000);
     a.areLinksQuiet = true;
@@ -392,7 +392,7 @@ describe('failures', () => {
     expect([c.nodes.length, c.end]).toEqual([6, undefined]);
   });
 
-  test('[MEMBER7] of two halves that cannot reach each other one stays whole', async () => {
+  test('[MEMBER7] of two halves of a cluster that cannot reach each other, one survives completely', async () => {
     const { stage, a, b, c } = await threeMachines();
     const d = await stage.start();
     stage.isCut = (one, other) => [a, c].includes(one) && [b, d].includes(other);
@@ -400,7 +400,7 @@ describe('failures', () => {
     expect(membersOf(a)).toEqual(['m1.1', 'm3.1']);
   });
 
-  test('[MEMBER8] when one machine finds that a write is lost, all end', async () => {
+  test('[MEMBER8] when one machine finds that a write is lost, all machines exit', async () => {
     const { stage, a, b, c } = await threeMachines();
     const backup = stage.engine.copy();
     await put(stage, b, keyAt(b), '1');
@@ -410,7 +410,7 @@ describe('failures', () => {
     expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
   });
 
-  test('[MEMBER8] machines end when the engine goes back to a backup, and the next has a new era', async () => {
+  test('[MEMBER8] machines exit when the engine is restored from a backup, and the next machine starts a new era', async () => {
     const { stage, a, b, c } = await threeMachines();
     const backup = stage.engine.copy();
     await stage.advance(2_000);
@@ -425,7 +425,7 @@ const countOf = ({ sent }: StagedMachine, type: string): number =>
   sent.filter(({ message }) => message.type === type).length;
 
 describe('saves and reads that do not get through', () => {
-  test('[MEMBER16] a lock is a condition with its reason, ends nobody, and repeats no request', async () => {
+  test('[MEMBER16] a database lock sets a condition with its reason, evicts no machine, and repeats no request', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const machine of [a, b, c]) machine.isSavingBlocked = true;
     const written = a.ready.client.put(keyAt(b), '1');
@@ -446,7 +446,7 @@ describe('saves and reads that do not get through', () => {
     }
   });
 
-  test.each(['save', 'read'])('[MEMBER17] a machine leaves that alone cannot %s', async (kind) => {
+  test.each(['save', 'read'])('[MEMBER17] a machine leaves if it alone cannot %s', async (kind) => {
     const { stage, a, b, c } = await threeMachines();
     const key = keyAt(b);
     if (kind === 'save') await put(stage, a, key, '1');
@@ -484,7 +484,7 @@ describe('saves and reads that do not get through', () => {
     await stage.until(() => next.end !== undefined);
   });
 
-  test('[MEMBER17] none leaves if no other does better, or if the engine itself says no', async () => {
+  test('[MEMBER17] no machine leaves if no other one does better, or if the engine itself refuses', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const machine of [a, b, c]) machine.areRecordsUnreachable = true;
     const written = a.ready.client.put(keyAt(b), '1');
@@ -527,7 +527,7 @@ describe('leaving', () => {
     expect(a.end?.reason).toBe('left');
   });
 
-  test('[MEMBER9] a machine that has released the controller serves on, with the functions of the next', async () => {
+  test('[MEMBER9] a machine that has released the controller keeps serving, with the next controller’s functions', async () => {
     const { stage, a, c } = await threeMachines();
     await stage.result(a.machine.drain());
     a.machine.releaseController();
@@ -562,7 +562,7 @@ describe('leaving', () => {
     expect(all[0]?.machine.view().generation).toBe(1);
   });
 
-  test("[MEMBER10] a number is not free while a node is saving its last owner's write", async () => {
+  test('[MEMBER10] a machine number is not reused while a node is saving a write of its last owner', async () => {
     const { stage, a, b, c } = await threeMachines();
     const key = keyAt(a);
     a.isSavingBlocked = true;

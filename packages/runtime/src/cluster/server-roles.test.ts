@@ -132,7 +132,7 @@ test('the registry keeps a change that was made with the clock set back', async 
   expect((await startOn(disks, 3)).client.registry.functions()).toMatchObject([{ name: 'g' }]);
 });
 
-test('[GATE2] the gateway has a change of the registry before the answer to it', async () => {
+test('[GATE2] the gateway has a change of the registry before that change is acknowledged', async () => {
   const seen: (number | undefined)[] = [];
   const { client } = await startOn(new Map([['s1', new Map()]]), 1, 0, ({ type }) => {
     if (type === 'registered') seen.push(client.in('a').registry.function('f')?.version);

@@ -31,7 +31,7 @@ async function nextController(stage: MachineStage, ...machines: StagedMachine[])
   return next;
 }
 
-test('[CTL1] a change is answered when every machine has it, or has ended', async () => {
+test('[CTL1] a change is acknowledged when every machine has applied it or has ended', async () => {
   const { stage, a, b, c } = await threeMachines();
   const answered: number[] = [];
   const change = (source: string) =>
@@ -95,7 +95,7 @@ test('[CTL2] a machine that joins gets a registry of several messages, and a cha
   ).toEqual(['ggg', 'hhh', 'new']);
 });
 
-test('[CTL2] what a controller saved and did not send reaches all machines from the next one', async () => {
+test('[CTL2] a change that a controller saved but did not send reaches all machines from the next controller', async () => {
   const { stage, a, b, c } = await threeMachines();
   await stage.result(register(a, put('f', 'one')));
   b.loses = c.loses = losesRegistry;
@@ -126,7 +126,7 @@ test('[CTL3] a late change of a deposed controller has no effect', async () => {
   expect(other.ready.client.registry.functions()).toEqual([]);
 });
 
-test('[CTL4] a controller that joined after a delete does not give the version again', async () => {
+test('[CTL4] a controller that joined after a delete does not reuse the deleted version number', async () => {
   const stage = new MachineStage();
   const a = await stage.start();
   await stage.result(register(a, put('f', 'one')));

@@ -101,7 +101,7 @@ test('[STO53] with a hundred times the records, a start, a join and a take-over 
   expect(large.start).toBeLessThanOrEqual(small.start + NODES.length * page);
 });
 
-test('[STO54] a store without a tally is counted beside the writes, and over several terms', async () => {
+test('[STO54] a store without a tally is counted concurrently with writes, and across several terms', async () => {
   const stage = new Stage();
   const first = await stage.start({ settings });
   await stage.all(6_000, (n) => first.ready.client.put(`k${n}`, '1'));
@@ -142,7 +142,7 @@ test('[STO54] a store without a tally is counted beside the writes, and over sev
   expect(totals.bytes / bytes).toBeGreaterThan(0.5);
 });
 
-test('[MEMBER24] a machine that joins has its share only when its nodes serve, and the others hear why', async () => {
+test('[MEMBER24] a joining machine has its share only when its nodes serve, and the other machines learn why', async () => {
   const stage = new Stage();
   const first = await stage.start({ settings });
   const second = await stage.start({ settings, takesNodesLater: true });

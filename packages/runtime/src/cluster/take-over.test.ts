@@ -36,8 +36,8 @@ const outcomeOf = (result: Result<unknown>): string => (result.ok ? 'ok' : resul
 const COUNT = { value: '1', operand: { kind: 'counter', add: 1 } } as const;
 const IF_ABSENT = { ifNoneMatch: '*' } as const;
 
-describe('promises', () => {
-  test('[STO25] a participant that moves between prepare and merge keeps its promises (C3)', async () => {
+describe('prepared writes', () => {
+  test('[STO25] a participant that moves between prepare and merge keeps its prepared writes (C3)', async () => {
     const { stage, a, b, c, write, read } = await threeMachines();
     const key = keyAt(b);
     a.isSavingBlocked = true;
@@ -58,7 +58,7 @@ describe('promises', () => {
     expect(outcomeOf(await write(c, { key, value: '2', precondition: IF_ABSENT }))).toBe('ok');
   });
 
-  test('[STO26] the promises to a coordinator that dies with its gateway end with its term (C4)', async () => {
+  test('[STO26] the writes prepared for a coordinator that dies with its gateway are released with its term (C4)', async () => {
     const { stage, a, b, c, write } = await threeMachines();
     const key = keyAt(b);
     a.isSavingBlocked = true;
@@ -71,7 +71,7 @@ describe('promises', () => {
     expect(outcomeOf(await write(c, put))).toBe('ok');
   });
 
-  test('[STO26] the promises to a recorded commit outlast its coordinator', async () => {
+  test('[STO26] the prepared writes of a recorded commit survive its coordinator', async () => {
     const { stage, a, b, c, write, read } = await threeMachines();
     const key = keyAt(b);
     // The merge is lost, on whichever machine the coordinator runs.
@@ -136,7 +136,7 @@ describe('conditions through two machines (C5)', () => {
     },
   );
 
-  test('[STO27] of two that create a key, one succeeds', async () => {
+  test('[STO27] of two requests that create a key, exactly one succeeds', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const [round, order] of [[a, c] as const, [c, a] as const].entries()) {
       const keyWrite = { key: keyAt(b, `k${round}-`), value: '1', precondition: IF_ABSENT };
@@ -180,7 +180,7 @@ describe('conditions through two machines (C5)', () => {
 });
 
 describe('refusals', () => {
-  test('[STO30] a refusal counts only from the term that has the request now', async () => {
+  test('[STO30] a refusal counts only if it comes from the term that now has the request', async () => {
     const { stage, a, b, c } = await threeMachines();
     const identity = identityAt(b);
     const from = `storage/${a.ready.client.ownerOf(identity.key)}`;
@@ -199,7 +199,7 @@ describe('refusals', () => {
     expect(await stage.result(written)).toMatchObject({ value: { isReplayed: false } });
   });
 
-  test('[GATE5] a write that took effect is not called refused when its repetition finds the engine full', async () => {
+  test('[GATE5] a write that took effect is not reported as refused when its repeat finds the engine full', async () => {
     const { stage, a, b, c, write, read } = await threeMachines();
     const key = keyAt(b);
     a.loses = (_to, { type }) => type === 'storage.write-result';
@@ -217,7 +217,7 @@ describe('refusals', () => {
   });
 });
 
-test('[STO28] a node that has moved knows the usage of spaces, and counts on', async () => {
+test('[STO28] a node that has moved knows the usage of spaces, and keeps counting', async () => {
   const { stage, a, b, c } = await threeMachines();
   const space = Array.from({ length: 50 }, (_, index) => `s${index}`).find((id) =>
     b.nodes.includes(a.ready.client.in(id).ownerOf('k')),
@@ -232,7 +232,7 @@ test('[STO28] a node that has moved knows the usage of spaces, and counts on', a
   expect(usageOf('main').keys).toBe(2);
 });
 
-test('[GATE6] a page of keys asks each other machine once, and is whole while nodes move', async () => {
+test('[GATE6] listing a page of keys asks each other machine once, and is complete while nodes move', async () => {
   const { stage, a, b } = await threeMachines();
   const { client } = a.ready;
   const keys = Array.from({ length: 26 }, (_, index) => String.fromCodePoint(97 + index));

@@ -42,7 +42,7 @@ function readTogether(level: ConsistencyLevel) {
   return { replies, restarts: stage.take('scheduler.restart') };
 }
 
-test('[EXEC1] overlapping reads that form no cut restart the attempt; the later gets no reply', () => {
+test('[EXEC1] overlapping reads that do not form a cut restart the attempt, and the later read gets no reply', () => {
   const { replies, restarts } = readTogether('causal-cut');
   expect(replies).toHaveLength(1);
   expect(restarts).toHaveLength(1);
@@ -52,7 +52,7 @@ test('[EXEC1] overlapping reads that form no cut restart the attempt; the later 
   });
 });
 
-test('[EXEC1] at causal the same reads are both answered', () => {
+test('[EXEC1] at causal, overlapping reads that do not form a cut are both answered', () => {
   const { replies, restarts } = readTogether('causal');
   expect(replies).toHaveLength(2);
   expect(restarts).toEqual([]);
@@ -69,7 +69,7 @@ function returnEarly() {
   return { stage, sent: sent! };
 }
 
-test('[EXEC4] a function that returns before its write is answered has written it', () => {
+test('[EXEC4] a write takes effect even if the function returns before the write is acknowledged', () => {
   const { stage, sent } = returnEarly();
   expect(stage.take('executor.trigger')).toEqual([]);
   const session = recordWrite(sent.session, { key: 'k', capsule: version('v') });
@@ -294,7 +294,7 @@ test('a get of a large set is answered in a later turn, and other gets pass it',
   ]);
 });
 
-test('a large set is not sorted on for a call that has ended', () => {
+test('sorting a large set stops when its call has ended', () => {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start();
   stage.calls[0]!.request({ type: 'get', keys: ['large'] }, () => undefined);
@@ -308,7 +308,7 @@ test('a large set is not sorted on for a call that has ended', () => {
   expect(inLaterTurn).not.toHaveBeenCalled();
 });
 
-test('a failed call whose cache never answers asks for a new attempt, and is not kept', () => {
+test('a failed call whose cache never replies asks for a new attempt, and is not retained', () => {
   const stage = new ExecutorStage('w1');
   const nodes = [
     { id: 'f', function: 'f', retry: { maxRetries: 1 } },
@@ -369,7 +369,7 @@ const resultsOf = (stage: ExecutorStage): string[] =>
 
 const LIST = { nodes: [{ id: 'f', function: 'f', each: 'x' }], edges: [] };
 
-test('[ENT1] items that share an entry have the events and results of items that do not', () => {
+test('[ENT1] items that share an entry have the same events and results as items that do not', () => {
   const [shared, apart] = [true, false].map((handsOver) => {
     const stage = startHere('[1,2,3]', LIST);
     doubleAll(stage, { handsOver });
@@ -400,7 +400,7 @@ test('[ENT1] a failure and a cancellation name the item that the entry has reach
   expect(endsOf(cancelled!, 'i1').slice(0, 2)).toEqual(['f[0] succeeded', 'f[1] cancelled']);
 });
 
-test('an access has its line', () => {
+test('the event of an access has its line of source code', () => {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start({ trace: true });
   stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined, 7);

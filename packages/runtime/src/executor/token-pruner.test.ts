@@ -27,7 +27,7 @@ function keysPassedOn(stage: ExecutorStage): string[] {
   return [...(decodeSessionToken(encodeSessionToken(session))?.causalContext.keys() ?? [])];
 }
 
-test('[EXEC9] stable versions leave a session, also where no function touches a key', () => {
+test('[EXEC9] stable versions are dropped from a session, even if no function touches their keys', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, KEYS);
   expect(stage.calls).toEqual([]);
@@ -47,7 +47,7 @@ test('[EXEC9] one attempt drops all stable versions of a very large session, bat
   expect(keysPassedOn(stage)).toEqual(['k700']);
 });
 
-test('[EXEC9] no further batch is asked about after one that was mostly unstable', () => {
+test('[EXEC9] storage is not asked about further batches after a batch that was mostly unstable', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, MANY_KEYS);
   replyStable(stage, (key) => key === 'k0');
@@ -62,7 +62,7 @@ test('[EXEC9] a small session begins immediately', () => {
   expect(keysPassedOn(stage)).toHaveLength(32);
 });
 
-test('[EXEC9] without a reply the session begins whole, and counts as busy until then', () => {
+test('[EXEC9] if storage does not reply, the attempt begins with the whole session, and counts as busy until then', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, KEYS);
   stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
@@ -71,7 +71,7 @@ test('[EXEC9] without a reply the session begins whole, and counts as busy until
   expect(keysPassedOn(stage)).toHaveLength(KEYS.length);
 });
 
-test('[EXEC9] asking pauses after little was stable', () => {
+test('[EXEC9] the pruner pauses after a request in which few versions were stable', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, KEYS);
   replyStable(stage, () => false);

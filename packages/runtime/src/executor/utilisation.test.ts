@@ -24,7 +24,7 @@ test('[SCHED2] utilisation is the busy share of the window; overlapping calls co
   expect(utilisation.share()).toBeCloseTo(0.3);
 });
 
-test('[SCHED2] a call that has not ended counts, in each window with its part', () => {
+test('[SCHED2] a call that has not ended counts in each window with the part that falls into it', () => {
   const { utilisation, pass } = measured();
   pass(750);
   utilisation.begin();

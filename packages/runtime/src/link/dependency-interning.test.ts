@@ -14,7 +14,7 @@ const getResult = (key: string, dependencies: Dependencies) => {
 };
 const setIn = (frame): Dependencies => frame.message.found.writes[0].dependencies;
 
-test('a set crosses once, and is one object for all versions that have it', () => {
+test('a set of dependencies crosses the link once, and is one object for all versions that have it', () => {
   const [encoder, decoder, set] = [
     new LinkEncoder('server'),
     new LinkDecoder('worker'),

@@ -53,7 +53,7 @@ test('a plan is sent once, and every start decodes to the original', () => {
   expect(encoded.map((message) => decoder.decode(message))).toEqual(sent);
 });
 
-test('a session that has seen something, several executors and definitions arrive whole', () => {
+test('a session that has read something, several executors and definitions all arrive unchanged', () => {
   const session = {
     ...emptySession('1', 2, 'causal'),
     causalContext: new Map([['k', new Map([['w', 1]])]]),

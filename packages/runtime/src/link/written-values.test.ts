@@ -29,7 +29,7 @@ const finish = (texts: object) =>
     committed: entriesOf(texts),
   });
 
-test('[WIRE5] frames decode to themselves, however those of both directions cross', () => {
+test('[WIRE5] frames decode to themselves, however the frames of both directions interleave', () => {
   const text = fc.constantFrom(null, '1', '"aaa"', '"aab"', '"a long one"');
   const texts = fc.dictionary(fc.constantFrom('a', 'b', 'c'), text);
   const isRefused = fc.nat(5).map((draw) => draw === 0);
@@ -77,7 +77,7 @@ function ends() {
   return { worker, write, hasText };
 }
 
-test('[WIRE6] a written value does not come back, and is forgotten with its attempt', () => {
+test('[WIRE6] a written value is not sent back to its writer, and is forgotten with its attempt', () => {
   const { worker, write, hasText } = ends();
   const written = { a: '"huge"' };
   write(written);
@@ -99,7 +99,7 @@ test('[WIRE6] the values of failed attempts and of refused frames do not pile up
   expect(sizes).toEqual([3, 3, 0]);
 });
 
-test('a number for a write that the message lacks is refused', () => {
+test('a number that refers to a write which the message lacks is refused', () => {
   const wire = { ...sink({}), writeNumbers: new Map([['a', 1]]) };
   expect(() => new ServerValues(values).decode(wire)).toThrow('not that of the next large write');
 });

@@ -113,7 +113,7 @@ class Stage {
 }
 
 describe('saves', () => {
-  test('[ENG1] stores share statements, two at a time, with one batch of a store at a time', async () => {
+  test('[ENG1] stores share statements, two at a time, with at most one batch per store', async () => {
     const stage = new Stage();
     const [s1, s2, s3, s4] = [
       await stage.open('s1'),
@@ -171,7 +171,7 @@ describe('saves', () => {
     expect(flushed.outcome).toBe('done');
   });
 
-  test('[ENG2] a batch without an answer is sent again as it was, and its late try changes nothing', async () => {
+  test('[ENG2] a batch without a reply is sent again unchanged, and its late first try changes nothing', async () => {
     const stage = new Stage();
     const store = await stage.open('s1');
     const first = save(store, { a: 'old' });
@@ -206,7 +206,7 @@ describe('saves', () => {
     expect(await textsIn(stage.primary, 's2')).toEqual({ b: 'next' });
   });
 
-  test('[ENG6] tied batches wait for each other, and go together at every try', async () => {
+  test('[ENG6] tied batches wait for each other, and are sent together at every try', async () => {
     const stage = new Stage();
     const deposed = stage.primary.copy();
     const [s1, s2] = [await stage.open('s1'), await stage.open('s2')];
@@ -243,7 +243,7 @@ describe('saves', () => {
     expect([saved.outcome, stage.reports]).toEqual(['done', []]);
   });
 
-  test('[ENG4] a fenced or closed store settles nothing and sends nothing', async () => {
+  test('[ENG4] a fenced or closed store resolves no save and sends nothing', async () => {
     const stage = new Stage();
     const [fenced, closed] = [await stage.open('s1'), await stage.open('s2')];
     const asked = [save(fenced, { a: '1' }), save(closed, { a: '1' })];
@@ -312,7 +312,7 @@ describe('reads', () => {
     },
   );
 
-  test('[ENG5] a load shows a batch only when that is acknowledged', async () => {
+  test('[ENG5] a load shows a batch only once that batch is acknowledged', async () => {
     const stage = new Stage();
     const store = await stage.open('s1');
     save(store, { a: 'visible' });

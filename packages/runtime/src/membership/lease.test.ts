@@ -7,7 +7,7 @@ import { Silence } from './silence.ts';
 const holder = { id: 'm1', incarnation: 1, leaseMs: 4_000 };
 const rate = fc.integer({ min: 900, max: 1_100 }).map((thousandths) => thousandths / 1_000);
 
-test('a member gives up its lease before another may end it, if clocks are up to a tenth off', () => {
+test('a member gives up its lease before another may evict it, if clock rates differ by up to a tenth', () => {
   fc.assert(
     fc.property(rate, rate, (holdersRate, othersRate) => {
       let trueMs = 0;

@@ -22,7 +22,7 @@ const formatIn = async ({ engine }: MachineStage): Promise<unknown> =>
   JSON.parse((await engine.view()).state).version;
 
 test.for([PROTOCOL_VERSION_MIN])(
-  '[MEMBER14] the protocol rises ten minutes after the last machine of %i has left',
+  '[MEMBER14] the protocol version rises ten minutes after the last machine of version %i has left',
   async (protocol) => {
     const stage = new MachineStage();
     const { engine } = stage;
@@ -50,7 +50,7 @@ test.for([PROTOCOL_VERSION_MIN])(
 );
 
 test.for([PROTOCOL_VERSION_MIN, 19])(
-  '[MEMBER14] it rises immediately if the members of %i are all dead',
+  '[MEMBER14] the protocol version rises immediately if the members of version %i are all dead',
   async (protocol) => {
     const stage = new MachineStage();
     (await stage.start()).kill();

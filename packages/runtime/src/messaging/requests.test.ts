@@ -31,7 +31,7 @@ test('a request is retried under the same number until its reply arrives', () =>
   expect(stage.take('cache.peek')).toEqual([message, message, message]);
 });
 
-test('[MEMBER18] over a lossless transport a request waits for word of a loss, or ever longer', () => {
+test('[MEMBER18] over a lossless transport a request is repeated when a loss is reported, or at growing intervals', () => {
   const { stage, request, message, onReply } = setUp();
   const transport = { send: stage.ports.transport.send, isLossless: true };
   const requests = new Requests<string>({ ...stage.ports, transport }, 1);

@@ -36,7 +36,7 @@ test('a fourfold load gets all its machines together, for the busier of workers 
   });
 });
 
-test('a strict objective buys machines, unless its calls miss it without waiting', () => {
+test('a strict objective adds machines, unless its calls would miss it even without queueing', () => {
   const state = { machines: 3, demand: 8 };
   expect(plan(state).wanted).toBe(3);
   expect(plan({ ...state, objectives: [ORDERS] })).toMatchObject({
@@ -51,7 +51,7 @@ test('a strict objective buys machines, unless its calls miss it without waiting
   });
 });
 
-test('machines go a tenth at a time, once ten measured minutes have not needed them', () => {
+test('machines are removed a tenth at a time, once they have not been needed for ten measured minutes', () => {
   const calm = { machines: 20, demand: 2 };
   expect(plan({ ...calm, peakDemand: 52 }).wanted).toBe(20);
   expect(plan({ ...calm, measuredMs: PEAK_WINDOW_MS - 1 }).wanted).toBe(20);
@@ -59,7 +59,7 @@ test('machines go a tenth at a time, once ten measured minutes have not needed t
   expect(plan({ machines: 2, demand: 0 }).wanted).toBe(1);
 });
 
-test('the maximum and a pause hold, and the plan says what they cost', () => {
+test('the maximum and a pause are respected, and the plan says what they cost', () => {
   const busy = { machines: 3, demand: 32 };
   expect(plan(busy, { machinesMax: 4 })).toMatchObject({
     wanted: 4,
@@ -71,7 +71,7 @@ test('the maximum and a pause hold, and the plan says what they cost', () => {
   });
 });
 
-test('under a load that varies by 9 %, the machines stay within the limits and never turn back', () => {
+test('under a load that varies by 9 %, the number of machines stays within the limits and does not oscillate', () => {
   const count = fc.integer({ min: 1, max: 32 });
   const shares = fc.array(fc.integer({ min: 92, max: 100 }), { minLength: 40, maxLength: 40 });
   fc.assert(
@@ -92,7 +92,7 @@ test('under a load that varies by 9 %, the machines stay within the limits and n
   );
 });
 
-test('a hot key gets replicas by its writes, and keeps them until those have halved', () => {
+test('a hot key gets replicas according to its writes, and keeps them until the writes have halved', () => {
   const replicasAt = (writes, replicas, limits = {}) =>
     planReplicas(
       { writes, peakWrites: writes, replicas },

@@ -132,7 +132,7 @@ const slowStore = (store: Store): { store: Store; release: () => void } => {
   };
 };
 
-test('[STO46] the small values at hand share a reply, and wait for no other key of the get', async () => {
+test('[STO46] the small values that are in memory share a reply, and do not wait for other keys of the get', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   const large = write('v'.repeat(PACED_BYTES_MIN), 1);
@@ -175,7 +175,7 @@ test('[STO2] a write is answered, served and pushed only when it is durable', as
   ).toEqual(['"new"']);
 });
 
-test('[EVT3] [EVT4] a merge is an event before its push, and is numbered by its arrival', async () => {
+test('[EVT3] [EVT4] a merge emits its event before its push, and is numbered by its arrival', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(get(1, 'k'));
@@ -209,7 +209,7 @@ test('[STO2] writes that arrive during a save are joined and become durable toge
   ).toEqual(['"c"']);
 });
 
-test('[STO4] another kind is refused and nothing of the request changes', async () => {
+test('[STO4] a write of another kind is refused, and none of the request’s keys changes', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(merge(1, [['k', write('text', 10)]]));
@@ -643,7 +643,7 @@ test('a lone write is saved immediately; writes that waited share a save with th
   expect(save).toHaveBeenCalledTimes(2);
 });
 
-test('[STO23] a relay drops mail for which the link has no room, but no receipt', () => {
+test('[STO23] a relay drops mail for which the link has no room, but never drops a receipt', () => {
   const stage = new RoleStage();
   stage.backlogs.set('executor/w2/e1', MAIL_BACKLOG_BYTES_MAX - 1_000);
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));

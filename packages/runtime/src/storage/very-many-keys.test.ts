@@ -122,7 +122,7 @@ test('[STO13] the loss of a cache with very many keys reaches the others over se
   node.close();
 });
 
-test('[STO21] absent keys beyond their limit leave the memory, and values stay', async () => {
+test('[STO21] absent keys beyond their limit are evicted from memory, and keys with values stay', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, memoryStore());
   node.receive(merge);

@@ -26,7 +26,7 @@ function setUp(saved = { watermarkMs: 0 }) {
   return { time, clock, worker, machineMs, trueMs };
 }
 
-test('brief jumps leave no trace, and meanwhile the latest time is the later of both', () => {
+test('brief jumps have no lasting effect, and during one the latest time is the later of both clocks', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: -48, max: 48 })), (settings) => {
       const { time, clock, worker, machineMs, trueMs } = setUp();
@@ -58,7 +58,7 @@ test.each([
   expect([clock.wallMs() - trueMs(), clock.keeper.offByMs()]).toEqual([byMs, 0]);
 });
 
-test('a clock that is set a little every few seconds is followed all the same', () => {
+test('a clock that is adjusted slightly every few seconds is still followed', () => {
   const { time, clock, trueMs } = setUp();
   for (time.setByMs = HOUR_MS; time.elapsedMs < 2 * CLOCK_JUMP_WAIT_MS; time.setByMs += 300) {
     clock.wallMs();
@@ -83,7 +83,7 @@ test('a jump that is reverted after a restart leaves only the downtime, which co
   expect(clock.wallMs()).toBe(trueMs() - HOUR_MS);
 });
 
-test.each([{ setByMs: 3 }, { pauseMs: 5_000 }])('%o is no jump', (change) => {
+test.each([{ setByMs: 3 }, { pauseMs: 5_000 }])('%o is not a jump', (change) => {
   const { time, clock } = setUp();
   Object.assign(time, change);
   expect([clock.jumpedAheadMs(), clock.driftMs(), clock.keeper.offByMs()]).toEqual([0, 0, 0]);

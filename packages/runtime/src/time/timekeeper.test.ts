@@ -43,7 +43,7 @@ function setUp() {
   return { time, founder: bootstrapper, engineMs, beat, add, pass };
 }
 
-test('readings that came late do not count', () => {
+test('clock readings that arrived late are ignored', () => {
   const { time, founder: bootstrapper, engineMs, beat } = setUp();
   for (const delayMs of [300, 1, 900, 2_000, 40]) {
     time.monotonicMs += 500;
@@ -147,7 +147,7 @@ function threeMachines() {
 const spreadOf = (numbers) => Math.max(...numbers) - Math.min(...numbers);
 const FAST_ENGINE = [1 / 12, 0, 0, 0];
 
-test('idle machines agree, and keep to the engine, while clocks run steadily fast or slow', () => {
+test('idle machines agree with each other and with the engine, while clocks run steadily fast or slow', () => {
   fc.assert(
     fc.property(gains, (gainOf) => {
       const { machines, pass, engineMs } = threeMachines();

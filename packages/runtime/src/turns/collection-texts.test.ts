@@ -46,7 +46,7 @@ test.each(Object.entries({ texts, map, withDuplicates, longElements }))(
   },
 );
 
-test('a reader continues the work of one that has begun', () => {
+test('a second reader continues the work that the first has begun', () => {
   const { text, turns } = finish(collectionText(texts));
   const first = collectionText(texts);
   first.next();

@@ -55,7 +55,7 @@ test('[STO19] a recipient that does not read delays only itself, and its retries
   expect(afterTurns(2)).toBe('x|||AB|');
 });
 
-test('[STO19] waiting for a recipient that does not read is no long work', () => {
+test('[STO19] waiting for a recipient that does not read does not count as long work', () => {
   const { stage, reply, afterTurns, unread } = pacing();
   const inLaterTurn = vi.spyOn(stage.ports.timers, 'inLaterTurn');
   unread.set('cache/w1', 16 * BYTES_PER_TURN_MAX);

@@ -46,7 +46,7 @@ test('a thread has one queue', () => {
   expect(TurnQueue.of(globalThis)).toBe(TurnQueue.of(globalThis));
 });
 
-test('[TURN1] queued jobs share a slice, begin it in turns, and each make a step', async () => {
+test('[TURN1] queued jobs share a time slice, take turns to go first, and each make a step', async () => {
   const { turns, job, iterate } = stage();
   turns.add(job('a', 7));
   turns.add(job('b', 2, 50));
@@ -130,7 +130,7 @@ test('[TURN2] an action that throws stops neither its lane nor the queue', async
   expect(errors).toHaveLength(1);
 });
 
-test('[TURN1] queued jobs get as much time as the rest of the loop, unless that was one pause', async () => {
+test('[TURN1] queued jobs get as much time as the rest of the event loop, unless that time was one pause', async () => {
   const { turns, work, job, iterate } = stage();
   turns.add(job('a', 22));
   for (const ms of [6, 6, 6, 0, 50]) {

@@ -39,7 +39,7 @@ test.each([
   ['has computed', 30_000, []],
   ['was kept from its thread', 0, [{ stalledUs: expect.toSatisfy((us) => us >= 20_000_000) }]],
 ])(
-  '[STILL2] a late timeout is in doubt only if others are to blame: the call %s',
+  '[STILL2] a late timeout may be excused only if others are to blame: the call %s',
   (_, computedMs, asked) => {
     const stage = new ExecutorStage('w1', 'lww');
     stage.start({ timeoutMs: 60_000 });

@@ -31,7 +31,7 @@ function startedCall(start: Partial<MessageOf<'executor.start'>>, requests: Clou
   return { stage, call, answer };
 }
 
-test('[EXEC10] a write waits for the one before it of its key, and carries it', () => {
+test('[EXEC10] a write waits for the preceding write of its key, and includes it', () => {
   const { stage, answer } = callThatAsks(put('k'), { type: 'delete', key: 'k' }, put('other'));
   const sent = stage.take('cache.write');
   expect(sent.map(({ key }) => key)).toEqual(['k', 'other']);
@@ -41,7 +41,7 @@ test('[EXEC10] a write waits for the one before it of its key, and carries it', 
   expect(deletion?.session.writes.has('k')).toBe(true);
 });
 
-test('[EXEC10] a read sees the writes asked for before it, and not those after it', () => {
+test('[EXEC10] a read sees the writes that were requested before it, and not those after it', () => {
   const get = { type: 'get', keys: ['a', 'b', 'a'] } as const;
   const { stage, answer } = callThatAsks(put('a'), get, put('b'));
   const sent = stage.take('cache.write');

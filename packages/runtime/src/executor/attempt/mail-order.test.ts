@@ -34,7 +34,7 @@ test('[EXEC3] repeated and reordered messages are delivered once and in sequence
   );
 });
 
-test('[EXEC3] a message that its sender gave up is skipped, even if it arrives later', () => {
+test('[EXEC3] a message that its sender has abandoned is skipped, even if it arrives later', () => {
   const order = new MailOrder<NumberedMail>();
   expect(everythingFrom(order, [mail(3), mail(4)])).toEqual([]);
   expect(everythingFrom(order, [mail(5, 3)])).toEqual([4, 5]);

@@ -51,7 +51,7 @@ test('[EXEC5] accesses are omitted and counted while the sink is not listening',
   expect(events).toEqual([omitted(1)]);
 });
 
-test('[EXEC5] one warning stands for the log lines that come while the sink is not listening', () => {
+test('[EXEC5] one warning replaces the log lines that arrive while the sink is not listening', () => {
   let hasRoom = true;
   const { events, traceBudget } = stage(() => hasRoom);
   for (const text of ['a', 'b', 'c', 'd']) {
@@ -65,7 +65,7 @@ test('[EXEC5] one warning stands for the log lines that come while the sink is n
   ]);
 });
 
-test('a call that does little leaves nothing out', () => {
+test('the trace of a call that does little omits nothing', () => {
   const { events, traceBudget } = stage();
   traceBudget.take('cache.read', 7);
   traceBudget.close();

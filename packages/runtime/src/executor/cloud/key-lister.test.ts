@@ -48,7 +48,7 @@ test('[EXEC14] a delete hides a set, and a merge of nothing does not', () => {
   expect(results).toEqual([{ ok: true, value: ['merged'] }]);
 });
 
-test('[EXEC14] a list is one request, to the nodes in turn', () => {
+test('[EXEC14] a list takes one request, which goes to the nodes in rotation', () => {
   const { stage, lister } = listing();
   lister.list({ space: 'ann', prefix: '', limit: 3, writes: new Map() }, () => undefined);
   expect(stage.sent).toMatchObject([

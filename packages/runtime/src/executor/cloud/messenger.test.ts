@@ -132,7 +132,7 @@ test('[EXEC3] a message without a receipt is retried, directly and through each 
   expect(relayed(stage)).toMatchObject([{ message: { sequence: 2, settled: 1 } }]);
 });
 
-test('[EXEC3] overlapping messages are numbered, and one that is given up holds up no other', () => {
+test('[EXEC3] overlapping messages are numbered, and an abandoned one does not delay the others', () => {
   const stage = new MailStage();
   stage.send('"a"');
   stage.send('"b"');
@@ -185,7 +185,7 @@ test('[EXEC3] after a call has ended, only messages delivered earlier are acknow
   ]);
 });
 
-test('[EXEC3] a full inbox does not answer until there is room', () => {
+test('[EXEC3] a full inbox does not acknowledge until there is room', () => {
   const stage = new MailStage();
   for (let mail = 1; mail <= INBOX_MESSAGES_MAX; mail += 1) stage.deliver(mail);
   expect(stage.receipts()).toHaveLength(INBOX_MESSAGES_MAX);
@@ -204,7 +204,7 @@ test('[EXEC3] a full reorder buffer does not keep out the message that it waits 
   expect(stage.mail()).toEqual(['1', '2', '3', '4', '5']);
 });
 
-test('[EXEC3] a full reorder buffer of messages that were given up holds up no later one', () => {
+test('[EXEC3] a reorder buffer that is full of abandoned messages does not delay a later message', () => {
   const stage = new MailStage();
   for (let mail = 2; mail <= INBOX_MESSAGES_MAX + 1; mail += 1) stage.deliver(mail);
   stage.deliver(30_000, { settled: 29_999 });
@@ -221,7 +221,7 @@ test('[EXEC12] an inbox that is full by size does not answer until there is room
   expect(stage.receipts()).toEqual([[LARGE_PER_INBOX + 1, true]]);
 });
 
-test('[EXEC12] early messages of all senders share one size limit, and keep out none that is next', () => {
+test('[EXEC12] early messages of all senders share one size limit, and never block a message that is next in sequence', () => {
   const stage = new MailStage();
   for (let mail = 2; mail <= LARGE_PER_INBOX + 1; mail += 1) {
     stage.deliver(mail, { message: LARGE, sender: ELSEWHERE });
@@ -241,7 +241,7 @@ test('[EXEC12] early messages free their room when they are received or given up
   }
 });
 
-test('[EXEC12] a call cannot pile up messages without a receipt, to whomever', () => {
+test('[EXEC12] a call cannot accumulate unacknowledged messages, regardless of their recipients', () => {
   const stage = new MailStage();
   const fitting = OUTBOX_LENGTH_MAX / LARGE.length;
   for (let mail = 1; mail <= fitting; mail += 1) stage.send(LARGE);
@@ -300,7 +300,7 @@ test('[POOL10] messages and the call’s result wait until the scheduler has all
   ]);
 });
 
-test('[POOL10] a call asks once, and sends nothing if its attempt is moved instead', () => {
+test('[POOL10] a call asks the scheduler once, and sends nothing if its attempt is moved instead', () => {
   const allowed = new MailStage();
   allowed.send('1');
   allowed.ask('2');

@@ -64,7 +64,7 @@ test('saved records give the same state in any order, and a request without a re
   }
 });
 
-test('of two stored entries of one request, the one on which the service has acted counts', () => {
+test('of two stored entries for one request, the one on which the service has acted counts', () => {
   const entries = [
     { ...ANN, outcome: 'refused', status: 402 },
     { ...ANN, outcome: 'acted', status: 201 },
@@ -83,7 +83,7 @@ test('a dry run passes on only what it has sent itself', () => {
   expect(new KeyedRequests(requests.textOfSent({})).all).toMatchObject([{ key: 'ann' }]);
 });
 
-test('a later answer undoes neither a success nor its status, also of requests side by side', () => {
+test('a later response undoes neither a success nor its status, even for concurrent requests', () => {
   expect(sent(answer(201), answer(429)).get(ID)).toMatchObject({ state: ACTED, status: 201 });
   const requests = sent();
   for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
@@ -127,7 +127,7 @@ describe('a request is in doubt', () => {
   });
 });
 
-test('a claim is news, and so is saved, only once', () => {
+test('a claim is new, and is therefore saved, only once', () => {
   const requests = sent(answer(201));
   const claim = { attempt: '2', of: ID, call: 'pay', how: 'repeated' };
   const claims = [
@@ -156,7 +156,7 @@ test('a retry replaces the calls inside its own node, and no others', () => {
   ]);
 });
 
-test('the lookup before a request is the last of its own call to that host, or else of any call', () => {
+test('the lookup before a request is the last one of its own call to that host, or else of any call', () => {
   const lookups = new PrecedingLookups();
   for (const [node, url] of [
     ['a', 'pay.example/1'],
@@ -191,7 +191,7 @@ test.each([
   },
 );
 
-test('a mismatch stays with its request when that is sent again, and is told once for each host', () => {
+test('a mismatch stays with its request when the request is sent again, and is reported once per host', () => {
   const requests = sent();
   const mismatch = { kind: 'unknown' };
   const all = [requestOf('a'), requestOf('b'), requestOf('c', { host: 'mail.example' })];
@@ -207,7 +207,7 @@ test('a mismatch stays with its request when that is sent again, and is told onc
   ]);
 });
 
-test('a lookup speaks only for the requests that were sent before it, and that are still open', () => {
+test('a lookup applies only to the requests that were sent before it and are still open', () => {
   const requests = sent();
   for (const [ordinal, key] of [
     [2, 'ann'],
@@ -238,7 +238,7 @@ test.each([
   expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
 });
 
-test('a final rejection of a repeat holds, whatever the earlier sending gets afterwards', () => {
+test('a final rejection of a repeat stands, whatever the earlier request receives afterwards', () => {
   const requests = sent();
   for (const ordinal of [1, 2]) requests.noteSending(ordinal, '1', ANN);
   requests.noteOutcome(2, answer(402));

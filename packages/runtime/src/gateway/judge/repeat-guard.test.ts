@@ -90,7 +90,7 @@ test.each([
   expect(failure.detail).toContain(words);
 });
 
-describe('two calls side by side', () => {
+describe('two concurrent calls', () => {
   /** The failed run has sent `ann` under `k0`, which is still in flight, or has had a redirect. */
   function start(onMismatch = 'stop', status?: number) {
     const timers = new Set<() => void>();
@@ -117,7 +117,7 @@ describe('two calls side by side', () => {
     return { judge, first, requestOf, timers, pass, stateOf };
   }
 
-  test('a request that would stop the run waits until the one that it collides with has come', async () => {
+  test('a request that would stop the run waits until the request that it collides with has arrived', async () => {
     const { judge, first, requestOf, timers, stateOf } = start('stop', 303);
     const waiting = judge.whenSettled(requestOf('k1', 'ann'), 2, () => false);
     judge.lookAgain();
@@ -127,7 +127,7 @@ describe('two calls side by side', () => {
     expect([await stateOf(waiting), timers.size]).toEqual(['settled', 0]);
   });
 
-  test('it waits only for a time, unless that one is still in flight', async () => {
+  test('the request waits only for a limited time, unless the other request is still in flight', async () => {
     for (const [status, body, key, state] of [
       [303, 'ann', 'k1', 'settled'],
       [undefined, 'ben', 'k0', 'settled'],
@@ -140,7 +140,7 @@ describe('two calls side by side', () => {
     }
   });
 
-  test('it does not wait once its call is gone, for a response that it can reuse, or with "send"', async () => {
+  test('the request does not wait if its call is gone, if it can reuse a response, or with "send"', async () => {
     const { judge, requestOf, stateOf } = start();
     const waiting = judge.whenSettled(requestOf('k1', 'ann'), 2, () => true);
     judge.lookAgain();
@@ -149,13 +149,13 @@ describe('two calls side by side', () => {
       expect(other.judge.whenSettled(requestOf('k1', 'ann'), 2, () => false)).toBeUndefined();
   });
 
-  test('the first stop of an attempt is the one that is told', () => {
+  test('the first stop of an attempt is the one that is reported', () => {
     const { judge, requestOf } = start();
     for (const key of ['k1', 'k2']) judge.decide(requestOf(key, 'ann'), 2);
     expect(judge.stoppedIn(2).request.idempotencyKey).toBe('k1');
   });
 
-  test('a call that comes to the recorded outcome of a reused request restarts the attempt', () => {
+  test('a call that reaches the recorded outcome of a reused request restarts the attempt', () => {
     const { judge, first, requestOf } = start('stop', 201);
     expect(judge.decide(requestOf('k1', 'ann'), 2).type).toBe('reuse');
     expect([judge.decideReplay(1, first, 2).type, judge.decideReplay(9, first, 2).type]).toEqual([
@@ -185,7 +185,7 @@ describe('two calls side by side', () => {
     ]);
   });
 
-  test('two own keys of one call have their own recorded responses, and two drawn ones do not', () => {
+  test('two own keys of one call have separate recorded responses, and two generated keys do not', () => {
     const { judge, requestOf } = start();
     const placesOf = (idempotencyKeys: string) =>
       new Set(

@@ -30,7 +30,7 @@ test.each([
   expect(capsule.safeParse({ kind: 'register', writes: [right] }).success).toBe(true);
 });
 
-test('[WIRE3] a set has only texts', () => {
+test('[WIRE3] a set with an element that is not a string is refused', () => {
   const set = { kind: 'set', epoch: 0, clock: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
   const isTaken = (elements: unknown) => capsule.safeParse({ ...set, elements }).success;
   expect([new Set(['1']), new Set(['1', 2]), ['1']].map(isTaken)).toEqual([true, false, false]);

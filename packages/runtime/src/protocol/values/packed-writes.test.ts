@@ -42,7 +42,7 @@ test('[WIRE4] dependency deltas decode to the original maps, in order', () => {
   );
 });
 
-test('[WIRE4] a dependency that one write lacks is back for the next', () => {
+test('[WIRE4] a dependency that one write lacks is present again for the next write', () => {
   const all = ['abc', 'ab', 'abc', 'abc'].map(
     (keys): Dependencies => new Map(keys.split('').map((key) => [key, new Map([['w', 1]])])),
   );
@@ -51,7 +51,7 @@ test('[WIRE4] a dependency that one write lacks is back for the next', () => {
   expect(decoded.map(entriesOf)).toEqual(all.map(entriesOf));
 });
 
-test('[WIRE4] the join of decoded maps has the higher clock, also where a later one is lower', () => {
+test('[WIRE4] the join of decoded maps has the higher clock, even if a later map has a lower one', () => {
   const others = Array.from({ length: 70 }, (_, n) => [`k${n}`, new Map([['w', 1]])] as const);
   const [encoder, decoder] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
   const [first, second, third] = [9, 5, 2].map((count) =>
@@ -104,7 +104,7 @@ test('[WIRE4] six times as many writes send six times as many dependencies, not 
   expect(sentCountOf(50)).toBe(49);
 });
 
-test('[WIRE4] few writes cross as they are, and a pack with a part missing is refused', () => {
+test('[WIRE4] a few writes are sent unpacked, and a pack with a missing part is refused', () => {
   const message = finished(5);
   expect(packedMessage(message)).toBe(message);
   const packed = packWrites(sessionOf(60).writes);

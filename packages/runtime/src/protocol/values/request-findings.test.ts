@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findingKinds } from './keyed-requests.ts';
 import { isMarkOfRepeat, marksOfFindings } from './request-findings.ts';
 
-test('a stored mark tells a repeated or abandoned request from one that only lacks a committed answer', () => {
+test('a stored mark distinguishes a repeated or abandoned request from one that only lacks a committed response', () => {
   const ofRepeats = findingKinds.filter((kind) => {
     const isOpen = kind === 'open' || kind === 'uncommitted' || kind === 'unanswered';
     const finding = {

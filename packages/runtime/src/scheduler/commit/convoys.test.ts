@@ -25,7 +25,7 @@ function start(hasOtherMachines = false) {
   return { convoys, enter: (run) => convoys.enter(run, new Set(run.keys), run.readsEarly) };
 }
 
-test('a run follows the last one that has asked for the same keys, for as long as it waits for them', () => {
+test('a run follows the last run that has asked for the same keys, for as long as it waits for them', () => {
   const [{ convoys, enter }, first, second, third] = [start(), runOf(), runOf(), runOf()];
   expect(enter(first)).toBeUndefined();
   expect(enter(second)).toBe(first);

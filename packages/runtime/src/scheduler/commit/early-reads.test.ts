@@ -45,7 +45,7 @@ test('an attempt without early values is never held', () => {
   expect([early.has(run), early.isAhead(run), log]).toEqual([false, false, ['request', 'result']]);
 });
 
-test('in a convoy, storage is asked once the locks have come, and all leaves in its order', () => {
+test('in a convoy, storage is asked once the locks are granted, and all output is released in order', () => {
   const { early, run, log, send, inConvoy, answer } = start();
   inConvoy();
   send('request');
@@ -70,7 +70,7 @@ test('a result alone does not wait for storage', () => {
   expect(log).toEqual(['result']);
 });
 
-test('nothing leaves if a value was lost', () => {
+test('no output is released if an early value was lost', () => {
   const { early, run, log, send, inConvoy, answer } = start();
   inConvoy();
   early.onWaitEnded(run);
@@ -87,7 +87,7 @@ test('releases no output when the executor never reported its early reads', () =
   expect(log).toEqual(['lost']);
 });
 
-test('the answer about an earlier attempt does not release the next one', () => {
+test('storage’s reply about an earlier attempt does not release the next attempt', () => {
   const { early, run, log, send, inConvoy, answer } = start();
   inConvoy();
   early.onWaitEnded(run);
@@ -99,7 +99,7 @@ test('the answer about an earlier attempt does not release the next one', () => 
   expect([early.has(run), log]).toEqual([true, ['validate a,b']]);
 });
 
-test('what an ended attempt has left behind is dropped', () => {
+test('the held output of an ended attempt is dropped', () => {
   const { early, run, log, send, inConvoy, answer } = start();
   inConvoy();
   early.onWaitEnded(run);

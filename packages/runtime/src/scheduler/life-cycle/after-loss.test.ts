@@ -42,7 +42,7 @@ test('[SCHED30] an accepted invocation is blamed only for workers that keep cras
   expect(loseWorkers(5, false).at(-1)).toEqual([30, 'unavailable']);
 });
 
-test('an invocation whose worker is lost counts as running again only when it has the next', () => {
+test('an invocation whose worker is lost counts as running again only when it has a new worker', () => {
   const { scheduler, join, invoke, cancel } = startScheduler(1, 1);
   invoke(MAIN_SPACE, 'i');
   const lose = { worker: 'w1', executors: ['w1/e1'], status: 'lost' } as const;

@@ -30,7 +30,7 @@ test('a run that cannot restart outlasts the silence of a slow worker', () => {
   expect(run.stage.take('executor.cancel')).toEqual([]);
 });
 
-test('silence until its deadline is not called a timeout of its function', () => {
+test('a worker’s silence until the deadline is not reported as a timeout of the function', () => {
   const run = silentRun({ hasResponded: true });
   run.passProbes(11);
   expect(run.answers()).toMatchObject([
@@ -38,7 +38,7 @@ test('silence until its deadline is not called a timeout of its function', () =>
   ]);
 });
 
-test('the loss of its worker ends it immediately', () => {
+test('the loss of its worker immediately ends a run that cannot restart', () => {
   const run = silentRun({ hasResponded: true });
   run.passProbes(3);
   for (const worker of ['w1', 'w2'])

@@ -69,7 +69,7 @@ test('[POOL7] an attempt that has moved may finish, unless it is cancelled or no
   expect(alone).toEqual(new Set(['w1']));
 });
 
-test('[POOL4] a slow call that only waits ends the belief that its function computes', () => {
+test('[POOL4] after a slow call that only waits, its function is no longer assumed to compute', () => {
   const { scheduler, stage, invoke, invokeAgain } = startScheduler(2);
   const succeedSlowly = (invocation: string) => {
     stage.advance(500);
@@ -100,7 +100,7 @@ test('an attempt that had to wait for a worker still says why it was restarted',
   });
 });
 
-test('[LEAVE5] a run that streams gets no time slice, so its first chunk moves nothing', () => {
+test('[LEAVE5] a run that streams gets no time slice, so it does not move at its first chunk', () => {
   const { scheduler, invoke, invokeAgain, cancel, started } = startScheduler(2);
   invoke('main', 'neighbour');
   expect(invokeAgain('main', 'whole')).toMatchObject([{ sliceMs: SLICE_MS }]);
@@ -214,7 +214,7 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
   );
 
   test.each(['computes', 'moves much data'])(
-    '[POOL3] an attempt can leave a call that %s; not afterwards',
+    '[POOL3] an attempt can be moved away from a call that %s, but not afterwards',
     (load) => {
       function isMoved(hasEffect: boolean): boolean {
         const scene = startScheduler(2);

@@ -50,7 +50,7 @@ describe('[FETCH4] a request', () => {
     ]);
   });
 
-  test('that may change something leaves only an attempt without a time slice', () => {
+  test('that may change something is sent only from an attempt without a time slice', () => {
     const pool = startScheduler(3);
     expect(pool.invoke('ann')).toMatchObject([{ sliceMs: expect.any(Number) }]);
     expect(ask(pool, 'ann', { method: 'GET' })).toMatchObject([{ space: 'ann' }]);

@@ -59,19 +59,22 @@ test.each([
   [200, { computeMs: 140 }],
   [1_000, { computeMs: 12, commitMs: 1 }],
   [1_500, { computeMs: 0.1, sleepMs: 1_000, commitMs: 0.1 }],
-])('[QUEUE2] a burst of %i calls like %j is taken whole, even if others follow', (count, busy) => {
-  const load = new LoadStage({ busy });
-  const burst = new Set(times(count, () => load.call('busy')));
-  load.run(4_000, { busy: 5 });
-  load.drain();
-  expect(served(load.answers).filter(({ invocation }) => burst.has(invocation))).toHaveLength(
-    count,
-  );
-});
+])(
+  '[QUEUE2] a burst of %i calls like %j is accepted in full, even if other calls follow',
+  (count, busy) => {
+    const load = new LoadStage({ busy });
+    const burst = new Set(times(count, () => load.call('busy')));
+    load.run(4_000, { busy: 5 });
+    load.drain();
+    expect(served(load.answers).filter(({ invocation }) => burst.has(invocation))).toHaveLength(
+      count,
+    );
+  },
+);
 
 // Half a core is a busy machine, on which the pace is too quick.
 test.each([2, 0.5])(
-  '[QUEUE1] Python on %d cores holds an overload from its first call',
+  '[QUEUE1] Python on %d cores withstands an overload from its first call',
   (pythonCores) => {
     const load = new LoadStage({ busy: { computeMs: 50, pythonCores }, small: SMALL });
     const capacity = pythonCores * 20;
@@ -85,7 +88,7 @@ test.each([2, 0.5])(
   },
 );
 
-test('[QUEUE2] Python calls that sleep hold no others back, and get no time slice', () => {
+test('[QUEUE2] Python calls that sleep delay no other calls, and get no time slice', () => {
   const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 1_000, pythonCores: 2 } });
   times(200, () => load.call('sleeps'));
   const starts = load.scene.stage.sent.filter(({ message }) => message.type === 'executor.start');
@@ -99,7 +102,7 @@ test('[QUEUE2] a thousand calls sleep concurrently', () => {
   expect(load.drain()).toBeLessThan(1_100);
 });
 
-test('[QUEUE2] a thousand calls that sleep are taken even while the only worker is slow to begin them', () => {
+test('[QUEUE2] a thousand calls that sleep are accepted even while the only worker is slow to begin them', () => {
   const functions = { sleeps: { computeMs: 0.1, sleepMs: 1_000 }, slows: { computeMs: 1_800 } };
   const load = new LoadStage(functions, { workers: 1, workersMax: 1 });
   load.call('sleeps');
@@ -164,7 +167,7 @@ test.each([
   expect(failures(ofBurst).length > 0).toBe(isCut);
 });
 
-test('[QUEUE6] a function queue of calls that may be long is never said to stay full', () => {
+test('[QUEUE6] a function queue of calls that may be long is never reported as permanently full', () => {
   const load = new LoadStage({ busy: { computeMs: 140 } }, { workers: 8, workersMax: 8 });
   load.run(4_000, { busy: 200 });
   expect(failures(load.answers)).toContain('overloaded');
@@ -184,7 +187,7 @@ test('[QUEUE1] a function that fills the scheduler leaves room for others', () =
   ]);
 });
 
-test('[POOL6] short calls get a worker less than the cores, and none for a moment of waiting or for storage', () => {
+test('[POOL6] short calls get one worker fewer than there are cores, and none is added for a brief wait or for storage', () => {
   const workersAfter = (busy, perSecond, cores = 2) => {
     const load = new LoadStage({ busy }, { workers: 1, workersMax: 8, cores });
     times(20, () => load.call('busy'));
@@ -208,7 +211,7 @@ test('[POOL6] calls that wait and then compute briefly get no worker beyond the 
   expect(load.workers).toBe(2);
 });
 
-test('[QUEUE3] accepted invocations are never refused, lose no time, and let callers pass', () => {
+test('[QUEUE3] accepted invocations are never refused, lose no time, and let synchronous callers go first', () => {
   const load = new LoadStage({ busy: { computeMs: 20 } });
   for (let second = 0; second < 3; second += 1) {
     times(400, () => load.call('busy', { isAccepted: true, timeoutMs: 200 }));
@@ -266,7 +269,7 @@ test.each([
   },
 );
 
-test('[QUEUE4] a call that has stood behind another one on the only worker is not blamed', () => {
+test('[QUEUE4] a call that has waited behind another call on the only worker is not blamed for its timeout', () => {
   const load = new LoadStage(
     { loops: { computeMs: 3_000 }, small: SMALL },
     { workers: 1, workersMax: 1 },
@@ -310,7 +313,7 @@ test('[QUEUE5] a call whose caller has hung up is dropped, unless it has begun',
   ]);
 });
 
-test('[QUEUE1] a lost report of a start holds a worker only until the next probe', () => {
+test('[QUEUE1] a lost report of a start blocks a worker only until the next probe', () => {
   const load = new LoadStage(
     { sleeps: { computeMs: 1, sleepMs: 9_000 } },
     { workers: 1, workersMax: 1 },

@@ -36,13 +36,16 @@ test.each([
   ['a full inbox beside another run', FULL_INBOX, { hasNeighbour: true }],
   ['instances that it holds itself', NO_INSTANCE, {}],
   ['a callee whose label its worker lacks', NO_LABEL, {}],
-])('[SCHED31] an accepted invocation fails for good after ten times %s', (_, failure, around) => {
-  expect(failAgain(failure, around)).toMatchObject({
-    round: 10,
-    type: 'function-failed',
-    detail: expect.stringContaining(failure.detail),
-  });
-});
+])(
+  '[SCHED31] an accepted invocation fails permanently after ten times %s',
+  (_, failure, around) => {
+    expect(failAgain(failure, around)).toMatchObject({
+      round: 10,
+      type: 'function-failed',
+      detail: expect.stringContaining(failure.detail),
+    });
+  },
+);
 
 test.each([
   ['an outage', FULL_INBOX, { hasOutage: true }],

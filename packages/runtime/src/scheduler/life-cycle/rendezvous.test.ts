@@ -37,7 +37,7 @@ test('a run waits only briefly for another of its batch, which may have been ref
   expect([commit.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
 });
 
-test('a run does not wait for one that is known to be refused', () => {
+test('a run does not wait for another run that is known to be refused', () => {
   const { rendezvous, commit } = afterFirst();
   rendezvous.onAbsent('b');
   expect([commit.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);

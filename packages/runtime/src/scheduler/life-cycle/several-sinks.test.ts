@@ -108,7 +108,7 @@ test.each(['single-key-causal', 'causal', 'causal-cut'] as const)(
 );
 
 test.each(['ab', 'ba'])(
-  '[SCHED12] large sessions that form no cut restart, in order %s',
+  '[SCHED12] large sessions that do not form a cut restart, in order %s',
   (order) => {
     const { stage, sink, runTurns } = invoked({ consistency: 'causal-cut' });
     const readRequirements = new Map([['old', { clock: version(2), holders: [] }]]);

@@ -14,7 +14,7 @@ const functionOf = (name: string): FunctionDefinition => ({
   },
 });
 
-test('[POOL5] a DAG is untried until a call of each of its functions has succeeded, in whatever DAG', () => {
+test('[POOL5] a DAG is untried until a call of each of its functions has succeeded, in any DAG', () => {
   const registry = new Registry();
   for (const name of ['first', 'last']) registry.putFunction(functionOf(name));
   const nodes = ['first', 'last'].map((name) => ({ id: name, function: name }));

@@ -44,13 +44,13 @@ test('[SCHED1] branches spread over workers', () => {
   );
 });
 
-test('[SCHED1] a warm worker is taken before a cold one that is equal otherwise', () => {
+test('[SCHED1] a warm worker is preferred to a cold one that is otherwise equal', () => {
   const fleet = fleetOf('w1', 'w2');
   fleet.executor('w2/e2')!.warm.add('a');
   expect(executors(dag([], ['a']), fleet)).toEqual(['w2/e1']);
 });
 
-test('[SCHED1] many functions are shared out, and each returns to its worker although another is idle', () => {
+test('[SCHED1] many functions are spread over the workers, and each returns to its worker although another is idle', () => {
   const fleet = fleetOf('w1', 'w2');
   const place = (name: string) => {
     const executor = fleet.executor(executors(dag([], [name]), fleet)[0]!)!;
@@ -72,7 +72,7 @@ test('[SCHED2] a node goes where the keys of its arguments are cached', () => {
   expect(executors(request, fleet)[0]).toMatch(/^w2\//);
 });
 
-test('[SCHED2] a busy executor does not draw further nodes by its keys', () => {
+test('[SCHED2] a busy executor does not attract further nodes with its cached keys', () => {
   const fleet = fleetOf('w1', 'w2');
   fleet.worker('w2')!.keys.add('k');
   for (const executor of ['w2/e1', 'w2/e2']) fleet.executor(executor)!.load = 100;

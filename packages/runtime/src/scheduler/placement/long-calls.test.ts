@@ -48,7 +48,7 @@ function poolOfTwo(workersMax = 6) {
   return { scheduler, stage, call, computes, succeed, block, started, askToSend };
 }
 
-test('[POOL9] a call with other arguments than a long one is tried, and its like then run immediately', () => {
+test('[POOL9] a call with different arguments than a long call is tried, and similar calls then run immediately', () => {
   const { call, succeed, block } = poolOfTwo();
   block('long', 'work', 5_000);
   expect(call('same', 'work', 5_000)).toEqual([]);
@@ -57,7 +57,7 @@ test('[POOL9] a call with other arguments than a long one is tried, and its like
   expect([...call('second', 'work', 1), ...call('third', 'work', 2)]).toHaveLength(2);
 });
 
-test('[POOL9] of many calls that may be long, one a second is tried', () => {
+test('[POOL9] of many calls that may be long, one per second is tried', () => {
   const { stage, call, computes, block } = poolOfTwo();
   const worker = block('long', 'work', 5_000);
   expect([1, 2, 3].flatMap((n) => call(`call ${n}`, 'work', n))).toHaveLength(1);
@@ -106,7 +106,7 @@ test('[POOL3] a short call leaves a worker as soon as a long one begins to compu
   expect(moved.flatMap(({ workers }) => workers)).not.toContain(worker);
 });
 
-test('[POOL3] calls stay in line behind a computing call if there can be no other worker', () => {
+test('[POOL3] calls stay queued behind a computing call if no other worker can be added', () => {
   const { call, computes, succeed } = poolOfTwo(1);
   expect(['a', 'b', 'c'].flatMap((id) => call(id, 'work'))).toHaveLength(3);
   computes('a', 'work', 'w1');
@@ -132,7 +132,7 @@ test('[POOL4] a call that is expected to be long and only waits holds no worker'
   expect(call('next', 'loop')).toMatchObject([{ invocation: 'next' }]);
 });
 
-test('[POOL4] a loop that yields gives way also to a later call that has no time slice', () => {
+test('[POOL4] a loop that yields also gives way to a later call that has no time slice', () => {
   const { scheduler, stage, call, computes } = poolOfTwo(2);
   const [unsliced] = call('sleeps first', 'work');
   const [sliced] = call('yielding', 'loop');

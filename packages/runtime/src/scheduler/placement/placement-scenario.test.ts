@@ -44,7 +44,7 @@ function chosen(fleet: Fleet, keys: readonly string[]): string {
   return placeByLocality(request, fleet)!.get('a')!.executor;
 }
 
-test('X2 the executor with most of the keys that is not over the threshold', () => {
+test('X2 the executor with the most keys is chosen, among those below the threshold', () => {
   const E3 = { cached: 0, utilisation: 0.1 };
   const E1 = { cached: 3, utilisation: 0.71 };
   expect(chosen(fleetOf({ E1, E2: { cached: 2, utilisation: 0.7 }, E3 }), KEYS)).toBe('E2');
@@ -55,7 +55,7 @@ test('X2 the executor with most of the keys that is not over the threshold', () 
   expect(chosen(fleetOf({ E1: { ...E1, load: 0 }, E3 }), KEYS)).toBe('E1');
 });
 
-test('X2 what the scheduler has placed counts before it is reported', () => {
+test('X2 nodes that the scheduler has placed count before the executor reports them', () => {
   const some = { E2: { load: 3, cached: 2 }, E3: { load: 0, cached: 0 } };
   expect(chosen(fleetOf({ E1: { load: 4, cached: 3 }, ...some }), KEYS)).toBe('E2');
   expect(chosen(fleetOf({ E1: { load: 3, cached: 3 }, ...some }), KEYS)).toBe('E1');
@@ -74,7 +74,7 @@ test('X2 when all are busy one of them is chosen', () => {
   }
 });
 
-test('X2 a report older than two periods says nothing: neither busy nor idle', () => {
+test('X2 a report older than two periods is ignored, and means neither busy nor idle', () => {
   const E2 = { cached: 2, utilisation: 0.7 };
   const over = (age: number) => fleetOf({ E1: { cached: 3, utilisation: 0.95, age }, E2 });
   expect(chosen(over(2), KEYS)).toBe('E2');

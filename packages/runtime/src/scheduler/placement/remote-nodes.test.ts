@@ -93,7 +93,7 @@ test('a call is refused immediately unless one machine has all its labels', () =
   expect(asked).toEqual([]);
 });
 
-test('Python is placed like a label, which no refusal shows', () => {
+test('Python is placed like a label, but no refusal names it as one', () => {
   const python = { isPython: true, needs: [] };
   const lender = { id: 'm3', labels: offeredLabels({ python: '3.12.1' }) };
   const { invoke, answer, placed } = start([M2, lender], python);
@@ -142,7 +142,7 @@ test('the trace names the machine of a lent worker', () => {
   });
 });
 
-test('a lent worker takes no other function, however busy the own ones are', () => {
+test('a lent worker takes no other function, however busy the machine’s own workers are', () => {
   const { invoke, answer, cancel, placed } = start([M2]);
   invoke('first', 'infer');
   answer('w9');

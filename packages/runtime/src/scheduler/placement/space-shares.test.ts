@@ -54,7 +54,7 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
   expect(stage.take('invoked')).toEqual([]);
 });
 
-test('a late run blames no sink that may not have begun', () => {
+test('a run that times out blames no sink that may not have begun', () => {
   const { scheduler, stage, invoke, invokeAgain } = startScheduler(2);
   invoke('a', 'parallel');
   const nodes = ['a', 'b'].map((id) => ({ id, function: 'f' }));
@@ -94,7 +94,7 @@ test('[SPACE3] a deadline whose timer fires early does not give the attempt anot
   expect(stage.take('invoked')).toMatchObject([{ attempts: 1, failure: { type: 'timeout' } }]);
 });
 
-test('[SPACE5] a crowd waits in the scheduler until the workers have reached the attempts before', () => {
+test('[SPACE5] a crowd of runs waits in the scheduler until the workers have reached the earlier attempts', () => {
   const { scheduler, invoke, started, added } = startScheduler(2, 6, { isSilent: true });
   expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
   scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor: 'w1/e1' });
@@ -116,7 +116,7 @@ function startWithRunaways() {
   return pool;
 }
 
-test('[SPACE5] a space that has timed out leaves the last reservation, even after a cancel', () => {
+test('[SPACE5] a space that has timed out does not take the last reserved worker, even after a cancel', () => {
   const { invoke, invokeAlone, cancel } = startWithRunaways();
   expect(invoke('b', 'short')).toHaveLength(1);
   cancel('short');

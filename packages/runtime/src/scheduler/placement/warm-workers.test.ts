@@ -58,7 +58,7 @@ test('[SCHED40] a machine is asked to load only the Python functions that it can
   expect(stage.take('warmed')).toHaveLength(3);
 });
 
-test('[SCHED40] a request to load is answered when its worker is lost, and not for another', () => {
+test('[SCHED40] a request to load is answered when its own worker is lost, and not when another one is', () => {
   const { stage, warm, lose } = start();
   warm('f');
   lose('w2');

@@ -12,7 +12,7 @@ const orderAfter = (...attempts: string[][]) =>
       ),
   );
 
-test('a sequential attempt begins with the calls that have sent last, in their order', () => {
+test('a sequential attempt begins with the calls that sent requests most recently, in their order', () => {
   expect(orderAfter(['all[2]'], ['all[3]'])).toEqual(['all[3]', 'all[2]']);
   expect(orderAfter(['a', 'b', 'a'])).toEqual(['a', 'b']);
   expect(orderAfter(['a', 'b', 'c'], ['c', 'b'])).toEqual(['c', 'b', 'a']);

@@ -13,7 +13,7 @@ function running() {
   return { ...cluster, lose };
 }
 
-test('[SCHED15] an invocation that continues elsewhere does not hold a family', () => {
+test('[SCHED15] an invocation that continues elsewhere does not hold a family of writer ids', () => {
   const { scheduler, join, lose, started } = running();
   join('w2');
   lose();
@@ -21,7 +21,7 @@ test('[SCHED15] an invocation that continues elsewhere does not hold a family', 
   expect(scheduler.takeFamily('w1')).toBe(1);
 });
 
-test('[SCHED15] a flush that storage has not answered holds the family of its worker', () => {
+test('[SCHED15] a flush that storage has not acknowledged holds the writer ids of its worker', () => {
   const { scheduler, stage, lose } = running();
   const write = { writer: 'w1.1', counter: 1, timestamp: 1, value: '1' };
   const capsule = registerOf({ ...write, context: new Map(), dependencies: new Map() });
@@ -35,7 +35,7 @@ test('[SCHED15] a flush that storage has not answered holds the family of its wo
   expect(scheduler.takeFamily('w1')).toBe(1);
 });
 
-test('[SCHED15] a loss that is reported after the next start frees the family of the lost process', () => {
+test('[SCHED15] a loss that is reported after the next start frees the writer ids of the lost process', () => {
   const { scheduler, join, lose } = running();
   join('w2');
   expect(scheduler.takeFamily('w1')).toBe(2);

@@ -178,7 +178,7 @@ test('[STO6] b keeps its dependency while a registered cache may serve an older 
   expect(await nodes.dependenciesOfB()).toEqual([]);
 });
 
-test('[STO6] a cache that evicts a is not waited for, nor one whose lease has run out (X1)', async () => {
+test('[STO6] stability waits neither for a cache that has evicted a, nor for one whose lease has expired (X1)', async () => {
   for (const leave of ['evicts', 'is silent'] as const) {
     const nodes = await started();
     await nodes.merge('a', oldA);
@@ -196,7 +196,7 @@ test('[STO6] a cache that evicts a is not waited for, nor one whose lease has ru
   }
 });
 
-test('[STO6] after a restart nothing is forgotten for as long as a lease lasts (X1)', async () => {
+test('[STO6] after a restart no dependency is dropped for as long as a lease lasts (X1)', async () => {
   const nodes = await started();
   await nodes.merge('a', newA);
   await nodes.merge('b', b);
@@ -231,7 +231,7 @@ test('[STO5] a push that was lost is repeated when the cache registers again (S1
   expect(newer.map(([key]) => key)).toEqual(['a']);
 });
 
-test('[STO22] a counter that is never at rest loses its stable dependencies', async () => {
+test('[STO22] a counter that is written continuously still loses its stable dependencies', async () => {
   const cluster = new TwoNodes();
   await cluster.round(KEPT_MS);
   for (let count = 1; count <= 30; count += 1) {

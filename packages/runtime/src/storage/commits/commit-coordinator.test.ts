@@ -209,7 +209,7 @@ test('[CTL5] a commit of another request with the same idempotency key is refuse
   ]);
 });
 
-test('[STO7] an answer can be recalled once its writes are merged, and for a day', async () => {
+test('[STO7] a stored result can be recalled once its writes are merged, and for a day', async () => {
   const store = memoryStore();
   const stage = await startNode(store);
   stage.node.receive(recall(1));
@@ -278,7 +278,7 @@ test('[STO9] a duplicate commit is applied once and answered once per request', 
   expect(stage.sent).toEqual([]);
 });
 
-test('[STO8] a key that was promised to a commit accepts no other kind until the commit ends', async () => {
+test('[STO8] a key that is prepared for a commit accepts no other kind until the commit ends', async () => {
   const stage = await startNode(memoryStore());
   const promise = (request: number, name: string, kind: CapsuleKind): RoleMessage => ({
     type: 'storage.prepare',
@@ -315,7 +315,7 @@ test('[STO8] a duplicate of a refused commit is refused too', async () => {
   expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
-test('[STO8] a key that is promised to a commit which deletes it keeps its value until then', async () => {
+test('[STO8] a key that is prepared for a commit which deletes it keeps its value until the commit', async () => {
   const stage = await startNode(memoryStore());
   stage.node.receive(merge(1, here, counter));
   await taken(stage, 'storage.write-result');

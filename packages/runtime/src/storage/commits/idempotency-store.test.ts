@@ -98,7 +98,7 @@ class Stage extends RoleStage {
   }
 }
 
-test('[STO50] a request whose answer has had to go does not run again, even after a restart', async () => {
+test('[STO50] a request whose stored result was evicted does not run again, even after a restart', async () => {
   const stage = await new Stage().start();
   const keys = numbered('k', 6);
   await stage.commitAll(keys.slice(0, 3));
@@ -122,7 +122,7 @@ test('[STO50] a request whose answer has had to go does not run again, even afte
   });
 });
 
-test('[STO50] small answers, and those of endpoints and spaces, do not give way to others', async () => {
+test('[STO50] small results, and the results of endpoints and spaces, are not evicted for other results', async () => {
   const stage = await new Stage().start();
   const others = ['endpoint\nhook\n1', qualify('ann', 'k')];
   await stage.commit('small', 100);
@@ -134,7 +134,7 @@ test('[STO50] small answers, and those of endpoints and spaces, do not give way 
   ]);
 });
 
-test('[STO50] past the total of all spaces the largest gives way, and keeps its newest answer', async () => {
+test('[STO50] beyond the total budget of all spaces, the largest space loses results but keeps its newest', async () => {
   const stage = await new Stage().start();
   const keys = ['a', 'b', 'large', 'large', 'c'].map((space, at) => qualify(space, `k${at}`));
   await stage.commitAll(keys);
@@ -143,7 +143,7 @@ test('[STO50] past the total of all spaces the largest gives way, and keeps its 
   expect(await stage.statesOf(['huge'])).toEqual(['answer']);
 });
 
-test('[STO51] the answer of an accepted run stays whole until it is released', async () => {
+test('[STO51] the result of an accepted run is not evicted until it is released', async () => {
   const stage = await new Stage().start();
   await stage.commit('run', LARGE, { isAwaited: true });
   await stage.commitAll(numbered('k', 6));
@@ -155,7 +155,7 @@ test('[STO51] the answer of an accepted run stays whole until it is released', a
   expect(await stage.statesOf(['run'], true)).toEqual(['fact']);
 });
 
-test('[STO7] answers and facts leave the disk after their day, but not a new record of the same key', async () => {
+test('[STO7] results and facts are removed from the disk after a day, but a new record of the same key is not', async () => {
   const stage = await new Stage().start();
   await stage.commitAll(numbered('k', 6));
   stage.advance(ANSWER_TTL_MS + 1);

@@ -76,7 +76,7 @@ test('[STO15] a small commit is answered while a large one is half merged', asyn
 
 // Three parts and the head of the record are four saves; three merges follow.
 test.each([0, 1, 2, 3, 4, 5, 6, 7])(
-  '[STO15] after a crash behind save %i a large commit is whole, or gone',
+  '[STO15] after a crash following save %i, a large commit is either complete or absent',
   async (saves) => {
     const store = memoryStore();
     let left = saves;

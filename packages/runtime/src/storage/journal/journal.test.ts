@@ -72,7 +72,7 @@ test('[STO48] a store without room refuses the whole save, or keeps the journal 
   for (const id of IDS) expect(await keysIn(bases.get(id))).toEqual(['taken']);
 });
 
-test('[STO48] a checkpoint passes no record whose save is reported late', async () => {
+test('[STO48] a checkpoint does not pass a record whose save is reported late', async () => {
   const bases = new Map(IDS.map((id) => [id, memoryStore()]));
   const first = bases.get('s1')!;
   const reports = [Promise.withResolvers<void>().promise];
@@ -119,7 +119,7 @@ test('[STO48] a close waits for a record in progress', async () => {
   expect(await keysIn(first)).toContain('a');
 });
 
-test('[STO48] a replay changes nothing before it has told of a damaged record', async () => {
+test('[STO48] a replay changes nothing before it has reported a damaged record', async () => {
   const { bases, saveAll } = start();
   await saveAll('a');
   const damage = new StoreRefusal({ type: 'damaged-record', detail: 'damaged' });

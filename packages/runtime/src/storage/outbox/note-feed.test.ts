@@ -30,7 +30,7 @@ function makeFeed() {
   };
 }
 
-test('a note that was read from the store does not lend its depth to the next', async () => {
+test('a note that was read from the store does not pass its depth on to the next note', async () => {
   const { change, depthsAt } = makeFeed();
   change(7);
   expect(await depthsAt(IN_STORE)).toEqual([7]);

@@ -55,7 +55,7 @@ test('[STO45] only the part of a node that has moved is asked for again, until t
   expect(asked()).toHaveLength(5);
 });
 
-test('[STO45] a page of large values ends where that of one node would', () => {
+test('[STO45] a multi-node scan of large values ends its page where a single-node scan would', () => {
   const { stage, joint } = scanning(false);
   const large = causal('x'.repeat(5 * 1024 * 1024), ['w1.1', 1]);
   for (const [index, { request }] of stage.take('storage.scan').entries()) {

@@ -15,7 +15,7 @@ const flows: readonly Dag[] = [
   { ...plain, nodes: [{ id: 'a', function: 'f', each: 'x' }], edges: [] },
 ];
 
-test('a stored flow lacks the field that earlier releases need, so that they cannot run it wrongly', () => {
+test('a stored flow lacks a field that earlier releases require, so that they cannot run it wrongly', () => {
   expect(JSON.parse(encodeDag(plain))).toHaveProperty('nodes');
   for (const flow of flows) expect(JSON.parse(encodeDag(flow))).not.toHaveProperty('nodes');
   for (const dag of [plain, ...flows]) {

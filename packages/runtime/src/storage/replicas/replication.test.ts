@@ -105,7 +105,7 @@ async function startDiverged() {
   return { ...started, holders: [started.owner.id, first, second] };
 }
 
-test('[STO40] replicas take writes alone, are equal after one gossip, and count no key', async () => {
+test('[STO40] replicas accept writes independently, are equal after one gossip, and do not count as keys', async () => {
   const { holders, read, pass, nodes } = await startDiverged();
   const values = async () => [
     await read(holders[0]!, true),
@@ -118,12 +118,12 @@ test('[STO40] replicas take writes alone, are equal after one gossip, and count 
   expect(nodes.map(({ keys }) => keys).toSorted((a, b) => a - b)).toEqual([0, 0, 1]);
 });
 
-test('[STO41] a get collects', async () => {
+test('[STO41] a get collects the writes of all replicas', async () => {
   const { owner, read } = await startDiverged();
   expect(await read(owner.id)).toBe('111');
 });
 
-test('[STO41] a scan collects', async () => {
+test('[STO41] a scan collects the writes of all replicas', async () => {
   const { scan } = await startDiverged();
   expect(await scan()).toEqual(['111']);
 });
@@ -176,7 +176,7 @@ test('[STO44] a replica that is left from an earlier start does not count twice'
   expect([await read(owner.id), await store.count(REPLICA_PREFIX)]).toEqual(['111', 0]);
 });
 
-test('[STO42] [STO43] a start recalls first, and gives the fixed number back', async () => {
+test('[STO42] [STO43] a start first recalls the replicas, and then restores their fixed number', async () => {
   const { stores } = await startDiverged();
   const { owner, read, replicas } = await startNodes({ stores, incarnation: 2 });
   expect(await read(owner.id, true)).toBe('111');
@@ -184,7 +184,7 @@ test('[STO42] [STO43] a start recalls first, and gives the fixed number back', a
 });
 
 test.each([[['s1']], [['s1', 's2', 's3', 's4', 's5']]])(
-  '[STO42] an import to %j has what only the replicas had',
+  '[STO42] an import to %j includes the writes that only the replicas had',
   async (to) => {
     const { stores: from } = await startDiverged();
     const stores = storesOf(to);
@@ -199,7 +199,7 @@ test.each([[['s1']], [['s1', 's2', 's3', 's4', 's5']]])(
   },
 );
 
-test('[STO43] a held node has no replicas, and a write to a former one reaches the owner', async () => {
+test('[STO43] a node whose replicas are on hold has none, and a write to a former replica reaches the owner', async () => {
   const { owner, holders, settle, write, read, replicas, stores } = await startDiverged();
   await Promise.all([owner.term.holdReplicas(), settle()]);
   expect(await stores.get(holders[1]!)!.count('!replica')).toBe(0);
@@ -209,7 +209,7 @@ test('[STO43] a held node has no replicas, and a write to a former one reaches t
   expect(await replicas()).toEqual(holders);
 });
 
-test('[STO43] a hot key has replicas until it has been calm for a minute', async () => {
+test('[STO43] a hot key has replicas until its writes have been low for a minute', async () => {
   const { stage, owner, write, replicas, pass } = await startNodes({ hotKeyWrites: 5 });
   for (let count = 1; count <= 6; count += 1) await write(owner.id, counted('a', count));
   await pass(1_000);

@@ -140,21 +140,21 @@ test.each([
   expect(await stage.takesText()).toBe(isFree);
 });
 
-test('[STO26] a prepare whose key is still loading when its term ends makes no promise', async () => {
+test('[STO26] a prepare whose key is still loading when its term ends is not granted', async () => {
   const stage = await new NodeStage(3).open();
   const reopen = { type: 'storage.reopen', ...stage.header(S2), term: 6 } as const;
   await stage.deliver(stage.prepare(), { ...reopen, recorded: [] });
   expect(await stage.takesText()).toBe(true);
 });
 
-test('[STO26] a late release of an earlier term leaves the promise to the same commit', async () => {
+test('[STO26] a late release from an earlier term does not release the same commit’s prepared write', async () => {
   const stage = await new NodeStage(3).open();
   await stage.deliver(stage.prepare());
   await stage.deliver({ type: 'storage.release', ...stage.header(S2), commit: 'c', term: 4 });
   expect(await stage.takesText()).toBe(false);
 });
 
-test("[STO26] a coordinator does not count on a promise that an owner's earlier term sends late", async () => {
+test('[STO26] a coordinator ignores a granted prepare that an owner’s earlier term sends late', async () => {
   const stage = await new NodeStage(3).open();
   await stage.deliver(stage.commit());
   await stage.deliver({ type: 'storage.reopen', ...stage.header(S2), term: 6, recorded: [] });
@@ -188,7 +188,7 @@ test('[STO9] a retry that has crossed the reply to its commit is answered, and n
   expect(stage.emitted.filter(({ kind }) => kind === 'storage.merged')).toHaveLength(1);
 });
 
-test('[STO8] a promise that counts on a delete is given when the delete is durable', async () => {
+test('[STO8] a prepare that relies on a delete is granted when the delete is durable', async () => {
   const store = memoryStore();
   let saving = Promise.resolve();
   const save: Store['save'] = (...batch) => saving.then(() => store.save(...batch));
@@ -243,7 +243,7 @@ test('[STO29] nothing is stable until the caches of every live machine have regi
   expect(stage.take('scheduler.list-caches')).toEqual([]);
 });
 
-test('[STO14] dependencies outlast several moves, and their records go when they are stable', async () => {
+test('[STO14] dependencies survive several moves, and their records are removed when they are stable', async () => {
   const store = memoryStore();
   const needing = (writer: string) =>
     causal(writer, [writer, 1], {

@@ -84,7 +84,7 @@ test('[STO47] a commit over the nodes of one machine is one save, with no messag
   expect([answers(), await stored(), stage.sent]).toEqual([['done', 'done'], [1, 1, 1], []]);
 });
 
-test('[STO47] if one node refuses its share, no node joins one', async () => {
+test('[STO47] if one node refuses its part of a commit, no node merges its part', async () => {
   const { saves, commit, answers, stored } = await startMachine();
   await commit([B]);
   const ifVersion = new Map<string, number>();
@@ -106,7 +106,7 @@ test('[STO16] a refused save also refuses the commits that build on it, on all t
   expect([answers(), await stored()]).toEqual([['done'], [0, 1, 1]]);
 });
 
-test('[STO47] a node that leaves waits for its shares, and later commits take two phases', async () => {
+test('[STO47] a node that leaves waits for its parts of commits, and later commits take two phases', async () => {
   const { stage, localNodes, saves, commit } = await startMachine();
   const left: StorageId[] = [];
   await commit([A, B]);

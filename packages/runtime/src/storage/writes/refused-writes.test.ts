@@ -146,7 +146,7 @@ test('[STO16] a failed save also refuses the writes that build on it', async () 
 test.each([
   ['an owner has no room', 'b', { hasRoom: false }],
   ['its record cannot be saved', 'a', { failingSaves: 1 }],
-] as const)('[STO16] nothing of a commit is anywhere when %s', async (_why, node, fault) => {
+] as const)('[STO16] no part of a commit is stored anywhere when %s', async (_why, node, fault) => {
   const { disks, commit, answers } = await start();
   Object.assign(disks[node], fault);
   commit({ a: set('w'), b: set('w') });
@@ -193,7 +193,7 @@ test('a copy of a conditional put does not overtake the refusal of its original'
   expect((await client.get('a')).writes).toHaveLength(1);
 });
 
-test('[STO16] a recorded commit waits for room, and keeps its promise meanwhile', async () => {
+test('[STO16] a recorded commit waits for room, and keeps its prepared writes meanwhile', async () => {
   const { disks, commit, answers, stage, keys, client } = await start();
   disks.b.failingSaves = 1;
   commit({ a: set('w'), b: set('w') });
@@ -204,7 +204,7 @@ test('[STO16] a recorded commit waits for room, and keeps its promise meanwhile'
   expect(await keys()).toEqual(['a', 'b']);
 });
 
-test('[STO16] a later put does not carry one that was refused', async () => {
+test('[STO16] a later put does not include a put that was refused', async () => {
   const { disks, commit, answers, client } = await start();
   commit({ a: sibling('w', '0') });
   await answers();
@@ -235,7 +235,7 @@ test.each([set, map, sibling])(
   },
 );
 
-test('[STO18] a key is listed from when its put is flushed until its delete is', async () => {
+test('[STO18] a key is listed from when its put is durable until its delete is', async () => {
   const { disks, client, keys } = await start();
   for (const [value, before, after] of [
     ['1', [], ['a']],
