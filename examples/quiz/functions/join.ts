@@ -4,7 +4,7 @@ import { readUser } from '../lib/session.ts';
 
 export default async function join(room: string, request: EndpointRequest, cloud: Cloud) {
   const user = await readUser(cloud, request);
-  if (user === undefined) return refuse(401, 'Sign in first.');
+  if (user === undefined) return refuse(401, 'Sign in first, with a name that is free.');
   if (!isName(room)) return refuse(400, 'Choose a room of 2 to 20 letters or digits.');
   const opened: Room = { host: user, phase: 'lobby', n: 0, at: Date.now() };
   await cloud.putIfAbsent(`room:${room}`, opened);

@@ -1,9 +1,12 @@
 import { isName } from './quiz.ts';
 
+/** A name stays taken and only its cookie proves it, so the cookie lasts as long as browsers allow. */
+const COOKIE_SECONDS = 400 * 86_400;
+
 const sign = (cloud: Cloud, text: string) => cloud.hmac('COOKIE_KEY', text);
 
 export const cookieFor = async (cloud: Cloud, user: string) =>
-  `player=${user}.${await sign(cloud, user)}; Path=/; HttpOnly; SameSite=Lax; Max-Age=86400`;
+  `player=${user}.${await sign(cloud, user)}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${COOKIE_SECONDS}`;
 
 /** The player whose signed cookie the request has, or `undefined`. */
 export async function readUser(cloud: Cloud, request: EndpointRequest) {

@@ -45,6 +45,12 @@ test('a forged cookie is refused, and only the host asks questions', async () =>
   assert.equal((await players[1]('host/next')).status, 403);
 });
 
+test('the cookie, which is the only proof of a name, lasts for over a year', async () => {
+  const { post } = await openRoom();
+  const cookie = (await post('/sign-in', { name: 'ann' })).headers.get('set-cookie');
+  assert.ok(Number(/Max-Age=(\d+)/u.exec(cookie)[1]) > 365 * 86_400);
+});
+
 test('the limit holds for a player who varies the cookie header, and for nobody else', async () => {
   const { app, players } = await openRoom('ann', 'ben');
   const [ann, ben] = players;
