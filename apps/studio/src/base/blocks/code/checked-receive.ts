@@ -41,8 +41,8 @@ function bodyWithLongIds({ body, text }: Received): unknown {
   if (!hasLongNumber(body)) return body;
   try {
     // Only the text shows whether a number had an exponent. A retry may have changed the body alone.
-    const sent = String(text).trim();
-    if (JSON.stringify(JSON.parse(sent)) === JSON.stringify(body)) return parseWithLongIds(sent);
+    const sent = parseWithLongIds(String(text).trim());
+    if (JSON.stringify(withLongIds(sent)) === JSON.stringify(withLongIds(body))) return sent;
   } catch {
     // A call through the API has no text.
   }

@@ -33,7 +33,8 @@ export function countOf(
   const failures = [...filtered.failures];
   for (const [at, item] of filtered.items.entries()) {
     const { error, result, isSkipped }: End = Object(ends[at]);
-    if (mayFail && error !== undefined)
+    // A function's result may say that all went well with error: null, as many services do.
+    if (mayFail && error)
       failures.push({ item, error: isRow ? { ...error, ...failedBlockOf(error.name) } : error });
     else if (!isRow || isSkipped !== true) {
       items.push(item);
