@@ -108,13 +108,13 @@ export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey
   readonly keyed?: { readonly attempt: string; readonly request: KeyedRequest } | undefined;
 }
 
-/** Keeps the responses of one space's runs beyond this process. */
 /** The reason why an intent is not saved if its run has ended while it waited for a controller. */
 export const ENDED_BEFORE_INTENT: Failure = {
   type: 'unavailable',
   detail: 'The run has ended before the controller could record its request, which was not sent.',
 };
 
+/** Keeps the responses of one space's runs beyond this process. */
 export interface ResponseKeeper {
   /** The run's records from before a restart, or from another machine. */
   readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
