@@ -127,7 +127,7 @@ export class Moves {
     );
     const reason = () =>
       lostReason(
-        `${definition.name} flushes or sends, and must not be interrupted. So runs that share a function with its run begin again without a time slice.`,
+        `${definition.name} flushes writes or sends requests, which an interruption would repeat. Runs that share a function with its run restart, so that they are not interrupted later.`,
       );
     if (newly.length > 0) this.#endSlices(newly, reason());
     return reason;
