@@ -22,6 +22,7 @@ import { isOfARelease, stageGroups, stages } from './stages.mjs';
  * @property {Suite} suite
  * @property {boolean} isFiltered
  * @property {boolean} isAll whether the tests of a release run too, and every seed and format in a file
+ * @property {boolean} isWholeRelease whether it covers all of `test:long -- --all`, apart from what has passed
  * @property {boolean} showsCosts whether the summary has a long list of the slowest files
  * @property {number} minutes how long the soak starts new stages
  * @property {readonly PlannedStage[]} stages
@@ -32,13 +33,14 @@ const SOAK_MINUTES = 60;
 const stageNames = [...stages.map(({ name }) => name), ...stageGroups.keys()];
 
 export const USAGE = `Usage: npm test -- [--changed] [STAGE…] [FILTER…]
-       npm run test:long -- [--all] [--changed] [STAGE…] [FILTER…]
+       npm run test:long -- [--all [--again]] [--changed] [STAGE…] [FILTER…]
        npm run test:soak -- [--minutes ${SOAK_MINUTES}] [STAGE…] [FILTER…]
        npm run test:costs -- [--long] [STAGE…] [FILTER…]
 
   STAGE      ${stageNames.join(' ')}
   FILTER     a part of a test file's path, perhaps with :LINE; it finds quick and long files alike
-  --all      adds the tests that block only a release; a FILTER does so too
+  --all      adds the tests that block only a release, as a FILTER does, and implies --changed
+  --again    with --all, also runs what has already passed
   --changed  leaves out what has passed with the same inputs
   --minutes  the soak plays rounds with new seeds, and starts no stage after this time`;
 
@@ -82,7 +84,9 @@ function filterOf(word) {
 function readArguments(args) {
   const all = args.flatMap((arg) => (arg.startsWith('--minutes=') ? arg.split('=') : [arg]));
   const isSoak = all.includes('--soak');
-  const known = isSoak ? ['--soak', '--minutes'] : ['--long', '--all', '--changed', '--costs'];
+  const known = isSoak
+    ? ['--soak', '--minutes']
+    : ['--long', '--all', '--again', '--changed', '--costs'];
   const flags = all.filter((arg) => arg.startsWith('-'));
   const unknownFlag = flags.find((flag) => !known.includes(flag));
   if (unknownFlag !== undefined) return `There is no option ${unknownFlag}.`;
@@ -152,13 +156,31 @@ export function planRun(args, checkout, stamps) {
     const where = named.length > 0 ? ` of ${named.join(', ')}` : '';
     return `${unmatched.word} is no stage, and no test file${where} has it in its path.`;
   }
+  const resumes = flags.includes('--all') && !isFiltered && !flags.includes('--again');
+  const skipsPassed = flags.includes('--changed') || resumes;
   const planned = chosen.map(({ stage, all }) => {
-    const mayBeLeftOut = flags.includes('--changed') && stage.kind !== 'build';
+    const mayBeLeftOut = skipsPassed && stage.kind !== 'build';
     const parts = all.filter(({ id, digest }) => !mayBeLeftOut || stamps.get(id) !== digest);
     return { stage, parts, unchanged: all.length - parts.length };
   });
   const showsCosts = flags.includes('--costs');
-  return { suite, isFiltered, isAll, showsCosts, minutes, stages: planned };
+  const isWholeRelease = suite === 'long' && flags.includes('--all') && words.length === 0;
+  return { suite, isFiltered, isAll, isWholeRelease, showsCosts, minutes, stages: planned };
+}
+
+/**
+ * The checks and test files of `test:long -- --all` that have not passed with their current inputs.
+ *
+ * @param {Checkout} checkout
+ * @param {ReadonlyMap<string, string>} stamps
+ * @returns {string[]} the path of each file, or the name of a check
+ */
+export function unpassedOfRelease(checkout, stamps) {
+  const plan = planRun(['--long', '--all'], checkout, stamps);
+  if (typeof plan === 'string') throw new Error(plan);
+  return plan.stages
+    .filter(({ stage }) => stage.kind !== 'build')
+    .flatMap(({ stage, parts }) => parts.map(({ file }) => file || stage.name));
 }
 
 /**

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { projectRoot } from '../launch/toolchain.mjs';
 import { Checkout, isTestFile } from './inputs.mjs';
-import { greenParts, phasesOf, planRun } from './plan.mjs';
+import { greenParts, phasesOf, planRun, unpassedOfRelease } from './plan.mjs';
 
 const dependsOn = (name: string) =>
   JSON.stringify({ dependencies: { [`@stormglass/${name}`]: '*' } });
@@ -149,6 +149,25 @@ test.each([
   // The builds have stamps of their own.
   const planned = namesOf(partsOf(root, ['--changed'], stamps)).filter((name) => name !== 'studio');
   expect(planned).toEqual(expected);
+});
+
+test('the release suite resumes with what a fix can affect, until everything has passed', () => {
+  const { root, write } = smallCheckout();
+  const args = ['--long', '--all'];
+  const stamps = new Map<string, string>();
+  const pass = () => {
+    for (const { id, digest } of partsOf(root, args, stamps)) stamps.set(id, digest);
+  };
+  const unpassed = () => unpassedOfRelease(new Checkout(root), stamps);
+  expect(unpassed()).toContain(LONG_CONTRACT);
+  pass();
+  expect(unpassed()).toEqual([]);
+  write(LONG_STORY, 'fixed');
+  expect(unpassed()).toEqual(['lint', LONG_STORY]);
+  expect(namesOf(partsOf(root, args, stamps)).toSorted()).toEqual([LONG_STORY, 'lint', 'studio']);
+  expect(namesOf(partsOf(root, [...args, '--again'], stamps))).toContain(LONG_CONTRACT);
+  pass();
+  expect(unpassed()).toEqual([]);
 });
 
 test('what passed in one suite has not passed in the other', () => {

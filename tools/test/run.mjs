@@ -7,9 +7,9 @@ import { endingSignal, endTogether } from '../launch/child-process.mjs';
 import { ensureToolchain, projectRoot } from '../launch/toolchain.mjs';
 import { ensureInstalled } from '../launch/workspace.mjs';
 import { Checkout } from './inputs.mjs';
-import { greenParts, laterRoundOf, phasesOf, planRun, USAGE } from './plan.mjs';
+import { greenParts, laterRoundOf, phasesOf, planRun, unpassedOfRelease, USAGE } from './plan.mjs';
 import { REPORTS_FOLDER, runStage } from './run-stage.mjs';
-import { hasFailed, soakLines, stageLine, summaryLines } from './summary.mjs';
+import { hasFailed, releaseLines, soakLines, stageLine, summaryLines } from './summary.mjs';
 import { installSystemPrograms } from './system-programs.mjs';
 
 /** The digest of the inputs with which each part last passed, one part a line. */
@@ -146,4 +146,10 @@ const names = plan.stages.map(({ stage }) => stage.name);
 console.log(
   [...summaryLines(finished, run), ...(rounds ? soakLines(rounds, names) : [])].join('\n'),
 );
+if (plan.isWholeRelease) {
+  // The checkout is read again, because files may have changed during the run. A build has no stamp.
+  const hasFailedBuild = hasFailed(finished.filter(({ name }) => name === 'studio'));
+  const unpassed = unpassedOfRelease(new Checkout(projectRoot), stamps);
+  console.log(releaseLines(hasFailedBuild ? ['studio', ...unpassed] : unpassed).join('\n'));
+}
 process.exitCode = hasFailed(finished) ? 1 : 0;

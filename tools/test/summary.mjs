@@ -88,6 +88,23 @@ export function failureLines(results) {
 }
 
 /**
+ * Says whether the release suite is complete for this tree.
+ *
+ * @param {readonly string[]} unpassed the files and checks that have not passed with their current inputs
+ */
+export function releaseLines(unpassed) {
+  if (unpassed.length === 0)
+    return ['', 'Everything in test:long -- --all has passed for this tree.'];
+  const more = unpassed.length - FAILURES_MAX;
+  return section(
+    'These have failed, have skipped tests, or have changed during the run. The same command runs them again:',
+    [...unpassed.slice(0, FAILURES_MAX), ...(more > 0 ? [`and ${more} more`] : [])].map(
+      (name) => `  ${name}`,
+    ),
+  );
+}
+
+/**
  * Time never fails a run: machines differ too much.
  *
  * @param {readonly StageResult[]} stages
