@@ -15,6 +15,7 @@ import { currentDocument, perform, startHistory } from '../../base/document/undo
 import { headlineOf } from '../paths/mark.ts';
 import { quickFixesOf, pathsOf } from '../paths/paths.ts';
 import { CALLEES, canvasWith, drawn, edited, returned, runOf } from './testkit/drawing.ts';
+import { cases } from '../edits/testkit/cases.ts';
 
 const marksOf = (document: DagDocument) => pathsOf(document, CALLEES).marks;
 const headlinesOf = (document: DagDocument) => marksOf(document).map(headlineOf);
@@ -275,7 +276,7 @@ describe('a drop', () => {
         expect(old).toStrictEqual(edges);
         expect(fresh.filter((edge) => 'required' in edge)).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: cases(300) },
     );
   });
 });
@@ -524,7 +525,7 @@ describe('sentences', () => {
           }
         },
       ),
-      { numRuns: 200 },
+      { numRuns: cases(200) },
     );
     expect(Math.min(seen.runs, seen.skips)).toBeGreaterThan(200);
   });

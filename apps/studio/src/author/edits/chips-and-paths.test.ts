@@ -17,6 +17,7 @@ import type { Sketch } from '../drawing/sketch.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { choices, damage, drawLines, fillForms } from './testkit/random-drawing.ts';
+import { cases } from './testkit/cases.ts';
 
 const OPTIONS = { url: 'https://service.example/?', prefix: '' };
 
@@ -56,34 +57,40 @@ const portEdgesOf = ({ sketch }, node, port) =>
     sketch.document.edges.filter(({ to, parameter }) => to === node && parameter === port),
   );
 
+/** One drawing twice: with its lines alone, and with its forms and ports filled. */
+async function withAndWithoutChips(draws) {
+  const [{ drawer: bare }, drawn] = [drawLines(draws, true), drawLines(draws, true)];
+  const { lines } = bare;
+  await fillForms(drawn, OPTIONS);
+  const { drawer } = drawn;
+  // A line into a port is shown as a chip while other lines imply it, and a new chip replaces it. The old
+  // chip may lack a value in some runs, which the editor reports as a problem, so it cannot be the reference.
+  for (const { to, parameter = '' } of bare.sketch.drawing.portChips)
+    if (portEdgesOf(bare, to, parameter) !== portEdgesOf(drawer, to, parameter))
+      bare.edit(portFieldCommands(bare.sketch, to, parameter, undefined));
+  return { bare, drawer, lines };
+}
+
 const SEEDS = Array.from({ length: 12 }, (_, seed) => seed);
 
 test('no chip, in a form or in a port, changes which nodes run', () =>
   fc.assert(
     fc.asyncProperty(choices, async (draws) => {
-      const drawn = drawLines(draws, true);
-      const [bare, lines] = [drawn.drawer.sketch, drawn.drawer.lines];
-      await fillForms(drawn, OPTIONS);
-      const { sketch } = drawn.drawer;
-      expect(drawn.drawer.lines).toEqual(lines);
+      const { bare, drawer, lines } = await withAndWithoutChips(draws);
+      const { sketch } = drawer;
+      expect(drawer.lines).toEqual(lines);
       for (const seed of SEEDS)
         expect(pathOf(sketch, sketch.document.edges, seed)).toEqual(
-          pathOf(bare, bare.document.edges, seed),
+          pathOf(bare.sketch, bare.sketch.document.edges, seed),
         );
     }),
-    { numRuns: 40 },
+    { numRuns: cases(40) },
   ));
 
 test('no chip changes which nodes run after deleting and pasting, which may remove its source', () =>
   fc.assert(
     fc.asyncProperty(choices, async (draws) => {
-      const [{ drawer: bare }, drawn] = [drawLines(draws, true), drawLines(draws, true)];
-      await fillForms(drawn, OPTIONS);
-      const { drawer } = drawn;
-      // A line into a port is shown as a chip while other lines imply it, and a new chip replaces it.
-      for (const { to, parameter = '' } of bare.sketch.drawing.portChips)
-        if (portEdgesOf(bare, to, parameter) !== portEdgesOf(drawer, to, parameter))
-          bare.edit(portFieldCommands(bare.sketch, to, parameter, undefined));
+      const { bare, drawer } = await withAndWithoutChips(draws);
       for (const draw of draws.slice(-3)) {
         const grey = drawer.sketch.drawing.cards.filter(({ isReached }) => !isReached);
         for (const target of [bare, drawer]) damage(target, draw);
@@ -103,7 +110,7 @@ test('no chip changes which nodes run after deleting and pasting, which may remo
           );
       }
     }),
-    { numRuns: 25, endOnFailure: true },
+    { numRuns: cases(25), endOnFailure: true },
   ));
 
 describe('a line from `a` into a port of `f`, beside another way between them,', () => {
@@ -171,5 +178,5 @@ test('no line that is hidden changes which nodes run, or is missing from a copy 
       const between = edges.filter(({ from }) => from !== 'request');
       expect(drawer.copy(...cards.map(({ id }) => id)).edges).toEqual(between);
     }),
-    { numRuns: 60 },
+    { numRuns: cases(60) },
   ));

@@ -31,6 +31,7 @@ import { startRecordingService } from '../library/testkit/recording-service.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
 import { hasUnknown } from '../../base/blocks/preview.ts';
 import { withWrites, writesAmong } from '../example/example-keys.ts';
+import { cases } from './testkit/cases.ts';
 
 const { api } = await startRealServer();
 const { client } = api;
@@ -164,7 +165,7 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
         if (kind !== 'get' && kind !== 'request' && kind !== 'resume') seen[kind] += 1;
       seen.onlyIfNew += running.filter(([id]) => drawer.sketch.card(id)?.form?.onlyIfNew).length;
     }),
-    { numRuns: 150, endOnFailure: true },
+    { numRuns: cases(150), endOnFailure: true },
   );
   expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(5);
 });

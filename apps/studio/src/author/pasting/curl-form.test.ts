@@ -5,6 +5,7 @@ import { readCurl } from '../library/curl/read-curl.ts';
 import { formOfCurl } from './curl-form.ts';
 import { withHeldTokens } from './paste-curl.ts';
 import { tokensIn } from './tokens.ts';
+import { cases } from '../edits/testkit/cases.ts';
 
 function formOf(command: string) {
   const read = readCurl(command);
@@ -80,6 +81,6 @@ test('any JSON comes through a shell’s quotes and the form as it was', () => {
       const { body } = formOf(`curl a.example --json ${quoted(json)}`);
       expect(JSON.stringify(body)).toBe(json);
     }),
-    { numRuns: 200 },
+    { numRuns: cases(200) },
   );
 });

@@ -6,6 +6,7 @@ import { PADDING } from '../drawing/typed-text.ts';
 import { type Clipboard, copySpan, pasteInto, type PasteTarget } from './slot-clipboard.ts';
 import { contentOf, replacementOf, slotStateOf } from './slot-state.ts';
 import { CHIP, NO_TEXT, partsOf, spliced, textOfValue, valueOfText } from './slot-text.ts';
+import { cases } from '../edits/testkit/cases.ts';
 
 const ID = { $field: 'request.id' };
 const CHIPS: Chip[] = [
@@ -62,7 +63,7 @@ test('typing, copying, cutting and pasting keep every chip with its choices, and
         expect(unitsOf(partsOf(contentOf(state)))).toEqual(expected);
       }
     }),
-    { numRuns: 300, seed: 1 },
+    { numRuns: cases(300) },
   );
 });
 

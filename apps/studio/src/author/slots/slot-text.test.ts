@@ -9,6 +9,7 @@ import {
   textOfValue,
   valueOfText,
 } from './slot-text.ts';
+import { cases } from '../edits/testkit/cases.ts';
 
 const [ID, TOTAL] = [{ $field: 'request.id' }, { $field: 'request.total' }];
 
@@ -39,7 +40,7 @@ test('every value comes back from its slot as it was', () => {
         expect(valueOfText(textOfValue(value, 'value'), 'value')).toEqual(value);
       },
     ),
-    { numRuns: 500 },
+    { numRuns: cases(500) },
   );
 });
 
