@@ -11,11 +11,13 @@ import { expect } from '../fixtures/studio-fixture.ts';
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const sentence = (page: Page) => page.getByTestId('step-sentence');
 const litLine = (page: Page) => page.getByTestId('read-rule').locator('[aria-current]');
-const isOnSlide = (page: Page): boolean => new URL(page.url()).pathname.startsWith('/learn');
 const present = (page: Page, title: string) =>
   page.getByRole('region', { name: title }).getByRole('link', { name: 'Present' }).click();
 
-const [LIVE, ROUND, TWO_LEVELS, QUESTION, LAB] = [3, 5, 10, 11, 12];
+const [LIVE, ROUND, QUESTION, LAB, END] = [9, 11, 19, 20, 25];
+const PRESSES_WITHOUT_CLASS = 51;
+/** A student who sees only the projector has to meet these. */
+const TERMS = 'anna scheduler lattice commutative associative idempotent vector session'.split(' ');
 
 coldTest(
   'without a class, one key plays the whole lecture, and every slide can be read',
@@ -27,52 +29,56 @@ coldTest(
     ).toContainText('Why a cache?');
     await expectAccessible(page, 'the list with its lecture');
     await present(page, 'Stateful serverless');
-    await expect(heading(page)).toHaveText('Functions as a service');
+    await expect(heading(page)).toHaveText('Stateful serverless');
     const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
     const outline = notes.getByRole('navigation', { name: 'Outline' });
     const items = new Set<number>();
     const shown = new Set<string>();
-    await playLecture(page, async (item, due) => {
-      if (!items.has(item) && item <= 13)
+    let words = '';
+    const presses = await playLecture(page, async (item, due) => {
+      if (!items.has(item) && item < END)
         await expect(outline.getByRole('button').nth(item - 1)).toHaveAttribute('aria-current');
       items.add(item);
-      if (isOnSlide(page)) {
-        await expectReadable(page);
-        for (const text of await litLine(page).locator('> i').allTextContents())
-          shown.add(`${item}: line ${text}`);
-        for (const text of await page.getByTestId('step-verdict').locator('b').allTextContents())
-          shown.add(`${item}: ${text}`);
-        for (const text of await page.getByTestId('picture').locator('del').allTextContents())
-          shown.add(`${item}: was ${text}`);
-        shown.add(`${item}: ${await heading(page).textContent()}`);
-      } else if (item === LIVE)
-        await expect(page.getByTestId('caches-note')).toContainText(
-          /hits spared a trip to the store/u,
+      if (item === LIVE) {
+        await expect(heading(page)).toHaveText(/\d % of the reads never leave their worker$/u);
+        await expect(page.getByTestId('live-node-price')).toContainText('% hits');
+      }
+      if (item === LAB)
+        await expect(page.getByTestId('slide-text')).toContainText(
+          `thread on w2 reads questions and gets ${due === 'Continue' ? '["When?"]' : '[]'}`,
         );
-      else if (item === ROUND)
-        await expect(page.getByRole('list', { name: 'Stacks' }).last()).toContainText('#12');
-      else if (due === 'Try it at Causal')
-        await expect(sentence(page)).toContainText('misses a cause');
-      else if (due === 'Continue') await expect(sentence(page)).toContainText('gets ["When?"]');
+      if (item === LIVE || item === LAB) await expect(page.getByRole('button')).toHaveCount(1);
+      await expectReadable(page);
+      for (const text of await litLine(page).locator('> i').allTextContents())
+        shown.add(`${item}: line ${text}`);
+      for (const text of await page.getByTestId('step-verdict').locator('b').allTextContents())
+        shown.add(`${item}: ${text}`);
+      shown.add(`${item}: ${await heading(page).textContent()}`);
+      words += (await page.getByRole('main').innerText()).toLowerCase();
     });
-    expect([...items]).toEqual(Array.from({ length: 14 }, (_, at) => at + 1));
-    expect([...shown]).toEqual(
-      expect.arrayContaining(['6: Lost update', '8: Concurrent', '9: line 4', '10: line 4']),
+    expect(presses).toBe(PRESSES_WITHOUT_CLASS);
+    expect([...items]).toEqual(
+      Array.from({ length: END }, (_, at) => at + 1).filter((item) => item !== ROUND),
     );
     expect([...shown]).toEqual(
       expect.arrayContaining([
-        `${TWO_LEVELS}: was nothing`,
-        '4: A cache hit',
-        '4: Ben leaves early',
+        '10: A has the ferry’s time',
+        '12: Lost update',
+        '16: Concurrent',
+        '17: line 4',
+        '18: line 4',
+        `${LAB}: The search finds an answer without its question`,
+        `${LAB}: At Causal the rule holds`,
       ]),
     );
+    expect(TERMS.filter((term) => !words.includes(term))).toEqual([]);
 
     await outline.getByRole('button', { name: 'The lost passenger' }).click();
     await expect(heading(page)).toContainText('Two gangways');
     await page.reload();
     await expect(heading(page)).toContainText('Two gangways');
     await page.keyboard.press('u');
-    await expect(heading(page)).toHaveText('One key, three places');
+    await expect(heading(page)).toHaveText("Anna's actors share nothing");
     await expectAccessible(page, 'a lesson in a lecture');
   },
 );
@@ -84,7 +90,7 @@ inRoom(
     await expect(eva.getByRole('dialog', { name: 'Invitation' })).toContainText(/[A-Z]{4}-\d{4}/u);
     const phones: Page[] = [];
     for (let count = 0; count < 3; count += 1) phones.push(await joinClass(await newPhone(), eva));
-    for (const phone of phones) await expect(heading(phone)).toHaveText('Functions as a service');
+    for (const phone of phones) await expect(heading(phone)).toHaveText('Stateful serverless');
     const headlines: string[] = [];
     await playLecture(eva, async (item, due) => {
       if (due === 'Reveal') {
@@ -97,7 +103,7 @@ inRoom(
           /Repeatable read 3/u,
         );
       if (item === LAB)
-        for (const phone of phones) await expect(heading(phone)).toHaveText('Missing question');
+        for (const phone of phones) await expect(heading(phone)).toContainText('The search finds');
       if (item !== ROUND || due !== 'Continue') return;
       await expect(heading(eva)).toContainText('is open');
       await Promise.all(
@@ -126,6 +132,27 @@ inRoom(
   },
 );
 
+coldTest('an address sends no traffic, and Shift+P shows the whole screen', async ({ page }) => {
+  await page.goto(`/learn/stateful-serverless?item=${LIVE}`);
+  await expect(dueButton(page)).toHaveText('Send traffic');
+  expect((await page.request.get('/api/v1/dags/shop')).status()).toBe(404);
+  await page.keyboard.press('ArrowRight');
+  await expect(heading(page)).toContainText('never leave their worker', { timeout: 60_000 });
+  await expectAccessible(page, 'Live on a projector');
+  await page.keyboard.press('Shift+P');
+  await expect(page.getByTestId('caches-note')).toContainText('spared a trip to the store');
+
+  await page.goto(`/learn/stateful-serverless?item=${LAB}`);
+  await expect(dueButton(page)).toHaveText('Try it at Causal', { timeout: 60_000 });
+  await expectAccessible(page, 'the Lab on a projector');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('picture').locator('del')).toHaveText('[]');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByTestId('cache-w2')).toContainText('stale');
+  await page.keyboard.press('Shift+P');
+  await expect(dueButton(page)).toHaveText('Try to break it');
+});
+
 const OWN = `---
 lecture: tuesday
 title: Lost updates
@@ -135,6 +162,15 @@ title: Lost updates
 [Lesson 4](/learn/the-lost-passenger?step=5,STEP)
 > Ask for a guess first.
 `;
+
+coldTest('an experiment that is no search keeps the Lab’s whole screen', async ({ page }) => {
+  const text = OWN.replace(/\[Lesson 4.*/u, '[Twelve runs](/lab#example=deposit&many=12)');
+  await expect(await page.request.post('/api/v1/lectures', { data: { text } })).toBeOK();
+  await page.goto('/learn/tuesday');
+  await expect(page.getByRole('list', { name: 'Stacks' }).last()).toContainText('#12');
+  await page.keyboard.press('ArrowRight');
+  await expect(dueButton(page)).toHaveText('The end');
+});
 
 inRoom('a teacher adds a lecture of her own', async ({ eva }) => {
   const add = (text: string) =>

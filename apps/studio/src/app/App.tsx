@@ -11,6 +11,7 @@ import { Region } from '../base/ui/Region.tsx';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.ts';
+import { useIsNarrow } from '../teach/lab/use-is-narrow.ts';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');
@@ -81,6 +82,8 @@ const FindingSections = lazyComponent(
 const WhyScreen = lazyComponent(async () => (await import('../teach/why/WhyScreen.tsx')).WhyScreen);
 const LabScreen = lazyComponent(async () => (await import('../teach/lab/LabScreen.tsx')).LabScreen);
 
+const LabSlide = lazyComponent(async () => (await import('./projector/LabSlide.tsx')).LabSlide);
+const LiveSlide = lazyComponent(async () => (await import('./projector/LiveSlide.tsx')).LiveSlide);
 const LectureBand = lazyComponent(
   async () => (await import('./lecture/LectureBand.tsx')).LectureBand,
 );
@@ -92,12 +95,18 @@ export function App() {
   const [query] = useSearchParams();
   const [isLive, live] = useRoute('/d/:name/live');
   const lecture = isLab || isLive ? query.get('lecture') : null;
+  // A slide's type scales with the window, and would be unreadable on a phone.
+  const isNarrow = useIsNarrow();
   const isFromServer = ['dag', 'function', 'run'].some((name) => query.has(name));
   return (
     <SignInGate isOpen={isManual || (isLab && !isFromServer)}>
       {isLab || isManual ? (
         <Region>
-          {isManual ? <ManualScreen page={manual['*'] || 'README'} /> : <LabScreen />}
+          {isManual ? (
+            <ManualScreen page={manual['*'] || 'README'} />
+          ) : (
+            <LabScreen Slide={lecture === null || isNarrow ? undefined : LabSlide} />
+          )}
         </Region>
       ) : (
         <>
@@ -128,6 +137,7 @@ const RUN_PAGE = /^\/[df]\/(?<name>[^/]+)\/r\/(?<run>[^/]+)\/?$/u;
 
 function ServerScreens() {
   const mayChange = useMayChange();
+  const isNarrow = useIsNarrow();
   const [query] = useSearchParams();
   const [isSteppable, path] = useRoute(STEPPABLE);
   if (isSteppable && query.has('t')) {
@@ -179,7 +189,15 @@ function ServerScreens() {
           <ScalingScreen />
         </Route>
         <Route path="/cluster/workers/:id">{({ id }) => <WorkerScreen id={id} />}</Route>
-        <Route path="/d/:name/live">{({ name }) => <LiveScreen key={name} name={name} />}</Route>
+        <Route path="/d/:name/live">
+          {({ name }) =>
+            query.get('present') === '1' && !isNarrow ? (
+              <LiveSlide key={name} name={name} />
+            ) : (
+              <LiveScreen key={name} name={name} />
+            )
+          }
+        </Route>
         <Route path="/f/:name/live">
           {({ name }) => <FunctionLiveScreen key={name} name={name} />}
         </Route>

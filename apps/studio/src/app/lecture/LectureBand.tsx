@@ -54,7 +54,8 @@ function Band({
     if (key === 'Escape') {
       forgetClock(id);
       location.assign(withBase('/learn'));
-    } else if (BACK_KEYS.includes(key)) around.go(-1);
+    } else if (BACK_KEYS.includes(key) && due?.takeBack) due.takeBack();
+    else if (BACK_KEYS.includes(key)) around.go(-1);
     else if (!NEXT_KEYS.includes(key)) around.press(key);
     else if (due?.label === undefined) around.go(1);
     else due.take?.();

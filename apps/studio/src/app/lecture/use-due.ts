@@ -1,6 +1,5 @@
 /** The steps that a lecture's key takes in the Lab and in Live, before it continues to the next item. */
-import type { Experiment } from '@stormglass/contract/lab';
-import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../base/backend/backend.ts';
@@ -9,27 +8,33 @@ import { loadPlan } from '../../base/traffic/load-plan.ts';
 import { dismissTraffic, sendTraffic } from '../../base/traffic/send-traffic.ts';
 import { changeExperiment, labStore, trustExperiment } from '../../teach/lab/lab-store.ts';
 import { searchStore, startSearch, stopSearch } from '../../teach/lab/search/lab-search.ts';
-import { replayAt } from '../../teach/lab/strip/replay-levels.ts';
 import { takeAskedTraffic } from '../../teach/learn/lecture/to-studio.ts';
+import { type LabShow, labShowStore, moveShow, remedyFor } from '../projector/lab-show.ts';
 
 interface Due {
   /** Absent if the key continues. */
   readonly label?: string;
   /** Absent while the screen is busy. */
   readonly take?: () => void;
+  /** Absent if the back key leaves the item. */
+  readonly takeBack?: () => void;
   readonly problem?: string;
 }
 
 /** The traffic ends with the item, or after this long. */
 const TRAFFIC = { callers: 4, seconds: 300 };
 
-/** The first level at which this order breaks no rule. */
-async function remedyFor(experiment: Experiment): Promise<ConsistencyLevel | undefined> {
-  for (const level of allLevels.filter((other) => other !== experiment.level)) {
-    const replay = await replayAt(experiment, level);
-    if (replay.ok && replay.value.verdict.status === 'holds') return level;
-  }
-  return undefined;
+/** As in a lesson, a press completes the steps that are playing. */
+function dueOfShow(show: LabShow): Due | undefined {
+  if (show.status === 'searching') return { label: 'Searching…' };
+  if (show.status === 'unbroken') return undefined;
+  const { showings, showingIndex: at, playIndex } = show;
+  const back = at > 0 ? { takeBack: () => moveShow(at - 1, Infinity) } : {};
+  const next = showings[at + 1];
+  const label = next && `Try it at ${levelWords(next.level)}`;
+  if (playIndex + 1 < (showings[at]?.plays.length ?? 0))
+    return { ...back, label: label ?? 'Continue', take: () => moveShow(at, Infinity) };
+  return label === undefined ? back : { ...back, label, take: () => moveShow(at + 1) };
 }
 
 type LabStage =
@@ -40,8 +45,10 @@ type LabStage =
 export function useLabDue(isLab: boolean): Due | undefined {
   const { open } = useStore(labStore);
   const { search } = useStore(searchStore);
+  const { show } = useStore(labShowStore);
   const [stage, setStage] = useState<LabStage>({ status: 'new' });
   if (!isLab) return undefined;
+  if (show !== undefined) return dueOfShow(show);
   if (open === undefined) return { label: 'Opening…' };
   if (!open.isTrusted) return { label: 'Run its code', take: trustExperiment };
   const { experiment } = open;
@@ -62,7 +69,7 @@ export function useLabDue(isLab: boolean): Due | undefined {
     setStage({ status: 'found' });
     // The search would continue at the other levels, and the replays would wait for it.
     stopSearch();
-    const level = await remedyFor(labStore.getState().open?.experiment ?? experiment);
+    const { level } = (await remedyFor(labStore.getState().open?.experiment ?? experiment)) ?? {};
     setStage(level === undefined ? { status: 'done' } : { status: 'mendable', level });
   };
   const take = () => {

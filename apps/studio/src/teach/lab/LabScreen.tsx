@@ -1,5 +1,6 @@
 /** The root of the Lab, in the studio and in the static build. It needs no backend. */
-import { use, useEffect } from 'react';
+import type { Experiment } from '@stormglass/contract/lab';
+import { type ComponentType, use, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { BackendContext } from '../../base/backend/backend.ts';
 import { simulator } from '../../base/backend/simulator/simulator.ts';
@@ -24,7 +25,22 @@ import styles from '../../inspect/step/Step.module.css';
 
 const LabInClass = lazyComponent(async () => (await import('./lead/LabInClass.tsx')).LabInClass);
 
-export function LabScreen() {
+interface LabScreenProps {
+  /** In a lecture, replaces the presented screen of an experiment that only waits to be searched. */
+  readonly Slide?: ComponentType<{ readonly experiment: Experiment }> | undefined;
+}
+
+/** The fixed stage has room for this many workers, and draws no replicas. */
+const SLIDE_WORKERS_MAX = 4;
+
+const fitsSlide = ({ rule, schedule, view, workers, replicas }: Experiment): boolean =>
+  rule !== undefined &&
+  schedule === '' &&
+  (view.mode ?? 'play') === 'play' &&
+  workers.length <= SLIDE_WORKERS_MAX &&
+  (replicas ?? []).length === 0;
+
+export function LabScreen({ Slide }: LabScreenProps) {
   const { open } = useStore(labStore);
   const address = useLabAddress(use(BackendContext) !== undefined);
   const isPresenting = usePresenting();
@@ -39,6 +55,10 @@ export function LabScreen() {
     simulator.prepare();
     return () => simulator.close();
   }, []);
+  if (Slide && isPresenting && address.status === 'reading' && open === undefined)
+    return <main aria-busy aria-label="Opening the link" />;
+  if (Slide && presented && fitsSlide(presented.experiment))
+    return <Slide experiment={presented.experiment} />;
   return (
     <div
       className={styles['screen']}

@@ -89,7 +89,7 @@ export function findsOf(search: LabSearch | undefined): Find[] {
   return [...races, ...ofRule];
 }
 
-const player = {
+export const player = {
   play: (experiment: Experiment) =>
     simulator.play(experiment).then((played) => (played.ok ? played.value : undefined)),
   judge: (experiment: Experiment) =>

@@ -7,7 +7,15 @@ import {
   type LessonLink,
   plainText,
 } from '@stormglass/lessons';
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { call } from '../../../base/class/api.ts';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
 import { isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
@@ -26,7 +34,7 @@ import { useLesson } from '../state/use-lesson.ts';
 import { forgetClock, hasBegun, restartClock } from './clock.ts';
 import { linkOf, playableFrom, startMinuteOf, stepsOf } from './outline.ts';
 import { OwnSlide } from './OwnSlide.tsx';
-import { askForTraffic, leaveFor, studioQuery } from './to-studio.ts';
+import { askForTraffic, leaveFor, studioQuery, takeAskedTraffic } from './to-studio.ts';
 import { useLectureAround } from './use-lecture-around.tsx';
 
 /** In a place, these steps stand for the first and the last one of whatever the item plays. */
@@ -79,6 +87,7 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
       language={lecture.language}
       question={answers && { answers, subject }}
       slide={item.slides[step - 1]}
+      isTitle={number === 1 && length === 1 && !answers && item.title === lecture.title}
       due={step < length ? `Next: slide ${step + 1} of ${length}` : ''}
       onMove={move}
       onLeave={onLeave}
@@ -151,6 +160,7 @@ function ToLab({ hash, lecture, number }: ItemProps & { readonly hash: string })
   return <main aria-busy aria-label="Opening the Lab" />;
 }
 
+/** A press that comes here opens Live. After an address, which anybody can send, it waits for a press. */
 function ToLive({
   dag,
   item,
@@ -178,6 +188,9 @@ function ToLive({
       `/d/${installed.ok ? encodeURIComponent(installed.value.dag) : dag}/live${studioQuery(lecture.id, number)}`,
     );
   };
+  const openIfAsked = useEffectEvent(() => takeAskedTraffic() && void open());
+  // oxlint-disable-next-line react/set-state-in-effect -- the press was on the item before
+  useLayoutEffect(() => void openIfAsked(), []);
   const isRefused = state?.refusal !== undefined;
   const move = (direction: 1 | -1) => {
     if (direction < 0 || isRefused) around.go(direction);
@@ -194,15 +207,7 @@ function ToLive({
       onLeave={onLeave}
     >
       <p lang="en">
-        Next come real runs of the DAG <code>{dag}</code>, on this server. Watch three floors:
-      </p>
-      <ul lang="en">
-        <li>the functions,</li>
-        <li>the cache of each worker,</li>
-        <li>and the store.</li>
-      </ul>
-      <p lang="en">
-        The next press installs the DAG, if it is an example. Its calls write real keys.
+        Real runs of the DAG <code>{dag}</code>, on this server.
       </p>
       {isRefused && (
         <p role="alert">

@@ -29,6 +29,8 @@ interface OwnSlideProps {
   readonly label?: string;
   readonly due?: string;
   readonly isBusy?: boolean;
+  /** The lecture's title slide. */
+  readonly isTitle?: boolean;
   /** If this slide has a picture, the children stand above it. */
   readonly slide?: TextSlide | undefined;
   readonly onMove: (direction: 1 | -1) => void;
@@ -99,7 +101,11 @@ export function OwnSlide(props: OwnSlideProps) {
             <SlidePicture slide={slide} isAnswerHidden={isAsking} />
           </div>
         ) : (
-          <div className={`${frame['slide']} ${styles['text']}`} data-question={question && true}>
+          <div
+            className={`${frame['slide']} ${styles['text']}`}
+            data-question={question && true}
+            data-title={props.isTitle || undefined}
+          >
             <h1>{props.title}</h1>
             <div>{props.children}</div>
             {question && !isAsking && <Explanation answers={question.answers} vote={vote} />}

@@ -1,12 +1,13 @@
 /** A lecture's rail, notes and keys around one of its items, on `/learn` and in the studio. */
-import { type Lecture, minutesOf, partsOf } from '@stormglass/lessons';
+import { type Lecture, type LectureItem, minutesOf, partsOf } from '@stormglass/lessons';
 import { createPortal } from 'react-dom';
 import { classStore } from '../../../base/class/class-store.ts';
 import type { InLecture } from '../present/in-lecture.ts';
 import { useNotesWindow } from '../present/use-notes-window.ts';
 import { LectureNotes } from './LectureNotes.tsx';
-import { type Capabilities, playableFrom } from './outline.ts';
+import { type Capabilities, linkOf, playableFrom } from './outline.ts';
 import { Rail } from './Rail.tsx';
+import { askForTraffic } from './to-studio.ts';
 
 /** @param jump goes to an item's beginning, or with -1 to its end */
 export function useLectureAround(
@@ -24,10 +25,22 @@ export function useLectureAround(
   const beside = (direction: 1 | -1) =>
     playableFrom(lecture, number + direction, direction, capabilities);
   const next = lecture.items[(beside(1) ?? 0) - 1];
+  const liveDagOf = (item: LectureItem | undefined) => {
+    const link = item && linkOf(item, capabilities);
+    return link?.kind === 'live' ? link.dag : undefined;
+  };
+  const open = (to: number, direction: 1 | -1) => {
+    if (to !== number && liveDagOf(lecture.items[to - 1]) !== undefined) askForTraffic();
+    jump(to, direction);
+  };
+  const nextDag = liveDagOf(next);
+  const warning = nextDag
+    ? `. It installs and calls the DAG ${nextDag}, which writes real keys.`
+    : '';
   const go = (direction: 1 | -1) => {
     // One past the last item is the end of the lecture.
     const to = beside(direction) ?? (direction > 0 ? lecture.items.length + 1 : undefined);
-    if (to !== undefined) jump(to, direction);
+    if (to !== undefined) open(to, direction);
   };
   return {
     title: lecture.title,
@@ -51,8 +64,8 @@ export function useLectureAround(
       createPortal(
         <LectureNotes
           {...{ lecture, number, capabilities }}
-          due={due || (next ? `Next: ${next.title}` : 'The end')}
-          onJump={(to) => jump(to, 1)}
+          due={due || (next ? `Next: ${next.title}${warning}` : 'The end')}
+          onJump={(to) => open(to, 1)}
         >
           {children}
         </LectureNotes>,

@@ -6,7 +6,7 @@ import type { Scene } from './scene.ts';
 
 /** The time in which the class reads a step's text, before anything moves. */
 export const SITUATION_MS = 1_000;
-const PAUSE_MS = 350;
+export const PAUSE_MS = 350;
 
 /**
  * The number of events that have happened when a step begins. A story's set-up is part of its situation,
