@@ -21,7 +21,10 @@ export function Siblings({ count = 0, isShort = false }) {
   return (
     count > 1 && (
       <span className={styles['siblings']}>
-        <Mark kind="siblings" size={13} /> {count} siblings{!isShort && ', joined'}
+        <Mark kind="siblings" size={13} />{' '}
+        <span data-sibling-count>
+          {count} siblings{!isShort && ', joined'}
+        </span>
       </span>
     )
   );
