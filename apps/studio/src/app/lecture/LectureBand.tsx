@@ -2,6 +2,7 @@
 import type { Lecture } from '@stormglass/lessons';
 import { useEffect } from 'react';
 import { lead } from '../../base/class/class-actions.ts';
+import { startClassLink } from '../../base/class/class-link.ts';
 import { isInClass, mayPresent, useClass } from '../../base/class/class-store.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { forgetClock } from '../../teach/learn/lecture/clock.ts';
@@ -25,6 +26,8 @@ interface LectureBandProps {
 
 export function LectureBand({ id, ...props }: LectureBandProps) {
   const { lecture, failure } = useLecture(id);
+  // A slide has no top bar, whose pill would connect to the class.
+  useEffect(startClassLink, []);
   if (lecture !== undefined) return <Band lecture={lecture} {...props} />;
   return (
     <footer className={styles['band']} aria-busy={failure === undefined}>

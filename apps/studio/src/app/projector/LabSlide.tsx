@@ -1,4 +1,4 @@
-/** The Lab on a projector: an interleaving that breaks the rule, and then the same at a level that keeps it. */
+/** The Lab on a projector: an interleaving that breaks the rule, and the same at a level that keeps it. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { LWW_WRITER } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';

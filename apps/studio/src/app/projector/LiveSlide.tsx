@@ -146,7 +146,7 @@ function Words({ name, traffic }: { readonly name: string; readonly traffic: Dag
       The DAG <code>{name}</code>{' '}
       {rate > 0
         ? `runs on this server, ${rateText(rate) === '1' ? 'once' : `${rateText(rate)} times`} a second.`
-        : `has had ${countText(traffic.runs, 'run')} on this server in the last minute.`}{' '}
+        : `has had ${traffic.runs > 0 ? countText(traffic.runs, 'run') : 'no run'} on this server in the last minute.`}{' '}
       {medians && (
         <>
           A median hit takes <b>{medians.hit}</b>, and a miss <b>{medians.miss}</b>.
