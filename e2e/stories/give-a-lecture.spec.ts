@@ -132,14 +132,14 @@ inRoom(
   },
 );
 
-coldTest('an address sends no traffic, and Shift+P shows the whole screen', async ({ page }) => {
+coldTest('an address sends no traffic, and V shows the whole screen', async ({ page }) => {
   await page.goto(`/learn/stateful-serverless?item=${LIVE}`);
   await expect(dueButton(page)).toHaveText('Send traffic');
   expect((await page.request.get('/api/v1/dags/shop')).status()).toBe(404);
   await page.keyboard.press('ArrowRight');
   await expect(heading(page)).toContainText('never leave their worker', { timeout: 60_000 });
   await expectAccessible(page, 'Live on a projector');
-  await page.keyboard.press('Shift+P');
+  await page.keyboard.press('v');
   await expect(page.getByTestId('caches-note')).toContainText('spared a trip to the store');
 
   await page.goto(`/learn/stateful-serverless?item=${LAB}`);
@@ -149,7 +149,7 @@ coldTest('an address sends no traffic, and Shift+P shows the whole screen', asyn
   await expect(page.getByTestId('picture').locator('del')).toHaveText('[]');
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByTestId('cache-w2')).toContainText('stale');
-  await page.keyboard.press('Shift+P');
+  await page.keyboard.press('v');
   await expect(dueButton(page)).toHaveText('Try to break it');
 });
 

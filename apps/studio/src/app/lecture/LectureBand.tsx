@@ -12,10 +12,11 @@ import { useLecture } from '../../teach/learn/lecture/use-lecture.ts';
 import { DueButtons } from '../../teach/learn/present/Footer.tsx';
 import { BACK_KEYS, NEXT_KEYS, useKeys } from '../../teach/learn/present/use-keys.ts';
 import { withBase } from '../../base/address/base-path.ts';
+import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useLabDue, useLiveDue } from './use-due.ts';
 import styles from './LectureBand.module.css';
 
-const KEYS = [...NEXT_KEYS, ...BACK_KEYS, 'n', 'u', 'Escape'];
+const KEYS = [...NEXT_KEYS, ...BACK_KEYS, 'n', 'u', 'v', 'Escape'];
 
 interface LectureBandProps {
   readonly id: string;
@@ -42,6 +43,7 @@ function Band({
   dag,
 }: Omit<LectureBandProps, 'id'> & { readonly lecture: Lecture }) {
   const { id } = lecture;
+  const isSlide = useAddressQuery()['present'] === '1';
   const hasClass = useClass(isInClass);
   const mayLead = useClass(mayPresent) && hasClass;
   const around = useLectureAround(lecture, item, { hasServer: true, hasClass }, (to, direction) =>
@@ -57,7 +59,8 @@ function Band({
     if (key === 'Escape') {
       forgetClock(id);
       location.assign(withBase('/learn'));
-    } else if (BACK_KEYS.includes(key) && due?.takeBack) due.takeBack();
+    } else if (key === 'v') changeQuery({ present: isSlide ? undefined : 1 });
+    else if (BACK_KEYS.includes(key) && due?.takeBack) due.takeBack();
     else if (BACK_KEYS.includes(key)) around.go(-1);
     else if (!NEXT_KEYS.includes(key)) around.press(key);
     else if (due?.label === undefined) around.go(1);

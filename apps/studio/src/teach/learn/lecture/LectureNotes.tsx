@@ -101,7 +101,8 @@ export function LectureNotes({
           </Fragment>
         ))}
         <p>
-          <kbd>U</kbd> skips an item, and <kbd>←</kbd> goes back.
+          <kbd>U</kbd> skips an item, and <kbd>←</kbd> goes back. In Live and the Lab, <kbd>V</kbd>{' '}
+          switches between the slide and the whole screen.
         </p>
       </nav>
     </main>
