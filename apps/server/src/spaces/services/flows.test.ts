@@ -374,7 +374,7 @@ test('[WAIT5] saving warns of what would not run as drawn, and times are kept or
   expect(await watching('takes', 'order:')).toEqual([]);
   expect(await watching('takes', 'orders/{id}')).toEqual(says('begin with "orders/"'));
   expect(await watching('pair', 'order:*')).toEqual(
-    says('no pattern', 'key of pair, value of pair'),
+    says('not a pattern', 'key of pair, value of pair'),
   );
 
   const year = new Date().getUTCFullYear();
