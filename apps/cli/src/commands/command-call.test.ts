@@ -29,7 +29,7 @@ test.each([
   ['http://[::1]:4600/api/v1', true],
   ['http://127.0.0.1:4601', false],
   ['http://127.0.0.1:4600/other', false],
-  ['no address', false],
+  ['not the address', false],
 ])('an environment at %s is the default server: %s', (address, isSame) => {
   expect(read('get k').server.isAt(address)).toBe(isSame);
 });
@@ -45,7 +45,7 @@ test.each([
   ['get k --watch', "no option '--watch'"],
   ['get k --space=', "'--space' is empty"],
   ['get k --url', '--url'],
-  ['get k --url 4600', 'no address'],
+  ['get k --url 4600', 'not the address'],
   ['deploy ', 'FOLDER is empty'],
 ])('"%s" is wrong usage', (line, cause) => {
   expect(() => read(line)).toThrow(

@@ -145,7 +145,7 @@ test('a field of a node that may be skipped needs an or else, and one of a later
   expect(groups.map(({ source, note }) => [source, note])).toEqual([
     ['@start', undefined],
     ['ask', 'may be skipped'],
-    ['run', undefined],
+    ['run', 'day in UTC'],
     ['log', 'is not before this node'],
   ]);
 });
