@@ -214,7 +214,7 @@ test('a press shows the situation and plays its step, and a copy changes when it
   const advanceTo = (isReached: () => Promise<boolean>) =>
     expect.poll(() => page.clock.runFor(100).then(isReached), { intervals: [20] }).toBe(true);
   await press(page, 'ArrowRight');
-  await advanceTo(() => page.getByText('Both look at the number').isVisible());
+  await advanceTo(() => page.getByText('each look at the number').isVisible());
   await expect(a).toContainText('empty');
   await advanceTo(() => page.locator('[data-to="cache"]').isVisible());
   await expect(a).toContainText('empty');
