@@ -349,7 +349,11 @@ test('[STO50] a repeat gets the first answer, or a fact if the budget is small, 
 test('[SIM37] a run whose 503 calls its outcome unknown may have committed, and no other failed run', () => {
   const scenario = { clients: [[invoke('i')]] };
   const refused = commits('i', valueOne, 'unavailable');
-  const unknown = [...refused.slice(0, -1), { ...refused.at(-1), isOutcomeUnknown: true }];
+  const unknown = [
+    refused[0],
+    refused[1],
+    { ...answered('i', 'unavailable'), isOutcomeUnknown: true },
+  ];
   for (const rest of [valueOne, 'absent'])
     expect(alarmsIn([unknown, rests(rest)], scenario)).toEqual([]);
   expect(alarmsIn([refused, rests(valueOne)], scenario)).toEqual(['resurrected']);

@@ -104,7 +104,7 @@ test('[VAL17] many cold rooms take no locks, and do not end the prediction of th
     ]).flat(),
   ]);
   const clients = [...bursts('red'), ...bursts('blue', { fromMs: 700 }), ...cold];
-  const locked = new Set();
+  const locked = new Set<string>();
   const onDelivery = (_to, message) => {
     if (message.type === 'storage.lock') for (const key of message.keys) locked.add(key);
   };
