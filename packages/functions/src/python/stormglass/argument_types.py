@@ -336,7 +336,9 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
     def convert(value: Any, _remarks: list[str]) -> Any:
         if is_made and value is not None and not isinstance(value, tuple(kinds)):
             got = f"{value.__class__.__name__} in place of {kinds[0].__name__}"
-            write_line("warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted.")
+            write_line(
+                "warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted."
+            )
         return value
 
     return convert
@@ -354,7 +356,9 @@ def _as_sent(name: str, convert: Convert) -> Convert:
         except _UnfitError:
             pass
         got = "a string in place of its type"
-        write_line("warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted.")
+        write_line(
+            "warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted."
+        )
         return value
 
     return check
@@ -400,7 +404,9 @@ def converter_for(
                 # The field of a form was left blank.
                 del converted[name]
             if remarks:
-                write_line("warn", f"The parameter {name} has received {remarks[0]}, which is passed on as it is.")
+                write_line(
+                    "warn", f"The parameter {name} has received {remarks[0]}, which is passed on as it is."
+                )
         return converted
 
     return convert
