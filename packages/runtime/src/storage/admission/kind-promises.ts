@@ -22,13 +22,12 @@ import type { PrepareRequest } from './storage-requests.ts';
 /** Enough to remember a prepare for as long as a duplicate of it can be in transit. */
 const ENDED_COMMITS_MAX = 10_000;
 
-interface KindPromise {
-  readonly kind: CapsuleKind;
-  readonly commits: Set<string>;
-}
-
 export class KindPromises {
-  readonly #promises = new Map<Key, KindPromise>();
+  /**
+   * Key → commit id → kind. The kinds differ only after a failed save: a commit that deletes the pending
+   * value may have been promised another kind before the first commit's promise was restored.
+   */
+  readonly #promises = new Map<Key, Map<string, CapsuleKind>>();
   readonly #byCommit = new Map<
     string,
     { readonly keys: readonly Key[]; readonly messageId: string | undefined }
@@ -46,7 +45,7 @@ export class KindPromises {
       const { key, kind: offered } = offer;
       const here = heldOf(key);
       // Another commit's pending delete does not free the key, because it may be merged after this commit.
-      const kinds = [this.#promises.get(key)?.kind, kindLeft(here, offer)];
+      const kinds = [this.#otherKindOf(key, offered), kindLeft(here, offer)];
       const held = kinds.find((kind) => kind !== undefined && kind !== offered);
       if (held === undefined) free.push(offer);
       else if (!isApplied(here, offer)) {
@@ -70,11 +69,17 @@ export class KindPromises {
     );
   }
 
+  #otherKindOf(key: Key, kind: CapsuleKind): CapsuleKind | undefined {
+    return this.#promises
+      .get(key)
+      ?.values()
+      .find((promised) => promised !== kind);
+  }
+
   #promise(commit: string, offers: readonly KindOffer[], messageId?: string): void {
     for (const { key, kind } of offers) {
-      const known = this.#promises.get(key);
-      if (known === undefined) this.#promises.set(key, { kind, commits: new Set([commit]) });
-      else known.commits.add(commit);
+      const kinds = this.#promises.get(key) ?? new Map<string, CapsuleKind>();
+      this.#promises.set(key, kinds.set(commit, kind));
     }
     const keys = offers.map(({ key }) => key);
     const before = this.#byCommit.get(commit);
@@ -91,8 +96,8 @@ export class KindPromises {
 
   /** Fails if the key is promised to another kind. */
   check(key: Key, incoming: Capsule): Failure | undefined {
-    const held = this.#promises.get(key)?.kind;
-    const isFree = held === undefined || held === incoming.kind || isDeleted(incoming);
+    const held = this.#otherKindOf(key, incoming.kind);
+    const isFree = held === undefined || isDeleted(incoming);
     return isFree ? undefined : mismatchFailure(key, { held, offered: incoming.kind });
   }
 
@@ -104,8 +109,8 @@ export class KindPromises {
     if (promised.messageId !== undefined) this.#released.add(promised.messageId);
     for (const key of promised.keys) {
       const promise = this.#promises.get(key);
-      promise?.commits.delete(commit);
-      if (promise?.commits.size === 0) this.#promises.delete(key);
+      promise?.delete(commit);
+      if (promise?.size === 0) this.#promises.delete(key);
     }
   }
 }

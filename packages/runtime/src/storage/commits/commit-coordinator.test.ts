@@ -16,7 +16,7 @@ import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
 import { ANSWER_TTL_MS } from '../../limits.ts';
 import type { Codec } from '../../ports/codec.ts';
-import type { Store } from '../../ports/store.ts';
+import { type Store, StoreRefusal } from '../../ports/store.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { HashRing } from '../hash-ring.ts';
 import { StorageNode } from '../storage-node.ts';
@@ -298,6 +298,49 @@ test('[STO8] a key that is prepared for a commit accepts no other kind until the
   stage.node.receive(merge(5, here, text('x')));
   expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
+
+test.each(['released', 'still held'])(
+  '[STO8] a recorded part is merged after a full disk, beside a promise of another kind that is %s',
+  async (other) => {
+    const store = memoryStore();
+    const save = vi.fn(store.save);
+    const stage = await startNode({ ...store, save });
+    const resultOf = async (message: RoleMessage) => {
+      stage.node.receive(message);
+      return (await taken(stage, 'storage.write-result')).failure?.type;
+    };
+    const prepare = (
+      request: number,
+      name: string,
+      kind: CapsuleKind,
+      deleted?: Capsule,
+    ): RoleMessage => ({
+      type: 'storage.prepare',
+      request,
+      from: 'storage/s2',
+      commit: name,
+      offers: [{ key: here, kind, version: clockOf([[name, 1]]), deleted }],
+    });
+    const part = (request: number) => ({ ...merge(request, here, text('x')), commit: 'a' });
+    expect(await resultOf(prepare(1, 'a', 'register'))).toBeUndefined();
+
+    const saving = Promise.withResolvers<void>();
+    save.mockClear().mockReturnValueOnce(saving.promise);
+    stage.node.receive(part(2));
+    await vi.waitFor(() => expect(save).toHaveBeenCalled());
+    stage.node.receive(prepare(3, 'b', 'counter', deletion(text('x'), deleter)));
+    await new Promise((resolve) => setImmediate(resolve));
+    saving.reject(new StoreRefusal({ type: 'storage-full', detail: 'No room.' }));
+    const refusals = await allTaken(stage, 'storage.write-result', 2);
+    expect(refusals.map(({ failure }) => failure?.type)).toEqual(['storage-full', 'storage-full']);
+    if (other === 'released')
+      await resultOf({ type: 'storage.release', request: 4, from: 'storage/s2', commit: 'b' });
+
+    // A promise to this counter would keep the recorded part out.
+    expect(await resultOf(prepare(5, 'c', 'counter'))).toBe('lattice-mismatch');
+    expect(await resultOf(part(6))).toBeUndefined();
+  },
+);
 
 test('[STO8] a duplicate of a refused commit is refused too', async () => {
   const stage = await startNode(memoryStore());

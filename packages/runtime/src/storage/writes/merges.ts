@@ -166,9 +166,12 @@ export class Merges {
       }
       // A merge's base was durable here or is collected, so it is missing only if its record was damaged.
       const after = withoutBase(both);
+      // A recorded commit cannot be refused. Any promise of another kind deletes its write.
       const broken =
         isUser && after !== before
-          ? (this.#parts.promises.check(key, incoming) ??
+          ? ((request.commit === undefined
+              ? this.#parts.promises.check(key, incoming)
+              : undefined) ??
             missedDelete(key, { before, after, incoming }) ??
             (request.commit === undefined
               ? (lateMergeFailure(key, incoming, after) ??
