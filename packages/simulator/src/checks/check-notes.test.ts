@@ -126,6 +126,26 @@ test.each([
   expect(violations.map(({ sentence }) => sentence)).toEqual(found);
 });
 
+test.each([
+  ['has finished', {}, 'repeatable-read', ['t/k was changed, and has had no run']],
+  ['is only accepted', { isAccepted: true }, 'repeatable-read', []],
+  ['is unanswered', { outcome: 'unanswered' }, 'repeatable-read', []],
+  ['is only accepted', { isAccepted: true }, 'causal', ['t/k was changed, and has had no run']],
+])(
+  '[SIM40] a put that has no run, after a delete that %s (%j, at %s)',
+  (_, ofDelete, level, found) => {
+    const touches = [null, 1].map((version) => ({ do: 'touch', name: 't/k', version, level }));
+    const history = [
+      { kind: 'requested', name: 't/k', version: null, outcome: 'ok', ...ofDelete },
+      { kind: 'requested', name: 't/k', version: 1, outcome: 'ok' },
+      { kind: 'effects', values: new Map() },
+    ];
+    const clients = [[{ do: 'watch', name: 't', manner: 'each' }, ...touches]];
+    const violations = checkNotes(history, { ...FAULT_FREE_SCENARIO, clients });
+    expect(violations.map(({ sentence }) => sentence)).toEqual(found);
+  },
+);
+
 test('[SVC14] a note is removed only when its run has a record', () => {
   const saved = { kind: 'controller-saved', keys: ['accepted/n'] };
   const removed = { kind: 'note-removed', run: 'n' };

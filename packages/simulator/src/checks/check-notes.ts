@@ -2,7 +2,7 @@
  * The promises of notes: a start runs once if and only if its starter commits, and a key trigger reads the
  * last change of each key, in no more runs than there were changes (docs/internals/commits.md#notes).
  */
-import { type Key, START_LIMITS } from '@stormglass/core';
+import { isCausal, type Key, START_LIMITS } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import {
@@ -160,6 +160,30 @@ function meetLastChange({ name, key, touches }: Watched, { history, values, meet
   meet(`a trigger sees a commit in ${hasTwoPhases ? 'two phases' : 'one batch'}`);
 }
 
+/** Whether a request can still take effect after its client has sent the next one. */
+const outlivesReply = (request: RequestedEntry | undefined): boolean =>
+  request?.isAccepted === true || request?.outcome !== 'ok';
+
+/**
+ * [SIM40] Whether the write at `index` overlapped a last-writer-wins delete. If the delete has the later
+ * timestamp and commits first, the key is absent throughout, so its trigger has no change to run for.
+ *
+ * @param requests the requests for `touches`, in the same order
+ */
+function canLoseToDelete(
+  index: number,
+  requests: readonly RequestedEntry[],
+  touches: readonly TouchStep[],
+): boolean {
+  const isLastWriterWins = (at: number): boolean => !isCausal(touches[at]?.level ?? 'lww');
+  return requests.some(
+    ({ version }, at) =>
+      version === null &&
+      [at, index].every(isLastWriterWins) &&
+      outlivesReply(requests[Math.min(at, index)]),
+  );
+}
+
 function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
   const { name, key, trigger, touches } = watched;
   const { history, values, meet } = judged;
@@ -175,7 +199,8 @@ function* wrongManners(watched: Watched, judged: Judged): Iterable<string> {
     const seen = seenBy(watched, values);
     // A write without an answer may not have happened, and a delete of an absent key changes nothing.
     const wasWritten = requests.some(
-      ({ version, outcome }) => version !== null && outcome === 'ok',
+      ({ version, outcome }, index) =>
+        version !== null && outcome === 'ok' && !canLoseToDelete(index, requests, touches),
     );
     if (isAnswered && wasWritten && seen.length === 0)
       yield `${name} was changed, and has had no run`;
