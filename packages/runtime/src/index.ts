@@ -1,5 +1,5 @@
 /**
- * The roles and the ports they stand on.
+ * The runtime's public exports: the roles, and the ports that they depend on.
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';

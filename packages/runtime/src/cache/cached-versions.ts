@@ -58,9 +58,9 @@ const ENTRY_BYTES = 750;
 /** Estimated overhead of a non-empty clock beyond its entries. */
 const CLOCK_BYTES = 200;
 
-/** Among this most recently used share of the keys, the order is only approximate. */
+/** The fraction of most recently used keys within which the LRU order is only approximate. */
 const NEWEST_SHARE = 1 / 8;
-/** Candidates for eviction that are collected at a time. */
+/** How many eviction candidates are collected at a time. */
 const OLDEST_COUNT = 256;
 
 function bytesOf(key: Key, capsule: CapsuleOrAbsent): number {
@@ -76,8 +76,8 @@ export class CachedVersions {
   readonly #onLeft: (key: Key, causalCut: CapsuleOrAbsent) => void;
   readonly #entries = new Map<Key, CacheEntry>();
   /**
-   * Recently used keys, which another use does not move. Each move leaves a hole in the Map, and every
-   * look-up of a hot key would walk over all of its holes.
+   * Recently used keys, which are not moved to the end of the Map when they are used again. Each move leaves
+   * a hole in the Map, and every lookup of a hot key would have to walk over all of its holes.
    */
   readonly #newest = new Set<Key>();
   /** Eviction candidates. Collected in batches, because iterating from the start walks over the holes. */
@@ -208,7 +208,7 @@ export class CachedVersions {
     return this.#withoutValue.size > KEYS_WITHOUT_VALUE_MAX;
   }
 
-  /** The oldest absent or deleted keys, as far as they exceed their limit. */
+  /** Returns the oldest absent or deleted keys in excess of `KEYS_WITHOUT_VALUE_MAX`. */
   surplusWithoutValue(): readonly Key[] {
     return [...this.#withoutValue].slice(0, -KEYS_WITHOUT_VALUE_MAX);
   }

@@ -1,7 +1,7 @@
 /**
- * Admission to the causal cut (docs/internals/protocol.md#caches). A version enters once no key in the cut is
- * older than the version requires. Dependencies that must advance for that enter in the same step, so cycles
- * resolve.
+ * Admission to the causal cut (docs/internals/protocol.md#caches). A version may enter once no key in the cut
+ * is older than that version requires. Dependencies that have to advance for this enter in the same step,
+ * which resolves cyclic dependencies.
  */
 import {
   covers,
@@ -64,7 +64,8 @@ export const planAdmission = (
       for (const [dependency, required] of dependencies) {
         const entry = peek(dependency);
         const isInGroup = group.has(dependency);
-        // A key outside the cut is checked against its dependants when it enters.
+        // A dependency outside the cut is checked later: when it enters, it must satisfy the versions that
+        // depend on it.
         if (entry?.causalCut === undefined && !isInGroup) continue;
         if (entry === undefined || (!isInGroup && covers(entry.cutVersion, required))) continue;
         if (isRegistered(dependency) && covers(entry.version, required)) group.add(dependency);

@@ -1,17 +1,23 @@
 /**
- * The decoded forms of cached values (ADR 28). A value is decoded at its second read, so one that is read
- * once, or replaced after each read, costs neither the time nor the memory.
+ * The decoded forms of cached values (ADR 28). A value is decoded on its second read, so no time or memory is
+ * spent on a value that is read only once or is replaced after each read.
  */
 import type { EncodedValue, Key } from '@stormglass/core';
 import type { DecodedValue, ValueDecoder } from '../ports/value-decoder.ts';
 
-/** The share of a cache's budget for which forms may evict keys. A miss costs far more than decoding. */
+/**
+ * The fraction of a cache's budget that decoded forms may claim by evicting keys. A cache miss costs far more
+ * than decoding.
+ */
 export const DECODED_SHARE = 0.25;
 
 export class DecodedForms {
   /** Oldest first. */
   readonly #forms = new Map<Key, DecodedValue>();
-  /** For each value that has been read, the expected size of its form; infinite if it has none. */
+  /**
+   * The expected size of the decoded form of each value that has been read, or `Infinity` if it has no such
+   * form.
+   */
   readonly #sizes = new Map<Key, number>();
   #bytes = 0;
 
@@ -20,8 +26,9 @@ export class DecodedForms {
   }
 
   /**
-   * Counts a read of the key's value, which must be the same text until {@link drop}.
-   * @param roomBytes how large a new form may be
+   * Counts a read of the key's value, and returns its decoded form if there is one. The caller must pass the
+   * same text for the key until it calls {@link drop}.
+   * @param roomBytes the maximum size of a new form
    */
   read(
     key: Key,

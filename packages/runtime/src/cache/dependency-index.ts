@@ -15,7 +15,7 @@ import {
 interface SharedSet {
   /** Cached keys with a version that has this set. */
   readonly sharers: Set<Key>;
-  /** How many of those versions are in the causal cut. While there is one, the cut satisfies the set. */
+  /** How many of those versions are in the causal cut. While this is positive, the cut satisfies the set. */
   inCut: number;
 }
 
@@ -41,8 +41,8 @@ export class DependencyIndex {
   readonly #setsByKey = new Map<Key, Set<Dependencies>>();
   readonly #setsOfCached = new Map<Key, KeySets>();
   /**
-   * Minimum versions for keys outside the cut, required by versions that have since left it. They still
-   * bind, because storage may not have received the required version yet.
+   * Minimum versions of keys outside the cut, required by versions that have since left the cut. These
+   * requirements still apply, because storage may not have received the required version yet.
    */
   readonly #orphaned = new Map<Key, VectorClock>();
   /** Required keys that are not cached, least recently polled first. */

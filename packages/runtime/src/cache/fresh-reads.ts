@@ -1,7 +1,7 @@
 /**
- * Lets a fresh session see all that was committed before it began, at every level. Before its first read of a
- * key the cache fetches that key, and the session then requires the version that has come. The rows of
- * a query are read in the same way.
+ * Guarantees that a fresh session sees everything committed before it began, at every consistency level.
+ * Before the session first reads a key, the cache fetches the key from storage, and the session then requires
+ * at least the fetched version. The rows of a query are read the same way.
  */
 import {
   type CapsuleOrAbsent,
@@ -16,30 +16,36 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheState } from './cache-state.ts';
 import { storageTimeout } from './failures.ts';
 
-/** The fetch of one key for a fresh session. The read that has waited for it is a miss. */
+/** The fetch of one key for a fresh session. The read that waited for it counts as a cache miss. */
 export interface Refresh {
   readonly startedUs: number;
-  /** The cache's live copy before the fetch. */
+  /** The copy that the cache could have served before the fetch. */
   readonly localBefore: CapsuleOrAbsent | undefined;
-  /** The number that storage gave the request. */
+  /** The arrival number that storage assigned to the request. */
   readonly arrival: number | undefined;
 }
 
 export type Refreshes = ReadonlyMap<Key, Refresh>;
 
-/** Whether the session is fresh, and has not had the key from storage. */
+/** Whether the session is fresh and has not yet fetched the key from storage. */
 export function needsRefresh(session: Session, key: Key): boolean {
   if (session.isFresh !== true || session.reads.has(key)) return false;
   if (levelTraits[session.level].recordsReads) return true;
   return session.readRequirements.get(key)?.isCurrent !== true;
 }
 
-/** Storage has found the row by its newest value, which an older copy need not match. */
+/**
+ * Whether a query's row must be fetched. Storage matched the row by its newest value, and an older cached
+ * copy might not match the query.
+ */
 const needsRefreshAsRow = (session: Session, key: Key): boolean =>
   !(levelTraits[session.level].repeatsReads && session.reads.has(key)) &&
   session.writes.get(key)?.kind !== 'register';
 
-/** Calls `then` with the message to serve, unless a key cannot be fetched: that is answered here. */
+/**
+ * Fetches the keys that need refreshing, then calls `then` with the message to serve. If a key cannot be
+ * fetched, replies with the failure instead.
+ */
 export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin'>>(
   state: CacheState,
   message: Message,
@@ -67,7 +73,7 @@ export function withFreshKeys<Message extends MessageOf<'cache.get' | 'cache.pin
   const onFetched = (key: Key, refresh: Refresh, failure: Failure | undefined): void => {
     if (!awaited.delete(key)) return;
     refreshes.set(key, refresh);
-    // The session's own write may replace a damaged record, so the read decides about that.
+    // Leave a damaged record for the read to handle, because the session's own write may replace it.
     if (failure !== undefined && failure.type !== 'damaged-record') {
       refuse(failure);
       return;

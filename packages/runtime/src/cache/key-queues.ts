@@ -1,11 +1,11 @@
 /**
- * Queues the calls of one function at a key that they all write, at the causal levels. A function is known
- * by its node's id.
+ * Queues the calls of one function that all write the same key, at the causal levels. A function is
+ * identified by its node id.
  *
- * Concurrent writes become siblings, and every later clock must name all their writers. So a call waits
- * briefly for the one before it, and then reads its write. Calls of other functions never wait, and
- * long-running writers stop holding up the queue after a timeout. An attempt has a place in one queue at
- * most, so attempts never wait for each other in a cycle.
+ * Concurrent writes become siblings, and every later clock must include all their writers. To avoid that, a
+ * call waits briefly for the previous call and then reads its write. Calls of other functions never wait, and
+ * long-running writers stop holding up the queue after a timeout. An attempt is in at most one queue, so
+ * attempts cannot deadlock.
  */
 import {
   type AttemptId,
@@ -35,13 +35,18 @@ type Access = MessageOf<'cache.get' | 'cache.write'>;
 interface Place {
   readonly attempt: AttemptId;
   readonly queue: KeyQueue;
-  /** The attempt is a single call, which has the key to itself for a moment. */
+  /**
+   * Whether the attempt consists of a single call. Such an attempt briefly gets exclusive access to the key.
+   */
   readonly isOnlyCall: boolean;
   /** The contended keys that the attempt has accessed. */
   readonly keys: Set<Key>;
   /** The accesses that wait for admission. */
   readonly accesses: (() => void)[];
-  /** After its only call has returned, an attempt awaits the commit of its puts, or only of its merges. */
+  /**
+   * After its only call returns, an attempt waits for its commit: `committing` if it has put a contended key,
+   * `merging` if it has only merged.
+   */
   status: 'waiting' | 'running' | 'committing' | 'merging';
   readonly enteredUs: number;
   admittedUs: number;
@@ -54,13 +59,13 @@ interface KeyQueue {
   readonly waiting: Set<Place>;
   readonly admitted: Set<Place>;
   cancel: Cancel | undefined;
-  /** When the first of the waiting attempts came to the head of the queue. */
+  /** When the first waiting attempt reached the head of the queue. */
   movedUs: number;
   /** Until this time no call gets exclusive access. */
   sharedUntilUs: number;
 }
 
-/** How long a key's queue is bypassed after it was full and no writer ended in time. */
+/** How long a key's queue is bypassed after it was full and no writer finished in time. */
 const BYPASS_MS = 1_000;
 /** How long exclusive access is suspended after a call did not return in time. */
 const SHARED_MS = 100;
@@ -78,7 +83,7 @@ export class KeyQueues {
   readonly #togetherMax: number;
   readonly #queues = new Map<Key, KeyQueue>();
   readonly #places = new InFlightMap<AttemptId, Place>();
-  /** By key, until when its queue is bypassed. */
+  /** For each key, the time until which its queue is bypassed. */
   readonly #bypassUntilUs = new Map<Key, number>();
 
   constructor(ports: Pick<Ports, 'clock' | 'timers'>, attempts: Attempts, togetherMax: number) {
@@ -97,7 +102,7 @@ export class KeyQueues {
       else proceed();
       return;
     }
-    // An attempt that has ended would never leave.
+    // Do not queue an attempt that has already ended, because nothing would remove it.
     if (key === undefined || this.#attempts.hasEnded(session.invocation, session.attempt)) {
       proceed();
       return;
@@ -121,9 +126,10 @@ export class KeyQueues {
   }
 
   /**
-   * The attempt's only call has returned, but the next one cannot read its writes before their commit. It
-   * keeps its place if it has written a contended key. Beside its put, the next one would become a sibling.
-   * Merges join, but each uncommitted one takes a writer slot, which stays in the key's clock.
+   * Called when the attempt's only call has returned but the next attempt cannot read its writes until they
+   * commit. The attempt keeps its place if it wrote a contended key. Otherwise the next put would become a
+   * sibling of its put. Concurrent merges do join, but each uncommitted merge takes a writer slot, which
+   * stays in the key's clock.
    */
   awaitCommit(session: Session): void {
     const place = this.#placeOf(session);
@@ -135,7 +141,7 @@ export class KeyQueues {
     } else this.leave(session);
   }
 
-  /** Frees the attempt's place: it writes nothing more here. */
+  /** Frees the attempt's place once it has finished writing at this cache. */
   leave(attempt: Pick<Session, 'invocation' | 'attempt'>): void {
     const place = this.#placeOf(attempt);
     if (place === undefined) return;
@@ -159,7 +165,7 @@ export class KeyQueues {
     const isRead = access.type === 'cache.get';
     const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;
     return keysOf(access).find((key) => {
-      // A key's lock orders the attempts that read it early.
+      // Attempts that read a key early are already ordered by the key's lock.
       if (session.writes.has(key) || access.early?.has(key) === true) return false;
       if (isRead ? session.reads.has(key) : hasSeen(session, key)) return false;
       const queue = this.#queues.get(key);
@@ -201,7 +207,8 @@ export class KeyQueues {
       queue.movedUs = next.admittedUs;
       proceedAll(next);
     }
-    // Cancel only now: a call that ended inside `proceed` has re-entered, and may have set a timer.
+    // Cancel the timer only now: a call that ended inside `proceed` re-entered this method and may have set
+    // one.
     queue.cancel?.();
     queue.cancel = undefined;
     if (queue.waiting.size > 0) queue.cancel = this.#wakeLater(queue);
@@ -226,7 +233,7 @@ export class KeyQueues {
     });
   }
 
-  /** How much longer an admitted call has the key to itself. */
+  /** How much longer an admitted call keeps exclusive access to the key. */
   #aloneUs({ admitted, sharedUntilUs }: KeyQueue): number {
     const nowUs = this.#ports.clock.nowUs();
     if (nowUs < sharedUntilUs) return 0;
@@ -247,8 +254,9 @@ export class KeyQueues {
   }
 
   /**
-   * How much longer the first waiting attempt waits for the places of uncommitted merges. Its time counts
-   * from its own arrival, so that slow commits delay each call but never bound the rate of calls.
+   * How much longer the first waiting attempt waits for uncommitted merges to free their places. The wait is
+   * measured from the attempt's own arrival, so slow commits add latency to each call but never limit
+   * throughput.
    */
   #behindMergesUs({ admitted, waiting }: KeyQueue): number {
     const [first] = waiting;
@@ -256,7 +264,7 @@ export class KeyQueues {
     return Math.max(0, first.enteredUs + MERGES_WAIT_MS * 1_000 - this.#ports.clock.nowUs());
   }
 
-  /** No writer has ended in time: lets all waiting accesses through and suspends the queue. */
+  /** Lets all waiting accesses through and suspends the queue. Called when no writer has finished in time. */
   #bypass({ key, waiting, admitted }: KeyQueue): void {
     this.#queues.delete(key);
     const nowUs = this.#ports.clock.nowUs();

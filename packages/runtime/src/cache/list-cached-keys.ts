@@ -1,5 +1,6 @@
 /**
- * A page of what a cache holds, for people to look at. One pass over the names; only the page is sorted.
+ * Lists a page of a cache's keys for display. It makes one pass over the key names and sorts only the
+ * candidates for the page.
  */
 import {
   type CachedKey,
@@ -36,7 +37,7 @@ export function listCachedKeys(
 ): Omit<MessageOf<'listed'>, 'type' | 'request'> {
   const matchesSearch = containing(contains);
   let first: Key[] = [];
-  /** Names beyond this one cannot be on the page. */
+  /** Keys that sort after this bound cannot be on the page. */
   let bound: Key | undefined;
   let total = 0;
   let remaining = 0;

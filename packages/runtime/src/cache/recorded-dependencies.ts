@@ -24,7 +24,7 @@ export interface RecordingRequest {
 export class RecordedDependencies {
   readonly #state: CacheState;
   readonly #sizeMin: number;
-  /** By node, the sets already sent in a reply. A call joins all its replies into one session. */
+  /** For each node, the sets already sent in a reply. A call joins all its replies into one session. */
   readonly #answered = new WeakMap<AttemptState, Map<NodeId, WeakSet<Dependencies>>>();
 
   /** @param sizeMin smaller sets are recorded with every read */
@@ -51,7 +51,8 @@ export class RecordedDependencies {
   #has(request: RecordingRequest, set: Dependencies): boolean {
     if (set.size < this.#sizeMin) return false;
     if (request.recordedSets?.has(set) === true) return true;
-    // A request of several keys needs the set for its later reads, and may have begun without it.
+    // A multi-key request needs the set for its later reads, and its session may predate the reply that
+    // carried the set.
     if (request.message.keys.length > 1) return false;
     const { message, session } = request;
     const attempt = this.#state.attempts.find(session.invocation, session.attempt);

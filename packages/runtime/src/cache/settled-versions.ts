@@ -1,6 +1,7 @@
 /**
- * The parts of a settled hit, made once for each cached version. They go with the cache's entry, which every
- * change of a key replaces: a write, a delete, an eviction and the end of a lease.
+ * Memoizes the objects that a settled hit needs, once per cached version. They are keyed by the cache entry,
+ * so any change that replaces the entry invalidates them: a write, a delete, an eviction or the expiry of a
+ * lease.
  */
 import type { PlainHit } from '@stormglass/contract';
 import {
@@ -13,19 +14,25 @@ import {
 import type { CacheState } from './cache-state.ts';
 import type { CacheEntry } from './cached-versions.ts';
 
-/** These parts are outside the cache's memory budget, so they are all dropped after this many. */
+/**
+ * These objects do not count against the cache's memory budget, so all of them are dropped once there are
+ * this many.
+ */
 const SETTLED_MAX = 8_192;
 
 export interface SettledVersion {
   readonly capsule: CapsuleOrAbsent;
   /** The entry for a session's reads. */
   readonly read: SessionRead;
-  /** The entry for a trace, from the first traced hit on. */
+  /** The entry for a trace, created on the first traced hit. */
   hit: PlainHit | undefined;
 }
 
 export class SettledVersions {
-  /** False under a planted defect in the decisions that a settled hit skips, since it would hide that. */
+  /**
+   * False if a defect is planted in one of the decisions that a settled hit skips, because skipping it would
+   * hide the defect.
+   */
   readonly isEnabled: boolean;
   readonly #state: CacheState;
   #latest = new WeakMap<CacheEntry, SettledVersion>();
@@ -39,7 +46,10 @@ export class SettledVersions {
     );
   }
 
-  /** The key's latest version, or the one in the causal cut if that is settled. Counts as a use. */
+  /**
+   * Returns the key's latest version or, with `isFromCut`, its version in the causal cut if that version is
+   * settled. Marks the key as recently used.
+   */
   of(key: Key, isFromCut: boolean): SettledVersion | undefined {
     const entry = this.#state.versions.use(key);
     if (entry === undefined) return undefined;
@@ -52,7 +62,7 @@ export class SettledVersions {
     const capsule = isFromCut ? entry.causalCut : entry.latest;
     if (capsule === undefined) return undefined;
     if (isFromCut && !strategies.isSettled(capsule, registrations.stable.of(key))) return undefined;
-    // The hybrid clock never falls, so once is enough.
+    // The hybrid clock never goes backwards, so observing the version once is enough.
     this.#state.observe(capsule);
     this.#count += 1;
     if (this.#count % SETTLED_MAX === 0) {

@@ -30,7 +30,7 @@ const DEPENDENCIES_MAX = 64;
 export interface SpeculativeVersion {
   readonly capsule: Capsule;
   readonly node: NodeId;
-  /** The attempts after which a reader of this version must commit. */
+  /** The attempts that a reader of this version must commit after. */
   readonly last: readonly AttemptId[];
 }
 

@@ -1,18 +1,18 @@
 /**
- * Keys that a cache holds only because of a plain put. If nobody reads such a key here, each commit of it
- * would still be pushed, reported and made stable. So the cache drops the key, and for a while its puts
- * leave it out.
+ * Tracks keys that a cache holds only because of a plain put. Even if nothing reads such a key here, every
+ * commit of it would be pushed, reported and made stable. To save that work, the cache evicts the key, and
+ * for a while does not fetch it again after a put.
  */
 import type { Key } from '@stormglass/core';
 import { RecentSet } from '../messaging/recent-set.ts';
 
-/** An unread key is dropped at this push. */
+/** An unread key is evicted once it has received this many pushes. */
 const PUSHES_MAX = 2;
-/** Dropped keys that are remembered. A put fetches an older one again. */
+/** How many evicted keys are remembered. After a put, a key that is no longer remembered is fetched again. */
 const DROPPED_MAX = 10_000;
 /**
- * Dropped keys are forgotten after at most this time. Such a key may have received a causal write, which a
- * put replaces only if the cache holds it.
+ * The longest time for which an evicted key is remembered. The key may have received a causal write since,
+ * which a put supersedes only if the cache holds that write.
  */
 const DROPPED_US_MAX = 60_000_000;
 

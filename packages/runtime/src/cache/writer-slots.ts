@@ -62,8 +62,8 @@ export interface WriterSlot {
   /** The writer's highest counter in the cached and session clocks when the slot was last taken. */
   seen: number;
   /**
-   * By attempt, the counter of an uncommitted dot that a later attempt has read early, and has taken the slot
-   * from. That dot may commit although the later one does not.
+   * For each earlier attempt, the counter of its uncommitted dot, if a later attempt read that dot early and
+   * took over the slot. The earlier dot may commit even if the later one does not.
    */
   earlier?: Map<object, number>;
 }
@@ -99,7 +99,7 @@ export class WriterSlots {
     return count;
   }
 
-  /** Gives the next write this dot if that is safe. Skipping ids and counts always is. */
+  /** Makes the next write use this dot if that is safe. Skipping ids and counters is always safe. */
   skipTo(dot: Dot | undefined): void {
     this.#firstIndex = 0;
     if (dot === undefined) return;
@@ -119,7 +119,7 @@ export class WriterSlots {
     });
   }
 
-  /** Takes a slot for a merge. The merge builds on the slot's earlier ones, so they must all be cached. */
+  /** Takes a slot for a merge. The merge builds on the slot's earlier merges, so they must all be cached. */
   forMerge(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
     const { known, cached } = view;
     return this.#take(
@@ -144,8 +144,8 @@ export class WriterSlots {
   }
 
   /**
-   * Undoes the dots of an attempt's dropped write, so that its slots serve the next call.
-   * @param kept the version of the session's write without it
+   * Undoes the dots of an attempt's dropped write, so that the next call can use its slots.
+   * @param kept the version of the session's write to the key after the dropped write is removed
    */
   drop(attempt: object, key: Key, dropped: VectorClock, kept: VectorClock): void {
     for (const slot of this.#slots.get(key) ?? []) {
@@ -156,7 +156,7 @@ export class WriterSlots {
 
   /**
    * Records that the attempt's write of the key is durable.
-   * @param isLeftOut the cached version has not taken it
+   * @param isLeftOut the write was not merged into the cached version
    */
   publish(attempt: object, key: Key, capsule: Capsule, isLeftOut: boolean): void {
     for (const slot of this.#slots.get(key) ?? []) {
@@ -184,7 +184,7 @@ export class WriterSlots {
       slot.earlier?.delete(attempt);
       if (slot.owner.attempt === attempt) {
         if (isUncertain && slot.pending > 0) slot.uncertain = slot.pending;
-        // The slot may stay for long, and must not keep the attempt's pins alive.
+        // The slot may outlive the attempt by a long time, so it must not keep the attempt's pins in memory.
         if (slot.uncertain > 0) slot.owner = { ...slot.owner, attempt: {} };
         slot.pending = 0;
       }
@@ -233,8 +233,9 @@ export class WriterSlots {
 }
 
 /**
- * People are shown only a slot's latest count (`version-text.ts`), so that count must also imply the slot's
- * writes of earlier eras.
+ * Returns the slots that have cached writes which the session has not seen, in any era. Users are shown only
+ * a slot's latest count (`version-text.ts`), so that count must also imply the slot's writes from earlier
+ * eras.
  */
 function slotsWithUnseenWrites({ known, cached }: KeyView): ReadonlySet<WriterId> {
   const slots = new Set<WriterId>();

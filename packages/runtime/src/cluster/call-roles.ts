@@ -1,6 +1,7 @@
 /**
- * The scheduler and the gateway of one machine. While it is suspended, no run starts, sends a request or is
- * answered: it may have been ended, and then its caches are out of date.
+ * The scheduler and the gateway of one machine. While the machine is suspended (has no lease), no run starts,
+ * sends a request or returns its result. The machine may have been evicted, in which case its caches are
+ * stale.
  */
 import { gatewayWriterOf, type MachineId, type StorageId, offeredLabels } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';
@@ -27,7 +28,7 @@ interface CallRolesOptions {
   readonly machineOf: (node: StorageId) => MachineId | undefined;
 }
 
-/** A cancellation waits too, or it would overtake its invocation. */
+/** The messages that wait for the lease. Cancellations wait too, or they would overtake their invocations. */
 const NEEDS_LEASE: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.invoke',
   'scheduler.cancel',
@@ -41,9 +42,9 @@ export class CallRoles {
   readonly client: Gateway;
   readonly pause: CallPause;
   readonly #options: CallRolesOptions;
-  /** In the order of arrival. */
+  /** The messages that are waiting for the lease, in arrival order. */
   readonly #held = new Set<{ readonly role: Role; readonly message: RoleMessage }>();
-  /** When the last beat was answered that ended a suspension or showed a broken link. */
+  /** The time of the last heartbeat reply that ended a suspension or revealed a broken link. */
   #outageAtUs = -Infinity;
 
   constructor(options: CallRolesOptions) {
@@ -81,13 +82,13 @@ export class CallRoles {
     }
   }
 
-  /** Resolves when the gateway has the registry. */
+  /** Resolves when the gateway has received the registry. */
   start(): Promise<void> {
     this.scheduler.start();
     return this.client.subscribeToRegistry();
   }
 
-  /** Delivers what has waited for the lease. */
+  /** Delivers the messages that were waiting for the lease. */
   resume(hadOutage: boolean): void {
     if (hadOutage) this.#outageAtUs = this.#options.ports.clock.nowUs();
     for (const held of this.#held) {

@@ -1,6 +1,7 @@
 /**
- * The barrier of a cluster start, without a restart (docs/internals/machines.md#compaction): the pause of one
- * server's calls, and the whole compaction of a single server.
+ * Compaction, which provides the same barrier as a cluster start without a restart
+ * (docs/internals/machines.md#compaction). This file pauses one server's calls, and runs the entire
+ * compaction on a single server.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
@@ -20,7 +21,7 @@ export interface Compactor {
   /** Begins a compaction, or joins the one that is in progress. */
   readonly compact: () => Promise<Result<Compacted>>;
   readonly generation: () => number;
-  /** The longest attempt of this server's own scheduler. */
+  /** The duration of the longest-running attempt on this server's scheduler. */
   readonly longestAttemptMs: Scheduler['pause']['longestAttemptMs'];
 }
 
@@ -55,20 +56,21 @@ export class CallPause {
     this.#options = options;
   }
 
-  /** True from the end of the old workers to the end of the pause. */
+  /** True from when the old workers are stopped until the pause ends. */
   get hasEmptyCaches(): boolean {
     return this.#current?.isRenewing === true;
   }
 
   /**
-   * Resolves when this server holds no version and has no write in progress. A second call joins the first.
+   * Resolves when this server holds no versions and has no write in progress. A second call returns the same
+   * promise.
    */
   begin(): Promise<void> {
     this.#current ??= { sinceUs: this.#options.clock.nowUs(), rest: this.#comeToRest() };
     return this.#current.rest;
   }
 
-  /** Returns how many milliseconds the pause has lasted. */
+  /** Ends the pause and returns its duration in milliseconds. */
   end(generation: number): number {
     const { clock, scheduler, client } = this.#options;
     const sinceUs = this.#current?.sinceUs;
@@ -84,7 +86,8 @@ export class CallPause {
     const { scheduler, client, renewWorkers } = this.#options;
     const written = client.pauseWrites();
     await scheduler.pause.begin();
-    // First, because a commit passes its writes on to the caches, and would reach the new ones.
+    // Wait for commits first, because a commit forwards its writes to the caches, and they would reach the
+    // new, empty caches.
     await scheduler.pause.whenCommitted();
     if (this.#current !== undefined) this.#current.isRenewing = true;
     await Promise.all([written, renewWorkers()]);
@@ -96,7 +99,10 @@ export interface ServerCompaction extends CallPauseOptions {
   readonly storages: readonly Pick<Term, 'settle' | 'compact' | 'resume'>[];
 }
 
-/** Compacts a single server, whose storage nodes are all at hand, from `generation` to the next. */
+/**
+ * Compacts a single server, where all storage nodes are in this process, from `generation` to the next
+ * generation.
+ */
 export async function compactServer(
   parts: ServerCompaction,
   generation: number,

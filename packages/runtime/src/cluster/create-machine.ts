@@ -1,6 +1,6 @@
 /**
- * The life of one machine of a cluster: it joins, serves while it has a lease, and leaves or is ended
- * (docs/internals/machines.md#machines).
+ * The life cycle of one machine of a cluster: it joins, serves while it has a lease, and then leaves or is
+ * evicted (docs/internals/machines.md#machines).
  */
 import { type InvocationId, must } from '@stormglass/core';
 import { SHARE_WAIT_MS_MAX } from '../limits.ts';
@@ -36,19 +36,24 @@ class ClusterMachine implements Machine {
   readonly #lease: Lease;
   readonly #ownDelays: OwnDelays;
   readonly #conditions = new Map<Condition, string | undefined>();
-  /** Until `start` has its result. */
+  /** Set from the call of `start` until that call has its result. */
   #starting: PromiseWithResolvers<ReadyMachine | MachineEnd> | undefined;
   #cancelJoin: Cancel | undefined;
   #self: Member | undefined;
   #membership: Membership | undefined;
   #roles: MachineRoles | undefined;
   #state: ClusterState | undefined;
-  /** The view after the last beat or change; `undefined` until the machine has its generation. */
+  /**
+   * The view after the last heartbeat or state change. `undefined` until the machine knows its generation.
+   */
   #view: ClusterView | undefined;
-  /** When the last beat was answered. */
+  /** When the last heartbeat was acknowledged. */
   #answeredMs = 0;
   #lastFailure: EngineFailure | undefined;
-  /** Set once the host wants storage nodes. Resolves when its share serves, or after a short while. */
+  /**
+   * Set once the host has asked for storage nodes. Resolves when this machine's share of the nodes is
+   * serving, or after a short timeout.
+   */
   #taking: PromiseWithResolvers<void> | undefined;
   #hasShare = false;
   #draining: PromiseWithResolvers<void> | undefined;
@@ -56,7 +61,7 @@ class ClusterMachine implements Machine {
   /** Resolves when the roles are closed. */
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
-  /** The host has been notified of the end, or has closed the machine itself. */
+  /** True once the host has been notified that the machine ended, or has closed the machine itself. */
   #isOver = false;
 
   constructor(options: MachineOptions) {
@@ -193,7 +198,8 @@ class ClusterMachine implements Machine {
     const earlier = this.#view;
     this.#state = state;
     this.#roles ??= this.#createRoles(self, state);
-    // A joining machine may yet end up in a later generation, which has another origin.
+    // A joining machine has no view yet, because it may still end up in a later generation, which has a
+    // different time origin.
     if (isServing(own) || state.founder === own.id) this.#renewView(state);
     const view = this.#view;
     if (view !== undefined) this.#options.timekeeper.countFrom(view.originMs);
@@ -285,7 +291,8 @@ class ClusterMachine implements Machine {
     const leave = async (): Promise<void> => {
       await Promise.race([this.#roles?.flush(), this.#closed.promise]);
       if (this.#isClosed) return;
-      // First, because the others take over immediately and do not wait for this machine's lease.
+      // Close the roles before leaving, because the other machines take over immediately, without waiting for
+      // this machine's lease to expire.
       this.#closeRoles();
       await this.#membership?.leave();
       this.#end(end);

@@ -1,5 +1,6 @@
 /**
- * The storage nodes that one machine holds. Each is opened for a term, and closed when it is to move on.
+ * The storage nodes that one machine holds. Each node is opened for one term, and is closed when it has to
+ * move to another machine.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
 import { STORAGE_BYTES_MAX } from '../limits.ts';
@@ -33,9 +34,9 @@ interface HeldNodesOptions {
   readonly stores: EngineStores;
   readonly hasLease: () => boolean;
   readonly holderOf: HolderOf;
-  /** Resolves when the store has saved what it has, or after a short while. */
+  /** Resolves when the store has saved its pending writes, or after a short timeout. */
   readonly flush: (store: StorageId) => Promise<void>;
-  /** A node is closed, and waits for its next holder to be named. */
+  /** Called when a node has been closed and is waiting for its next holder to be assigned. */
   readonly onReleased: () => void;
 }
 
@@ -43,9 +44,9 @@ interface Held {
   readonly node: StorageNode;
   readonly store: Store;
   readonly term: number;
-  /** A closing node receives nothing, and still answers what it is saving. */
+  /** A closing node receives no messages, but still replies for the writes that it is saving. */
   status: 'open' | 'closing' | 'closed';
-  /** Set until its take-over has ended, on the machine's monotonic clock. */
+  /** When the takeover began, on the machine's monotonic clock. Cleared when the takeover ends. */
   takingOverSinceMs?: number | undefined;
 }
 
@@ -64,18 +65,19 @@ export class HeldNodes {
     });
     this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message, from) => {
       const held = this.#held.get(to);
-      // Nobody repeats `storage.forget`, and it has no answer that could be out of date.
+      // `storage.forget` needs no lease: it is never resent, and it has no reply that could be stale.
       const mayReceive = options.hasLease() || message.type === 'storage.forget';
       if (held?.status !== 'open' || !mayReceive) return false;
       if (this.#state === undefined || !isWriteWhileSettling(message, this.#state))
         held.node.receive(message);
-      // Its sender may have learnt first that the compaction was given up.
+      // Drop the write, but have it resent: its sender may have learned before this machine that the
+      // compaction was abandoned.
       else this.inbox.noteLoss(to, from);
       return true;
     });
   }
 
-  /** The number of nodes that the state names this machine for, the closed ones included. */
+  /** The number of nodes that the cluster state assigns to this machine, including closed ones. */
   get size(): number {
     return this.#held.size;
   }
@@ -85,7 +87,10 @@ export class HeldNodes {
     return [...this.#held.values()].flatMap(({ node, status }) => (status === 'open' ? node : []));
   }
 
-  /** The nodes that do not take every message yet, with the time for which that has been so. */
+  /**
+   * The nodes that are still taking over and do not accept every message yet, each with the time since its
+   * takeover began.
+   */
   takingOver(): { readonly id: StorageId; readonly forMs: number }[] {
     const nowMs = this.#options.machine.monotonicMs();
     return [...this.#held.values()].flatMap(({ node, status, takingOverSinceMs: sinceMs }) =>
@@ -93,7 +98,9 @@ export class HeldNodes {
     );
   }
 
-  /** Call for a node that {@link follow} has returned. Never settles if that is closed first. */
+  /**
+   * Takes over a node that {@link follow} returned. The promise never settles if the node is closed first.
+   */
   async takeOver(node: StorageNode): Promise<void> {
     const held = must(this.#held.get(node.address), 'the node was just opened');
     held.takingOverSinceMs = this.#options.machine.monotonicMs();
@@ -106,7 +113,9 @@ export class HeldNodes {
     return new Set(closed.map(({ node }) => node.id));
   }
 
-  /** Opens and closes nodes to match the state. Returns the new ones, which have yet to recover. */
+  /**
+   * Opens and closes nodes to match the state. Returns the newly opened nodes, which still have to recover.
+   */
   follow(state: ClusterState): StorageNode[] {
     const { self } = this.#options;
     const assignment = assignmentOf(state);
@@ -135,15 +144,18 @@ export class HeldNodes {
     return opened;
   }
 
-  /** Gives a message of this machine's own making to every open node, with or without a lease. */
+  /**
+   * Delivers a message that this machine generated to every open node, whether or not the machine has a
+   * lease.
+   */
   tellAll(message: RoleMessage): void {
     for (const { node, status } of this.#held.values())
       if (status === 'open') node.receive(message);
   }
 
   /**
-   * Calls back when every node has finished what it has taken so far. Never does so if one of them moves:
-   * only its next holder can tell.
+   * Calls `then` when every node has finished the work that it has accepted so far. Never calls it if a node
+   * is moving, because only the node's next holder can know when that work is finished.
    */
   whenSettled(then: () => void): void {
     const all = [...this.#held.values()];

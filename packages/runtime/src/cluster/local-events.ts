@@ -1,6 +1,7 @@
 /**
- * Gives the events of roles local names. An event of a space other than `main` gets `space` as its first
- * field, by which the server routes it. Events about a key have their space from that key.
+ * Rewrites the events of roles to use local names, without the space prefix. An event of a space other than
+ * `main` gets `space` as its first field, which the server uses to route it. An event about a key takes its
+ * space from that key.
  */
 import type { EmittedEvent, PlainHits, ReadCandidate } from '@stormglass/contract';
 import {
@@ -41,7 +42,7 @@ function localEvent(event: EmittedEvent): EmittedEvent {
   return space === MAIN_SPACE ? local : { space, ...local };
 }
 
-/** The keys of one get are of one space. */
+/** All keys of one get belong to the same space. */
 function localHits(plain: PlainHits): PlainHits {
   const prefixed = plain.hits.find(({ key }) => hasSpacePrefix(key));
   if (prefixed === undefined) return plain;

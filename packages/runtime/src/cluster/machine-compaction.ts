@@ -1,5 +1,6 @@
 /**
- * One machine's part of a compaction: it does the step that the cluster's state names, and reports that.
+ * One machine's part in a compaction: it performs the step that the cluster state specifies, and reports when
+ * it is done.
  */
 import { fail, type Result, type StorageId, succeed } from '@stormglass/core';
 import type { ClusterState } from '../membership/cluster-state.ts';
@@ -9,7 +10,7 @@ import type { HeldNodes } from './held-nodes.ts';
 
 interface MachineCompactionOptions {
   readonly nodes: HeldNodes;
-  /** The report or the intent has changed. */
+  /** Requests an early heartbeat, because the report or the intent has changed. */
   readonly hurry: () => void;
   readonly onStoreFailure: (storage: StorageId, cause: unknown) => void;
 }
@@ -17,7 +18,7 @@ interface MachineCompactionOptions {
 export class MachineCompaction {
   readonly #options: MachineCompactionOptions;
   #state: ClusterState | undefined;
-  /** The generation in which this machine paused; `undefined` unless it has. */
+  /** The generation in which this machine paused, or `undefined` if it is not paused. */
   #pausedIn: number | undefined;
   #doneEpoch: number | undefined;
   #request: PromiseWithResolvers<Result<Compacted>> | undefined;
@@ -26,7 +27,7 @@ export class MachineCompaction {
     this.#options = options;
   }
 
-  /** The last epoch whose step this machine has done. */
+  /** The last epoch whose compaction step this machine has completed. */
   get doneEpoch(): number | undefined {
     return this.#doneEpoch;
   }
@@ -42,7 +43,10 @@ export class MachineCompaction {
     return this.#request.promise;
   }
 
-  /** Call with each state once the machine serves, when its nodes have been opened and closed for it. */
+  /**
+   * Follows a new cluster state. Once the machine is serving, call this for every state, after opening and
+   * closing the nodes for that state.
+   */
   follow(state: ClusterState, calls: CallPause): void {
     const { compaction, generation, compactedTo } = state;
     if (compactedTo !== this.#state?.compactedTo && compaction !== undefined)
@@ -55,14 +59,17 @@ export class MachineCompaction {
     }
   }
 
-  /** The machine ends. The others finish a compaction that has begun. */
+  /** Called when the machine ends. The other machines finish a compaction that has already begun. */
   close(): void {
     const detail = 'The machine stopped during the compaction. The others may finish it.';
     this.#request?.resolve(fail({ type: 'unavailable', detail }));
     this.#state = undefined;
   }
 
-  /** Runs again in each epoch, which may have brought other nodes. */
+  /**
+   * Performs the current step. It runs again in each epoch, because the machine may have been assigned other
+   * nodes.
+   */
   async #doStep(state: ClusterState, calls: CallPause): Promise<void> {
     const { nodes, hurry, onStoreFailure } = this.#options;
     const step = state.compaction?.step;
@@ -78,7 +85,7 @@ export class MachineCompaction {
     );
     await paused;
     const isDone = (await Promise.all(steps)).every(Boolean);
-    // Of a node that is moving, only its next holder can tell.
+    // If a node is moving, only its next holder can report that the step is done.
     if (!isDone || state !== this.#state || nodes.open().length < nodes.size) return;
     this.#doneEpoch = state.epoch;
     hurry();

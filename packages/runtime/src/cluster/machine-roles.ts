@@ -52,12 +52,12 @@ interface MachineRolesOptions {
   readonly machine: MachineOptions;
   readonly self: Member;
   readonly hasLease: () => boolean;
-  /** By the machine's last report. */
+  /** How busy a machine was, according to its last report. */
   readonly busyOf: (machine: MachineId) => number;
-  /** The report or the intent has changed, or a store was fenced. */
+  /** Requests an early heartbeat, because the report or the intent has changed, or a store was fenced. */
   readonly hurry: () => void;
   readonly onReady: (ready: ReadyMachine) => void;
-  /** A storage node has begun to take every message. */
+  /** Called when a storage node has finished its takeover and accepts every message. */
   readonly onTakenOver: () => void;
   readonly onStartFailed: (cause: unknown) => void;
   readonly onEnd: (end: MachineEnd) => void;
@@ -101,7 +101,7 @@ export class MachineRoles {
     this.#stores = new EngineStores({
       engine: machine.engine,
       timers: machine.ports.timers,
-      // A save is not overdue for the time in which this process has been paused.
+      // Exclude process pauses, so that they do not make a save look overdue.
       nowMs: () => machine.monotonicMs() - (machine.ports.processPauseUs?.() ?? 0) / 1_000,
       meter: machine.meter,
       onWritesLost: (detail) => options.onEnd({ reason: 'writes-lost', detail }),
@@ -146,7 +146,7 @@ export class MachineRoles {
     return this.#calls?.scheduler.isRunning(id) === true;
   }
 
-  /** Resolves when the engine has acknowledged a save. Call only once the machine serves. */
+  /** Resolves when the database has acknowledged a trial save. Call this only once the machine is serving. */
   trySave(): Promise<void> {
     return must(this.#ownStore, 'the machine serves').save([], [TRIAL_KEY]);
   }
@@ -172,7 +172,10 @@ export class MachineRoles {
     };
   }
 
-  /** Saves what the controller's store has, and closes it. The next beat then names another holder. */
+  /**
+   * Flushes and closes the controller's store. The next heartbeat then assigns the controller to another
+   * machine.
+   */
   async releaseController(): Promise<void> {
     await this.#flush([CONTROLLER]);
     await this.#controllerStore?.close();
@@ -204,7 +207,7 @@ export class MachineRoles {
     if (Object.keys(state.settling).length > 0) this.#reportWhenSettled(state.epoch);
   }
 
-  /** Delivers what has waited for the lease. */
+  /** Delivers the messages that were waiting for the lease. */
   resume(hadOutage: boolean): void {
     this.#nodes.inbox.flush();
     this.#announceLosses();
@@ -215,7 +218,7 @@ export class MachineRoles {
     if (isUp) this.#resendTo((node) => tenureOf(this.#state, node).machine === machine);
   }
 
-  /** Takes a message from another machine. */
+  /** Handles a message from another machine. */
   receive(from: MachineId, to: Address, message: RoleMessage): void {
     if (this.#phase === 'closed' || isOutdatedRefusal(message, this.#state)) return;
     if (isFromBefore(message, this.#state)) return;
@@ -225,7 +228,8 @@ export class MachineRoles {
       return;
     }
     const { role } = parseAddress(to);
-    // The push was meant for an old worker, and could reach the new one when that has the compacted value.
+    // Drop a push that was meant for an old worker. It could reach the new worker after that worker has
+    // cached the compacted value.
     if (role === 'cache' && this.#calls?.pause.hasEmptyCaches === true && hasVersions(message))
       return;
     if (role === 'storage') {
@@ -258,7 +262,7 @@ export class MachineRoles {
     return target === undefined || target === self.id ? 0 : machine.network.backlogBytes(target);
   }
 
-  /** Resolves when all stores have saved what they have, or after a short while. */
+  /** Resolves when all stores have saved their pending writes, or after a short timeout. */
   flush(): Promise<void> {
     return this.#flush([...this.#ring.nodes, CONTROLLER, this.#options.self.id]);
   }
@@ -319,7 +323,7 @@ export class MachineRoles {
     };
     const onStarted = (): void => {
       this.#options.onReady({ id, incarnation, bootstrap, client, ring, compactor, ownStore });
-      // In a turn of its own, so that the host has the result of `start` first.
+      // Defer this to a later event-loop turn, so that the host receives the result of `start` first.
       this.#after(0, () => {
         this.#phase = 'ready';
         this.#offerController();
@@ -340,7 +344,10 @@ export class MachineRoles {
     return this.#controllerStore;
   }
 
-  /** If such a store is fenced, the machine has been ended, which the next beat finds out. */
+  /**
+   * Opens a store that is not a storage node's. If it is fenced, the machine has been evicted, which the next
+   * heartbeat discovers.
+   */
   #open(name: StoreName, term: number): Store {
     return this.#stores.open(name, term, { onFenced: this.#options.hurry });
   }
@@ -353,7 +360,10 @@ export class MachineRoles {
     }
   }
 
-  /** Has the requests repeated whose messages the inbox has dropped, for the nodes that can receive now. */
+  /**
+   * Asks the senders to resend the requests that the inbox dropped, for the nodes that can receive messages
+   * again.
+   */
   #announceLosses(): void {
     const { machine, hasLease } = this.#options;
     if (!hasLease() || this.#state.compaction?.step === 'settling') return;
@@ -366,7 +376,8 @@ export class MachineRoles {
     for (const [from, nodes] of lost)
       if (from !== undefined)
         machine.network.send(from, MEMBERSHIP, { type: 'storage.moved', nodes });
-    // The dropped messages may also be replies to this machine's nodes, from any node of the sender.
+    // The dropped messages may also include replies to this machine's nodes, from any node on the sending
+    // machine.
     const { self } = this.#options;
     this.#resendTo((node) => {
       const holder = tenureOf(this.#state, node).machine;
@@ -393,7 +404,7 @@ export class MachineRoles {
   #flush(names: readonly StoreName[]): Promise<void> {
     return new Promise((resolve) => {
       this.#after(HAND_OVER_FLUSH_MS_MAX, resolve);
-      // One more turn lets the roles answer what has just become durable.
+      // Wait one more event-loop turn, so that the roles can reply for the writes that just became durable.
       void Promise.all(names.map((name) => this.#stores.flushed(name))).then(() =>
         this.#after(0, resolve),
       );

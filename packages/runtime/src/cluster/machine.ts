@@ -1,5 +1,5 @@
 /**
- * One machine of a cluster, as its host sees it: the server, or the simulator.
+ * The interface between one machine of a cluster and its host, which is the server or the simulator.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
@@ -24,7 +24,7 @@ import type { Timekeeper } from '../time/timekeeper.ts';
 export interface Bootstrap {
   /** Part of every writer id of the generation. */
   readonly era: string;
-  /** The host's own text; the server has the secret of session tokens in it. */
+  /** An opaque string from the host. The server puts the secret for session tokens in it. */
   readonly shared: string;
 }
 
@@ -43,54 +43,75 @@ export interface MachineOptions extends Pick<
   | 'labels'
   | 'onOvertime'
 > {
-  /** Its transport delivers to this machine's roles and workers, and gives the rest to `Machine.sendOut`. */
+  /**
+   * The transport of these ports delivers to this machine's roles and workers, and passes all other messages
+   * to `Machine.sendOut`.
+   */
   readonly ports: Ports;
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
   readonly loans?: LoanControl | undefined;
-  /** The version of this machine's Python. Without one, Python functions run on lent workers. */
+  /**
+   * This machine's Python version. If it has no Python, its Python functions run on workers borrowed from
+   * other machines.
+   */
   readonly python?: string | undefined;
   readonly engine: Engine;
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;
-  /** For the simulator, whose few keys must reach the code for many. */
+  /**
+   * Lets the simulator lower thresholds, so that its few keys exercise the code paths meant for many keys.
+   */
   readonly tuning?:
     | Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax' | 'deltaSizes' | 'answerBudgets'>
     | undefined;
   readonly address: string;
   readonly release: string;
   readonly settings: ClusterSettings;
-  /** The silence after which the others end this machine. */
+  /** How long this machine may go without a heartbeat before the others evict it. */
   readonly leaseMs: number;
-  /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
+  /** The clock that measures the lease. Unlike `ports.clock`, it is never adjusted. */
   readonly monotonicMs: () => number;
   /**
-   * The sum of this thread's delays, however short each was. By default only the pauses of its process count.
+   * The total time for which this thread has been delayed, however short each delay was. By default, only
+   * process pauses count.
    */
   readonly delayedMs?: (() => number) | undefined;
-  /** The machine gets no storage nodes from others until {@link Machine.takeNodes}. */
+  /**
+   * If true, the machine takes no storage nodes from other machines until {@link Machine.takeNodes} is
+   * called.
+   */
   readonly takesNodesLater?: boolean | undefined;
-  /** The pre-shared key for links, as hex; used only if the engine has none yet. */
+  /** The pre-shared key for links, in hex. Used only if the database has no key yet. */
   readonly newLinkKey: string;
-  /** Gets the engine's time with each beat, and the members'. */
+  /** Receives the database's time with each heartbeat, and the times that other members share. */
   readonly timekeeper: Timekeeper;
   /**
-   * Called if this machine starts a generation: no other is ready, and it holds every store. It starts
-   * `timekeeper`.
+   * Called if this machine starts a generation, which happens when no other machine is ready and this one
+   * holds every store. The callback must start `timekeeper`.
    */
   readonly bootstrapGeneration: (controllerStore: Store, generation: number) => Promise<Bootstrap>;
-  /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
+  /** Called for each epoch that the machine sees in its generation, after the machine has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;
-  /** This machine has become the controller. It stays so until it ends, or releases the controller. */
+  /**
+   * Called when this machine becomes the controller. It remains the controller until it ends or releases that
+   * role.
+   */
   readonly onController: (store: Store, term: number) => void;
   /** Sets a condition, or clears it with `undefined`. */
   readonly onCondition: (
     condition: 'engine-unreachable' | 'machine-unreachable',
     detail: string | undefined,
   ) => void;
-  /** The lease has lapsed because this process was paused. `detail` names the cause and the remedy. */
+  /**
+   * Called when the lease has lapsed because this process was paused. `detail` gives the cause and the
+   * remedy.
+   */
   readonly onProcessPause?: ((detail: string) => void) | undefined;
-  /** The machine has closed its roles and must not be used again. Called at most once, after `start`. */
+  /**
+   * Called when the machine has closed its roles and must not be used again. Called at most once, after
+   * `start`.
+   */
   readonly onEnd: (end: MachineEnd) => void;
 }
 
@@ -102,44 +123,65 @@ export interface ReadyMachine {
   readonly client: Gateway;
   readonly ring: HashRing;
   readonly compactor: Compactor;
-  /** Belongs to whichever machine has this id; it holds the incarnations of its workers. */
+  /** The store of whichever machine has this id. It holds the incarnations of the machine's workers. */
   readonly ownStore: Store;
 }
 
-/** How long this machine's work has been held up, in milliseconds. Each is 0 while all goes well. */
+/** How long this machine's work has been blocked, in milliseconds. Both values are 0 in normal operation. */
 export interface MachineWaits {
-  /** Without a lease, the time since the last acknowledged beat; otherwise that of a stalled save or read. */
+  /**
+   * Without a lease, the time since the last acknowledged heartbeat. Otherwise, how long a stalled save or
+   * read has lasted.
+   */
   readonly engineMs: number;
-  /** The age of the oldest write or request of the gateway that a storage node has not answered. */
+  /** The age of the oldest write or gateway request that a storage node has not answered. */
   readonly storageMs: number;
 }
 
 export interface Machine {
-  /** Resolves when the machine is ready and `client` has the registry, or with the reason why not. */
+  /**
+   * Resolves when the machine is ready and `client` has the registry, or with the reason why it could not
+   * start.
+   */
   readonly start: () => Promise<ReadyMachine | MachineEnd>;
-  /** Resolves when {@link hasShare} is true, or after a short while. */
+  /**
+   * Asks for this machine's share of the storage nodes. Resolves when {@link hasShare} is true, or after a
+   * short timeout.
+   */
   readonly takeNodes: () => Promise<void>;
-  /** Turns true once, when the share that {@link takeNodes} asks for has come, and all of it serves. */
+  /**
+   * Becomes true, and stays true, once all the nodes that {@link takeNodes} asked for have arrived and are
+   * serving.
+   */
   readonly hasShare: () => boolean;
-  /** Passes on a message for a role of another machine. Returns false if it is dropped. */
+  /** Forwards a message to a role on another machine. Returns false if the message is dropped. */
   readonly sendOut: (to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (to: Address) => number;
-  /** Tells the others its time. The host calls it when a worker that it has lent may have written. */
+  /**
+   * Sends this machine's time to the other machines. The host calls this when a worker that it has lent out
+   * may have written.
+   */
   readonly shareTime: () => void;
   /** Available once `start` has resolved. */
   readonly view: () => ClusterView;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;
-  /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
+  /** Whether an invocation on this machine is executing functions, as opposed to waiting or committing. */
   readonly isRunning: (id: InvocationId) => boolean;
-  /** Whether it reaches none of the other machines, which continue without it. */
+  /** Whether this machine cannot reach any of the other machines, which continue without it. */
   readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;
-  /** Passes the controller on. Call while the machine drains, when the controller's services have stopped. */
+  /**
+   * Hands the controller role to another machine. Call this while the machine drains, after the controller's
+   * services have stopped.
+   */
   readonly releaseController: () => void;
-  /** Gives up the membership, and with it the controller, without making the others wait for the lease. */
+  /**
+   * Leaves the cluster and gives up the controller role, so that the other machines need not wait for the
+   * lease to expire.
+   */
   readonly leave: () => Promise<void>;
-  /** Cancels all timers and closes all roles, and tells nobody. */
+  /** Cancels all timers and closes all roles, without notifying the host or the other machines. */
   readonly close: () => void;
 }

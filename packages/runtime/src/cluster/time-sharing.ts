@@ -1,7 +1,7 @@
 /**
- * Tells the other machines this machine's time when it commits, ahead of the commit. A write that begins
- * after the answer then has a later timestamp on every machine, even if a clock has changed its rate since
- * the last heartbeat (ADR 46).
+ * Sends this machine's time to the other machines just before each commit. A write that begins after the
+ * commit was acknowledged then gets a later timestamp on every machine, even if a clock has changed its rate
+ * since the last heartbeat (ADR 46).
  */
 import type { MachineId } from '@stormglass/core';
 import type { MachineNetwork } from '../ports/machine-network.ts';
@@ -9,7 +9,10 @@ import type { Transport } from '../ports/transport.ts';
 import { MEMBERSHIP } from '../protocol/address.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
-/** In this time two clocks that are each a tenth off, one of them slowing, part by 2.5 ms. */
+/**
+ * The minimum interval between time messages. In this interval, two clocks whose rates are each off by 10%,
+ * and one of which is also slowing down, drift apart by 2.5 ms.
+ */
 export const TIME_SHARED_EVERY_MS = 10;
 
 interface TimeSharingOptions {
@@ -37,7 +40,10 @@ export class TimeSharing {
     for (const other of others()) network.send(other, MEMBERSHIP, { type: 'machine.time', wallMs });
   }
 
-  /** The transport for the scheduler and the gateway, which send all new writes to storage. */
+  /**
+   * Wraps a transport so that the time is shared before each write. Used for the scheduler and the gateway,
+   * which send all new writes to storage.
+   */
   before(transport: Transport): Transport {
     const { backlogBytes, isTransferring, isLossless } = transport;
     return {

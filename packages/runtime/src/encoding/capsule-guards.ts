@@ -26,7 +26,7 @@ export function isTextSet(value: unknown): value is ReadonlySet<string> {
   return true;
 }
 
-/** Within what a date and an entry of the expiry index can hold. */
+/** Whether the value is a time that both a `Date` and an entry of the expiry index can represent. */
 export const isExpiryTime = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 1e15;
 
@@ -55,8 +55,8 @@ function isRegisterWrite(written: unknown): written is RegisterWrite {
 }
 
 /**
- * The common case: a register without tombstones or extra fields. A session may write ten thousand, and a
- * schema takes ten times as long.
+ * A fast check for the common case: a register without tombstones or extra fields. A session may write ten
+ * thousand registers, and a schema takes ten times as long.
  */
 export function isPlainRegister(value: unknown): value is Capsule {
   if (typeof value !== 'object' || value === null) return false;

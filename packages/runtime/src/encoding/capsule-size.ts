@@ -1,5 +1,5 @@
 /**
- * Estimates of the room that a capsule takes, for the budgets of caches, storage nodes and scans.
+ * Estimates the memory that a capsule uses, for the budgets of caches, storage nodes and scans.
  */
 import {
   type Capsule,
@@ -15,7 +15,9 @@ const PART_BYTES = 250;
 /** Overhead of one set element: the header of its string and its slot. */
 const ELEMENT_BYTES = 64;
 
-/** Bytes that `encodedBytes` leaves out, since it counts one for each character. */
+/**
+ * The extra bytes of a two-byte string. `encodedBytes` omits them, because it counts one byte per character.
+ */
 const secondBytesOf = (text: string | null): number =>
   text === null ? 0 : stringBytesOf(text) - text.length;
 

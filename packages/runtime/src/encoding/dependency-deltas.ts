@@ -12,7 +12,7 @@ import {
 
 /** The dependencies of one write, relative to the map accumulated from the earlier deltas. */
 export interface DependencyDelta {
-  /** Discards the accumulated map: `added` is complete. */
+  /** If true, the accumulated map is discarded and `added` holds all the dependencies. */
   readonly isWhole: boolean;
   /** Accumulated keys on which this write does not depend. They stay for later deltas. */
   readonly without: Key[];
@@ -32,7 +32,7 @@ function isUnchanged(clock: VectorClock, previous: VectorClock): boolean {
   return true;
 }
 
-/** The dependencies are those of the previous write. */
+/** The delta of a write whose dependencies are the same as the previous write's. */
 const NO_CHANGE: DependencyDelta = { isWhole: false, without: [], added: new Map() };
 
 /** Encodes each dependency map as a delta to the earlier ones. */
@@ -49,14 +49,15 @@ export class DependencyDeltaEncoder {
       this.#accumulated = new Map(depends);
       return { isWhole: true, without: [], added: depends };
     }
-    // An empty delta would repeat the previous map, which lacks keys. So one entry is sent again.
+    // An empty delta means "same as the previous map", but the previous map omitted some keys. Resend one
+    // entry so that the delta is not empty.
     if (wasPartial && change.without.length + change.added.size === 0)
       return { isWhole: false, without: [], added: new Map(depends.entries().take(1)) };
     for (const [key, clock] of change.added) this.#accumulated.set(key, clock);
     return { isWhole: false, ...change };
   }
 
-  /** `undefined` if the keys are in another order, which a delta cannot express. */
+  /** Returns `undefined` if the keys are in a different order, which a delta cannot express. */
   #changeTo(depends: Dependencies): Omit<DependencyDelta, 'isWhole'> | undefined {
     const without: Key[] = [];
     const added = new Map<Key, VectorClock>();
@@ -96,7 +97,10 @@ export class DependencyDeltaDecoder {
     return depends;
   }
 
-  /** A map that shares its entries with an earlier one is taken to cover it, which a lower clock does not. */
+  /**
+   * Copies the accumulated map. A map that shares its entries with an earlier map is assumed to cover it, so
+   * make an independent copy if the delta lowers any clock.
+   */
   #copyFor(added: Dependencies): Map<Key, VectorClock> {
     const before = this.#accumulated;
     const isGrowth = added

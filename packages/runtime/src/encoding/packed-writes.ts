@@ -1,6 +1,6 @@
 /**
- * Packs a long list of writes: capsules without their dependencies, and the dependencies as deltas. Links
- * and commit records both use this form, so a change concerns `PROTOCOL_VERSION` and `STORAGE_VERSION`.
+ * Packs a long list of writes: capsules without their dependencies, and the dependencies as deltas. Links and
+ * commit records both use this form, so changing it affects both `PROTOCOL_VERSION` and `STORAGE_VERSION`.
  */
 import {
   type Capsule,
@@ -29,7 +29,7 @@ export const hasAllDeltas = ({ writes, growths }: PackedWrites): boolean =>
 /** Writes with fewer dependency entries in total are not packed. */
 export const PACKED_ENTRIES_MIN = 256;
 
-/** `undefined` if packing would save too little. */
+/** Packs the writes, or returns `undefined` if packing would save too little. */
 export function packWrites(
   writes: Iterable<readonly [Key, Capsule]>,
   entriesMin = PACKED_ENTRIES_MIN,

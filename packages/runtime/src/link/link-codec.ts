@@ -41,7 +41,7 @@ export class LinkEncoder {
   readonly #values: WrittenValues | undefined;
   #tables: ReturnType<typeof encoderTables>;
 
-  /** @param side the sender's */
+  /** @param side the sender's side of the link */
   constructor(side: LinkSide, limits = LINK_LIMITS, values?: WrittenValues) {
     this.#values = values;
     this.#side = side;
@@ -58,8 +58,8 @@ export class LinkEncoder {
   }
 
   /**
-   * Call this when an encoded frame, or one of its parts, was not sent. Returns the wire frame to send
-   * next, which brings the decoder back in step.
+   * Call this when an encoded frame, or one of its parts, was not sent. Returns the wire frame to send next,
+   * which resynchronizes the decoder.
    */
   reset(): WireFrame {
     this.#values?.markUnsent();
@@ -67,7 +67,10 @@ export class LinkEncoder {
     return { type: 'reset' };
   }
 
-  /** Parts are there to spread validation over turns, so the server needs none. */
+  /**
+   * The server's frames are never split into parts. Parts exist to spread validation over event-loop turns,
+   * and the server's frames are not validated.
+   */
   #fromServer(frame: LinkFrameOf<'message'>): object {
     const { plans, dependencies } = this.#tables;
     const { message } = frame;
@@ -91,7 +94,7 @@ export class LinkDecoder {
   readonly #values: WrittenValues | undefined;
   #assembly: SessionAssembly | undefined;
 
-  /** @param side the receiver's */
+  /** @param side the receiver's side of the link */
   constructor(side: LinkSide, limits = LINK_LIMITS, values?: WrittenValues) {
     this.#values = values;
     this.#side = side;
@@ -99,14 +102,14 @@ export class LinkDecoder {
     this.#tables = decoderTables(limits);
   }
 
-  /** Whether parts have arrived that wait for the rest of their frame. */
+  /** Whether some parts of a frame have arrived and the rest is still missing. */
   get hasParts(): boolean {
     return this.#assembly !== undefined;
   }
 
   /**
-   * The frame that a wire frame completes, if any. Throws on a violation of the protocol, and is unusable
-   * from then on.
+   * Returns the frame that this wire frame completes, if any. Throws on a protocol violation, after which the
+   * decoder is unusable.
    */
   decode(received: unknown): LinkFrame | undefined {
     const wire = this.#side === 'worker' ? trusted(received) : validated(received);
@@ -134,8 +137,9 @@ export class LinkDecoder {
 }
 
 /**
- * Both halves of one end.
- * @param numbersValues only if the other end does so too, which an earlier release does not
+ * Creates the encoder and the decoder for one end of a link.
+ * @param numbersValues whether to replace large written values by numbers. Set it only if the other end does
+ * too, which earlier releases do not.
  */
 export function linkCodec(
   side: LinkSide,

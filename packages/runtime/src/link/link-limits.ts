@@ -1,6 +1,6 @@
 /**
- * The sizes from which a link's encodings apply, and the bounds on their tables. Both ends of a link evict
- * by the same rules, so they need the same limits: a change needs a new `PROTOCOL_VERSION`.
+ * The size thresholds of a link's encodings, and the bounds on their tables. Both ends of a link evict by the
+ * same rules, so they need the same limits, and a change requires a new `PROTOCOL_VERSION`.
  */
 import { PACKED_ENTRIES_MIN } from '../encoding/packed-writes.ts';
 import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
@@ -15,7 +15,9 @@ export interface LinkLimits {
     readonly keysMin: number;
     /** Limit on the clock entries of all interned sets. The oldest sets are evicted first. */
     readonly entriesMax: number;
-    /** A set with fewer entries is small: it comes from an ordinary commit and is soon not needed again. */
+    /**
+     * A set with fewer entries counts as small. It comes from an ordinary commit and is needed only briefly.
+     */
     readonly largeEntriesMin: number;
     /** A small set is evicted after this many newer sets. */
     readonly smallAgeMax: number;
@@ -23,11 +25,14 @@ export interface LinkLimits {
   /** A session with more writes, or more other entries, travels in parts of these sizes. */
   readonly parts: { readonly writesMax: number; readonly keysMax: number };
   readonly values: {
-    /** A shorter written value gets no number. */
+    /** Written values shorter than this are not numbered. */
     readonly lengthMin: number;
     /** Limit on the characters of all values whose numbers are in use. The oldest are evicted first. */
     readonly lengthMax: number;
-    /** A value that has not come back after so many pings probably belongs to a failed attempt. */
+    /**
+     * A value that has not been sent back after this many pings probably belongs to a failed attempt, and is
+     * dropped.
+     */
     readonly pingsMax: number;
   };
 }

@@ -32,7 +32,10 @@ export interface ShortStart extends Envelope {
   readonly number: number;
   /** Present only if the decoder does not have the plan yet. */
   readonly plan: Plan | undefined;
-  /** The plan's fields are blanked: leaving them out of a copy takes seven times as long. */
+  /**
+   * The message with the plan's fields set to `undefined`. Copying it without those fields takes seven times
+   * as long.
+   */
   readonly message: Omit<Start, keyof Plan | 'schedule' | 'session'> &
     Record<keyof Plan, undefined> & {
       readonly schedule: Schedule | Placement;

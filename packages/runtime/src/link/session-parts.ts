@@ -13,9 +13,12 @@ type Limits = LinkLimits['parts'];
 
 /** A frame that travels as several wire frames. */
 export class FrameParts {
-  /** Made on demand, so that the work can be spread over turns. */
+  /** Generated on demand, so that the work can be spread over event-loop turns. */
   readonly frames: Generator<object, void>;
-  /** A lower bound on their size, by which a frame can be refused before any part is sent. */
+  /**
+   * A lower bound on the total size of the parts, so that an oversized frame can be refused before any part
+   * is sent.
+   */
   readonly bytesMin: number;
 
   constructor(frames: Generator<object, void>, bytesMin: number) {
@@ -45,7 +48,10 @@ const isLarge = (session: Session, { keysMax, writesMax }: Limits): boolean =>
   session.writes.size > writesMax ||
   (session.writes.size > 1 && writtenBytes(session) > BYTES_PER_TURN_MAX);
 
-/** The entries of the message's session part by part, then the message without them, if it is large. */
+/**
+ * If the message's session is large, splits the frame into parts: first the session's entries, then the
+ * message without them.
+ */
 export function inParts(frame: LinkFrameOf<'message'>, limits: Limits): FrameParts | undefined {
   const { message } = frame;
   if (!('session' in message) || !isLarge(message.session, limits)) return undefined;
@@ -105,7 +111,9 @@ export class SessionAssembly {
     for (const [key, capsule] of writes) this.#maps.writes.set(key, capsule);
   }
 
-  /** Puts the entries into the frame that follows the parts. Throws if that has no session. */
+  /**
+   * Puts the collected entries into the frame that follows the parts. Throws if that frame has no session.
+   */
   complete(frame: LinkFrame): LinkFrame {
     if (frame.type !== 'message' || !('session' in frame.message))
       throw new Error('The parts of a session came without their message');

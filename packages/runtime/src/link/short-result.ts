@@ -17,7 +17,10 @@ const RESULT_FIELDS = new Set([
 ]);
 const SESSION_FIELDS = new Set(Object.keys(emptySession('', 0, 'lww')));
 
-/** A compact form has no place for further fields, also not for those that are added later. */
+/**
+ * Whether the record has only these fields. A compact form would silently drop any other field, including
+ * fields that are added later.
+ */
 function hasOnly(fields: ReadonlySet<string>, record: object): boolean {
   for (const field in record) {
     if (!fields.has(field) && Reflect.get(record, field) !== undefined) return false;
@@ -25,11 +28,11 @@ function hasOnly(fields: ReadonlySet<string>, record: object): boolean {
   return true;
 }
 
-/** Whether the session's invocation, attempt and level say everything about it. */
+/** Whether the session can be rebuilt from just its invocation, attempt and level. */
 export const isBlankSession = (session: Session): boolean =>
   isEmptySession(session) && hasOnly(SESSION_FIELDS, session);
 
-/** `undefined` unless the compact form holds the whole frame. */
+/** Returns the compact form, or `undefined` if it cannot represent the whole frame. */
 export function shortResult({
   to,
   message,

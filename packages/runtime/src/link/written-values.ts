@@ -1,9 +1,10 @@
 /**
- * A large value that a worker has written comes back to it twice: in a push, and in `cache.finish`. So the
- * worker keeps such a value under a number, and the server sends the number in its place.
+ * Avoids sending large values back to the worker that wrote them. Such a value would come back twice: in a
+ * push and in `cache.finish`. Instead, the worker keeps the value under a number, and the server sends only
+ * the number.
  *
- * Only the server decides when a number is no longer used. The worker learns it from a later frame than the
- * last one with that number, so it always has the value.
+ * Only the server decides when a number is no longer in use. The worker learns this only after the last frame
+ * that uses the number, so it always has the value that it needs.
  */
 import { type Capsule, type Key, must, type RegisterWrite } from '@stormglass/core';
 import type { LinkFrame, NumberedFrame, WireMessage } from '../protocol/link-frame.ts';
@@ -17,11 +18,11 @@ type Limits = LinkLimits['values'];
 export interface WrittenValues {
   encode(frame: LinkFrame): NumberedFrame;
   decode(wire: NumberedFrame): LinkFrame;
-  /** The last encoded frame was not sent. */
+  /** Reports that the last encoded frame was not sent. */
   markUnsent(): void;
 }
 
-/** A session has one write of each register that it has put. */
+/** The value that a session has put. A session holds exactly one write for each register that it has put. */
 const putValueOf = (capsule: Capsule | undefined): string | undefined =>
   capsule?.kind === 'register' ? (capsule.writes[0]?.value ?? undefined) : undefined;
 
@@ -139,7 +140,7 @@ export class ServerValues implements WrittenValues {
     return { ...frame, numbersInUse: this.#inUse() };
   }
 
-  /** The next ping repeats which numbers are in use. */
+  /** Nothing needs undoing, because the next ping again lists the numbers in use. */
   markUnsent(): void {}
 
   #numbered(frame: WireMessage): WireMessage {

@@ -4,9 +4,10 @@
 import type { MachineId, StorageId } from '@stormglass/core';
 
 /**
- * Making some of the moves does not change the others, so each holder can hand over on its own.
- * @param holders each node's holder, which need not be one of `machines`
- * @returns each node's next holder; nothing without machines
+ * Computes the assignment. Carrying out some of the moves does not change the remaining ones, so each holder
+ * can hand over its nodes independently.
+ * @param holders each node's current holder, which need not be in `machines`
+ * @returns each node's next holder, or an empty map if there are no machines
  */
 export function assign(
   holders: ReadonlyMap<StorageId, MachineId | undefined>,
@@ -15,7 +16,8 @@ export function assign(
   const held = Map.groupBy(holders.keys(), (node) => holders.get(node));
   const share = Math.floor(holders.size / machines.length);
   const hasMore = (machine: MachineId): number => Number((held.get(machine)?.length ?? 0) > share);
-  // A larger share saves a move only at a machine that has more than the smaller one.
+  // Prefer to give the larger shares to machines that already hold more than the base share, because only
+  // there does it save a move.
   const larger = new Set(
     machines.toSorted((a, b) => hasMore(b) - hasMore(a)).slice(0, holders.size % machines.length),
   );

@@ -1,6 +1,6 @@
 /**
- * Decides which of two members has to leave when both reach the engine but not each other. Both judge by
- * the same reports, so they come to the same result. A joining member stays, and keeps trying.
+ * Decides which of two members must leave when both can reach the database but not each other. Both decide
+ * from the same reports, so they reach the same result. A joining member stays and keeps trying.
  */
 import { ISOLATED_MS_MAX, LINK_DOWN_MS_MAX, LINK_DOWN_MS_REPORTED } from '../limits.ts';
 import type { MemberId } from '../ports/engine.ts';
@@ -14,31 +14,40 @@ import {
 import type { MachineEnd } from './machine-end.ts';
 
 export class BrokenLinks {
-  /** Since when the link to each member has been reported broken, by either side. */
+  /** For each member, when either side first reported the link to it as broken. */
   #sinceMs = new Map<MemberId, number>();
   /** The detail of the condition `machine-unreachable`. */
   condition: string | undefined;
-  /** Since when this machine and all others have reported each other as unreachable, if it is to leave. */
+  /**
+   * When this machine and all others began reporting each other as unreachable. Set only if this machine is
+   * the side that must leave.
+   */
   #isolatedSinceMs: number | undefined;
 
   get isIsolated(): boolean {
     return this.#isolatedSinceMs !== undefined;
   }
 
-  /** After a gap in its beats a machine cannot tell for how long a link has been broken. */
+  /**
+   * Restarts the measurements. After a gap in its heartbeats, a machine cannot know how long a link has been
+   * broken.
+   */
   reset(): void {
     this.#sinceMs.clear();
     this.#isolatedSinceMs = undefined;
   }
 
-  /** Call after each beat. Returns why `self` has to leave, if it does. */
+  /** Call after each heartbeat. Returns the reason why `self` must leave, if it must. */
   judge(
     self: Member,
     seen: {
       readonly state: ClusterState;
       readonly reports: Reports;
       readonly nowMs: number;
-      /** A member that does not beat is about to be ended, and nobody leaves for it. */
+      /**
+       * Whether a member is sending heartbeats. A silent member is about to be evicted, so no machine leaves
+       * because of it.
+       */
       readonly isBeating: (member: Member) => boolean;
       readonly hasBeatenSince: (member: Member, sinceMs: number) => boolean;
     },
@@ -46,7 +55,7 @@ export class BrokenLinks {
     const { state, reports, nowMs, isBeating, hasBeatenSince } = seen;
     const lacks = (from: Member, to: Member): boolean =>
       reports.get(memberIdOf(from))?.unlinked.includes(memberIdOf(to)) === true;
-    // A joining member never counts against another, so that it cannot drive out one that serves.
+    // Ignore links to joining members, so that a joining member cannot force out a serving member.
     const brokenOf = (member: Member): Member[] =>
       state.members.filter(
         (other) => isServing(other) && (lacks(member, other) || lacks(other, member)),
@@ -57,7 +66,8 @@ export class BrokenLinks {
     );
     const brokenFor = (ms: number): Member[] =>
       broken.filter((one) => nowMs - (this.#sinceMs.get(memberIdOf(one)) ?? nowMs) >= ms);
-    // A machine that has died took its link with it, and its address is not to blame.
+    // Report only members that are still alive. A dead machine's link breaks too, but not because its address
+    // is wrong.
     const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(
       (one) => isBeating(one) && hasBeatenSince(one, this.#sinceMs.get(memberIdOf(one)) ?? nowMs),
     );
@@ -68,7 +78,8 @@ export class BrokenLinks {
     }
     const serving = state.members.filter(isServing);
     const kept = keptOf(serving, brokenOf);
-    // A dead member does not report its side of the link, so nobody is isolated by the death of others.
+    // Require reports from both sides. A dead member does not report its side of the link, so the death of
+    // other members never makes this machine count as isolated.
     const isIsolated =
       !kept.has(self) &&
       serving.every((other) => other === self || (lacks(self, other) && lacks(other, self)));
@@ -87,7 +98,10 @@ export function hasBrokenLink(members: readonly Member[], reports: Reports): boo
   return serving.some((id) => reports.get(id)?.unlinked.some((other) => serving.includes(other)));
 }
 
-/** Members that all have links to each other. Fewer broken links win, and at a tie the elder does. */
+/**
+ * Chooses members that all have links to each other. Members with fewer broken links are preferred, and in a
+ * tie the member that joined first.
+ */
 function keptOf(members: readonly Member[], brokenOf: (one: Member) => Member[]): Set<Member> {
   const ranked = members
     .map((member) => ({ member, broken: brokenOf(member) }))

@@ -1,6 +1,6 @@
 /**
- * The state of a cluster in the engine: its settings, its members and who holds which store. The state
- * is one JSON text, which changes only by compare-and-set on its epoch.
+ * The cluster state stored in the database: the settings, the members, and which member holds each store. The
+ * state is one JSON string, which changes only by compare-and-set on its epoch.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
 import * as z from 'zod';
@@ -17,7 +17,10 @@ import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { timeReport } from '../time/timekeeper.ts';
 
-/** The fields of a state in which no machine of an earlier release may take part any more. */
+/**
+ * The field values that upgrade a state to this release. After that, machines of earlier releases cannot take
+ * part.
+ */
 export const OF_THIS_RELEASE = {
   version: STORAGE_VERSION,
   protocol: PROTOCOL_VERSION,
@@ -29,13 +32,16 @@ const member = z.object({
   incarnation: z.number(),
   address: z.string(),
   release: z.string(),
-  /** The silence after which the others may end this member. */
+  /** How long this member may go without a heartbeat before the others may evict it. */
   leaseMs: z.number(),
-  /** Random. A process tells by it whether a join that was not answered is its own. */
+  /** A random value. If a join gets no reply, the process uses this to recognize its own entry. */
   nonce: z.string(),
   state: z.enum(['joining', 'ready', 'draining']),
   joinedEpoch: z.number(),
-  /** Its host is not ready for storage nodes yet. Set only from protocol 24 on, so that all assign alike. */
+  /**
+   * True while the member's host is not ready for storage nodes. Set only from protocol 24 on, so that all
+   * members compute the same assignment.
+   */
   isStarting: z.boolean().optional(),
 });
 export type Member = Readonly<z.infer<typeof member>>;
@@ -50,11 +56,17 @@ const tenure = z.object({
 export type Tenure = Readonly<z.infer<typeof tenure>>;
 
 const storedState = z.object({
-  /** The format of the engine's data. Up to format 12 it is 1, and those releases refuse any other. */
+  /**
+   * The format version of the database's data. Releases up to format 12 store 1 here, and refuse any other
+   * value.
+   */
   version: z.int().min(1).max(STORAGE_VERSION),
   /** The protocol version that the members speak. */
   protocol: z.number(),
-  /** When `protocol` rises, by the engine's clock. Present while all members could speak a newer one. */
+  /**
+   * When `protocol` will be raised, by the database's clock. Present while all members support a newer
+   * protocol.
+   */
   upgradeAtMs: z.number().optional(),
   storageNodes: z.number(),
   tokenDigest: z.string(),
@@ -63,7 +75,7 @@ const storedState = z.object({
   /** An import has begun and not finished. */
   isImporting: z.boolean(),
   generation: z.number(),
-  /** The generation that the last compaction has begun. No write from before it counts. */
+  /** The generation that the last compaction began. Writes from earlier generations are ignored. */
   compactedTo: z.number().optional(),
   /** Present while a compaction is in progress. */
   compaction: z
@@ -71,20 +83,26 @@ const storedState = z.object({
       step: z.enum(['pausing', 'settling', 'starting']),
       /** The epoch in which the step began. */
       sinceEpoch: z.number(),
-      /** By the engine's clock. It is given up then, unless it has reached `starting`. */
+      /**
+       * The deadline, by the database's clock. The compaction is abandoned then, unless it has reached
+       * `starting`.
+       */
       untilMs: z.number(),
     })
     .optional(),
   originMs: z.number(),
   /** The member that is bootstrapping `generation`. */
   founder: z.string().optional(),
-  /** Present exactly while a member is ready or draining. */
+  /** The values from the generation's bootstrap. Present exactly while some member is ready or draining. */
   founding: z.object({ era: z.string(), shared: z.string() }).optional(),
-  /** In the order of their numbers. */
+  /** The members, sorted by machine number. */
   members: z.array(member).readonly(),
-  /** The latest incarnation of each number that was ever taken. It is also the term of its store. */
+  /**
+   * The latest incarnation of each machine number that was ever used. It is also the term of that machine's
+   * own store.
+   */
   incarnations: z.record(z.string(), z.number()),
-  /** The numbers that are not free yet, each with the epoch in which its last owner ended. */
+  /** The machine numbers that cannot be reused yet, each with the epoch in which its last owner ended. */
   settling: z.record(z.string(), z.number()),
   /** The storage nodes and the controller. */
   stores: z.record(z.string(), tenure),
@@ -113,7 +131,7 @@ export const missingFrom = (after: ClusterState, before: ClusterState | undefine
     ({ id, incarnation }) => memberOf(after, id)?.incarnation !== incarnation,
   );
 
-/** The state of a cluster without members: a new one, or one that an import fills. */
+/** The state of a cluster without members: either a new cluster, or a cluster that an import is filling. */
 export function memberlessState(of: {
   readonly storageNodes: number;
   /** The last generation of the data; the first machine bootstraps the next. */
@@ -165,7 +183,10 @@ export function readClusterState(view: Pick<EngineView, 'epoch' | 'state'>): Sta
   return { status: 'unreadable', detail };
 }
 
-/** The statement that turns `before` into `after`. `beats` has the last beat of each member that ends. */
+/**
+ * Builds the database change that turns `before` into `after`. `beats` must include the last heartbeat of
+ * each member that is removed.
+ */
 export function changeOf(
   before: ClusterState,
   after: ClusterState,
@@ -188,36 +209,51 @@ export function changeOf(
 const report = z.object({
   running: z.number(),
   busy: z.number(),
-  /** The nodes that the member held in this epoch have finished all that they had taken by then. */
+  /**
+   * The latest epoch for which the nodes that the member held then have finished all the work that they had
+   * accepted.
+   */
   settledEpoch: z.number(),
-  /** Not a field of the member, which an older machine would lose when it writes the state. */
+  /**
+   * The labels are in the report, not in the member's entry, because an older machine would drop them when it
+   * writes the state.
+   */
   labels: z.array(z.string()).readonly().optional(),
-  /** The version of its Python, if it can run Python functions. */
+  /** The member's Python version, if it can run Python functions. */
   python: z.string().optional(),
-  /** It has done the step of a compaction that the state had in this epoch, with the nodes held then. */
+  /**
+   * The latest epoch whose compaction step the member has completed, for the nodes that it held in that
+   * epoch.
+   */
   compactedEpoch: z.number().optional(),
-  /** The storage nodes whose take-over has lasted for a second, and continues. */
+  /** The storage nodes whose takeover is still in progress after a second. */
   takingOver: z.array(z.string()).readonly().optional(),
-  /** The members to which it has no link. */
+  /** The members to which this member has no link. */
   unlinked: z.array(z.string()),
-  /** Its saves or reads fail or hang, although it beats. */
+  /** True if the member's saves or reads fail or hang, although its heartbeats succeed. */
   isStalled: z.boolean().optional(),
-  /** It has just tried a save, because another member is stalled, and the engine has taken it. */
+  /**
+   * True if the member has just tried a save, because another member is stalled, and the database accepted
+   * it.
+   */
   canSave: z.boolean().optional(),
-  /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
+  /**
+   * Set in the member's final heartbeat if it found that the database lost writes. This ends the whole
+   * generation.
+   */
   hasFoundLoss: z.boolean().optional(),
-  /** The newest protocol version that it speaks. The earliest releases leave it out. */
+  /** The newest protocol version that the member supports. The earliest releases omit it. */
   protocol: z.number().optional(),
-  /** Absent until it has the cluster's time, and before protocol 27. */
+  /** Absent until the member has the cluster's time, and absent before protocol 27. */
   time: timeReport.optional(),
-  /** The epoch in which it has taken the reading of `time`. */
+  /** The epoch in which the member took the reading in `time`. */
   timeEpoch: z.number().optional(),
 });
-/** A member's report about itself, sent with each beat. */
+/** A member's report about itself, sent with each heartbeat. */
 export type Report = z.infer<typeof report>;
 export type Reports = ReadonlyMap<MemberId, Report>;
 
-/** Leaves out the members that have not beaten yet. */
+/** Parses the members' reports, omitting members that have not sent a heartbeat yet. */
 export function reportsOf(beats: readonly MemberBeat[]): Reports {
   const reports = new Map<MemberId, Report>();
   for (const beat of beats) {

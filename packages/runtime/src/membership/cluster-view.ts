@@ -8,20 +8,20 @@ import { type ClusterState, memberIdOf, type Reports } from './cluster-state.ts'
 
 export interface MachineView extends MachinePeer {
   readonly state: 'joining' | 'ready' | 'draining';
-  /** Its host has not built its app yet. */
+  /** True while the machine's host is still building its app. */
   readonly isStarting?: boolean | undefined;
   readonly release: string;
-  /** The invocations in progress at its scheduler, by its last beat. */
+  /** The number of invocations in progress at the machine's scheduler, as of its last heartbeat. */
   readonly running: number;
-  /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
+  /** The fraction of its workers' time spent in calls, from 0 to 1, as of its last heartbeat. */
   readonly busy: number;
   readonly labels?: Labels | undefined;
   /** The version of its Python, if it can run Python functions. */
   readonly python?: string | undefined;
   readonly leaseMs: number;
-  /** The storage nodes whose take-over has lasted for a second, by its last beat. */
+  /** The storage nodes whose takeover had lasted for a second, as of its last heartbeat. */
   readonly takingOver?: readonly StorageId[] | undefined;
-  /** A fault in its last report that can cost it its membership. */
+  /** A fault in the machine's last report that may force it to leave the cluster. */
   readonly trouble?: 'stalled' | 'unlinked' | undefined;
 }
 
@@ -34,16 +34,22 @@ export interface ClusterView {
   readonly epoch: number;
   /** Counts the starts of the whole cluster, and its compactions. */
   readonly generation: number;
-  /** By the engine's clock, in milliseconds since 1970; `at` of events counts from here on every machine. */
+  /**
+   * The time origin, in Unix milliseconds by the database's clock. On every machine, the `at` of an event
+   * counts from here.
+   */
   readonly originMs: number;
-  /** The version of the roles' messages that every machine speaks. Nothing newer may pass between them. */
+  /**
+   * The protocol version that all machines use for role messages. They must not send each other anything
+   * newer.
+   */
   readonly protocol: number;
-  /** When `protocol` rises, by the engine's clock. Absent while an older machine is a member. */
+  /** When `protocol` will be raised, by the database's clock. Absent while an older machine is a member. */
   readonly upgradeAtMs?: number | undefined;
   readonly isCompacting?: boolean | undefined;
-  /** In the order of their numbers. */
+  /** The members, sorted by machine number. */
   readonly machines: readonly MachineView[];
-  /** The storage nodes and the controller. One that nobody holds is absent. */
+  /** The holder of each storage node and of the controller. A store without a holder has no entry. */
   readonly holders: ReadonlyMap<StoreName, Holder>;
 }
 

@@ -1,7 +1,6 @@
 /**
- * The steps of a compaction in the cluster's state (docs/internals/machines.md#compaction). Every member
- * takes the next one when the reports allow it, so the compaction does not depend on the machine that began
- * it.
+ * The steps of a compaction in the cluster state (docs/internals/machines.md#compaction). Any member advances
+ * to the next step when the reports allow it, so a compaction does not depend on the machine that began it.
  */
 import { COMPACTION_WAIT_MS_MAX } from '../limits.ts';
 import {
@@ -13,7 +12,10 @@ import {
   tenureOf,
 } from './cluster-state.ts';
 
-/** Whether every serving member has done the step, and every node has in its current term. */
+/**
+ * Whether every serving member has completed the step, and every storage node has completed it in its current
+ * term.
+ */
 function isStepDone(state: ClusterState, sinceEpoch: number, reports: Reports): boolean {
   const done = new Map(
     state.members
@@ -28,7 +30,7 @@ function isStepDone(state: ClusterState, sinceEpoch: number, reports: Reports): 
   );
 }
 
-/** Begins, advances, ends or gives up a compaction. Returns the same object if nothing changes. */
+/** Begins, advances, ends or abandons a compaction. Returns the same object if nothing changes. */
 export function withCompaction(
   state: ClusterState,
   seen: { readonly isWanted: boolean; readonly reports: Reports; readonly engineMs: number },

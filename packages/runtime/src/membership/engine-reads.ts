@@ -1,6 +1,7 @@
 /**
- * Reads of a machine's stores. An answer counts only if it shows the store's term and every acknowledged batch,
- * since a deposed primary answers with old data. Loads of one turn share a statement.
+ * Reads a machine's stores from the database. A result is accepted only if it shows the store's term and
+ * every acknowledged batch, because a deposed primary returns stale data. Loads made in the same event-loop
+ * turn share one statement.
  */
 import { must } from '@stormglass/core';
 import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
@@ -17,7 +18,7 @@ export interface EngineReadsOptions {
   readonly timers: Timers;
   readonly retries: EngineRetries;
   readonly stalls: EngineStalls;
-  /** Called for each statement of loads, with the number of its keys. */
+  /** Called for each statement that loads keys, with the number of keys. */
   readonly onLoad: (count: number) => void;
 }
 
@@ -34,8 +35,8 @@ export class EngineReads {
   #failures = 0;
   #isScheduled = false;
   /**
-   * Halved by each failure: the values' sizes are unknown, and too many large ones never meet the
-   * deadline.
+   * The maximum number of keys per statement, halved after each failure. The sizes of the values are unknown,
+   * and a statement with too many large values would never meet its deadline.
    */
   #keysMax = KEYS_MAX;
 
@@ -48,7 +49,7 @@ export class EngineReads {
   }
 
   /**
-   * Repeats a statement that reads many keys of one store until its answer counts.
+   * Runs a statement that reads many keys of one store, and retries it until its result can be accepted.
    * @param allowedMs how much longer than a small statement it may take
    */
   read<Answer extends StorePosition>(

@@ -1,6 +1,6 @@
 /**
- * The retries of a machine's saves and reads: the pauses between tries, and what an unexpected position
- * means.
+ * Retry support for a machine's saves and reads: the backoff between tries, and the diagnosis of an
+ * unexpected store position.
  */
 import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
@@ -12,7 +12,10 @@ const PAUSE_MS_MAX = 500;
 export interface EngineRetriesOptions {
   readonly engine: Engine;
   readonly timers: Timers;
-  /** The engine lacks what it had acknowledged. Every store is closed by then, and the machine must end. */
+  /**
+   * Called when the database has lost writes that it acknowledged. Every store is closed by then, and the
+   * machine must end.
+   */
   readonly onWritesLost: (detail: string) => void;
 }
 
@@ -36,15 +39,16 @@ export class EngineRetries {
     this.#timers.add(cancel);
   }
 
-  /** Waits before the next try, longer with the number of `failures` in a row. */
+  /** Waits before the next try. The delay grows with the number of consecutive `failures`. */
   pause(failures: number): Promise<void> {
     const delayMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * Math.max(1, failures));
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
   /**
-   * Finds out why a batch was refused or a read showed an odd position, which may be a deposed primary's old
-   * data. Closes the store if it is lost; otherwise the statement is worth another try.
+   * Finds out why a batch was refused or a read showed an unexpected position, which may be stale data from a
+   * deposed primary. Closes the store if it was fenced or has lost writes. Otherwise the caller should retry
+   * the statement.
    */
   confirm(store: HeldStore): Promise<void> {
     const confirmed =

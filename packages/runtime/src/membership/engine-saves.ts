@@ -1,6 +1,6 @@
 /**
- * Sends the batches of all stores of a machine in shared statements, and repeats each until its outcome
- * is known.
+ * Sends the batches of all of a machine's stores in shared statements, and retries each batch until its
+ * outcome is known.
  */
 import type { Failure } from '@stormglass/core';
 import { type Engine, EngineFailure } from '../ports/engine.ts';
@@ -11,13 +11,13 @@ import type { EngineStalls } from './engine-stalls.ts';
 import type { HeldStore, OpenBatch, Save } from './held-store.ts';
 
 const STATEMENTS_MAX = 2;
-/** Unless a single save is larger. */
+/** The maximum size of a statement, unless a single save is larger. */
 const STATEMENT_BYTES_MAX = 64 * 1024 * 1024;
-/** How long a removal waits for a statement that goes anyway. */
+/** How long a removal waits so that it can share a statement with other writes. */
 const REMOVAL_DELAY_MS = 20;
-/** How long new writes are refused without a try after the engine was full. */
+/** How long new writes are refused without being tried after the database reported a full disk. */
 const SHORTAGE_MS = 1_000;
-/** A large batch counts as stalled only if the engine takes it more slowly than this. */
+/** A large batch counts as stalled only if the database accepts it at less than this rate. */
 const BYTES_PER_MS_MIN = 4 * 1024;
 
 export interface EngineSavesOptions {
@@ -48,7 +48,7 @@ export class EngineSaves {
     this.#options = options;
   }
 
-  /** Why writes are refused at the moment. */
+  /** The reason why writes are currently refused, if they are. */
   get shortage(): Failure | undefined {
     const shortage = this.#shortage;
     return shortage && this.#options.nowMs() < shortage.untilMs ? shortage.failure : undefined;
@@ -86,7 +86,7 @@ export class EngineSaves {
         return;
       const statement = this.#nextStatement();
       if (this.#removals === 'due' && this.#ready.size === 0) this.#removals = 'none';
-      // What is left waits for a store that it is tied to.
+      // Every remaining store is waiting for another store that it is tied to.
       if (statement.length === 0) return;
       void this.#send(statement);
     }
@@ -98,7 +98,8 @@ export class EngineSaves {
     for (const store of this.#ready) {
       const tie = store.nextTie;
       const stores = tie?.stores ?? [store];
-      // The holder closes all stores of a tie together, since none can tell its outcome alone.
+      // Drop a tie if one of its stores is closed. The holder closes all stores of a tie together, because
+      // none of them can determine the outcome alone.
       if (stores.some(({ isClosed }) => isClosed)) this.#ready.delete(store);
       else if (stores.every((other) => this.#ready.has(other) && other.nextTie === tie)) {
         const batches = stores.map(
@@ -150,7 +151,10 @@ export class EngineSaves {
     this.#release(store, open);
   }
 
-  /** Keeps the statement's place during the pause, so that an absent engine is not flooded. */
+  /**
+   * Handles a failed statement. It still counts against `STATEMENTS_MAX` during the backoff, so that an
+   * unavailable database is not flooded with retries.
+   */
   async #onFailed(statement: Statement, error: unknown): Promise<void> {
     if (!(error instanceof EngineFailure)) throw error;
     const refusal = error.outcome === 'full' ? this.#noteShortage(error) : undefined;

@@ -1,21 +1,28 @@
 /**
- * Notices saves and reads that fail or hang. Beats do not show those: a beat is small, and touches no record.
+ * Detects saves and reads that fail or hang. Heartbeats do not reveal these failures, because a heartbeat is
+ * small and touches no record.
  */
 import { STALL_MS } from '../limits.ts';
 import type { EngineFailure } from '../ports/engine.ts';
 import type { HeldStore } from './held-store.ts';
 
-/** One try without an answer can be a slow moment, so the next one gets until this time. */
+/**
+ * How long a save or read must go unanswered before the connection is suspected. One unanswered try may just
+ * be a slow moment, so this leaves time for a second try.
+ */
 const UNREACHED_MS = 6_000;
 
 /** The save or read that has been overdue for longest. */
 export interface Stall {
   readonly kind: 'save' | 'read';
-  /** The time since its first try, without what its size allows for. */
+  /** The time since the first try, minus the time allowed for its size. */
   readonly lastedMs: number;
-  /** The engine's words about its last try. */
+  /** The database's error message for the last try. */
   readonly cause: string;
-  /** Whether tries fail on their way, so that another machine may do better. */
+  /**
+   * Whether the tries fail in transit, without a reply from the database, so that another machine might
+   * succeed.
+   */
   readonly isOnTheWay: boolean;
 }
 
@@ -28,7 +35,7 @@ interface Wait {
 
 export class EngineStalls {
   readonly #nowMs: () => number;
-  /** By the batch or the read. */
+  /** The unfinished work, keyed by batch or read. */
   readonly #waits = new Map<object, Wait>();
 
   constructor(nowMs: () => number) {
@@ -36,8 +43,8 @@ export class EngineStalls {
   }
 
   /**
-   * Call with each try. The first one counts.
-   * @param allowedMs the time that the work takes for its size
+   * Call this for each try. The wait is measured from the first try.
+   * @param allowedMs the extra time allowed for the size of the work
    */
   onSent(work: object, kind: Stall['kind'], store: HeldStore, allowedMs = 0): void {
     if (this.#waits.has(work)) return;

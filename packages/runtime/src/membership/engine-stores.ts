@@ -1,6 +1,7 @@
 /**
- * The Store port over the engine, for all stores that one machine holds. While the engine is away, their
- * promises wait. Those of a closed or fenced store never settle: its role is gone, as after a crash.
+ * Implements the Store port on the database, for all stores that one machine holds. While the database is
+ * unavailable, the stores' promises stay pending. The promises of a closed or fenced store never settle,
+ * because its role is gone, as after a crash.
  */
 import { must, totalLength } from '@stormglass/core';
 import type { Engine, StoreName } from '../ports/engine.ts';
@@ -22,22 +23,28 @@ import { HeldStore, type StoreTie } from './held-store.ts';
 /** A longer scan takes several statements, so that each meets its deadline. */
 const SCAN_PAGE = { limit: 10_000, bytesMax: 4 * 1024 * 1024 };
 
-/** A count reads every row of its range, so it is slow without being stalled. */
+/**
+ * The extra time allowed for a count. It reads every row of its range, so it can be slow without being
+ * stalled.
+ */
 const COUNT_ALLOWED_MS = 30_000;
 
 export interface EngineMeter {
-  /** A statement of batches has been answered. */
+  /** Called when the database has replied to a statement that saves batches. */
   readonly onSave: (durationMs: number) => void;
-  /** A statement of `count` loads is sent. */
+  /** Called when a statement that loads `count` keys is sent. */
   readonly onLoad: (count: number) => void;
 }
 
 export interface EngineStoresOptions {
   readonly engine: Engine;
   readonly timers: Timers;
-  /** Monotonic. */
+  /** A monotonic clock. */
   readonly nowMs: () => number;
-  /** The engine lacks what it had acknowledged. Every store is closed by then, and the machine must end. */
+  /**
+   * Called when the database has lost writes that it acknowledged. Every store is closed by then, and the
+   * machine must end.
+   */
   readonly onWritesLost: (detail: string) => void;
   readonly meter?: EngineMeter | undefined;
 }
@@ -81,7 +88,7 @@ export class EngineStores {
   }
 
   /**
-   * Opens a store once for a term that the engine has acknowledged.
+   * Opens a store for a term that the database has acknowledged. Call this only once per term.
    * @param onFenced called when the store turns out to be in a later term; it is closed by then
    */
   open(name: StoreName, term: number, { onFenced }: { readonly onFenced: () => void }): Store {
@@ -145,7 +152,7 @@ export class EngineStores {
   ): Promise<void> {
     return new Promise((resolve, reject) => {
       if (store.isClosed) return;
-      // `slice` of a Buffer would share its bytes.
+      // Copy with the constructor, because `slice` on a Buffer would share its bytes.
       const entries = saved.map(({ key, bytes }) => ({ key, bytes: new Uint8Array(bytes) }));
       let bytes = totalLength(removed);
       for (const entry of entries) bytes += entry.key.length + entry.bytes.length;

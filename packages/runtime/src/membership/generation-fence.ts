@@ -1,6 +1,6 @@
 /**
- * Keeps versions from before a compaction away from compacted values. A late copy of a write would bring back
- * what was deleted, or count an increment twice.
+ * Prevents versions from before a compaction from being merged into compacted values. A late duplicate of a
+ * write would resurrect deleted data or count an increment twice.
  */
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { ClusterState } from './cluster-state.ts';
@@ -20,7 +20,7 @@ export function hasVersions(message: RoleMessage): message is Versioned {
   );
 }
 
-/** The message as it leaves the machine. */
+/** Stamps an outgoing message that carries versions with the generation of the last compaction. */
 export const inGeneration = (message: RoleMessage, { compactedTo }: ClusterState): RoleMessage =>
   compactedTo !== undefined && hasVersions(message)
     ? { ...message, generation: compactedTo }
@@ -31,8 +31,8 @@ export const isFromBefore = (message: RoleMessage, { compactedTo }: ClusterState
   compactedTo !== undefined && hasVersions(message) && (message.generation ?? 0) < compactedTo;
 
 /**
- * Whether the message would begin a write while the nodes settle. All senders have had their answers by
- * then, so it is a copy or comes from a machine that has ended.
+ * Whether the message would begin a write while the nodes are settling. All senders have received their
+ * replies by then, so such a message is a duplicate or comes from a machine that has ended.
  */
 export const isWriteWhileSettling = (message: RoleMessage, { compaction }: ClusterState): boolean =>
   compaction?.step === 'settling' &&

@@ -1,12 +1,13 @@
 /**
- * One store of the engine during one term: its numbered batches, and which answers of the engine to believe.
+ * One store in the database during one term. It numbers the store's batches and decides which of the
+ * database's replies to trust.
  */
 import type { Batch, StoreName, StorePosition } from '../ports/engine.ts';
 import type { StoreEntry } from '../ports/store.ts';
 
-/** Stores whose batches go in one statement, at every try, and count all or not at all. */
+/** Stores whose batches are sent in one statement on every try, and take effect atomically. */
 export interface StoreTie {
-  /** Differs from that of every other tie of the machine. */
+  /** Unique among the ties of this machine. */
   readonly number: number;
   readonly stores: readonly HeldStore[];
 }
@@ -17,7 +18,7 @@ export interface Save {
   readonly entries: readonly StoreEntry[];
   readonly removed: readonly string[];
   readonly bytes: number;
-  /** False for a removal, which waits a moment for a statement that goes anyway. */
+  /** False for a removal, which waits briefly so that it can share a statement with other writes. */
   readonly isUrgent: boolean;
   readonly resolve: () => void;
   readonly reject: (cause: unknown) => void;
@@ -32,7 +33,7 @@ export interface OpenBatch {
   readonly keys: ReadonlyMap<string, unknown>;
   /** Reads that have seen the batch before it was acknowledged. */
   readonly readers: (() => void)[];
-  /** An earlier try may have taken effect, or may yet, so the batch can no longer be refused. */
+  /** True if an earlier try may have taken effect or still might, so the batch can no longer be refused. */
   isInDoubt: boolean;
 }
 
@@ -71,7 +72,10 @@ export class HeldStore {
     this.#waiting.push(save);
   }
 
-  /** The open batch, or a new one of the waiting saves. A later save of a key replaces an earlier one. */
+  /**
+   * Returns the open batch, or builds a new batch from the waiting saves. A later save of a key replaces an
+   * earlier save.
+   */
   nextBatch(bytesMax: number): OpenBatch {
     if (this.#open !== undefined) return this.#open;
     const keys = new Map<string, StoreEntry | undefined>();
@@ -111,15 +115,15 @@ export class HeldStore {
     this.#end(open);
   }
 
-  /** No try of the batch had an effect, so the next batch takes its number. */
+  /** Rejects a batch that never took effect, so the next batch reuses its number. */
   refuse(open: OpenBatch, cause: unknown): void {
     for (const { reject } of open.saves) reject(cause);
     this.#end(open);
   }
 
   /**
-   * Whether this holder's batches can have led to the position.
-   * @param atLeast {@link acknowledged} when the statement was sent
+   * Whether the position is consistent with the batches that this holder has sent.
+   * @param atLeast the value of {@link acknowledged} when the statement was sent
    */
   explains({ term, batch }: StorePosition, atLeast: number): boolean {
     const atMost = this.#open?.batch.batch ?? this.acknowledged;
@@ -127,8 +131,8 @@ export class HeldStore {
   }
 
   /**
-   * Calls `then` once what a read has seen is durable: a commit can be visible and not replicated.
-   * @param key the only key that was read
+   * Calls `then` once the data that a read saw is durable. A commit can be visible before it is replicated.
+   * @param key the key that was read, if the read was for a single key
    */
   whenDurable({ batch }: StorePosition, key: string | undefined, then: () => void): void {
     const open = this.#open;
@@ -142,7 +146,10 @@ export class HeldStore {
     return new Promise((resolve) => this.#whenFlushed.push(resolve));
   }
 
-  /** A write that has not been acknowledged stays without an answer: it may or may not be saved. */
+  /**
+   * Closes the store. The promises of unacknowledged writes never settle, because those writes may or may not
+   * be saved.
+   */
   close(): void {
     this.isClosed = true;
     this.#waiting = [];

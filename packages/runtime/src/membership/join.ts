@@ -1,5 +1,5 @@
 /**
- * Makes a machine a member under the lowest free number, or finds why it cannot be one.
+ * Joins a machine to the cluster under the lowest free number, or determines why it cannot join.
  */
 import { MACHINES_MAX } from '@stormglass/core';
 import { beatMsOf, STORAGE_NODES_DEFAULT } from '../limits.ts';
@@ -24,7 +24,10 @@ import { type JoinRequest, lowestFreeNumber, withJoined } from './state-changes.
 
 /** The settings that all machines must agree on. */
 export interface ClusterSettings {
-  /** The first machine, or the import, fixes it. `undefined` takes the cluster's, or 32 in a new one. */
+  /**
+   * The number of storage nodes, which the first machine or the import fixes permanently. `undefined` means
+   * the cluster's number, or 32 in a new cluster.
+   */
   readonly storageNodes: number | undefined;
   /** A digest of `STORMGLASS_TOKEN`; empty without one. It can change while the cluster has no member. */
   readonly tokenDigest: string;
@@ -40,7 +43,7 @@ export interface JoinOptions extends WatchOptions {
   readonly onFailure: (failure: EngineFailure) => void;
 }
 
-/** Tries until the engine answers. The first beat proves the membership. */
+/** Retries until the database replies. The membership is confirmed later, by the first heartbeat. */
 export async function join(options: JoinOptions): Promise<Member | MachineEnd> {
   const { leaseMs } = options.joinRequest;
   const silence = new Silence(leaseMs);

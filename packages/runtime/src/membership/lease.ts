@@ -1,5 +1,6 @@
 /**
- * A member's lease: the time in which no other can have ended it. Without one the machine is suspended.
+ * A member's lease: the period during which no other member can have evicted it. Without a lease, the machine
+ * is suspended.
  */
 import { LEASE_SHARE_RELIED_ON } from '../limits.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
@@ -8,7 +9,7 @@ export interface LeaseOptions {
   readonly timers: Timers;
   readonly monotonicMs: () => number;
   readonly leaseMs: number;
-  /** Comes a moment after the lease has run out; only {@link Lease.isHeld} is exact. */
+  /** Called shortly after the lease expires. Only {@link Lease.isHeld} is exact. */
   readonly onLapse: () => void;
 }
 
@@ -25,7 +26,7 @@ export class Lease {
     return this.#options.monotonicMs() < this.#untilMs;
   }
 
-  /** @param sentMs when the acknowledged beat was sent; nobody can have seen it before */
+  /** @param sentMs when the acknowledged heartbeat was sent; no other member can have seen it earlier */
   renew(sentMs: number): void {
     const { timers, monotonicMs, leaseMs, onLapse } = this.#options;
     this.#untilMs = sentMs + LEASE_SHARE_RELIED_ON * leaseMs;

@@ -1,5 +1,6 @@
 /**
- * Keeps a machine's time with the other members', through the readings and the reports of its beats.
+ * Keeps a machine's time in sync with the other members, using the clock readings and reports that come with
+ * its heartbeats.
  */
 import type { Timekeeper } from '../time/timekeeper.ts';
 import {
@@ -14,7 +15,7 @@ import {
 export class MemberTime {
   readonly #keeper: Timekeeper;
   readonly #self: Member;
-  /** When this machine, which joins, has first seen a report that did not fit its readings. */
+  /** When this machine, while joining, first saw a report that did not fit its own readings. */
   #waitsSinceMs: number | undefined;
   #epoch = 0;
 
@@ -23,7 +24,7 @@ export class MemberTime {
     this.#self = self;
   }
 
-  /** Whether it joins, and lacks only a newer report. */
+  /** Whether this machine is joining and only needs a newer report to start its clock. */
   get isWaiting(): boolean {
     return !this.#keeper.hasStarted && this.#waitsSinceMs !== undefined;
   }
@@ -32,7 +33,7 @@ export class MemberTime {
     return { time: this.#keeper.report(), timeEpoch: this.#epoch };
   }
 
-  /** Call after the keeper has read the engine's time in the same beat. */
+  /** Call this after the timekeeper has read the database's time from the same heartbeat. */
   onBeat(state: ClusterState, reports: Reports, nowMs: number): void {
     const { id, leaseMs, joinedEpoch } = this.#self;
     this.#epoch = state.epoch;
@@ -41,7 +42,8 @@ export class MemberTime {
       .flatMap((member) => reports.get(memberIdOf(member)) ?? []);
     const times = others.flatMap(({ time }) => time ?? []);
     if (others.length > 0) this.#keeper.countFrom(state.originMs);
-    // A jump may lie between an earlier reading and this machine's first.
+    // Ignore readings from before this machine joined, because the clock may have jumped between them and its
+    // first reading.
     const sinceJoin = others.filter(({ timeEpoch = 0 }) => timeEpoch >= joinedEpoch);
     this.#keeper.agreeWith(
       sinceJoin.flatMap(({ time }) => time ?? []),
@@ -49,7 +51,8 @@ export class MemberTime {
     );
     if (this.#keeper.hasStarted) return;
     this.#waitsSinceMs = times.length === 0 ? undefined : (this.#waitsSinceMs ?? nowMs);
-    // By then the members that are dead have been ended.
+    // After three leases, any dead members have been evicted, so stop waiting and start with an approximate
+    // time.
     if (nowMs - (this.#waitsSinceMs ?? nowMs) > 3 * leaseMs) this.#keeper.startRoughlyWith(times);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The membership role: one machine's beats, and the changes that it makes to the cluster's state
- * (docs/internals/machines.md#machines). It has one statement in flight at a time, so it sees the states in
- * order.
+ * The membership role: one machine's heartbeats, and its changes to the cluster state
+ * (docs/internals/machines.md#machines). It has only one statement in flight at a time, so it sees the states
+ * in order.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
 import { beatMsOf } from '../limits.ts';
@@ -43,7 +43,7 @@ import { withUpgrade } from './upgrade.ts';
 import { MemberTime } from './member-time.ts';
 import type { Timekeeper } from '../time/timekeeper.ts';
 
-/** The machine's progress and wishes, as far as they change the state. */
+/** The machine's progress and requests that should be reflected in the cluster state. */
 export interface Intent {
   /** Set when this machine has finished bootstrapping a generation. */
   readonly founding: ClusterState['founding'];
@@ -51,9 +51,9 @@ export interface Intent {
   /** The host is not ready for storage nodes yet. */
   readonly isStarting: boolean;
   readonly wantsCompaction: boolean;
-  /** The nodes that it holds and has closed. */
+  /** The nodes that are still assigned to this machine but that it has closed. */
   readonly released: ReadonlySet<StorageId>;
-  /** It has closed the controller's store. */
+  /** True once the machine has closed the controller's store. */
   readonly isControllerReleased: boolean;
 }
 
@@ -68,18 +68,18 @@ export interface MembershipOptions extends StalledMembersOptions {
   readonly onMessage: MachineNetworkListener['onMessage'];
   readonly onLink: MachineNetworkListener['onLink'];
   readonly timekeeper: Timekeeper;
-  /** Comes with each answer to a beat, before `onState`. */
+  /** Called for each heartbeat reply, before `onState`. */
   readonly onAnswer: () => void;
-  /** The engine has acknowledged another state. The links to ended members are closed by then. */
+  /** Called when the database has acknowledged a new state. The links to ended members are closed by then. */
   readonly onState: (state: ClusterState, before: ClusterState | undefined) => void;
-  /** A beat sent at this time was acknowledged. Comes after `onState`. */
+  /** Called after `onState`, with the time at which the acknowledged heartbeat was sent. */
   readonly onBeat: (sentMs: number) => void;
   readonly onFailure: (failure: EngineFailure) => void;
-  /** The detail of the condition `machine-unreachable`, after each beat. */
+  /** Called after each heartbeat with the detail of the condition `machine-unreachable`. */
   readonly onUnreachable: (detail: string | undefined) => void;
-  /** The machine is not a member any more, or cannot act as one. */
+  /** Called when the machine is no longer a member, or can no longer act as one. */
   readonly onEnd: (end: MachineEnd) => void;
-  /** The machine is a member still, and has to {@link Membership.leave}. */
+  /** Called when the machine is still a member but must call {@link Membership.leave}. */
   readonly onMustLeave: (end: MachineEnd) => void;
 }
 
@@ -90,17 +90,23 @@ export class Membership {
   readonly #stalledMembers: StalledMembers;
   readonly #time: MemberTime;
   readonly #linked = new Set<MachineId>();
-  /** `undefined` until the first beat is acknowledged. */
+  /** `undefined` until the first heartbeat is acknowledged. */
   #state: ClusterState | undefined;
   #reports: Reports = new Map();
   #lastBeat = -1;
   #lastRead: { readonly view: EngineView; readonly reading: StateReading } | undefined;
   /** `undefined` while a round is in progress. */
   #cancelRound: Cancel | undefined;
-  /** The engine went back to before this machine joined, and another has its id and incarnation now. */
+  /**
+   * True if the database was rolled back to before this machine joined, and another machine now has its id
+   * and incarnation.
+   */
   #isSupplanted = false;
   #isHurried = false;
-  /** A machine that joins waits for a report with a reading that is later than its own first one. */
+  /**
+   * True if a joining machine is waiting for this machine to report a clock reading that is newer than the
+   * joiner's first reading.
+   */
   #owesTime = false;
   #isClosed = false;
 
@@ -116,13 +122,14 @@ export class Membership {
   }
 
   /**
-   * Whether this machine reaches no other, although they live.
-   * @param hasLease without one it cannot know whether they do, and they may have ended it
+   * Whether this machine cannot reach any other machine, although they are alive.
+   * @param hasLease without a lease, it cannot know whether they are alive, and they may have evicted it
    */
   isIsolated(hasLease: boolean): boolean {
     const others = this.#others().filter(isServing);
     if (!hasLease) return others.length > 0 && others.every((other) => !this.#hears(other));
-    // Sooner than the links break. Of two machines one stays, and only the reports tell which.
+    // Quiet links reveal isolation sooner than broken links do. This needs at least two other machines: of a
+    // pair, one stays, and only the reports determine which.
     const isUnheard = (member: Member): boolean =>
       this.#options.network.isQuiet?.(member.id) === true &&
       this.#silence.isBeating(member, member.leaseMs / 4);
@@ -133,7 +140,7 @@ export class Membership {
     this.#scheduleRound(0);
   }
 
-  /** Beats immediately, to learn of a change or to make one. */
+  /** Sends a heartbeat immediately, to learn of a state change or to make one. */
   hurry(): void {
     if (this.#isClosed || this.#isHurried) return;
     this.#isHurried = true;
@@ -146,14 +153,17 @@ export class Membership {
   }
 
   /**
-   * Ends this member and names the next holders of its stores. Call when its roles are closed. Gives up
-   * after the lease, when the others end it anyway.
+   * Removes this member and assigns its stores to others. Call this after its roles are closed. Gives up
+   * after one lease period, by when the others evict it anyway.
    */
   leave(): Promise<void> {
     return this.#lastly(() => this.#tryToLeave());
   }
 
-  /** Makes the other members end too. They may not have noticed, and hold values that the engine lacks. */
+  /**
+   * Reports lost writes so that the other members end too. They may not have noticed, and may hold values
+   * that the database no longer has.
+   */
   reportLoss(): Promise<void> {
     const { engine, self, report } = this.#options;
     const last: Report = { ...report(), unlinked: [], hasFoundLoss: true };
@@ -163,7 +173,7 @@ export class Membership {
     });
   }
 
-  /** Stops beating, and repeats `step` until it has succeeded or the lease is over. */
+  /** Stops the heartbeats, and retries `step` until it succeeds or one lease period has passed. */
   async #lastly(step: () => Promise<boolean>): Promise<void> {
     this.close();
     const { timers, monotonicMs, self } = this.#options;
@@ -216,7 +226,7 @@ export class Membership {
     if (!this.#isClosed) this.#scheduleRound(Math.max(0, Math.ceil(nextMs - monotonicMs())));
   }
 
-  /** Resolves to `undefined` if the machine does not continue. */
+  /** Sends one heartbeat. Resolves to `undefined` if the machine has closed, has ended or must leave. */
   async #beat(sentMs: number): Promise<EngineView | undefined> {
     const { engine, self, monotonicMs, timekeeper } = this.#options;
     const unlinked = this.#others()
@@ -273,7 +283,10 @@ export class Membership {
     return this.#linked.has(id) && this.#options.network.isQuiet?.(id) !== true;
   }
 
-  /** A beat is an acknowledged write, so what it shows to be missing is lost. */
+  /**
+   * Returns the state in a heartbeat's reply, or the reason why the machine must end. A heartbeat is an
+   * acknowledged write, so its reply is current, and anything missing from it has been lost.
+   */
   #stateIn(view: EngineView): ClusterState | MachineEnd {
     const reading = this.#read(view);
     if (reading.status === 'unreadable') return refused(reading.detail);
@@ -289,7 +302,10 @@ export class Membership {
     return view.epoch === this.#state?.epoch ? this.#state : reading.state;
   }
 
-  /** Nearly every beat brings the state of the one before, which is not parsed again. */
+  /**
+   * Parses the state. Nearly every heartbeat returns the same state as the previous one, so the last result
+   * is reused.
+   */
   #read(view: EngineView): StateReading {
     const last = this.#lastRead;
     if (last?.view.epoch === view.epoch && last.view.state === view.state) return last.reading;
@@ -365,7 +381,7 @@ export class Membership {
       else if (next.founding === undefined) next = withBootstrapper(next, id, engineMs);
       else if (mayServe) next = withMemberState(next, id, 'ready');
     }
-    // The bootstrapping machine has every store anyway.
+    // Do not mark the bootstrapping machine as starting, because it holds every store anyway.
     const isHeldBack = isStarting && bootstrap === undefined && next.founder !== id;
     next = withStarting(next, id, isHeldBack);
     if (isControllerReleased) next = withoutController(next, id);

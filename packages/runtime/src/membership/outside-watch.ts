@@ -1,6 +1,6 @@
 /**
- * Watches the members from outside, for a process that is none: they may all be dead, with nobody left to
- * end them.
+ * Monitors the members from a process that is not a member. This is needed because all members may be dead,
+ * with nobody left to evict them.
  */
 import { CONTROLLER, type Engine, type EngineView } from '../ports/engine.ts';
 import { changeOf, type ClusterState, type Member } from './cluster-state.ts';
@@ -12,14 +12,18 @@ export interface WatchOptions {
   readonly monotonicMs: () => number;
 }
 
-/** One look. Ends the silent members, and resolves to those that were seen to beat. */
+/**
+ * Checks the members once. Evicts the silent members, and resolves to the members that were seen sending
+ * heartbeats.
+ */
 export async function endSilent(
   { engine, monotonicMs }: WatchOptions,
   silence: Silence,
   state: ClusterState,
   view: EngineView,
 ): Promise<Member[]> {
-  // In place of a beat: an engine that answers only reads would show every member as silent.
+  // Confirm with a write, in place of a heartbeat. A database that only serves reads would make every member
+  // look silent.
   await engine.confirm(CONTROLLER);
   silence.observe(view.members, monotonicMs());
   const silent = state.members.filter((member) => silence.isSilent(member)).map(({ id }) => id);

@@ -1,12 +1,12 @@
 /**
- * Decides why a lease has lapsed: this process did not get to run, or the engine did not answer.
+ * Determines why a lease lapsed: either this process did not get to run, or the database did not reply.
  */
 import { LEASE_SHARE_RELIED_ON } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { LeaseOptions } from './lease.ts';
 import type { MachineEnd } from './machine-end.ts';
 
-/** `onLapse` is called again a lease after each lapse that was explained. */
+/** After a lapse is attributed to this process's delays, `onLapse` is called again one lease later. */
 interface OwnDelaysOptions extends LeaseOptions {
   readonly delayedMs: () => number;
   readonly onProcessPause: ((detail: string) => void) | undefined;
@@ -19,9 +19,9 @@ interface Reading {
 
 export class OwnDelays {
   readonly #options: OwnDelaysOptions;
-  /** At the last beat that gave a lease. */
+  /** The reading at the last heartbeat that granted a lease. */
   #leased: Reading | undefined;
-  /** At that beat, or at the last lapse that was explained since. */
+  /** The reading at that heartbeat, or at the latest lapse since then that was attributed to delays. */
   #judged: Reading | undefined;
   #cancelRecheck: Cancel | undefined;
 
@@ -35,7 +35,10 @@ export class OwnDelays {
     this.#judged = this.#leased;
   }
 
-  /** Whether the process's own delays explain why it has no lease. The first time, it says so. */
+  /**
+   * Whether the process's own delays explain why it has no lease. The first time they do, this calls
+   * `onProcessPause`.
+   */
   explainLapse(): boolean {
     const { timers, monotonicMs, leaseMs, delayedMs, onLapse, onProcessPause } = this.#options;
     if (this.#cancelRecheck !== undefined) return true;

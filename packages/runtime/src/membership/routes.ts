@@ -9,7 +9,10 @@ import type { ClusterState } from './cluster-state.ts';
 
 const isOnEveryMachine = (role: string): boolean => role === SCHEDULER || role === CLIENT;
 
-/** `undefined` for a storage node that nobody holds, and for an address that names no machine. */
+/**
+ * The machine that hosts an address. Returns `undefined` for a storage node without a holder, and for an
+ * address that names no machine.
+ */
 export function machineOf(to: Address, state: ClusterState): MachineId | undefined {
   const { role, id } = parseAddress(to);
   if (role === 'storage') return state.stores[id]?.machine;
@@ -24,7 +27,7 @@ export function localAddressOf(address: Address): Address {
   return isOnEveryMachine(role) ? role : address;
 }
 
-/** The message as it leaves `machine`: with a reply address that leads back there. */
+/** Qualifies an outgoing message's reply address, so that replies are routed back to `machine`. */
 export const sentFrom = (machine: MachineId, message: RoleMessage): RoleMessage =>
   'from' in message && typeof message.from === 'string' && isOnEveryMachine(message.from)
     ? { ...message, from: `${message.from}/${machine}` }

@@ -1,6 +1,6 @@
 /**
- * Measures how long each member's beat has been unchanged, on this machine's monotonic clock. The time counts
- * only while this machine's own writes get through, so an outage of the engine ends nobody.
+ * Measures how long each member's heartbeat counter has been unchanged, on this machine's monotonic clock.
+ * Time counts only while this machine's own writes succeed, so a database outage evicts nobody.
  */
 import { STARTING_LEASES } from '../limits.ts';
 import type { MemberBeat, MemberId } from '../ports/engine.ts';
@@ -8,7 +8,7 @@ import { type Member, memberIdOf } from './cluster-state.ts';
 
 interface Sighting {
   readonly beat: number;
-  /** When the answer came that first showed this beat. The member's lease began before that. */
+  /** When the first reply that showed this heartbeat arrived. The member's lease began before that. */
   readonly sinceMs: number;
   readonly hasMoved: boolean;
 }
@@ -22,7 +22,10 @@ export class Silence {
     this.#gapMsMax = leaseMs / 2;
   }
 
-  /** Takes the beats that came with an acknowledged write. Returns false after a gap, which resets all. */
+  /**
+   * Records the heartbeats returned by an acknowledged write. After a gap in the observations, restarts all
+   * measurements and returns false.
+   */
   observe(beats: readonly MemberBeat[], nowMs: number): boolean {
     const isUnbroken = nowMs - this.#nowMs <= this.#gapMsMax;
     const before = isUnbroken ? this.#sightings : undefined;
@@ -37,7 +40,7 @@ export class Silence {
     return isUnbroken;
   }
 
-  /** When the member may be ended, unless it beats before. */
+  /** The time from which the member may be evicted, unless it sends another heartbeat first. */
   deadlineOf(member: Member): number {
     const silenceMs = member.leaseMs * (member.isStarting === true ? STARTING_LEASES : 1);
     return (this.#sightings.get(memberIdOf(member))?.sinceMs ?? Infinity) + silenceMs;
@@ -47,7 +50,7 @@ export class Silence {
     return this.deadlineOf(member) <= this.#nowMs;
   }
 
-  /** Whether the member was seen to beat a moment ago: by default, within half of its lease. */
+  /** Whether the member was seen sending a heartbeat recently: by default, within half of its lease. */
   isBeating(member: Member, withinMs = member.leaseMs / 2): boolean {
     const sighting = this.#sightings.get(memberIdOf(member));
     return sighting?.hasMoved === true && this.#nowMs - sighting.sinceMs < withinMs;

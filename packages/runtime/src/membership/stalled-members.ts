@@ -1,6 +1,7 @@
 /**
- * Decides when a machine leaves because its saves or reads do not get through. Leaving helps only if another
- * machine does better. So the others try a save while one reports a stall, and report whether it worked.
+ * Decides when a machine must leave because its saves or reads do not reach the database. Leaving helps only
+ * if another machine can reach it. So while one machine reports a stall, the others try a save and report
+ * whether it succeeded.
  */
 import { STALL_MS } from '../limits.ts';
 import { failureOfRefusal } from '../ports/store.ts';
@@ -8,15 +9,18 @@ import { type Member, memberIdOf, type Report, type Reports } from './cluster-st
 import { describeStall, type Stall } from './engine-stalls.ts';
 import type { MachineEnd } from './machine-end.ts';
 
-/** A trial save says nothing about the engine after this time. */
+/** How long a successful trial save counts as evidence that the database works. */
 const TRIAL_VALID_MS = 2_000;
-/** A request that the last holder of a node has left unanswered reaches the next one within this time. */
+/** A request that a node's previous holder left unanswered reaches the next holder within this time. */
 const INHERITED_MS = 15_000;
 
 export interface StalledMembersOptions {
   readonly monotonicMs: () => number;
   readonly stall: () => Stall | undefined;
-  /** Resolves when the engine has acknowledged a save that changes nothing. A full disk refuses it. */
+  /**
+   * Resolves when the database has acknowledged a save that changes nothing. The save is refused if the disk
+   * is full.
+   */
   readonly trySave: () => Promise<void>;
 }
 
@@ -38,20 +42,23 @@ export class StalledMembers {
     return monotonicMs() - this.#savedAtMs < TRIAL_VALID_MS ? { canSave: true } : {};
   }
 
-  /** After a gap in its beats a machine has had an outage, and its saves need a moment to go out again. */
+  /**
+   * Restarts the measurement. A gap in a machine's heartbeats means that it had an outage, and its saves need
+   * a moment to be resent.
+   */
   reset(): void {
     this.#aloneSinceMs = undefined;
   }
 
   /** Call before this machine takes over from a member that has ended. */
   onOtherEnded(): void {
-    // A stall that is in progress keeps its verdict.
+    // A stall that is already in progress was not inherited from that member, so it is judged as before.
     if (this.#options.stall() === undefined) this.#otherEndedAtMs = this.#options.monotonicMs();
   }
 
   /**
-   * Call after each beat of a serving machine. Returns why it has to leave, if it does.
-   * @param others the other ready members that beat
+   * Call after each heartbeat of a serving machine. Returns the reason why it must leave, if it must.
+   * @param others the other ready members that are sending heartbeats
    */
   judge(others: readonly Member[], reports: Reports): MachineEnd | undefined {
     const stall = this.#options.stall();
@@ -65,7 +72,8 @@ export class StalledMembers {
     const nowMs = this.#options.monotonicMs();
     this.#aloneSinceMs ??= nowMs;
     if (!stall.isOnTheWay || nowMs - this.#aloneSinceMs < STALL_MS) return undefined;
-    // The save may be the one that made the last holder leave, and would drive out every machine in turn.
+    // Stay if the stall began just after another member ended. The stalled save may be the one that made the
+    // previous holder leave, and it would force out every machine in turn.
     const afterEndMs = nowMs - stall.lastedMs - this.#otherEndedAtMs;
     if (afterEndMs >= 0 && afterEndMs < INHERITED_MS) return undefined;
     const detail = `This machine leaves its storage nodes to others, since ${able.id} can save. `;

@@ -52,8 +52,8 @@ export function withJoined(
 }
 
 /**
- * Removes members, and leaves their stores without a holder. With the last one that serves the generation
- * ends. That frees every number, because the next generation has writer ids of its own.
+ * Removes members and leaves their stores without a holder. Removing the last serving member ends the
+ * generation. That frees every machine number, because the next generation has its own writer ids.
  */
 export function withEnded(state: ClusterState, ids: readonly MachineId[]): ClusterState {
   if (ids.length === 0) return state;
@@ -76,7 +76,7 @@ export function withEnded(state: ClusterState, ids: readonly MachineId[]): Clust
   return { ...rest, settling };
 }
 
-/** Frees the numbers whose last owner can have no write in progress at any storage node. */
+/** Frees the machine numbers whose last owner can no longer have a write in progress at any storage node. */
 export function withFreed(state: ClusterState, reports: Reports): ClusterState {
   const hasSettled = (node: StorageId, endedEpoch: number): boolean => {
     const { machine, sinceEpoch } = tenureOf(state, node);
@@ -89,7 +89,10 @@ export function withFreed(state: ClusterState, reports: Reports): ClusterState {
   return left.length === all.length ? state : { ...state, settling: Object.fromEntries(left) };
 }
 
-/** If no generation runs or is being bootstrapped, `bootstrapper` begins the next and takes every store. */
+/**
+ * If no generation is running or being bootstrapped, makes `bootstrapper` begin the next generation and take
+ * every store.
+ */
 export function withBootstrapper(
   state: ClusterState,
   bootstrapper: MachineId,
@@ -134,7 +137,7 @@ export function withStarting(
   return { ...state, members };
 }
 
-/** Leaves the controller without a holder, if this member has it and drains. */
+/** Leaves the controller without a holder if this member holds it and is draining. */
 export function withoutController(state: ClusterState, id: MachineId): ClusterState {
   const tenure = tenureOf(state, CONTROLLER);
   if (tenure.machine !== id || memberOf(state, id)?.state !== 'draining') return state;
@@ -164,8 +167,9 @@ export function assignmentOf(state: ClusterState): ReadonlyMap<StorageId, Machin
 }
 
 /**
- * Begins a term for each store that nobody holds, and for each node in `released`, which its holder has
- * closed. The controller goes to the youngest machine that has started, which is the last to be replaced.
+ * Begins a new term for each store without a holder, and for each node in `released`, which its holder has
+ * closed. The controller goes to the newest machine that has finished starting, because that machine will be
+ * replaced last.
  */
 export function withAssigned(state: ClusterState, released: ReadonlySet<StorageId>): ClusterState {
   const isUnheld = (store: StoreName): boolean => tenureOf(state, store).machine === undefined;

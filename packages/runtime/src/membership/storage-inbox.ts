@@ -1,7 +1,7 @@
 /**
- * Holds the messages for storage nodes that cannot receive yet: the machine is suspended, or has not
- * learnt that the node is its own. A message expires after a moment, which bounds the memory. Its sender is
- * told so when the node can receive, and repeats what it still needs.
+ * Buffers messages for storage nodes that cannot receive yet, because the machine is suspended or has not
+ * learned that it holds the node. Messages expire after a short time, which bounds memory use. Once the node
+ * can receive, the senders of expired messages are notified and resend what they still need.
  */
 import type { MachineId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
@@ -44,7 +44,7 @@ export class StorageInbox {
     else this.noteLoss(to, from);
   }
 
-  /** Call when the lease or a node has come. */
+  /** Delivers the held messages. Call this when the machine has gained its lease or a node. */
   flush(): void {
     this.#expire(this.#monotonicMs());
     this.#isFlushing = true;
@@ -61,25 +61,28 @@ export class StorageInbox {
     this.#losses.set(to, (this.#losses.get(to) ?? new Set<Held['from']>()).add(from));
   }
 
-  /** Returns the senders that have lost messages to the node since the last call. */
+  /** Returns the senders whose messages to the node were dropped since the last call. */
   takeLosses(node: Address): ReadonlySet<Held['from']> | undefined {
     const senders = this.#losses.get(node);
     this.#losses.delete(node);
     return senders;
   }
 
-  /** No node may take anything from a machine that has ended. */
+  /** Drops the messages from a machine that has ended, because no node may accept them. */
   dropFrom(machine: MachineId): void {
     for (const held of this.#held) if (held.from === machine) this.#held.delete(held);
   }
 
-  /** This machine's messages were meant for the term that has ended, and are repeated to the next. */
+  /**
+   * Drops this machine's own messages to a node. They were meant for the term that has ended, and are resent
+   * to the next term.
+   */
   dropOwnTo(node: Address): void {
     for (const held of this.#held)
       if (held.to === node && held.from === undefined) this.#held.delete(held);
   }
 
-  /** Drops the held messages that `isOver` is true of. */
+  /** Drops the held messages for which `isOver` returns true. */
   drop(isOver: (message: RoleMessage) => boolean): void {
     for (const held of this.#held) if (isOver(held.message)) this.#held.delete(held);
   }

@@ -1,6 +1,7 @@
 /**
- * A storage node that has just moved can ask this machine's nodes before the machine knows of the move. Their
- * replies then go to its last holder, so it is told to ask again once the machine has caught up.
+ * Recovers from misrouted replies. A storage node that has just moved can send requests to this machine's
+ * nodes before this machine knows of the move. The replies then go to the node's previous holder, so once
+ * this machine has caught up, it asks the node to resend its requests.
  */
 import type { MachineId, StorageId } from '@stormglass/core';
 import { type Address, parseAddress } from '../protocol/address.ts';
@@ -11,15 +12,15 @@ import { machineOf } from './routes.ts';
 interface Requester {
   readonly machine: MachineId;
   readonly address: Address;
-  /** This machine's nodes that it has asked. */
+  /** This machine's nodes to which the requester has sent requests. */
   readonly nodes: Set<StorageId>;
 }
 
 export class StrayReplies {
-  /** At most one for each node and machine. */
+  /** At most one entry for each pair of node and machine. */
   readonly #requesters = new Map<string, Requester>();
 
-  /** Sees each message from another machine to a storage node. */
+  /** Call this for each message that another machine sends to a storage node. */
   note(machine: MachineId, to: Address, message: RoleMessage, state: ClusterState): void {
     if (!('request' in message && 'from' in message)) return;
     const address = message.from;

@@ -1,5 +1,5 @@
 /**
- * When a cluster begins to speak this release's protocol (docs/internals/machines.md#upgrades).
+ * Decides when a cluster switches to this release's protocol (docs/internals/machines.md#upgrades).
  */
 import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
@@ -12,11 +12,11 @@ import {
 } from './cluster-state.ts';
 
 /**
- * Raises the protocol and the data's format, or sets or clears the time for that. Returns the same object if
- * nothing changes.
+ * Raises the protocol version and the data format, or schedules or cancels that upgrade. Returns the same
+ * object if nothing changes.
  *
- * A member's version is in its report, because an older machine that writes the state drops the fields that
- * it does not know.
+ * Each member's version is read from its report, because an older machine that writes the state drops the
+ * fields that it does not know.
  */
 export function withUpgrade(
   state: ClusterState,
@@ -28,7 +28,7 @@ export function withUpgrade(
   if (reports.some((report) => report !== undefined && (report.protocol ?? 0) < PROTOCOL_VERSION))
     return state.upgradeAtMs === undefined ? state : { ...state, upgradeAtMs: undefined };
   if (reports.includes(undefined)) return state;
-  // While no machine serves, this is a start of the whole cluster.
+  // If no machine is serving, the whole cluster is starting, so upgrade without the delay.
   if (state.founding === undefined || seen.engineMs >= (state.upgradeAtMs ?? Infinity))
     return { ...state, ...OF_THIS_RELEASE };
   if (state.upgradeAtMs !== undefined) return state;

@@ -17,7 +17,10 @@ import type {
 import { keysWithin, type StoreEntry } from '../ports/store.ts';
 
 export interface MemoryEngine extends Engine {
-  /** An engine with the same data, which sees no later change: a backup, or a deposed primary. */
+  /**
+   * Returns an independent copy of the data, which sees no later changes. It models a backup or a deposed
+   * primary.
+   */
   readonly copy: () => MemoryEngine;
 }
 
@@ -129,7 +132,7 @@ function engineOver(tables: Tables, nowMs: () => number): MemoryEngine {
   };
 }
 
-/** @param nowMs the engine's clock, in milliseconds since 1970 */
+/** @param nowMs the database's clock, in milliseconds since 1970 */
 export function memoryEngine({ nowMs = (): number => 0 } = {}): MemoryEngine {
   const tables = { members: new Map(), positions: new Map(), records: new Map() };
   return engineOver({ epoch: 0, state: '', ...tables }, nowMs);

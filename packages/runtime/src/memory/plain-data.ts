@@ -1,6 +1,6 @@
 /**
- * Plain data: what may cross from one role to another. Strings, numbers, booleans, null, undefined,
- * arrays, byte arrays, plain objects, Maps and Sets of them.
+ * Plain data is the only kind of data that may pass between roles: strings, numbers, booleans, null,
+ * undefined and byte arrays, and arrays, plain objects, Maps and Sets of these.
  */
 export const isPlainObject = (value: object): value is Readonly<Record<string, unknown>> => {
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -8,9 +8,9 @@ export const isPlainObject = (value: object): value is Readonly<Record<string, u
 };
 
 /**
- * JSON text in which equal data have equal text: fields sorted, Maps and Sets kept apart from
- * objects and arrays and in their own order, `undefined` fields left out. Throws on what is not
- * plain data.
+ * Returns canonical JSON, so that equal data yields equal text. Fields are sorted and `undefined` fields are
+ * omitted. Maps and Sets keep their own order, and are tagged to distinguish them from objects and arrays.
+ * Throws on anything that is not plain data.
  */
 export function canonicalText(value: unknown): string {
   switch (typeof value) {

@@ -70,8 +70,8 @@ export class SentCauses {
   }
 
   /**
-   * The entries that the receiver lacks, or `undefined` if none. The caller must send them with the
-   * next frame.
+   * Returns the entries that the receiver lacks, or `undefined` if there are none. The caller must send them
+   * with the next frame.
    */
   next(): Map<Source, number> | undefined {
     if (this.#revision === this.#knowledge.revision) return undefined;

@@ -11,18 +11,21 @@ import type { Causes, Source } from './causal-knowledge.ts';
 /** Limit on buffered entries. Above it, all are admitted regardless of order, to bound memory. */
 const BUFFERED_EVENTS_MAX = 50_000;
 /**
- * Events admitted in one go, besides the rest of the last entry. One cause can release the thousands of
- * events of a large commit.
+ * The maximum number of events admitted in one event-loop turn, although an entry is never split. A single
+ * cause can release the thousands of events of a large commit.
  */
 const EVENTS_PER_TURN_MAX = 300;
 
 export interface CausalMergeOptions<Entry = LogEntry> {
   readonly admit: (entry: Entry) => void;
-  /** The events that an entry stands for, as a run line does. Causes count it once. Default 1. */
+  /**
+   * How many events an entry represents; a run line represents several. Causes count each entry only once.
+   * Default 1.
+   */
   readonly eventsIn?: ((entry: Entry) => number) | undefined;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
-  /** Runs the step in a later turn. */
+  /** Runs the step in a later event-loop turn. */
   readonly later: (step: () => void) => void;
   /** Default {@link BUFFERED_EVENTS_MAX}. */
   readonly bufferedMax?: number | undefined;
@@ -52,7 +55,7 @@ export class CausalMerge<Entry = LogEntry> {
   readonly #sources = new Map<Source, SourceState<Entry>>();
   #buffered = 0;
   #isAdmitting = false;
-  /** Events are ready, and wait for a later turn. */
+  /** True while events are ready but are waiting for a later event-loop turn. */
   #isPaused = false;
 
   constructor(options: CausalMergeOptions<Entry>) {
@@ -60,7 +63,7 @@ export class CausalMerge<Entry = LogEntry> {
     this.#eventsIn = options.eventsIn ?? (() => 1);
   }
 
-  /** How many events wait for a cause or for their turn. */
+  /** How many events are waiting, either for a cause or for a later event-loop turn. */
   get buffered(): number {
     return this.#buffered;
   }
@@ -114,7 +117,10 @@ export class CausalMerge<Entry = LogEntry> {
     if (this.#buffered > bufferedMax) this.#admitAll();
   }
 
-  /** Admits events that are ready, the rest in later turns. Events offered within `admit` are queued. */
+  /**
+   * Admits up to `eventsMax` ready events, and the rest in later event-loop turns. Events offered from inside
+   * `admit` are queued.
+   */
   #advance(eventsMax: number): void {
     if (this.#isAdmitting) return;
     this.#isAdmitting = true;

@@ -1,6 +1,6 @@
 /**
- * The scans of positions that a query makes, and the joining of their answers. Executors, the gateway and the
- * storage node that gathers a joint scan all use these.
+ * Builds the scans of index positions for a query, and merges their replies. Used by executors, the gateway,
+ * and the storage node that gathers a joint scan.
  */
 import {
   compareTexts,
@@ -16,18 +16,18 @@ import type { Ownership } from '../ports/ownership.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { FoundPositions, PositionScan } from '../protocol/values/query.ts';
 
-/** The answer of a node that has no such index. */
+/** The reply of a node that does not have the index. */
 export const NO_POSITIONS: FoundPositions = { isReady: false, positions: [], count: 0 };
 
-/** The nodes that have keys of a space. The first of them decides about its indexes. */
+/** The nodes that hold keys of a space. The first node is the authority on the space's indexes. */
 export function nodesOfSpace(ring: Ownership, space: SpaceId = MAIN_SPACE): readonly StorageId[] {
   const first = ring.ownerOf('user', qualify(space, ''));
   return space === MAIN_SPACE ? [first, ...ring.nodes.filter((node) => node !== first)] : [first];
 }
 
 /**
- * Keys are spread by their hash, so a node seldom has more of a page than this. If it has, the plan asks
- * again.
+ * How many positions to request from each node. Keys are spread by hash, so a node rarely holds more of a
+ * page than this. If it does, the query plan scans again.
  */
 const shareOf = (limit: number, nodes: number): number =>
   Math.min(limit, 2 * Math.ceil(limit / nodes) + 4);
@@ -55,7 +55,7 @@ export function scanOfStep(
   };
 }
 
-/** The one answer that a node with all these keys could have given. */
+/** Merges the replies into the reply that a single node with all these keys could have given. */
 export function joinPositions(
   answers: readonly Pick<MessageOf<'storage.scan-result'>, 'found'>[],
   limit: number,
@@ -67,7 +67,7 @@ export function joinPositions(
     return { ...NO_POSITIONS, index };
   const compare = (a: string, b: string): number =>
     isDescending ? compareTexts(b, a) : compareTexts(a, b);
-  // Beyond the end of an incomplete answer, that node's keys would be missing.
+  // Stop at the end of the shortest incomplete reply, because that node's keys would be missing beyond it.
   const [end] = all.flatMap((one) => one.end ?? []).toSorted(compare);
   const positions = all
     .flatMap((one) => one.positions)

@@ -1,6 +1,7 @@
 /**
- * The meaning of a repeated write's refusal in a cluster. The first try may have taken effect at a storage
- * node that has moved since, and the next holder can find the engine full before it finds that out.
+ * Interprets the refusal of a retried write in a cluster. The first try may have taken effect at a storage
+ * node that has since moved, and the node's next holder can find the database full before it discovers that
+ * the write was applied. The outcome is then unknown.
  */
 import type { Failure } from '@stormglass/core';
 
@@ -14,6 +15,9 @@ const UNKNOWN_OUTCOME: Failure = {
 export const failureOfRepeatedWrite = (failure: Failure): Failure =>
   failure.type === 'storage-full' ? UNKNOWN_OUTCOME : failure;
 
-/** Whether this is the failure of {@link failureOfRepeatedWrite}. A copy from another machine counts too. */
+/**
+ * Whether this is the failure that {@link failureOfRepeatedWrite} returns. It compares by value, so it also
+ * recognizes a failure received from another machine.
+ */
 export const isUnknownOutcome = ({ type, detail }: Failure): boolean =>
   type === UNKNOWN_OUTCOME.type && detail === UNKNOWN_OUTCOME.detail;

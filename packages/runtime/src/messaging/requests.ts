@@ -1,12 +1,12 @@
 /**
- * Request and reply over a transport that may lose, repeat and reorder messages: request numbers,
- * retries, timeouts and late replies.
+ * Request and reply over a transport that may lose, duplicate and reorder messages. It handles request
+ * numbers, retries, timeouts and late replies.
  *
  * A request ends exactly once: by its first reply, by its timeout, or by `cancel` or `close`. A request
  * without `retryMs` and `timeoutMs` sets no timer.
  *
- * A slow answer is no sign of loss, and copies would only slow it further. So over a lossless transport a
- * request is repeated by {@link Requests.resend}, and its timer is a last resort.
+ * A slow reply does not imply that the request was lost, and duplicates would only slow it further. So over a
+ * lossless transport, requests are retried by {@link Requests.resend}, and the timer is a last resort.
  */
 import { InFlightMap, type StorageId } from '@stormglass/core';
 import { firstRequest, LOSSLESS_RETRY_MS, RETRY_BACKLOG_BYTES_MAX } from '../limits.ts';
@@ -22,15 +22,20 @@ const DOUBLINGS_MAX = 3;
 interface RequestOptions {
   /** Sends the request again at this interval, under the same number. It must be idempotent. */
   readonly retryMs?: number;
-  /** Nobody announces the loss of this request, so `retryMs` holds on every transport, as with `triesMax`. */
+  /**
+   * Set if nothing would report the loss of this request. `retryMs` then applies even on a lossless
+   * transport, as it does with `triesMax`.
+   */
   readonly isLostSilently?: boolean;
-  /** With `retryMs`: the recipient of every try, for {@link Requests.resend}. `send` knows it anyway. */
+  /** With `retryMs`: the recipient of every try, for {@link Requests.resend}. `send` fills this in itself. */
   readonly to?: Address;
   /** With `retryMs`: times out one interval after this many tries. Unlimited by default. */
   readonly triesMax?: number;
   /** Times out this long after the first try. */
   readonly timeoutMs?: number;
-  /** Runs instead of `onReply`. The recipient may still have acted on the request. */
+  /**
+   * Runs instead of `onReply` if the request times out. The recipient may still have acted on the request.
+   */
   readonly onTimeout?: () => void;
 }
 
@@ -120,7 +125,7 @@ export class Requests<Reply> {
     tryOnce();
   }
 
-  /** Sends the next try of each request to one of these storage nodes now. */
+  /** Immediately resends every pending request to any of these storage nodes. */
   resend(nodes: readonly StorageId[]): void {
     const addresses = new Set<Address | undefined>(nodes.map(storageAddress));
     for (const request of this.pendingNumbers()) {
@@ -131,7 +136,7 @@ export class Requests<Reply> {
     }
   }
 
-  /** How long the oldest request has waited, of those that are repeated until they are answered. */
+  /** The age of the oldest pending request among those that are retried until they get a reply. */
   longestWaitMs(): number {
     for (const { sinceUs } of this.#pending.values())
       if (sinceUs !== undefined) return (this.#ports.clock.nowUs() - sinceUs) / 1_000;

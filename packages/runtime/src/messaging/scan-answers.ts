@@ -1,6 +1,6 @@
 /**
- * Makes one ordered page of the answers that all storage nodes gave to a scan. `GET /keys` and `cloud.list`
- * both list this way.
+ * Merges the replies of all storage nodes to a scan into one ordered page. Both `GET /keys` and `cloud.list`
+ * use this.
  */
 import { compareTexts, type Key, localName, qualify, type SpaceId } from '@stormglass/core';
 
@@ -11,7 +11,7 @@ export interface KeyRange {
 }
 
 export interface ScannedKeys<Value> {
-  /** In order. */
+  /** Sorted by key. */
   readonly entries: readonly (readonly [Key, Value])[];
   /** False if more keys may follow; `entries` is not empty then. */
   readonly complete: boolean;
@@ -26,12 +26,15 @@ export const qualifyRange = (
   limit,
 });
 
-/** The one answer that a node with all these keys could have given. The keys are of one space. */
+/**
+ * Merges the replies into the reply that a single node with all these keys could have given. All keys must
+ * belong to one space.
+ */
 export function mergeAnswers<Value>(
   answers: readonly ScannedKeys<Value>[],
   limit: number,
 ): ScannedKeys<Value> {
-  // Beyond the last key of an incomplete answer, that node's keys would be missing.
+  // Stop at the end of the shortest incomplete reply, because that node's keys would be missing beyond it.
   const [end] = answers
     .flatMap(({ entries, complete }) => (complete ? [] : entries.slice(-1)))
     .map(([key]) => key)
@@ -46,7 +49,7 @@ export function mergeAnswers<Value>(
 
 const compareKeys = (a: Key, b: Key): number => compareTexts(localName(a), localName(b));
 
-/** The page has local names. */
+/** Like {@link mergeAnswers}, but returns the keys by their local names. */
 export function pageOfAnswers<Value>(
   answers: readonly ScannedKeys<Value>[],
   limit: number,

@@ -12,10 +12,15 @@ import { type KeyRange, mergeAnswers, type ScannedKeys } from './scan-answers.ts
 
 type ScanResult = MessageOf<'storage.scan-result'>;
 
-/** Each group is asked at its first node, which answers for all of it. */
+/**
+ * Groups of storage nodes. The request goes to each group's first node, which replies for the whole group.
+ */
 export type NodeGroups = readonly (readonly StorageId[])[];
 
-/** The nodes of each other machine are a group. A node of this machine, or of none, is a group of its own. */
+/**
+ * Groups the nodes of each remote machine together. Each local node, and each node without a holder, forms
+ * its own group.
+ */
 export const groupsByMachine = (
   nodes: readonly StorageId[],
   self: MachineId | undefined,
@@ -41,7 +46,7 @@ export class ScanRequests {
     this.#requests = new Requests(ports, incarnation);
   }
 
-  /** @param then gets `undefined` if a group has not answered in time */
+  /** @param then receives `undefined` if a group did not reply in time */
   scan(
     groups: NodeGroups,
     query: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs' | 'positions'>,

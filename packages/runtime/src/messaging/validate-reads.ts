@@ -1,6 +1,6 @@
 /**
- * The second round of a validated commit, as its sender sees it: a coordinator, or the scheduler of a run
- * that saves nothing.
+ * The sender's side of the second round of a validated commit. The sender is a commit coordinator, or the
+ * scheduler if the run writes nothing.
  */
 import {
   type Dependencies,
@@ -13,14 +13,17 @@ import {
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Ownership } from '../ports/ownership.ts';
 
-/** The node that validates and locks a key, or a node's part of a range. */
+/** The node that validates and locks a read. `name` is either a key or one node's part of a range. */
 export const ownerOfRead = (ring: Ownership, name: Key): StorageId =>
   nodeOfRange(name) ?? ring.ownerOf('user', name);
 
 /** Sends `storage.validate` until it is answered. `then` may run before this returns. */
 type Ask = (owner: StorageId, reads: Dependencies, then: (failure?: Failure) => void) => void;
 
-/** Asks the owners of all keys concurrently. `done` gets the first refusal, when all have answered. */
+/**
+ * Validates the reads at all their owners concurrently. Once all have replied, `done` receives the first
+ * refusal, if any.
+ */
 export function validateReads(
   reads: Dependencies | undefined,
   { ownerOf, ask }: { readonly ownerOf: (key: Key) => StorageId; readonly ask: Ask },

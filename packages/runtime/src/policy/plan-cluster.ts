@@ -1,34 +1,37 @@
 /**
- * How many machines a cluster wants, and why. It knows no clock and starts nothing: whatever has to be
- * remembered is in the snapshot, and Kubernetes or `cluster local` follows the result
- * (docs/operating/scaling.md).
+ * Computes how many machines a cluster should have, and why. The planner is pure: it reads no clock and
+ * starts nothing. All history that it needs is in the snapshot, and Kubernetes or `cluster local` acts on the
+ * result (docs/operating/scaling.md).
  */
 
 /** The time between two plans. */
 export const PLAN_PERIOD_MS = 15_000;
-/** Machines go only when the busiest period of this long has not needed them. */
+/** Machines are removed only if the peak load within this window did not need them. */
 export const PEAK_WINDOW_MS = 600_000;
 
-/** The highest load of a thread that is planned for. Beyond it, a small rise makes queues long. */
+/** The highest target load of a thread. Above it, a small increase in load causes long queues. */
 const LOAD_MAX = 0.7;
-/** The lowest. An objective that needs less would cost over twice the machines. */
+/** The lowest target load. An objective that needs a lower load would cost more than twice the machines. */
 const LOAD_MIN = 0.3;
 const LOAD_STEP = 0.01;
-/** The share that waiting may take of the time that an objective leaves. */
+/** The fraction of an objective's slack (its limit minus its floor) that queueing may use. */
 const WAITING_SHARE = 2 / 3;
-/** The recent peak counts this much higher, so that a load at the edge does not add and remove in turns. */
+/**
+ * The recent peak is multiplied by this, so that a borderline load does not alternately add and remove
+ * machines.
+ */
 const PEAK_MARGIN = 1.1;
 const REMOVED_SHARE_MAX = 0.1;
 
-/** The threads of one kind over all machines: those of the workers, or those of the storage nodes. */
+/** All threads of one kind across the cluster: either the worker threads or the storage threads. */
 export interface Pool {
-  /** Seconds of work that arrive in a second, also of calls that still wait or were refused. */
+  /** Seconds of work arriving per second, including calls that are still waiting or were refused. */
   readonly demand: number;
   /** The highest `demand` within {@link PEAK_WINDOW_MS}. */
   readonly peakDemand: number;
   /** The threads that one machine can run at a time. */
   readonly threadsPerMachine: number;
-  /** The mean time for which one request keeps a thread. */
+  /** The mean time for which one request occupies a thread. */
   readonly serviceMs: number;
 }
 
@@ -39,22 +42,22 @@ export interface ObjectiveState {
   readonly percentile: number;
   readonly limitMs: number;
   readonly nowMs: number;
-  /** The percentile without any waiting for a thread, which no machine makes shorter. */
+  /** The latency at this percentile without any wait for a thread. Adding machines cannot reduce it. */
   readonly floorMs: number;
   /** The largest part of `floorMs` as a clause, such as `compare computes for 17 of the 20 ms`. */
   readonly floorCause: string;
 }
 
 export interface ClusterSnapshot {
-  /** The machines that serve. */
+  /** The number of serving machines. */
   readonly machines: number;
   /** The result of the last plan; before the first, `machines`. */
   readonly wanted: number;
-  /** The time that the peaks cover. It begins again with each controller. */
+  /** The length of the period over which the peaks were measured. It restarts with each new controller. */
   readonly measuredMs: number;
   readonly workers: Pool;
   readonly storage: Pool;
-  /** Those that had calls lately. */
+  /** The objectives that have had calls recently. */
   readonly objectives: readonly ObjectiveState[];
 }
 
@@ -66,7 +69,7 @@ export interface ScalingLimits {
 
 export interface ClusterPlan {
   readonly wanted: number;
-  /** One sentence, even if nothing changes. */
+  /** A one-sentence explanation, present even if nothing changes. */
   readonly why: string;
   /** Empty, or the change of `wanted`. */
   readonly actions: readonly {
@@ -74,7 +77,7 @@ export interface ClusterPlan {
     readonly add: number;
     readonly why: string;
   }[];
-  /** One sentence for each thing that no decision fixes. */
+  /** One sentence for each shortage or missed objective that remains. */
   readonly unmet: readonly string[];
 }
 
@@ -94,7 +97,7 @@ function waitMsOf(
 
 const isAttainable = ({ floorMs, limitMs }: ObjectiveState): boolean => floorMs < limitMs;
 
-/** The highest load that the objectives allow, and the one that allows least. */
+/** The highest load that satisfies all objectives, and the strictest objective. */
 function targetOf({ workers, storage, objectives }: ClusterSnapshot) {
   let load = LOAD_MAX;
   let strictest: ObjectiveState | undefined;
@@ -115,14 +118,14 @@ const counted = (machines: number): string => `${machines} machine${machines ===
 const msText = (ms: number): string => `${ms < 10 ? Number(ms.toFixed(1)) : Math.round(ms)} ms`;
 
 interface Need {
-  /** The machines for the load of now. */
+  /** The number of machines needed for the current load. */
   readonly now: number;
-  /** The machines for the recent peak, with its margin. */
+  /** The number of machines needed for the recent peak, including its margin. */
   readonly atPeak: number;
   readonly why: string;
 }
 
-/** Machines are alike, so the need is that of the busier pool. */
+/** All machines are identical, so the busier pool determines how many are needed. */
 function needOf(snapshot: ClusterSnapshot): Need {
   const { workers, storage, machines } = snapshot;
   const { load, strictest } = targetOf(snapshot);
@@ -165,7 +168,7 @@ function decide(
       why: `${need.why} The busiest of the last ten minutes needed them all.`,
     };
   const kept = Math.max(atPeak, machinesMin, before - Math.ceil(before * REMOVED_SHARE_MAX));
-  // Machines that were wanted and never came need no slow farewell.
+  // Machines that were requested but never arrived need not be removed gradually.
   const wanted = Math.min(kept, Math.max(machines, atPeak, machinesMin));
   return {
     wanted,
@@ -200,7 +203,10 @@ function unmetOf(
   ];
 }
 
-/** Adds all the machines that the load needs together, and removes a tenth of them a round. */
+/**
+ * Plans one round. It adds all the machines that the load needs in one step, but removes only a tenth of the
+ * machines per round.
+ */
 export function planCluster(snapshot: ClusterSnapshot, limits: ScalingLimits): ClusterPlan {
   const need = needOf(snapshot);
   const { wanted, why } = decide(snapshot, limits, need);

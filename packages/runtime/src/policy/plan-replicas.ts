@@ -1,12 +1,13 @@
 /**
- * How many replicas a key should have, by its writes. Caches spread reads already.
+ * Computes how many replicas a key should have from its write rate. Reads do not count, because caches
+ * already spread them.
  */
 
-/** A key keeps its replicas until it has been calm for this long. */
+/** A key keeps its replicas until its write rate has been low for this long. */
 export const CALM_MS = 60_000;
 /** The share of a machine's storage thread that one replica may take. The rest is for other keys. */
 const REPLICA_LOAD_MAX = 0.15;
-/** The thread's time for one write, with its part of a commit and of a save. */
+/** The storage thread's time for one write, including the write's share of a commit and of a save. */
 export const WRITE_COST_MS = 0.25;
 
 export interface HotKey {
@@ -14,17 +15,17 @@ export interface HotKey {
   readonly writes: number;
   /** The highest `writes` within {@link CALM_MS}. */
   readonly peakWrites: number;
-  /** The owner included, so 1 for an ordinary key. */
+  /** The number of replicas including the owner, so 1 for an ordinary key. */
   readonly replicas: number;
 }
 
 export interface ReplicaLimits {
-  /** The writes a second above which a key is hot; with 0, none is. */
+  /** A key is hot above this many writes per second. With 0, no key is ever hot. */
   readonly hotKeyWrites: number;
   readonly replicasMax: number;
 }
 
-/** `undefined` if the key keeps the replicas that it has. */
+/** Returns the new number of replicas, or `undefined` if it should not change. */
 export function planReplicas(
   { writes, peakWrites, replicas }: HotKey,
   { hotKeyWrites, replicasMax }: ReplicaLimits,
@@ -41,7 +42,8 @@ export function planReplicas(
       why: `It takes ${Math.round(writes)} writes a second, and is hot above ${hotKeyWrites}.`,
     };
   const peak = Math.max(peakWrites, writes);
-  // A key near a step keeps its replicas until its writes have halved, because a recall costs a pause.
+  // Hysteresis: a key near a threshold keeps its replicas until its write rate has halved, because recalling
+  // a replica causes a pause.
   if (neededAt(2 * peak) >= replicas) return undefined;
   return {
     replicas: neededAt(peak),

@@ -5,23 +5,28 @@ export interface Clock {
   /** Microseconds since the cluster started; never goes back. For durations and for `at` of events. */
   readonly nowUs: () => number;
   /**
-   * Milliseconds since 1970. It follows a jump of the clock only once that has lasted, and never back. For
-   * timestamps of writes, and for what cannot be undone.
+   * Milliseconds since 1970. It never goes back, and follows a forward jump of the clock only once the jump
+   * has persisted. Use it for the timestamps of writes and for anything irreversible.
    */
   readonly wallMs: () => number;
-  /** By how many milliseconds the clock has jumped ahead of `wallMs`, while that has not lasted. Else 0. */
+  /**
+   * How many milliseconds the clock has jumped ahead of `wallMs`, while the jump is still unconfirmed.
+   * Otherwise 0.
+   */
   readonly jumpedAheadMs?: () => number;
   /**
-   * By how many milliseconds the controller's clock, by which waits end and delayed runs start, is ahead of
-   * {@link latestMsOf}. Negative if it is behind, and `undefined` while the two agree.
+   * How many milliseconds the controller's clock is ahead of {@link latestMsOf}: negative if it is behind,
+   * and `undefined` while the two agree. The controller's clock determines when waits end and delayed runs
+   * start.
    */
   readonly controllerAheadMs?: () => number | undefined;
 }
 
 /**
- * The latest time that it may be, in milliseconds since 1970. A life that begins now counts from it, so that
- * it is whole whether a jump lasts or not. It goes back when a jump is reverted.
+ * An upper bound on the current time, in milliseconds since 1970. A time to live that starts now counts from
+ * this, so that it is not cut short whether or not a clock jump persists. This value goes back when a jump is
+ * reverted.
  */
 export const latestMsOf = (clock: Pick<Clock, 'wallMs' | 'jumpedAheadMs'>): number =>
-  // In this order, the end of a wait between the two readings does not count the jump twice.
+  // Read in this order, so that a jump that is confirmed between the two readings is not counted twice.
   clock.wallMs() + (clock.jumpedAheadMs?.() ?? 0);

@@ -3,7 +3,10 @@
  */
 export interface Codec<T> {
   readonly encode: (value: T) => Uint8Array;
-  /** The bytes of `encode`, from a generator that yields after each turn's work on a large set. */
+  /**
+   * Produces the same bytes as `encode`. For a large set, the generator yields after each event-loop turn's
+   * worth of work.
+   */
   readonly encodeInSteps?: ((value: T) => Generator<undefined, Uint8Array>) | undefined;
   readonly decode: (bytes: Uint8Array) => T;
 }

@@ -1,7 +1,7 @@
 /**
  * The database that a cluster's machines share. Each method is one atomic statement and is tried once;
- * `membership/` decides what to repeat. Only an acknowledged write proves anything: a read may come from a
- * deposed primary.
+ * `membership/` decides what to retry. Only an acknowledged write proves anything, because a read may be
+ * served by a deposed primary.
  */
 import type { KeyBounds, StoreEntry } from './store.ts';
 
@@ -10,17 +10,22 @@ export type StoreName = string;
 export const CONTROLLER: StoreName = 'controller';
 
 /**
- * - `unknown`: the statement may have taken effect, or may yet.
- * - `no-effect`: this try had none.
- * - `full`: this try had none, because the engine has no room.
+ * The outcome of a failed statement.
+ *
+ * - `unknown`: the statement may have taken effect, or still might.
+ * - `no-effect`: this try had no effect.
+ * - `full`: this try had no effect, because the database is out of space.
  */
 export type EngineOutcome = 'unknown' | 'no-effect' | 'full';
 
-/** The rejection of every method of {@link Engine}. Any other rejection is a bug. */
+/** The error with which every method of {@link Engine} rejects. Any other rejection is a bug. */
 export class EngineFailure extends Error {
   override readonly name = 'EngineFailure';
   readonly outcome: EngineOutcome;
-  /** Whether the engine itself has rejected the statement, as it would from any machine: a lock, say. */
+  /**
+   * Whether the database itself rejected the statement, for example because of a lock. It would then reject
+   * it from any machine.
+   */
   readonly isAnswer: boolean;
 
   constructor(outcome: EngineOutcome, message: string, { isAnswer = outcome === 'full' } = {}) {
@@ -36,46 +41,52 @@ export interface StorePosition {
   readonly batch: number;
 }
 
-/** Counts if the store is in this term, and its last batch is this one or the one before. */
+/**
+ * A batch of writes. It is applied only if the store is in this term, and the store's last batch is this
+ * batch or the previous one.
+ */
 export interface Batch extends StorePosition {
   readonly store: StoreName;
-  /** Each key is at most once in `entries` and `removed` together. */
+  /** Each key appears at most once across `entries` and `removed`. */
   readonly entries: readonly StoreEntry[];
   readonly removed: readonly string[];
-  /** The batches of one statement that have the same `tie` count all or not at all. It is above 0. */
+  /** A positive number. Batches in one statement that have the same `tie` are applied atomically. */
   readonly tie?: number | undefined;
 }
 
 export interface EngineRange extends KeyBounds {
   readonly limit: number;
-  /** The answer ends with the entry that reaches this many bytes. */
+  /** The result ends with the entry at which the total size reaches this many bytes. */
   readonly bytesMax?: number | undefined;
-  /** The entries may come without bytes. */
+  /** If true, the entries may be returned without their bytes. */
   readonly isKeysOnly?: boolean | undefined;
 }
 
-/** One life of a machine's process, such as `m2.7`. */
+/** One incarnation of a machine's process, such as `m2.7`. */
 export type MemberId = string;
 
 export interface MemberBeat {
   readonly member: MemberId;
-  /** Rises with each beat, from 0. */
+  /** The heartbeat counter, starting at 0. */
   readonly beat: number;
-  /** The text of the last beat; empty before the first. */
+  /** The report sent with the last heartbeat; empty before the first. */
   readonly report: string;
 }
 
 export interface EngineView {
-  /** Rises with each change, from 0. */
+  /** Starts at 0 and increases with each change. */
   readonly epoch: number;
-  /** The text of the last change; empty in a new engine. */
+  /** The state written by the last change; empty in a new database. */
   readonly state: string;
-  /** The engine's clock, in milliseconds since 1970. */
+  /** The database's clock, in milliseconds since 1970. */
   readonly nowMs: number;
   readonly members: readonly MemberBeat[];
 }
 
-/** Takes effect whole if the epoch is still `epoch` and every ended member still has the given beat. */
+/**
+ * A compare-and-set of the cluster state. It takes effect atomically if the epoch is still `epoch` and every
+ * member in `ended` still has the given heartbeat counter.
+ */
 export interface EngineChange {
   readonly epoch: number;
   readonly state: string;
@@ -86,13 +97,15 @@ export interface EngineChange {
 }
 
 export interface Engine {
-  /** For a machine that is not a member yet. */
+  /** Reads the view without sending a heartbeat, for a machine that is not a member yet. */
   readonly view: () => Promise<EngineView>;
-  /** Resolves to `undefined` if the member has been ended. */
+  /** Sends a heartbeat. Resolves to `undefined` if the member has been evicted. */
   readonly beat: (member: MemberId, report: string) => Promise<EngineView | undefined>;
   /** Resolves to whether the change took effect. */
   readonly change: (change: EngineChange) => Promise<boolean>;
-  /** Resolves to whether each batch counted. Two batches may name one store, with different terms. */
+  /**
+   * Resolves to whether each batch was applied. Two batches may be for the same store if their terms differ.
+   */
   readonly save: (batches: readonly Batch[]) => Promise<readonly boolean[]>;
   readonly load: (
     keys: readonly { readonly store: StoreName; readonly key: string }[],
@@ -107,6 +120,6 @@ export interface Engine {
     store: StoreName,
     prefix: string,
   ) => Promise<StorePosition & { readonly keys: number; readonly bytes: number }>;
-  /** Reads a store's position by a write, so that only the true primary can answer. */
+  /** Reads a store's position by means of a write, so that only the true primary can reply. */
   readonly confirm: (store: StoreName) => Promise<StorePosition>;
 }

@@ -6,15 +6,15 @@ import type { Capsule, Key } from '@stormglass/core';
 
 export interface EventSink {
   /**
-   * `at` in microseconds since the cluster started; now when it is left out. Callers guarantee that
-   * an event is emitted after the events that caused it.
+   * Emits an event. `at` is in microseconds since the cluster started, and defaults to now. Callers guarantee
+   * that an event is emitted after the events that caused it.
    */
   readonly emit: (event: EmittedEvent, at?: number) => void;
-  /** Takes several `cache.read` events as one. Absent where that saves nothing. */
+  /** Emits several `cache.read` events in one call. Absent if the sink would gain nothing from that. */
   readonly emitHits?: ((hits: PlainHits) => void) | undefined;
   /** False while an event of this kind would be dropped, so that roles can skip building it. */
   readonly isListening: (kind: EmittedEvent['kind']) => boolean;
-  /** Events must not have a `preview` of stored values. */
+  /** If true, events must not include a `preview` of stored values. */
   readonly omitsPreviews?: boolean | undefined;
   /** Receives the whole state that a traced merge replaces; events have only its preview. */
   readonly onReplaced?: ((key: Key, before: Capsule) => void) | undefined;

@@ -1,6 +1,6 @@
 /**
- * The gateway's ports for the requests of functions. The server provides them with its `Outbound` and its
- * store, and the Lab with an experiment's responses. No promise here rejects.
+ * The ports through which the gateway sends functions' HTTP requests. The server implements them with its
+ * `Outbound` and its store, and the Lab with an experiment's responses. No promise here rejects.
  */
 import type { Failure, InvocationId, NodeId, SpaceId } from '@stormglass/core';
 import type { LoadedParts } from '../protocol/values/item-results.ts';
@@ -23,22 +23,28 @@ export interface FetchOrigin {
   readonly node: NodeId;
 }
 
-/** A response whose body still arrives. */
+/** A response whose body is still arriving. */
 export interface OpenResponse {
-  /** It says `isStreamed`, and has no body. */
+  /** The response's head, which has `isStreamed` set and no body. */
   readonly head: FetchOutcome;
-  /** The next bytes as an outcome that says `isStreamed`; `undefined` at the end, even after an error. */
+  /**
+   * Resolves to the next bytes, as an outcome with `isStreamed` set. Resolves to `undefined` at the end, even
+   * after an error.
+   */
   readonly read: () => Promise<FetchOutcome | undefined>;
-  /** Takes the rest without waiting for reads, up to the size of a whole response. */
+  /** Receives the rest of the body without waiting for reads, up to the size limit of a whole response. */
   readonly drain: () => void;
 }
 
 export interface SentRequest {
-  /** Comes at the body's end. If that was too large to keep, the outcome lacks it and says `isStreamed`. */
+  /**
+   * Resolves when the body has ended. If the body was too large to keep, the outcome omits it and has
+   * `isStreamed` set.
+   */
   readonly outcome: Promise<FetchOutcome>;
-  /** Resolves at the head of a response that streams, and otherwise never. */
+  /** Resolves when the head of a streamed response arrives. Never resolves for other responses. */
   readonly opened?: Promise<OpenResponse> | undefined;
-  /** Gives the request up. Its outcome does not count afterwards. */
+  /** Aborts the request. Its outcome is ignored afterwards. */
   readonly abort: () => void;
 }
 
@@ -52,7 +58,10 @@ export interface FetchService {
     >,
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
-  /** The link that resumes the wait at this path, and a warning for the run's log. Absent without links. */
+  /**
+   * Returns the link that resumes the wait at this path, and possibly a warning for the run's log. Absent if
+   * the host has no resume links.
+   */
   readonly resumeUrl?:
     | ((
         space: SpaceId,
@@ -61,11 +70,14 @@ export interface FetchService {
       ) => Promise<{ readonly url: string; readonly warning?: string | undefined }>)
     | undefined;
   readonly isHarmless?: Outbound['isHarmless'];
-  /** A string that only equal requests share. The `boundary` is left out of the body's delimiters. */
+  /**
+   * Returns a digest that only equal requests share. The multipart `boundary` is excluded from the body's
+   * delimiters.
+   */
   readonly digest: (request: FetchRequest, boundary?: string) => string;
 }
 
-/** The caller of an HTTP endpoint, who gets a run's response before its end. */
+/** The caller of an HTTP endpoint, which receives a run's response before the run ends. */
 export interface ChunkListener {
   /** Resolves when there is room for the next chunk, or with false if the caller has hung up. */
   readonly write: (chunk: SentChunk) => Promise<boolean>;
@@ -76,45 +88,54 @@ export interface ChunkListener {
 export interface ResponseRecord {
   /** Identifies the request within its run, in every attempt. */
   readonly key: string;
-  /** Counts the requests of the run, from 1. */
+  /** The request's sequence number within its run, starting at 1. */
   readonly ordinal: number;
-  /** The outcome for a new attempt. */
+  /** The outcome to replay to a new attempt. */
   readonly outcome: FetchOutcome;
   /** Absent for a safe request, and in the records of early releases. */
   readonly unsafe?: UnsafeRequest | undefined;
   /**
-   * The record is not a response: it is saved before an unsafe request leaves. Unless another record has its
-   * `ordinal`, the outcome of that request is unknown.
+   * Set if the record is an intent, not a response. An intent is saved before an unsafe request is sent.
+   * Unless another record has the same `ordinal`, the outcome of that request is unknown.
    */
   readonly intent?: Intent | undefined;
-  /** The record is not a response, and its `ordinal` is 0: the node at this path has a shield, and begins. */
+  /**
+   * Set if the record notes that the shielded node at this path is starting. Such a record is not a response,
+   * and its `ordinal` is 0.
+   */
   readonly shield?: string | undefined;
-  /** Likewise: a call that has made an unsafe request has returned this JSON text. */
+  /**
+   * Set if the record notes that a call which made an unsafe request returned this JSON. Like `shield`, it is
+   * not a response and has `ordinal` 0.
+   */
   readonly returned?: { readonly node: string; readonly value: string } | undefined;
-  /** Likewise: an attempt has dealt with an earlier keyed request without sending it. */
+  /**
+   * Set if the record notes that an attempt handled an earlier keyed request without sending it. Like
+   * `shield`, it is not a response and has `ordinal` 0.
+   */
   readonly claim?: RequestClaim | undefined;
-  /** The call of a keyed request has ended before this response came. */
+  /** True if the call that made this keyed request ended before the response arrived. */
   readonly isUnheard?: boolean | undefined;
 }
 
 export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey'> {
   /** The key of the request's response. */
   readonly request: string;
-  /** The keys of the safe requests that have led up to it. */
+  /** The keys of the safe requests that led up to this request. */
   readonly after: readonly string[];
-  /** The items whose key it sends. */
+  /** The items whose key the request sends. */
   readonly items?: readonly SentItem[] | undefined;
-  /** Set if it has an idempotency key. `attempt` is from `attemptTagOf`. */
+  /** Set if the request has an idempotency key. `attempt` comes from `attemptTagOf`. */
   readonly keyed?: { readonly attempt: string; readonly request: KeyedRequest } | undefined;
 }
 
-/** The reason why an intent is not saved if its run has ended while it waited for a controller. */
+/** The failure for an intent that is not saved because its run ended while waiting for a controller. */
 export const ENDED_BEFORE_INTENT: Failure = {
   type: 'unavailable',
   detail: 'The run has ended before the controller could record its request, which was not sent.',
 };
 
-/** Keeps the responses of one space's runs beyond this process. */
+/** Persists the responses of one space's runs, so that they outlive this process. */
 export interface ResponseKeeper {
   /** The run's records from before a restart, or from another machine. */
   readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
@@ -125,9 +146,11 @@ export interface ResponseKeeper {
     invocation: InvocationId,
     intent: ResponseRecord,
   ) => Promise<Failure | undefined>;
-  /** The parts in which the controller keeps the results of a suspended list's items. */
+  /** Loads the parts in which the controller stores the results of a suspended list's items. */
   readonly loadParts: (segment: InvocationId, parts: readonly string[]) => Promise<LoadedParts>;
-  /** Offers a response of a traced run to the history, with the digest of an unsafe request that has left. */
+  /**
+   * Offers a response of a traced run to the history. `digest` is set for an unsafe request that was sent.
+   */
   readonly archive: (
     invocation: InvocationId,
     ordinal: number,
@@ -136,7 +159,7 @@ export interface ResponseKeeper {
   ) => void;
   /**
    * Offers a request of a traced run to the history.
-   * @param name its ordinal, or the `sendAs` of one that a dry run holds
+   * @param name the request's ordinal, or its `sendAs` if a dry run is holding it
    */
   readonly archiveRequest: (invocation: InvocationId, name: string, request: FetchRequest) => void;
 }

@@ -21,7 +21,7 @@ import type {
 } from '../protocol/values/outbound.ts';
 import type { DecodedValues } from './value-decoder.ts';
 
-/** The union of one request for each method, from the methods' arguments. */
+/** Builds a union with one request type per method from the methods' argument types. */
 type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
   [Type in CloudRequestType]: { readonly type: Type } & Arguments[Type];
 }[CloudRequestType];
@@ -29,11 +29,12 @@ type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
 /** A request that user code makes through `cloud` or `fetch`. */
 export type CloudRequest =
   | MethodRequest
-  /** Gives up the `fetch` with this id, which is then answered as `done`. */
+  /** Aborts the `fetch` with this id, which is then answered as `done`. */
   | { readonly type: 'abort'; readonly id: number }
   /**
-   * Reads on in the body of a `fetch` whose outcome `isStreamed`. Answered as `fetched`: with the next part,
-   * where the last is empty and not `isStreamed`; or with the whole response, if no part was read.
+   * Continues reading the body of a `fetch` whose outcome `isStreamed`. Answered as `fetched`, with either
+   * the next part or, if no part has been read, the whole response. The last part is empty and not
+   * `isStreamed`.
    */
   | { readonly type: 'read'; readonly id: number; readonly what: 'part' | 'whole' }
   /** Answered as `values` with `true` or `false`. The next chunk waits for the reply. */
@@ -42,38 +43,41 @@ export type CloudRequest =
 /** A step of a streamed response (docs/guides/streams.md). */
 export type Chunk =
   /**
-   * Comes first. `response` is `{statusCode, headers}`, and absent for a generator. After `false` the call
-   * does not stream: it returns the list of the generator's values, or the whole response. After `null`
-   * nobody wants the generator's values, and the call returns without beginning it. `isLazy`: the body of
-   * the response is a generator too.
+   * The first chunk. `response` is `{statusCode, headers}`, and is absent for a generator. If the reply is
+   * `false`, the call does not stream: it returns the list of the generator's values, or the whole response.
+   * If the reply is `null`, nothing will consume the generator's values, and the call returns without
+   * starting the generator. `isLazy` means that the body of the response is also a generator.
    */
   | { readonly kind: 'open'; readonly response?: EncodedValue | undefined; readonly isLazy?: true }
   /**
-   * A generator's value, or a part of a response's body. After `false` the caller has hung up: the call
-   * ends the generator or cancels the stream, and returns. Its result does not count once it has streamed.
+   * A generator's value, or a part of a response's body. A reply of `false` means that the caller has hung
+   * up: the call then ends the generator or cancels the stream, and returns. Once a call has streamed, its
+   * result is ignored.
    */
   | { readonly kind: 'event'; readonly value: EncodedValue }
   | { readonly kind: 'bytes'; readonly base64: string }
   /**
-   * Answered with `true` once the caller has hung up, and immediately with `false` if the call cannot stream.
-   * A call asks this once, at any time. It may wait beside other chunks.
+   * Answered with `true` once the caller has hung up, or immediately with `false` if the call cannot stream.
+   * A call sends this once, at any time, and it may be pending alongside other chunks.
    */
   | { readonly kind: 'hang-up' }
   /**
-   * Commits the writes so far and sends the whole response, while the call continues. `false` if it cannot.
+   * Commits the writes so far and sends the whole response while the call continues. Answered with `false` if
+   * that is not possible.
    */
   | { readonly kind: 'response'; readonly response: EncodedValue };
 
 type MethodRequest = RequestsWith<{
   /**
-   * `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. `isValidated`, here and
-   * in a put: the request is a half of `cloud.update` or `cloud.putIfAbsent`.
+   * `isWithPrevious` means that nothing was awaited since the previous read, as in `Promise.all`.
+   * `isValidated`, here and in a put, means that the request is the read or the write of `cloud.update` or
+   * `cloud.putIfAbsent`.
    */
   get: {
     readonly keys: readonly Key[];
     readonly isWithPrevious?: true;
     readonly isValidated?: true;
-    /** It is `cloud.expiresAt`, and is answered with the time in place of the value. */
+    /** Set for `cloud.expiresAt`, which is answered with the expiry time instead of the value. */
     readonly isOfExpiry?: true;
   };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
@@ -82,17 +86,23 @@ type MethodRequest = RequestsWith<{
     readonly prefix: string;
     readonly after?: Key | undefined;
     readonly limit: number;
-    /** The function has stated no limit. */
+    /** Set if the function did not specify a limit. */
     readonly isDefaultLimit?: true;
   };
-  /** These two have the function's options as JSON, unchecked. Answered with one value, or as `misused`. */
+  /**
+   * `query` and `count` carry the function's options as unchecked JSON. They are answered with one value, or
+   * as `misused`.
+   */
   query: { readonly options: EncodedValue };
   count: { readonly options: EncodedValue };
   put: {
     readonly key: Key;
     readonly value: EncodedValue;
     readonly ttlMs?: number;
-    /** Only in an update. With `true`, the expiry of the value that it has read goes before `ttlMs`. */
+    /**
+     * Only in an update. If `true`, the expiry of the value that the update read takes precedence over
+     * `ttlMs`.
+     */
     readonly keepTtl?: boolean;
     readonly isValidated?: true;
   };
@@ -102,13 +112,13 @@ type MethodRequest = RequestsWith<{
   commit: unknown;
   /** Answered as `values` with the result, as `threw`, or as `refused` with a failure of the platform. */
   invoke: { readonly name: string; readonly values: ReadonlyMap<string, EncodedValue> };
-  /** Answered as `values` with the id of the new run. `at` is not checked yet. */
+  /** Answered as `values` with the id of the new run. `at` has not been validated yet. */
   start: {
     readonly name: string;
     readonly values: ReadonlyMap<string, EncodedValue>;
     readonly at?: string;
   };
-  /** These two are answered as `done`. They take effect after the commit. */
+  /** `resume` and `cancel` are answered as `done`. They take effect after the commit. */
   resume: {
     readonly run: string | RunAddress;
     readonly node: string;
@@ -123,7 +133,7 @@ type MethodRequest = RequestsWith<{
   hmac: HmacRequest;
   /** Answered with one value, the link. */
   resumeUrl: { readonly node: string };
-  /** No other `fetch` of the call has this `id`. `streams`: the host can `read` a body in parts. */
+  /** `id` is unique among the call's fetches. `streams` means that the host can `read` a body in parts. */
   fetch: {
     readonly id: number;
     readonly request: FetchRequest;
@@ -158,15 +168,15 @@ export type Outcome =
   /** `value` is absent when the function returned nothing. */
   | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
   /**
-   * The type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or that of
-   * an uncaught refusal. It is `unavailable` if another call broke the shared isolate; this call may then
-   * run again. `processPauseUs`: a timeout has come this much too early, because the process was paused while
-   * the call computed.
+   * The failure's type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or
+   * the type of an uncaught refusal. It is `unavailable` if another call broke the shared isolate, in which
+   * case this call may run again. `processPauseUs` is how much too early a timeout fired because the process
+   * was paused while the call was computing.
    */
   | { readonly status: 'failed'; readonly failure: Failure; readonly processPauseUs?: number }
   /**
-   * The call exceeded its time slice, and may run again without one. `isStarved`: it hardly got the CPU
-   * meanwhile, so it may well be short.
+   * The call exceeded its time slice, and may run again without one. `isStarved` means that it got hardly any
+   * CPU time during the slice, so it may actually be a short call.
    */
   | { readonly status: 'cut-off'; readonly isStarved?: true | undefined };
 
@@ -180,42 +190,49 @@ export interface FunctionCall {
   readonly id: string;
   /** For `cloud.invocation.key`: the first run of the family, if the call's run is a retry. */
   readonly firstRun?: string | undefined;
-  /** For `cloud.invocation.startedAt`. Without it, that is the time of the first read. */
+  /**
+   * The value of `cloud.invocation.startedAt`. If absent, the time at which the function first reads that
+   * property is used.
+   */
   readonly nominalStartMs?: number | undefined;
-  /** The path that this key is made from, if it is not the call's own. */
+  /** The path from which `cloud.invocation.key` is derived, if it is not the call's own path. */
   readonly keyPath?: string | undefined;
   readonly definition: FunctionDefinition;
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];
   readonly decodedArguments?: DecodedValues | undefined;
-  /** An HTTP endpoint has started the run, so a text may stand for a number or a truth value. */
+  /** True if an HTTP endpoint started the run, so a string argument may represent a number or a boolean. */
   readonly isOfEndpoint?: boolean | undefined;
-  /** The function gets these in place of their placeholders. */
+  /** The secret values that the function receives instead of their placeholders. */
   readonly secrets?: ReadableSecrets | undefined;
   /** Time until the invocation's deadline; caps the function's own timeout. */
   readonly leftMs?: number | undefined;
   /**
-   * The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for
-   * those.
+   * The number of calls that are waiting for this call in `cloud.invoke`. They keep their instances
+   * meanwhile, so this call must not wait for those instances.
    */
   readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the timeout applies. */
   readonly sliceMs?: number | undefined;
-  /** Called if the call waits without a request: in Python's `time.sleep`, or despite a `next`. */
+  /**
+   * Called if the call waits without making a request: in Python's `time.sleep`, or even though it was given
+   * a `next`.
+   */
   readonly onWait?: (() => void) | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
   /**
-   * A host that runs real code adds the time for which the call keeps the thread, and says when it has no
-   * instance.
+   * A host that runs real code adds the time for which the call occupies the thread to `computedMs`, and
+   * reports when the call is waiting for an instance.
    */
   readonly meter?:
     | { computedMs: number; setWaitsForInstance: (waits: boolean) => void }
     | undefined;
   /**
-   * Only for a function that `returnsAtOnce`. The host may call it before `finished`, if the call has
-   * returned without a request. If it gives a next call, the present one is over, and the next begins in
-   * the same entry, with the same listener, meter and time limit. It must not send messages.
+   * Only for a function that `returnsAtOnce`. If the call returned without making a request, the host may
+   * call this before `finished`. If it returns a next call, the current call is over, and the next call
+   * begins in the same entry into the isolate, with the same listener, meter and time limit. This callback
+   * must not send messages.
    */
   readonly next?: ((value: EncodedValue | undefined) => NextCall | undefined) | undefined;
 }
@@ -225,7 +242,7 @@ export type NextCall = Pick<FunctionCall, 'id' | 'arguments' | 'leftMs'>;
 export interface CallListener {
   /**
    * Handles a `cloud` request. `reply` is called once, synchronously or later, and never after `finished`.
-   * `line` is that of the call in the function's source; 0 or absent if it is unknown.
+   * `line` is the request's line in the function's source, and is 0 or absent if unknown.
    */
   readonly request: (
     request: CloudRequest,
@@ -238,7 +255,10 @@ export interface CallListener {
 }
 
 export interface WarmRequest extends Pick<FunctionCall, 'definition' | 'secrets'> {
-  /** So many instances are loaded, and stay while there is memory. By default one is loaded. */
+  /**
+   * How many instances to load. They stay loaded while there is enough memory. By default, one instance is
+   * loaded.
+   */
   readonly keeps?: number | undefined;
 }
 
@@ -248,15 +268,19 @@ export interface WarmOutcome {
   readonly failure?: Failure | undefined;
 }
 
-/** Time limits count running time. */
+/** The port that runs functions. Its time limits count running time, which excludes process pauses. */
 export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
   /**
    * Ends an unfinished call. Its listener is not called again.
-   * @param isCancelled its run was cancelled. The host may then abort its signal, and pass on what that logs
+   * @param isCancelled the call's run was cancelled. The host may then abort the call's signal, and forward
+   * whatever that logs.
    */
   readonly cancel: (id: string, isCancelled?: boolean) => void;
-  /** Whether the function can neither wait nor leave work behind, so that its calls may share an entry. */
+  /**
+   * Whether the function can neither wait nor leave pending work behind, so that several of its calls may
+   * share one entry into the isolate.
+   */
   readonly returnsAtOnce?: ((definition: FunctionDefinition) => boolean) | undefined;
   /** Frees the idle instances of a function version, if the host keeps any. */
   readonly evict?: (versionId: string) => void;
@@ -264,7 +288,9 @@ export interface FunctionHost {
   readonly warm?:
     | ((request: WarmRequest, done: (outcome: WarmOutcome) => void) => void)
     | undefined;
-  /** Sets the listener for a Python function that gets its first loaded instance, or loses its last. */
+  /**
+   * Sets the listener that is called when a Python function gets its first loaded instance or loses its last.
+   */
   readonly onWarmth?:
     | ((listener: (versionId: string, isWarm: boolean) => void) => void)
     | undefined;

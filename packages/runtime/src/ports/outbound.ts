@@ -1,13 +1,13 @@
 /**
- * Sends the HTTP requests of functions. Workers have no network and only readable secrets, so the server of
- * their machine does it for them.
+ * Sends the HTTP requests of functions. Workers have no network access and know only the secrets marked as
+ * readable, so their machine's server sends the requests for them.
  */
 import type { Delivery, SpaceId } from '@stormglass/core';
 import type { HmacRequest } from '../protocol/values/outbound.ts';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 
-/** URL, headers and a text body may have placeholders of secrets. */
+/** An outgoing request. Its URL, headers and text body may contain placeholders for secrets. */
 export interface OutboundRequest {
   readonly method: string;
   readonly url: string;
@@ -15,15 +15,18 @@ export interface OutboundRequest {
   readonly body?: string | Uint8Array | undefined;
   readonly redirect: 'follow' | 'manual' | 'error';
   /**
-   * A library that speaks HTTP itself has written the request, and follows redirects. The URL's path is sent
-   * as it is, the response keeps its compression, and a body of any type may stream.
+   * Set if the request comes from a library that implements HTTP itself and follows redirects itself. The
+   * URL's path is sent unchanged, the response stays compressed, and a body of any type may be streamed.
    */
   readonly isVerbatim?: true | undefined;
-  /** A 301 to an unsafe method is the response, and is not followed. */
+  /** If set, a 301 response to an unsafe method is returned instead of being followed. */
   readonly stopAt301?: true | undefined;
 }
 
-/** The headers describe the body. The values of secrets are replaced by their placeholders everywhere. */
+/**
+ * A response whose headers match the body as given here. The values of secrets are replaced by their
+ * placeholders everywhere.
+ */
 export interface OutboundResponse {
   readonly status: number;
   readonly statusText: string;
@@ -35,7 +38,10 @@ export interface OutboundResponse {
   readonly delivery?: Delivery | undefined;
   readonly headers: HeaderList;
   readonly body: Uint8Array;
-  /** Set in place of the body if that streams. Gives its next bytes, and `undefined` at its end. */
+  /**
+   * Set instead of the body if the response is streamed. Resolves to the next bytes, or to `undefined` at the
+   * end.
+   */
   readonly next?: (() => Promise<OutboundResult<Uint8Array | undefined>>) | undefined;
 }
 
@@ -52,18 +58,21 @@ export type OutboundResult<T> =
       readonly ok: false;
       readonly code: FetchErrorCode;
       readonly message: string;
-      /** The delivery of a request that has failed. */
+      /** Whether the failed request was sent, and how the service responded. */
       readonly delivery?: Delivery | undefined;
     };
 
 export interface OutboundLimits {
   readonly timeoutMs: number;
   readonly responseBytesMax: number;
-  /** If set, a response of events or of JSON lines streams, up to so many bytes. */
+  /** If set, a response of server-sent events or JSON lines is streamed, up to this many bytes. */
   readonly streamedBytesMax?: number | undefined;
-  /** Beside `streamedBytesMax`: a response of any other type streams too. */
+  /** With `streamedBytesMax`: responses of every other type are streamed too. */
   readonly streamsAnyType?: boolean | undefined;
-  /** An `AbortSignal`: nobody waits for the response any more, so the connection can be closed. */
+  /**
+   * An `AbortSignal` that fires when nothing is waiting for the response any more, so the connection can be
+   * closed.
+   */
   readonly signal?:
     | {
         readonly aborted: boolean;
@@ -72,14 +81,14 @@ export interface OutboundLimits {
     | undefined;
 }
 
-/** No method rejects. */
+/** The port for outbound HTTP requests and signatures. None of its methods rejects. */
 export interface Outbound {
   readonly send: (
     space: SpaceId,
     request: OutboundRequest,
     limits: OutboundLimits,
   ) => Promise<OutboundResult<OutboundResponse>>;
-  /** Whether the owner has listed this host of a URL, with its port if it has one, as harmless. */
+  /** Whether the owner has listed this host as harmless. `host` includes the port if the URL has one. */
   readonly isHarmless?: ((space: SpaceId, host: string) => boolean) | undefined;
   /** An HMAC with the secret's value as the key, encoded as the request's options say. */
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<OutboundResult<Signature>>;
@@ -87,6 +96,9 @@ export interface Outbound {
 
 interface Signature {
   readonly hex: string;
-  /** The state of the secrets with which it was made. Without it, no worker remembers the signature. */
+  /**
+   * Identifies the state of the secrets when the signature was made. Without it, workers do not cache the
+   * signature.
+   */
   readonly secretsStamp?: string;
 }

@@ -14,10 +14,12 @@ export interface Ports {
   readonly transport: Transport;
   readonly events: EventSink;
   /**
-   * For how many microseconds of `clock.nowUs` this process has been paused so far, as when it is stopped or
-   * its machine is frozen. Absent if nothing measures that.
+   * The total time for which this process has been paused, in microseconds of `clock.nowUs`. A pause occurs
+   * when the process is stopped or its machine is frozen. Absent if nothing measures pauses.
    */
   readonly processPauseUs?: (() => number) | undefined;
-  /** The protocol version that the cluster's machines speak now, for `speaks`. Absent without an engine. */
+  /**
+   * The protocol version that the cluster's machines currently use, for `speaks`. Absent on a single server.
+   */
   readonly clusterProtocol?: (() => number) | undefined;
 }

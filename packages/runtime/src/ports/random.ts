@@ -1,5 +1,6 @@
 /**
- * Random numbers. Fork by label, so that one more draw in one place does not shift another.
+ * Random numbers. Fork a stream for each use, so that an extra draw in one place does not change the numbers
+ * drawn elsewhere.
  */
 export interface Random {
   /** Uniform in [0, 1). */

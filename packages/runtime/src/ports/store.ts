@@ -1,5 +1,6 @@
 /**
- * Durable bytes by key. Keys are any strings of at most 2,000 characters. One owner at a time.
+ * A durable key-value store of bytes. Keys are any strings of at most 2,000 characters. A store has one owner
+ * at a time.
  */
 import { compareTexts, type Failure } from '@stormglass/core';
 
@@ -26,7 +27,9 @@ export function failureOfRefusal(error: unknown): Failure {
 /** For `catch` on optional work: ignores a {@link StoreRefusal} and rethrows anything else. */
 export const ignoreRefusal = (error: unknown): undefined => void failureOfRefusal(error);
 
-/** For `catch` on a read that a list can do without: ignores a damaged record and rethrows anything else. */
+/**
+ * For `catch` on a read whose record a listing may skip: ignores a damaged record and rethrows anything else.
+ */
 export function skipDamaged(error: unknown): undefined {
   if (failureOfRefusal(error).type === 'damaged-record') return undefined;
   throw error;
@@ -37,18 +40,18 @@ export interface StoreEntry {
   readonly bytes: Uint8Array;
 }
 
-/** The keys with a prefix, within all bounds that are given. */
+/** Selects the keys that have a prefix and lie within all the given bounds. */
 export interface KeyBounds {
   readonly prefix: string;
   readonly after?: string | undefined;
-  /** The least key, which `after` would leave out. */
+  /** An inclusive lower bound, whereas `after` is exclusive. */
   readonly from?: string | undefined;
   readonly before?: string | undefined;
   /** The scan begins with the greatest key. Only with `isKeysOnly`. */
   readonly isDescending?: boolean | undefined;
 }
 
-/** No key within the bounds is less than this. */
+/** Returns a lower bound on the keys within the bounds. */
 export function leastKeyOf({ prefix, after, from = '' }: KeyBounds): string {
   const next = after === undefined ? '' : `${after}\0`;
   return [next, from].reduce((a, b) => (b > a ? b : a), prefix);
@@ -68,17 +71,23 @@ export const orderOf = ({ isDescending }: KeyBounds): ((a: string, b: string) =>
 export const keysWithin = (bounds: KeyBounds, keys: Iterable<string>): string[] =>
   [...keys].filter((key) => isWithin(bounds, key)).toSorted(orderOf(bounds));
 
-/** The bounds of the scan that continues behind a key. */
+/** The bounds of the scan that continues after the key `last`. */
 export const boundsBehind = <Bounds extends KeyBounds>(bounds: Bounds, last: string): Bounds =>
   bounds.isDescending === true ? { ...bounds, before: last } : { ...bounds, after: last };
 
 export interface StoreRange extends KeyBounds {
   readonly limit: number;
-  /** The answer ends with the entry that reaches this many bytes; without it only `limit` counts. */
+  /**
+   * The result ends with the entry at which the total size reaches this many bytes. Without it, only `limit`
+   * applies.
+   */
   readonly bytesMax?: number | undefined;
   /** Whether the caller already has the key's value; its entry may then come without bytes. */
   readonly isKnown?: ((key: string) => boolean) | undefined;
-  /** The caller needs no value, so the entries may come without bytes, and unchecked. */
+  /**
+   * If true, the caller needs no values, so the entries may be returned without their bytes and without being
+   * checked for damage.
+   */
   readonly isKeysOnly?: boolean | undefined;
   /** Called for each damaged record, which the scan skips. */
   readonly onDamaged?: ((key: string) => void) | undefined;
@@ -93,7 +102,10 @@ export interface Store {
   readonly scan: (range: StoreRange) => Promise<readonly StoreEntry[]>;
   /** Counts the keys that start with `prefix`, without reading their values. */
   readonly count: (prefix: string) => Promise<number>;
-  /** Approximate size of all entries; always `undefined` if only reading them would tell. */
+  /**
+   * The approximate size of all entries, or always `undefined` if the store would have to read them to know
+   * it.
+   */
   readonly bytes: () => number | undefined;
   /**
    * Reserves room for everything that the caller has yet to save, or returns why it cannot. With 0 bytes,
@@ -113,9 +125,9 @@ export interface StorePart {
 
 /** The stores of one machine, which can be written together. */
 export interface StoreGroup {
-  /** Like `Store.save`, and atomic over all parts. Each store has at most one. */
+  /** Like `Store.save`, but atomic across all parts. Each store may appear in at most one part. */
   readonly save: (parts: readonly StorePart[]) => Promise<void>;
-  /** Whether a save of this size to these stores is far from being refused for lack of room. */
+  /** Whether these stores have ample room for a save of this size. */
   readonly hasRoom: (stores: readonly Store[], bytes: number) => boolean;
 }
 

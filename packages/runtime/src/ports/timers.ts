@@ -1,12 +1,15 @@
 /**
- * One-shot timers. `wake` runs in a turn of its own, never inside the call that sets it.
+ * One-shot timers. `wake` runs in its own event-loop turn, never inside the call that sets the timer.
  */
 export type Cancel = () => void;
 
 export interface Timers {
   readonly after: (delayMs: number, wake: () => void) => Cancel;
-  /** Continues long work. Such steps keep their order, but requests and timers may come in between. */
+  /**
+   * Continues long-running work in a later event-loop turn. Such steps keep their order, but requests and
+   * timers may run between them.
+   */
   readonly inLaterTurn: (step: () => void) => void;
-  /** Runs `step` without a delay, but after the messages that are ready to be handled in this turn. */
+  /** Runs `step` in this event-loop turn, after the messages that are ready to be handled. */
   readonly atTurnEnd: (step: () => void) => void;
 }

@@ -1,9 +1,9 @@
 /**
- * Messages to other roles. May lose, repeat and reorder between machines; in one process, and over
- * one connection, messages from one sender to one recipient arrive once and in order.
+ * Sends messages to other roles. Between machines, messages may be lost, duplicated and reordered. Within one
+ * process or over one connection, messages from one sender to one recipient arrive once and in order.
  *
- * `send` between roles of one process may deliver before it returns, and the answer may come back
- * inside that call. A role therefore leaves its own state consistent before it sends.
+ * Between roles of one process, `send` may deliver before it returns, and the reply may arrive inside that
+ * call. A role must therefore make its own state consistent before it sends.
  */
 import type { RoleMessage } from '../protocol/role-message.ts';
 
@@ -16,8 +16,8 @@ export interface Transport {
   /** Whether this worker is in the middle of a large transfer to another. Absent where nothing queues. */
   readonly isTransferring?: () => boolean;
   /**
-   * Whether messages get lost only with a link, a process or the term of a storage node. `storage.moved`
-   * announces such a loss, so requests need not be repeated on suspicion.
+   * Whether messages are lost only when a link breaks, a process dies or a storage node's term ends.
+   * `storage.moved` announces such a loss, so requests need not be retried speculatively.
    */
   readonly isLossless?: boolean | undefined;
 }

@@ -3,7 +3,9 @@
  */
 import type { EncodedValue, Key } from '@stormglass/core';
 
-/** A value in a function host's own form. Roles only keep it and pass it on, always beside its text. */
+/**
+ * A value in a function host's own form. Roles only store it and pass it on, always together with its text.
+ */
 export interface DecodedValue {
   /** The memory that the form takes, without the value's text. */
   readonly bytes: number;
@@ -17,5 +19,5 @@ export type ValueDecoder = (text: EncodedValue) => DecodedValue | undefined;
 /** The decoded form that the worker's cache keeps of a value that was just read from this key. */
 export type DecodedValueOf = (key: Key, text: EncodedValue) => DecodedValue | undefined;
 
-/** In the order of the values' texts. */
+/** The decoded forms of a list of values, in the same order as their texts. */
 export type DecodedValues = readonly (DecodedValue | undefined)[];

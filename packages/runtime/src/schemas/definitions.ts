@@ -1,6 +1,7 @@
 /**
- * The schemas of DAGs and functions. Like all in this folder they serve both messages and stored records, so
- * a change here needs a new protocol version and a new storage version. Their fingerprints enforce that.
+ * The schemas of DAGs and functions. Like every schema in this folder, they are used for both messages and
+ * stored records, so a change here needs a new protocol version and a new storage version. Their fingerprints
+ * enforce that.
  */
 import * as z from 'zod';
 import {
@@ -66,7 +67,10 @@ const functionSettings = {
   locked: z.boolean().optional(),
 } satisfies FieldsOf<FunctionSettings>;
 
-/** Messages have the public schemas of nodes and edges, whose changes must not reach the disk. */
+/**
+ * Builds the schema of a DAG. The node and edge schemas are parameters because messages use the public
+ * schemas, and a change to those must not change the stored format.
+ */
 export const dagWith = (dagNode: z.ZodType<DagNode>, dagEdge: z.ZodType<DagEdge>): z.ZodType<Dag> =>
   z.object({
     ...saved,

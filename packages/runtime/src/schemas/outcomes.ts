@@ -3,7 +3,10 @@ import * as z from 'zod';
 import { type Failure, isProblemType, type ProblemType, type ThrownError } from '@stormglass/core';
 import type { FieldsOf } from './fields-of.ts';
 
-/** Messages have the public schema of a thrown error, whose changes must not reach the disk. */
+/**
+ * Builds the schema of a failure. The schema of a thrown error is a parameter because messages use the public
+ * schema, and a change to that must not change the stored format.
+ */
 export const failureWith = (thrownError: z.ZodType<ThrownError>) =>
   z.object({
     type: z.custom<ProblemType>(isProblemType),
@@ -36,13 +39,16 @@ export const failureWith = (thrownError: z.ZodType<ThrownError>) =>
 const marks = {
   /** No trace has shown the outcome yet. */
   isNew: z.literal(true).optional(),
-  /** The run's request has brought the outcome. */
+  /** The outcome was supplied with the run's request, so the call did not run. */
   isMock: z.literal(true).optional(),
 };
 
 export const outcomeWith = (failure: z.ZodType<Failure>) =>
   z.discriminatedUnion('status', [
-    /** `value` is JSON text. It is also absent if no edge needs it any more. */
+    /**
+     * `value` is JSON text. It is absent if the call returned nothing, or if no edge needs the value any
+     * more.
+     */
     z.object({
       status: z.literal('returned'),
       value: z.string().optional(),

@@ -31,18 +31,18 @@ import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
 import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 
-/** Enough to remember a request for as long as a copy of it can be in transit. */
+/** Large enough to remember an ended request for as long as a duplicate of it can be in transit. */
 const ENDED_MAX = 1_000;
 
 export interface LockRequest {
-  /** The same in every renewal. */
+  /** Identifies the request. Renewals use the same id. */
   readonly id: string;
-  /** The same for all tries of one request. */
+  /** Identifies the lock holder. All tries of one request use the same holder. */
   readonly holder: string;
   readonly keys: readonly Key[];
   /** Set while the run waits for a lock, here or at another node. */
   readonly waiters?: LockWaiters | undefined;
-  /** Runs when the request begins to hold, and at each later renewal, since an answer may be lost. */
+  /** Called when the locks are granted, and again on each renewal, because a reply may be lost. */
   readonly onHeld: () => void;
 }
 
@@ -51,7 +51,7 @@ interface Claim extends Pick<LockRequest, 'id' | 'onHeld'> {
   cancelLapse: Cancel | undefined;
 }
 
-/** A position in the queues of some keys. It ends with its last claim. */
+/** A position in the queues of some keys. It is removed when its last claim ends. */
 interface Place extends Pick<LockRequest, 'holder' | 'keys'> {
   readonly claims: Set<Claim>;
   isHeld: boolean;
@@ -89,8 +89,8 @@ export class KeyLocks {
   }
 
   /**
-   * Like {@link lock}, unless the request would have to wait. It then ends, and this returns a key that is
-   * taken.
+   * Like {@link lock}, but never waits. If the request would have to wait, it is ended, and this returns one
+   * of the keys that are locked.
    */
   lockIfFree(request: LockRequest): Key | undefined {
     this.lock(request);
@@ -102,8 +102,8 @@ export class KeyLocks {
   }
 
   /**
-   * A key for which the request waits, and the path of waiting runs that begins with the first in its queue.
-   * `undefined` if the request does not wait.
+   * Returns a key that the request is waiting for, and the chain of waiting runs that begins with the first
+   * run in that key's queue. Returns `undefined` if the request is not waiting.
    */
   blockerOf(id: string): { readonly key: Key; readonly behind: LockWaiters } | undefined {
     const place = this.#claims.get(id)?.place;
@@ -119,8 +119,8 @@ export class KeyLocks {
   }
 
   /**
-   * Ends the holder's lock of the key, and of all that it has asked for with it. A place that two tries share
-   * stays, since the other try would not learn that it has ended.
+   * Releases the holder's lock on the key, and on all keys that it requested together with that key. A place
+   * that two tries share is not released, because the other try would not learn that it had lost the locks.
    */
   releaseEarly(holder: string, key: Key): void {
     const place = this.#firstOf(key);

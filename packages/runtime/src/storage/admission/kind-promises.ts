@@ -1,7 +1,7 @@
 /**
- * Promises made to prepared commits: a key will accept a lattice of the offered kind when the merge
- * arrives. Existing keys need a promise too, because they could be deleted and recreated as another kind
- * meanwhile.
+ * Promises made to prepared commits that a key will accept a lattice of the offered kind when the merge
+ * arrives. Existing keys need a promise too, because they could be deleted and recreated as another kind in
+ * the meantime.
  */
 import {
   type Capsule,
@@ -32,10 +32,13 @@ export class KindPromises {
     string,
     { readonly keys: readonly Key[]; readonly messageId: string | undefined }
   >();
-  /** Prepare messages of finished commits. A late duplicate must not make a promise that nobody releases. */
+  /**
+   * The prepare messages of finished commits. A late duplicate must not create a promise, because nothing
+   * would release it.
+   */
   readonly #released = new RecentSet(ENDED_COMMITS_MAX);
 
-  /** Promises all offers, or none and returns the mismatch. */
+  /** Promises all offers, or promises none and returns the kind mismatch. */
   take(
     { commit, messageId, offers }: PrepareRequest,
     heldOf: (key: Key) => Capsule | undefined,
@@ -49,7 +52,8 @@ export class KindPromises {
       const held = kinds.find((kind) => kind !== undefined && kind !== offered);
       if (held === undefined) free.push(offer);
       else if (!isApplied(here, offer)) {
-        // The release that follows makes this node ignore a retry that is still in transit.
+        // Record the message id anyway, so that after the coming release this node ignores a retry that is
+        // still in transit.
         this.#promise(commit, [], messageId);
         return mismatchFailure(key, { held, offered });
       }
@@ -59,8 +63,8 @@ export class KindPromises {
   }
 
   /**
-   * Makes the promises of an earlier incarnation again. A write that is merged already needs none: its key
-   * may have been promised to another kind since.
+   * Restores the promises of an earlier incarnation. A write that is already merged is skipped, because its
+   * key may have been promised to another kind since.
    */
   restore({ commit, offers }: PrepareRequest, heldOf: (key: Key) => Capsule | undefined): void {
     this.#promise(

@@ -1,5 +1,5 @@
 /**
- * Counts work in progress, and tells when all that had begun by some moment has ended.
+ * Counts work in progress, and reports when all work that began before a given moment has ended.
  */
 
 interface Period {
@@ -23,7 +23,7 @@ export class OpenWork {
     };
   }
 
-  /** `then` may run before this returns. */
+  /** Calls `then` once all work that has begun so far has ended, possibly before this method returns. */
   whenEnded(then: () => void): void {
     this.#current.onEnded = then;
     this.#earlier.push(this.#current);

@@ -1,6 +1,6 @@
 /**
- * The recent refusals of a storage node. A copy of a refused request gets the same refusal, even if its cause
- * has gone, because the sender may have passed the first one on.
+ * The recent refusals of a storage node. A duplicate of a refused request gets the same refusal even if the
+ * cause has gone, because the sender may already have passed the first refusal on.
  */
 import type { Failure } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -26,18 +26,21 @@ export class Refusals {
   }
 }
 
-/** Gives all copies of a gateway's put or delete one verdict. */
+/** Ensures that all duplicates of a gateway's put or delete get the same outcome. */
 export class GatewayWrites {
   readonly #merge: Merge;
   readonly #refusals = new Refusals();
-  /** The conditional writes in progress. Their refusal waits for a save, which no copy may overtake. */
+  /**
+   * The conditional writes in progress. Refusing such a write waits for a save, and a duplicate must not
+   * overtake it meanwhile.
+   */
   readonly #undecided = new Set<string>();
 
   constructor(merge: Merge) {
     this.#merge = merge;
   }
 
-  /** `reply` is not called for a copy whose original is still to be answered. */
+  /** Handles a write. `reply` is not called for a duplicate whose original has not been answered yet. */
   take(message: MessageOf<'storage.merge'>, reply: Parameters<Merge>[1]): void {
     const id = `${message.from} ${message.request}`;
     const refused = this.#refusals.of(id);

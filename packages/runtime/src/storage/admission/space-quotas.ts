@@ -1,7 +1,7 @@
 /**
- * Counts the keys and bytes of the limited spaces that this node owns, and refuses writes beyond their
- * limits. Writes on their way to the disk hold a reservation, so concurrent writes cannot overshoot together.
- * A space is measured when it is first needed, so a start reads none.
+ * Counts the keys and bytes of the limited spaces that this node owns, and refuses writes that would exceed
+ * their limits. Writes that are not yet durable hold a reservation, so concurrent writes cannot exceed a
+ * limit together. A space is measured when it is first needed, so no space is read at startup.
  */
 import {
   type Capsule,
@@ -45,7 +45,7 @@ interface Account {
   durableBytes: number;
   /** Disk space of the tombstones of this cluster start. Earlier ones are being removed. */
   deletedBytes: number;
-  /** The writes of a merge or commit → the sizes of their keys afterwards. */
+  /** For the writes of each merge or commit, the sizes that their keys will have afterwards. */
   readonly reserved: Map<MergeRequest['writes'], Sizes>;
 }
 
@@ -65,7 +65,7 @@ export interface SpaceQuotasOptions {
 }
 
 interface Measuring {
-  /** The keys that have expired or been recovered meanwhile, which the scan may show or not. */
+  /** The keys that expired or were recovered during the scan, which may or may not reflect those changes. */
   readonly changed: Map<Key, Capsule>;
   readonly waiting: (() => void)[];
 }
@@ -73,7 +73,7 @@ interface Measuring {
 export class SpaceQuotas {
   readonly #options: SpaceQuotasOptions;
   readonly #heldOf: SpaceQuotasOptions['heldOf'];
-  /** As the latest write to each space has told. */
+  /** The size of each space's artifacts, as reported with the latest write to that space. */
   readonly #artifactBytes = new Map<SpaceId, number>();
   readonly #accounts = new Map<SpaceId, Account>();
   readonly #measured = new Set<SpaceId>();
@@ -88,7 +88,7 @@ export class SpaceQuotas {
     return space === MAIN_SPACE || this.#measured.has(space);
   }
 
-  /** Measures a space that is not measured yet. Callbacks run in their order. */
+  /** Measures a space that has not been measured yet. Callbacks run in the order in which they were added. */
   measure(space: SpaceId, then: () => void): void {
     const known = this.#measuring.get(space);
     const measuring: Measuring = known ?? { changed: new Map(), waiting: [] };
@@ -104,7 +104,10 @@ export class SpaceQuotas {
     else first.waiting.push(() => this.whenNoneWaits(then));
   }
 
-  /** Call at a cluster start, whose tombstones are others. No write may be in progress. */
+  /**
+   * Discards all measurements. Call this at a cluster start, because only the tombstones of the current start
+   * count. No write may be in progress.
+   */
   forget(): void {
     this.#accounts.clear();
     this.#measured.clear();
@@ -126,12 +129,12 @@ export class SpaceQuotas {
   }
 
   /**
-   * Reserves room for writes to one space until {@link release} gets the same list. Writes to existing keys
-   * that do not add to the usage always fit.
+   * Reserves room for writes to one space, until {@link release} is called with the same list. Writes to
+   * existing keys that do not increase the usage always fit.
    */
   reserve(writes: MergeRequest['writes']): Failure | undefined {
     const space = spaceOfWrites(writes);
-    // Only expiries and recovered commits come before their space is measured.
+    // Only expiries and recovered commits arrive before their space has been measured.
     if (!this.#measured.has(space)) return undefined;
     const account = this.#accountOf(space);
     const isNew = ([key]: (typeof writes)[number]): boolean =>
@@ -195,7 +198,10 @@ export class SpaceQuotas {
     for (const then of measuring.waiting) then();
   }
 
-  /** The space's values, and its tombstones of this cluster start. Its limits bound both. */
+  /**
+   * Reads the space's values and its tombstones from this cluster start. The space's limits bound the size of
+   * both.
+   */
   async #read(space: SpaceId, start: number | undefined): Promise<ReadonlyMap<Key, Capsule>> {
     const { store, codec } = this.#options;
     const prefix = storeKeyOf('user', qualify(space, ''));
@@ -223,7 +229,8 @@ export class SpaceQuotas {
   #sizeAfter({ durable }: Account, key: Key, incoming: Capsule): number {
     const held = this.#heldOf(key);
     const size = sizeOf(key, joinCopies(held, incoming));
-    // The value may have been evicted since a large commit was prepared. A join is at most the sum.
+    // The value may have been evicted since a large commit was prepared. Use the sum of both sizes, which is
+    // an upper bound on the size of the join.
     return held === undefined && size > 0 ? size + (durable.get(key) ?? 0) : size;
   }
 
@@ -276,7 +283,10 @@ const fieldBytes = mapSum<MapField>(
   (name, { value }) => utf8BytesOf(JSON.stringify(name)) + utf8BytesOf(value) + 2,
 );
 
-/** Leaves out clocks and dependencies, which users do not control and a restart drops. */
+/**
+ * The size that counts against the quota. It excludes clocks and dependencies, which users do not control and
+ * which a restart drops.
+ */
 function sizeOf(key: Key, capsule: Capsule): number {
   if (isDeleted(capsule)) return 0;
   const nameBytes = utf8BytesOf(localName(key));

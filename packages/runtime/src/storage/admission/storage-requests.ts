@@ -15,21 +15,29 @@ import type { StoreEntry } from '../../ports/store.ts';
 import type { Keyspace, KindOffer, Route, WriteCondition } from '../../protocol/to-storage.ts';
 import type { Writes } from '../../turns/write-parts.ts';
 
-/** The answer of a node that cannot take its part of a commit with replicas. No client sees it. */
+/**
+ * The reply of a node that cannot accept its part of a commit that involves replicas. Clients never see it.
+ */
 export const ELSEWHERE: Failure = { type: 'unavailable', detail: 'The write needs its owner.' };
 
 export interface MergeRequest {
   readonly keyspace: Keyspace;
   readonly writes: readonly (readonly [Key, Capsule])[];
   readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
-  /** The keys that a validated commit has only read, if this node checks them in the turn of its merge. */
+  /**
+   * The keys that a validated commit read but did not write, if this node is to validate them in the same
+   * event-loop turn as the merge.
+   */
   readonly reads?: Dependencies | undefined;
   readonly invocation?: InvocationId | undefined;
-  /** The name under which a validated commit may hold locks. They end when its writes are joined. */
+  /**
+   * The name under which a validated commit may hold locks. The locks are released when its writes are
+   * joined.
+   */
   readonly holder?: string | undefined;
-  /** The `depth` of the note that has led to the invocation. */
+  /** The `depth` of the note that started the invocation. */
   readonly depth?: number | undefined;
-  /** The id of the key trigger that has started the invocation. */
+  /** The id of the key trigger that started the invocation. */
   readonly watch?: string | undefined;
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
@@ -37,13 +45,13 @@ export interface MergeRequest {
   readonly route?: Route;
   /** The keys whose replicas the owner has collected for this merge. */
   readonly collected?: readonly Key[] | undefined;
-  /** The write is the tombstone of expired writes. */
+  /** True if the write is a tombstone that replaces expired writes. */
   readonly isExpiry?: boolean | undefined;
   /** Evaluated just before the merge; true drops the writes. */
   readonly isVoid?: (() => boolean) | undefined;
   /** Entries that become durable in the same batch. */
   readonly records?: readonly StoreEntry[] | undefined;
-  /** The bytes of the notes among them, which need room even beside a delete. */
+  /** The size of the notes among `records`. They need disk space even if the write is a delete. */
   readonly noteBytes?: number | undefined;
 }
 
@@ -57,18 +65,24 @@ export interface PrepareRequest {
   readonly commit: string;
   /** Identifies a remote request, to detect duplicates. */
   readonly messageId?: string | undefined;
-  /** An earlier incarnation has made the promise, so conditions and limits are not checked. */
+  /**
+   * True if an earlier incarnation already accepted this prepare, so conditions and limits are not checked
+   * again.
+   */
   readonly isRestored?: boolean | undefined;
   readonly offers: readonly KindOffer[];
   readonly route?: Route;
 }
 
-/** Whether the condition is about the key's value, of which a replica may have a part. */
+/** Whether checking the condition needs the key's whole value, part of which may be at a replica. */
 export const needsWholeValue = (condition: WriteCondition | undefined): boolean =>
   condition !== undefined &&
   (condition.validatedBy === undefined || condition.ifVersion !== undefined);
 
-/** The holder that a validated commit's conditions name, unless it keeps its locks during the save. */
+/**
+ * The lock holder named in a validated commit's conditions, or `undefined` if the commit keeps its locks
+ * during the save.
+ */
 export function holderOf(conditions: Iterable<WriteCondition | undefined>): string | undefined {
   for (const condition of conditions)
     if (condition?.validatedBy !== undefined)

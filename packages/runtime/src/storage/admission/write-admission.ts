@@ -50,20 +50,25 @@ const MEASURED_BYTES_MIN = 64 * 1024;
 const estimatedBytes = (capsule: Capsule): number =>
   RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
 
-/** A key that expires is named again by its entry in the expiry index. */
+/**
+ * The disk space for the key itself. A key that expires is stored a second time, in its entry in the expiry
+ * index.
+ */
 const keyBytesOf = (key: Key, capsule: Capsule): number =>
   nextExpiryMs(capsule) === Infinity ? key.length : 2 * key.length + RECORD_BYTES;
 
-/** The bytes of a text beyond one a character: the rest of its UTF-8, and its MessagePack header. */
+/**
+ * The bytes that a string needs beyond one per character: its extra UTF-8 bytes and its MessagePack header.
+ */
 const extraBytesOf = (text: string): number =>
   utf8BytesOf(text) - text.length + (text.length < 80 ? 2 : 5);
 const extraBytesOfElements = setSum(extraBytesOf);
-/** A field also has a mark for its object, and one for its number. */
+/** Each field also needs one marker byte for its object and one for its number. */
 const extraBytesOfFields = mapSum<MapField>(
   (name, { value, writer }) => extraBytesOf(name) + extraBytesOf(value) + extraBytesOf(writer) + 2,
 );
 
-/** An upper bound of the record's size, which for a large set or map is close. */
+/** An upper bound on the record's size. For a large set or map, the bound is tight. */
 function bytesMaxOf(capsule: Capsule): number {
   if (!isLargeCollection(capsule)) return CHARACTER_BYTES_MAX * estimatedBytes(capsule);
   const [bare, extraBytes] =
@@ -110,7 +115,10 @@ export interface WriteAdmissionOptions {
 
 interface Promised {
   readonly keys: readonly Key[];
-  /** The keys whose versions were validated. All of a restored promise, which names no conditions. */
+  /**
+   * The keys whose versions were validated. For a restored prepare, which has no conditions, this includes
+   * all keys.
+   */
   readonly validated: ReadonlySet<Key> | undefined;
   readonly holder: string | undefined;
   readonly bytes: number;
@@ -135,7 +143,8 @@ export class WriteAdmission {
   /** Fails if `after` is too large, or is a merge into a damaged record. */
   checkKey(key: Key, after: Capsule): Failure | undefined {
     if (isDeleted(after)) return undefined;
-    // A put may replace a damaged value. A merge would present its operand as the whole value.
+    // A put may replace a damaged value, but a merge may not, because its operand would then appear to be the
+    // whole value.
     const isMerge = after.kind !== 'register' && after.tombstones === undefined;
     return (isMerge ? this.#options.damageOf(key) : undefined) ?? this.#checkGrowth(key, after);
   }
@@ -221,13 +230,13 @@ export class WriteAdmission {
     return this.#byCommit.get(commit)?.holder;
   }
 
-  /** Whether a commit has validated the key and prepared its write. */
+  /** Whether some commit has validated the key and prepared a write to it. */
   isValidated(key: Key): boolean {
     const commits = this.#byKey.get(key)?.keys();
     return commits?.some((id) => this.#byCommit.get(id)?.validated?.has(key) === true) === true;
   }
 
-  /** Calls back when the writes of these keys that are prepared by now are merged or aborted. */
+  /** Calls `then` when all currently prepared writes to these keys have been merged or aborted. */
   whenReleased(keys: readonly Key[], then: () => void): void {
     const commits = new Set(keys.flatMap((key) => [...(this.#byKey.get(key)?.keys() ?? [])]));
     if (commits.size === 0) then();
@@ -249,7 +258,7 @@ export class WriteAdmission {
     });
   }
 
-  /** The keys that commits have prepared, each with its writes by the id of their promise. */
+  /** The keys with prepared writes, each with its writes by commit id. */
   prepared(): readonly (readonly [Key, ReadonlyMap<string, Capsule>])[] {
     return Array.from(this.#byKey.keys(), (key) => [
       key,
@@ -320,8 +329,8 @@ function deletesUnseen(incoming: Capsule, { held, promised }: AtOwner): boolean 
 }
 
 /**
- * Whether the key holds this very write, so that the request is a retry. Covering is not enough: a
- * last-writer-wins write covers every write with an earlier timestamp, whether that has arrived or not.
+ * Whether the key holds exactly this write, which means that the request is a retry. Covering is not enough:
+ * a last-writer-wins write covers every write with an earlier timestamp, even if that write never arrived.
  */
 function holdsWrite(held: Capsule | undefined, incoming: Capsule): boolean {
   const part = partOf(held, incoming.kind);

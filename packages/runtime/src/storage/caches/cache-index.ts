@@ -28,7 +28,9 @@ export interface Registration {
   readonly minimumVersions: Map<Key, VectorClock>;
   /** Keys pushed since the cache last registered. */
   readonly pushed: Set<Key>;
-  /** Keys pushed before the last renewal and still unconfirmed: the push may be lost. */
+  /**
+   * Keys that were pushed before the last renewal and are still unconfirmed, so the push may have been lost.
+   */
   readonly behind: Set<Key>;
   /** Keys whose stable clock may have advanced since it was last sent to the cache. */
   readonly unreported: Set<Key>;
@@ -43,7 +45,10 @@ export class CacheIndex {
   #knowsAllFromUs: number;
   /** No registration expires before this time. */
   #nextEndUs = Infinity;
-  /** Scanned for each key: caches are few, and a set of caches per key would outweigh most values. */
+  /**
+   * All registrations, which are scanned for each key. There are few caches, and a set of caches per key
+   * would use more memory than most values.
+   */
   readonly #registrations = new Map<Address, Registration>();
 
   constructor(options: {
@@ -62,7 +67,10 @@ export class CacheIndex {
     this.#knowsAllFromUs = options.isFirst ? 0 : options.clock.nowUs() + this.#lifetimeUs;
   }
 
-  /** Every cache has registered with this incarnation, or has gone, as all do in a cluster start. */
+  /**
+   * Called when every cache has either registered with this incarnation or gone away, as all caches do in a
+   * cluster start.
+   */
   onAllKnown(): void {
     this.#knowsAllFromUs = 0;
   }
@@ -110,7 +118,10 @@ export class CacheIndex {
     versions?.set(versions.has(key) ? key : copyOfText(key), minimumVersion);
   }
 
-  /** The cache has received the key's durable version, though it may still serve an older one too. */
+  /**
+   * Records that the cache has received the key's durable version, although it may still serve an older
+   * version too.
+   */
   received({ pushed, behind }: Registration, key: Key): void {
     pushed.delete(key);
     behind.delete(key);
@@ -122,11 +133,14 @@ export class CacheIndex {
     for (const keys of [registration?.pushed, registration?.behind, registration?.unreported]) {
       keys?.delete(key);
     }
-    // With one holder less, the stable clock may advance.
+    // With one fewer holder, the stable clock may advance.
     this.reportLater(key);
   }
 
-  /** Drops the cache's registration. Its keys are marked for the other caches over several turns. */
+  /**
+   * Drops the cache's registration. The stable clocks of its keys are scheduled for reporting to the other
+   * caches, over several event-loop turns.
+   */
   forget(cache: Address): void {
     const left = this.#registrations.get(cache);
     if (left === undefined) return;
@@ -148,7 +162,9 @@ export class CacheIndex {
     return caches;
   }
 
-  /** Keys with an unconfirmed push or an unreported stable clock, limited to one renewal's share. */
+  /**
+   * Keys with an unconfirmed push or an unreported stable clock, limited to as many as one renewal handles.
+   */
   unsettled(cache: Address): readonly Key[] {
     const registration = this.#registrations.get(cache);
     if (registration === undefined) return [];
@@ -197,7 +213,7 @@ export class CacheIndex {
     return stable;
   }
 
-  /** Every cache that holds the key gets its stable clock with a later renewal. */
+  /** Schedules the key's stable clock to be sent, with a later renewal, to every cache that holds the key. */
   reportLater(key: Key): void {
     for (const { minimumVersions, unreported } of this.#registrations.values()) {
       if (minimumVersions.has(key)) unreported.add(key);

@@ -47,7 +47,10 @@ export class Pushes {
     }
   }
 
-  /** A large set or map goes to a cache as a delta. One that lacks `before` then fetches the whole. */
+  /**
+   * The form in which a cache is sent `after`. A large set or map is sent as a delta, and a cache that lacks
+   * `before` then fetches the whole value.
+   */
   forCache(before: CapsuleOrAbsent | undefined, after: Capsule): Capsule {
     if (after.kind !== 'set' && after.kind !== 'map') return after;
     const isLarge = encodedBytes(after) >= this.#parts.deltaSizes.pushedBytesMin;

@@ -1,7 +1,7 @@
 /**
- * Finds the caches that hold keys under leases of a node's earlier terms
- * (docs/internals/machines.md#take-over). Each scheduler lists its caches, and each cache registers its keys
- * again and says when it has. Until all have, the node reports nothing as stable.
+ * Finds the caches that hold keys under leases from a node's earlier terms
+ * (docs/internals/machines.md#take-over). Each scheduler lists its caches, and each cache re-registers its
+ * keys and reports when it is done. Until all caches are done, the node reports nothing as stable.
  */
 import { ROLL_CALL_RETRY_MS } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
@@ -21,13 +21,16 @@ export interface RollCallOptions {
 export class RollCall {
   readonly #options: RollCallOptions;
   readonly #requests: Requests<readonly Address[]>;
-  /** `undefined` until somebody names them; then only time tells that all caches are known. */
+  /**
+   * `undefined` until `setSchedulers` is called. Without the list, the node can only wait for the old leases
+   * to expire.
+   */
   #schedulers: readonly Address[] | undefined;
-  /** The caches of each scheduler, by its last answer. */
+  /** The caches of each scheduler, according to its last reply. */
   readonly #listed = new Map<Address, readonly Address[]>();
   /** The caches that have registered all their keys. */
   readonly #present = new Set<Address>();
-  /** Defined while the roll is being called. */
+  /** Defined while the roll call is in progress. */
   #cancel: Cancel | undefined;
 
   constructor(options: RollCallOptions) {
@@ -35,14 +38,18 @@ export class RollCall {
     this.#requests = new Requests(options.ports, options.term);
   }
 
-  /** Names the schedulers of all live machines. The caches of an ended machine serve nobody. */
+  /**
+   * Sets the schedulers of all live machines. Other machines can be ignored, because the caches of an ended
+   * machine serve no reads.
+   */
   setSchedulers(schedulers: readonly Address[]): void {
     this.#schedulers = schedulers;
     this.#endIfComplete();
   }
 
   /**
-   * Repeats itself until all caches are known. A scheduler is asked again, as a cache may be lost meanwhile.
+   * Runs the roll call, and repeats it until all caches are known. Schedulers are asked again each time,
+   * because a cache may have died meanwhile.
    */
   call(): void {
     const { address, ports, index } = this.#options;

@@ -56,12 +56,15 @@ export interface StabilityOptions {
   readonly index: CacheIndex;
   readonly pieces: Pieces;
   readonly intervalMs: number;
-  /** Newer values in one reply to a cache; by default as many as fit in a turn. */
+  /**
+   * The maximum number of newer values in one reply to a cache. By default, as many as are handled in one
+   * event-loop turn.
+   */
   readonly writesPerPartMax: number | undefined;
   /** Runs `then` when the durable values of the keys are in memory. */
   readonly withLoaded: (keys: readonly Key[], then: () => void) => void;
   readonly durable: (key: Key) => CapsuleOrAbsent | undefined;
-  /** The form in which a cache gets `after`, if it should have `before`. */
+  /** The form in which to send `after` to a cache that is expected to have `before`. */
   readonly forCache: (before: Capsule, after: Capsule) => Capsule;
   readonly records: DependencyRecords;
   /** Replaces the value in memory by the same version with fewer dependencies. */
@@ -72,9 +75,12 @@ export interface StabilityOptions {
 const SETS_PER_ROUND = 1_000;
 /** Keys queried per round. One call may write ten thousand keys, which must not delay other requests. */
 const KEYS_PER_ROUND = 4_000;
-/** Keys per query; an owner answers a query in one turn. */
+/** Keys per query. An owner answers a query in one event-loop turn. */
 const KEYS_PER_QUERY = 500;
-/** A query loads values only for their clocks, and they may be large, so it holds few at a time. */
+/**
+ * How many values a query loads at a time. The number is small because values may be large, and only their
+ * clocks are needed.
+ */
 const KEYS_LOADED_TOGETHER = 20;
 /**
  * A larger set shrinks only when half of it is stable, because shrinking rebuilds every value that shares
@@ -90,7 +96,10 @@ interface SharedSet {
   readonly sharers: Set<Key>;
   /** Dependencies not known to be stable, least recently queried first. */
   readonly unstable: Set<Key>;
-  /** A pass is removing stable entries from its values; a second one would split the set in two. */
+  /**
+   * True while a pass is removing stable entries from the values that share this set. A second concurrent
+   * pass would split the set in two.
+   */
   isShrinking: boolean;
 }
 
@@ -153,8 +162,9 @@ export class Stability {
   }
 
   /**
-   * The value that a write is about to be joined into, without dependencies just reported as stable. Each
-   * merge gives a busy key a new set, so pruning only its durable value would never take effect.
+   * Returns the value that a write is about to be joined into, without the dependencies that were just
+   * reported as stable. Each merge gives a busy key a new set, so pruning only its durable value would never
+   * take effect.
    */
   pruned(capsule: Capsule): Capsule {
     if (capsule.kind === 'register' || this.#reported.size === 0) return capsule;
@@ -202,8 +212,8 @@ export class Stability {
         if (after === undefined || !covers(before ?? EMPTY_CLOCK, after)) index.reportLater(key);
       }
       const missed = index.missed(registration, (key) => this.#durableClock(key));
-      // What does not fit into one part comes in a later round: missed keys stay missed, and the cache
-      // reports postponed keys again.
+      // Values that do not fit into one part are sent in a later round: missed keys remain marked as missed,
+      // and the cache reports postponed keys again.
       const [sent = [], ...rest] = partsOfWrites(
         this.#valuesOf([...newer]),
         this.#options.writesPerPartMax,
@@ -293,7 +303,10 @@ export class Stability {
     });
   }
 
-  /** A busy key's pushes are mostly just in flight, so a large value comes as a delta without members. */
+  /**
+   * The durable values of these keys, to send to a cache. A large value is sent as a delta without members,
+   * because the pushes of a busy key are usually just in flight, not lost.
+   */
   #valuesOf(keys: readonly Key[]): Writes {
     return keys.flatMap((key): Writes => {
       const capsule = this.#options.durable(key);
@@ -349,12 +362,13 @@ export class Stability {
 
   /** Runs one round: queries the owners of some unstable dependencies. */
   #queryOwners(): void {
-    // A query without a reply for two rounds is abandoned; its keys come up again.
+    // Abandon a query that has had no reply for two rounds. Its keys are queried again later.
     for (const request of this.#overdue) this.#requests.cancel(request);
     this.#overdue = this.#requests.pendingNumbers();
     this.#reported.clear();
     const byOwner = new Map<StorageId, StabilityQuery>();
-    // Query fewer keys after a fruitless round: a large commit is probably still reaching the caches.
+    // Query fewer keys after a round that found nothing stable, because a large commit is probably still
+    // reaching the caches.
     let left = this.#hasProgressed ? KEYS_PER_ROUND : KEYS_PER_QUERY;
     this.#hasProgressed = false;
     for (const [dependencies, set] of [...this.#sets.entries().take(SETS_PER_ROUND)]) {

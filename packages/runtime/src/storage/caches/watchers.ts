@@ -1,7 +1,7 @@
 /**
- * Tells gateways that keys which they have read for a watch have changed
- * (docs/internals/protocol.md#watches). A read asks for one notice. Unlike a cache, a gateway serves no run,
- * so stability and the roll call ignore it.
+ * Notifies gateways when keys that they read for a watch have changed (docs/internals/protocol.md#watches).
+ * Each read subscribes to a single notice. Unlike a cache, a gateway serves no reads to runs, so stability
+ * and the roll call ignore it.
  */
 import { copyOfText, type Key } from '@stormglass/core';
 import { WATCH_LEASE_MS } from '../../limits.ts';
@@ -10,9 +10,9 @@ import type { Address } from '../../ports/transport.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 
 interface Watcher {
-  /** Random, so that it differs from those of earlier leases and terms. */
+  /** The lease id. It is random, so that it differs from the ids of earlier leases and terms. */
   readonly lease: number;
-  /** The number of notices with keys so far. */
+  /** How many notices that list keys have been sent so far. */
   serial: number;
   renewedUs: number;
   readonly keys: Set<Key>;
@@ -30,12 +30,18 @@ export class Watchers {
     this.#ports = ports;
   }
 
-  /** Call before the key is read, so that no change falls between the two. */
+  /**
+   * Subscribes the gateway to the key. Call this before the key is read, so that no change is missed in
+   * between.
+   */
   add(gateway: Address, key: Key): void {
     this.#renew(gateway).keys.add(copyOfText(key));
   }
 
-  /** Dropped keys get a notice too: the request may be a late copy, and the key be watched again. */
+  /**
+   * Renews a gateway's lease. Dropped keys get a notice too, because the request may be a late duplicate, and
+   * the gateway may be watching those keys again.
+   */
   onRenew({ from, dropped }: MessageOf<'storage.renew-watch'>): void {
     const watcher = this.#renew(from);
     for (const key of dropped) watcher.keys.delete(key);
