@@ -1,4 +1,4 @@
-// The cache's count of its bytes, beside what V8 really takes.
+// Compares the cache's estimate of its size with the memory that V8 actually uses.
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Capsule, correctedProtocol, EMPTY_CLOCK, NO_DEPENDENCIES } from '@stormglass/core';
@@ -14,7 +14,7 @@ function usedBytes(): number {
   return getHeapStatistics().used_heap_size;
 }
 
-/** A flat string of its own, as a decoder makes it. */
+/** Returns a flat, unshared copy of the string, like a decoder produces. */
 const decoded = (text: string): string => Buffer.from(text).toString();
 const many = <T>(make: (n: number) => T): T[] => Array.from({ length: 5_000 }, (_, n) => make(n));
 const metadata = { epoch: 0, clock: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };

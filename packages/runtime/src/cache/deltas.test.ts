@@ -1,10 +1,10 @@
-// The deltas that a cache makes and gets.
+// The deltas that a cache creates and receives.
 import { type Capsule, clockOf, NO_DEPENDENCIES, type Session, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { REGISTRATION_PACE, WRITERS_TOGETHER_MAX } from '../limits.ts';
 import { CacheStage } from '../testkit/cache-stage.ts';
 
-/** The set after the merges 1 to `to` of another writer, or the delta from `from` to there. */
+/** The set after another writer's merges 1 to `to`, or the delta from merge `from` to merge `to`. */
 const numbers = (to: number, from = 0): Capsule => ({
   ...{ kind: 'set', epoch: 0, clock: clockOf([['other', to]]), dependencies: NO_DEPENDENCIES },
   ...(from > 0 && { base: clockOf([['other', from]]) }),
@@ -125,7 +125,7 @@ test('[CACHE41] a causal put does not build on a push that lacks a replica’s w
 test('[CACHE41] a merge does not build on an incomplete push of a key that was evicted while the merge waited', () => {
   const stage = new CacheStage({ registration: 1 });
   const merge = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
-  // One call more than the key's queue admits beside the first writer.
+  // Send one more call than the key's queue admits in addition to the first writer.
   for (let call = 0; call <= WRITERS_TOGETHER_MAX + 1; call += 1)
     stage.sendWrite(stage.session('causal', `i${call}`), 'k', merge);
   stage.store('k', counted(9));

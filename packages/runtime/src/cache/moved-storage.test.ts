@@ -1,4 +1,4 @@
-// A cache in a cluster, while the node that it asks has no holder.
+// A cache in a cluster, while the storage node that it reads from has no holder.
 import { expect, test } from 'vitest';
 import { CacheStage } from '../testkit/cache-stage.ts';
 

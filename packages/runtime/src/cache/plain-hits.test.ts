@@ -77,7 +77,7 @@ const anyGet = fc.record({
   type: fc.constant('get'),
   run: anyRun,
   keys: fc.array(anyKey, { minLength: 1, maxLength: 5 }),
-  // Another branch of the attempt has a session without its reads, but the same pins.
+  // Another branch of the attempt shares its pins, but has a session without its reads.
   isBranch: fc.boolean(),
 });
 const anyStep = fc.oneof(
@@ -91,7 +91,7 @@ const anyStep = fc.oneof(
 );
 type Step = typeof anyStep extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
-/** Plays three runs beside a changing store, and returns all that the cache has sent and emitted. */
+/** Plays three runs while the store changes, and returns everything that the cache sent and emitted. */
 function play(levels: ConsistencyLevel[], steps: Step[], strategies: ProtocolStrategies) {
   const stage = new CacheStage({ registration: 1, strategies, keysPerTurnMax: 3 });
   const sent: unknown[] = [];
@@ -165,7 +165,7 @@ test.each(allLevels)('[CACHE46] %s: settled hits change no message and no event'
       return isSettled;
     },
   };
-  // A cache asks a replaced `decideRead` about every read.
+  // Replacing `decideRead` disables settled hits, so the cache calls it for every read.
   const withoutShortWay = { ...correctedProtocol, decideRead: decideRead.bind(undefined) };
   const anySteps = fc.array(anyStep, { minLength: 15, maxLength: 30 });
   fc.assert(

@@ -1,4 +1,4 @@
-// What a trace tells of a session: the requirements that a read raises, and the reads that are refused.
+// The session events in a trace: the requirements that a read raises, and the reads that are refused.
 import type { ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { CacheStage, causal } from '../testkit/cache-stage.ts';

@@ -1,4 +1,4 @@
-// Accesses that wait at a cache: for a fetch that is older than they are, and in the queue of a key.
+// Accesses that wait at a cache, either for a fetch that began before them or in a key's queue.
 import { covers, versionOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { CacheStage, causal } from '../testkit/cache-stage.ts';

@@ -346,7 +346,7 @@ test('[CACHE11] after a fresh read, a token from before a restart adds nothing t
   expect([...(token?.seen.get('k')?.keys() ?? [])]).toEqual(['w1.1']);
 });
 
-/** The next call that the cache has answered writes two keys and returns. */
+/** Takes the next call whose read the cache has answered, and makes it write two keys and return. */
 function returnNext(cache: Writers, write: WriteOperation): Session | undefined {
   const [result] = cache.take('cache.get-result');
   if (result === undefined) return undefined;

@@ -108,7 +108,7 @@ test('[SCHED9] a very long session begins immediately, and ends in separate turn
     scheduler.receive({ type: 'scheduler.sink', invocation, attempt: 1, node: 'f', session });
   }
   expect(ended()).toEqual([['short', undefined]]);
-  // Taking the result needs one turn, and encoding the token needs more.
+  // Receiving the result takes one event-loop turn, and encoding the token takes more.
   for (const _ of ['result', 'token']) {
     stage.advance(0);
     expect(ended()).toEqual([]);
@@ -140,7 +140,7 @@ test('[POOL8] small calls avoid the worker of a bulk call until a while after it
       node: 'f',
       session: sessionOf(invocation, 1),
     });
-  // By load alone the second small one would go to w1.
+  // If placement considered only load, the second small call would go to w1.
   expect([begin('bulk', 2 * KEYS_PER_TURN_MAX), begin('a'), begin('b')]).toEqual([
     'w1',
     'w2',

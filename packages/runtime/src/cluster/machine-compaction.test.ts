@@ -1,11 +1,14 @@
-// Compactions of machines that fail and join meanwhile, on the in-memory fake of PostgreSQL.
+// Compactions during which machines fail and join, on the in-memory fake of PostgreSQL.
 import { expect, test } from 'vitest';
 import { readClusterState } from '../membership/cluster-state.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
 
 const KEYS = Array.from({ length: 12 }, (_, index) => `k${index}`);
 
-/** Three machines, and a tombstone under each key. The last machine renews its workers when it is let. */
+/**
+ * Three machines, with a tombstone for each key. The last machine renews its workers only when the test
+ * allows it.
+ */
 async function withTombstones() {
   const stage = new MachineStage();
   const renewal = Promise.withResolvers<void>();
@@ -22,7 +25,7 @@ async function remembered(stage: MachineStage, { ready }: StagedMachine): Promis
   return found.filter((capsule) => capsule !== undefined).length;
 }
 
-/** Kills the machine as soon as the engine's state has reached the step. */
+/** Kills the machine as soon as the cluster state has reached the step. */
 function killAt(stage: MachineStage, step: string, machine: StagedMachine): void {
   const { engine } = stage;
   stage.engine = {

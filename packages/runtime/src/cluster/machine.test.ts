@@ -432,7 +432,7 @@ describe('saves and reads that do not get through', () => {
     await stage.advance(9_000);
     expect(countOf(a, 'storage.merge')).toBe(1);
     await stage.advance(18_000);
-    // The idle machines know it from their trial saves.
+    // The idle machines learn of the stall from their trial saves.
     for (const { conditions } of [a, b, c])
       expect(conditions.get('engine-unreachable')).toContain('saves (Lock timeout)');
     expect(a.machine.waits().storageMs).toBe(27_000);
@@ -478,7 +478,7 @@ describe('saves and reads that do not get through', () => {
     expect(next.conditions.get('engine-unreachable')).toContain('No answer');
     next.areRecordsUnreachable = false;
     expect(await stage.result(written)).toMatchObject({ ok: true });
-    // A later stall is the machine's own again.
+    // A later stall is again attributed to the machine itself.
     next.areRecordsUnreachable = true;
     void next.ready.client.put(key, '2');
     await stage.until(() => next.end !== undefined);

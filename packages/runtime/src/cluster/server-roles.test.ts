@@ -8,7 +8,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { createServerRoles, type ServerRoles } from './server-roles.ts';
 
-/** Every answer takes many turns, as that of a disk does. */
+/** A store whose every reply takes many event-loop turns, like a real disk. */
 function slowStore(entries: Map<string, Uint8Array>): Store {
   const turns = async (): Promise<void> => {
     for (let turn = 0; turn < 20; turn += 1) await new Promise((resolve) => setImmediate(resolve));
@@ -41,7 +41,7 @@ function slowStore(entries: Map<string, Uint8Array>): Store {
   };
 }
 
-/** Maps as arrays of pairs, which `parse` alone would not take. */
+/** Encodes Maps as arrays of pairs, which `parse` alone would reject. */
 const codecOf = <T>(parse: (value: unknown) => T): Codec<T> => ({
   encode: (value) =>
     new TextEncoder().encode(

@@ -112,7 +112,7 @@ test('[CTL3] a late change of a deposed controller has no effect', async () => {
   const { stage, a, b, c } = await threeMachines();
   await stage.result(register(a, put('f', 'one')));
   await stage.result(register(a, { type: 'delete-function', name: 'f' }));
-  // The same message for a name that nobody has written, as if it had been on its way since then.
+  // Reuse the message for a name that has never been written, as if it had been in flight since then.
   const { to, message } = a.sent.find((one) => one.message.type === 'storage.merge')!;
   if (message.type !== 'storage.merge') throw new Error('It was found by its type');
   const [[, capsule]] = message.writes as [(typeof message.writes)[number]];

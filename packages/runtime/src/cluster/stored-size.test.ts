@@ -1,4 +1,4 @@
-// A start, a join and a take-over read what is in progress, and not what is stored.
+// A start, a join and a takeover read only the work in progress, not all stored data.
 import { expect, test } from 'vitest';
 import type { Gateway } from '../gateway/gateway.ts';
 import { TALLY_KEY } from '../storage/records/tally-record.ts';
@@ -8,7 +8,7 @@ const settings = { storageNodes: 2, tokenDigest: '' };
 const NODES = ['s1', 's2'];
 
 class Stage extends MachineStage {
-  /** The records that scans and counts have met, and the keys that were loaded. */
+  /** The number of records that scans and counts have visited, plus the keys that were loaded. */
   rows = 0;
 
   constructor() {
@@ -33,7 +33,7 @@ class Stage extends MachineStage {
     };
   }
 
-  /** Includes what the work leaves for the next six minutes. */
+  /** The rows that the work reads, including its background work in the next six minutes. */
   async rowsOf(work: () => Promise<unknown>): Promise<number> {
     const before = this.rows;
     await work();
@@ -114,7 +114,8 @@ test('[STO54] a store without a tally is counted concurrently with writes, and a
   const second = await stage.start({ settings });
   const { client } = second.ready;
   expect((await stage.totalsOf(second)).keys).toBeLessThan(6_000);
-  // The keys lie on both sides of the count, and some change while their page is read.
+  // The keys lie both before and after the count's current position, and some change while their page is
+  // being read.
   let [rounds, isJoining] = [0, false];
   const change = (round: number): Promise<unknown>[] =>
     Array.from({ length: 10 }, (_, n) => [
@@ -124,7 +125,7 @@ test('[STO54] a store without a tally is counted concurrently with writes, and a
     ]).flat();
   const { scan } = stage.engine;
   stage.engine.scan = async (store, range) => {
-    // A node that is taking over takes no write.
+    // A node that is taking over accepts no writes.
     const isCount = range.prefix === '' && !isJoining;
     if (isCount) await Promise.all(change((rounds += 1)));
     const page = await scan(store, range);

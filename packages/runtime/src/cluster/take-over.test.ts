@@ -25,7 +25,7 @@ const keyAt = ({ nodes, ready }: StagedMachine, prefix = 'k'): string =>
     nodes.includes(ready.client.ownerOf(key)),
   )!;
 
-/** The machine coordinates the commit of a write with this identity. */
+/** A request identity whose commit this machine coordinates. */
 const identityAt = (machine: StagedMachine, prefix = 'i'): RequestIdentity => ({
   key: keyAt(machine, prefix),
   digests: new Map(),

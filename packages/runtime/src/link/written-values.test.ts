@@ -1,4 +1,4 @@
-// Both directions of a worker's link concurrently, with frames that are in flight in each.
+// Runs both directions of a worker's link concurrently, with frames in flight in each direction.
 import { EMPTY_CLOCK, emptySession, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -68,7 +68,7 @@ test('[WIRE5] frames decode to themselves, however the frames of both directions
 function ends() {
   const [worker, server] = [new WorkerValues(values), new ServerValues(values)];
   const write = (texts: object) => server.decode(worker.encode(sink(texts)));
-  /** Whether the frame has any text on its way. */
+  /** Whether the encoded frame carries any value as text. */
   const hasText = (frame: object) => {
     const wire = server.encode(frame);
     expect(worker.decode(wire)).toEqual(frame);

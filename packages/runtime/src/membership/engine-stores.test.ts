@@ -1,4 +1,4 @@
-// The client's rules, against an engine whose statements the test answers one by one.
+// The rules of the database client, tested against a database whose statements the test answers one by one.
 import { assert, describe, expect, test } from 'vitest';
 import { type MemoryEngine, memoryEngine } from '../memory/memory-engine.ts';
 import { type Engine, EngineFailure, type EngineOutcome } from '../ports/engine.ts';
@@ -13,9 +13,9 @@ const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resol
 
 interface Statement {
   readonly kind: string;
-  /** The stores that it names; with `#` and the batch number for a save. */
+  /** The stores that the statement names. For a save, each is followed by `#` and the batch number. */
   readonly names: readonly string[];
-  /** Takes effect, and returns the function that answers. */
+  /** Applies the statement, and returns the function that sends its reply. */
   readonly run: (on?: Engine) => Promise<() => Promise<void>>;
   readonly fail: (outcome: EngineOutcome) => Promise<void>;
 }
@@ -78,7 +78,7 @@ class Stage {
     await settled();
   }
 
-  /** Takes the oldest unanswered statement, which must be this one. */
+  /** Takes the oldest unanswered statement, and checks that it has this kind and these names. */
   async next(kind: string, ...names: string[]): Promise<Statement> {
     await settled();
     const statement = this.statements.shift();

@@ -1,4 +1,4 @@
-// The trial save of a machine that sees another one stalled.
+// The trial save of a machine that sees that another machine is stalled.
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { StoreRefusal } from '../ports/store.ts';

@@ -1,17 +1,17 @@
-// When the cluster's protocol rises.
+// When the cluster's protocol version is raised.
 import { expect, test } from 'vitest';
 import { UPGRADE_DELAY_MS } from '../limits.ts';
 import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from '../protocol/protocol-version.ts';
 import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { MachineStage } from '../testkit/machine-stage.ts';
 
-/** Few beats in ten minutes. */
+/** A long lease, so that ten minutes take only a few heartbeats. */
 const leaseMs = 200_000;
 
 const changed = (json: string, fields: object): string =>
   JSON.stringify({ ...(JSON.parse(json) as object), ...fields });
 
-/** Writes the state as the release before does. */
+/** Writes the state the way the previous release does. */
 async function rewriteAsOlder({ engine }: MachineStage, protocol: number): Promise<void> {
   const view = await engine.view();
   const state = changed(view.state, { version: 1, protocol, upgradeAtMs: undefined });
@@ -39,7 +39,7 @@ test.for([PROTOCOL_VERSION_MIN])(
     await stage.result(older.machine.leave());
     await stage.advance(UPGRADE_DELAY_MS - 1_000);
     expect(machine.view()).toMatchObject({ protocol, upgradeAtMs: expect.any(Number) });
-    // An older machine has come and gone between two beats.
+    // An older machine joined and left between two heartbeats.
     await rewriteAsOlder(stage, protocol);
     await stage.advance(UPGRADE_DELAY_MS - 1_000);
     expect([machine.view().protocol, await formatIn(stage)]).toEqual([protocol, 1]);

@@ -71,7 +71,7 @@ import { RangeValidation } from './writes/range-validation.ts';
 
 export interface StorageNodeOptions {
   readonly id: StorageId;
-  /** The node's term: grows with every start of the node, on whichever machine. */
+  /** The node's term, which increases each time the node starts on any machine. */
   readonly incarnation: number;
   readonly ports: Ports;
   readonly store: Store;
@@ -96,17 +96,26 @@ export interface StorageNodeOptions {
   readonly deltaSizes?: DeltaSizes | undefined;
   /** Default {@link ANSWER_BUDGETS}. */
   readonly answerBudgets?: AnswerBudgets | undefined;
-  /** The writes a second above which a key gets replicas. With 0, the default, only a request adds any. */
+  /**
+   * A key gets replicas above this many writes per second. With 0, the default, replicas are added only on
+   * request.
+   */
   readonly hotKeyWrites?: number | undefined;
-  /** For simulations whose schedule decides when gossip arrives: the pause before it is sent. */
+  /** The delay before gossip is sent. For simulations in which the schedule decides when gossip arrives. */
   readonly gossipMs?: number | undefined;
-  /** The nodes of this node's machine, which it joins. Absent if it is a machine of its own. */
+  /**
+   * The group of nodes on this node's machine, which this node joins. Absent if the node is treated as a
+   * separate machine.
+   */
   readonly localNodes?: LocalNodes | undefined;
-  /** Absent without an engine. */
+  /** Finds the machine that holds a node. Absent on a single server. */
   readonly holderOf?: HolderOf | undefined;
-  /** Writes of user keys have become durable here. Gossip does not count. */
+  /**
+   * Called when writes of user keys have become durable on this node. Writes received by gossip are not
+   * counted.
+   */
   readonly onMerges?: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
-  /** The disk may have lost bytes: the node must not continue. */
+  /** Called when the disk may have lost data. The node must not continue. */
   readonly onStoreFailure: (cause: unknown) => void;
 }
 
@@ -147,7 +156,8 @@ export function buildNodeParts(
   const { pace = REGISTRATION_PACE, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS_DEFAULT } = options;
   const address = storageAddress(id);
   const { deltaSizes = DELTA_SIZES } = options;
-  // Two failures are harmless: those after `close`, and refused clean-up, which the next start repeats.
+  // Ignore two harmless kinds of failure: failures after `close`, and refused cleanup, which the next start
+  // repeats.
   const failed = (cause: unknown): void => {
     if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);
   };

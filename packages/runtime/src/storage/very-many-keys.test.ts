@@ -9,7 +9,7 @@ import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { StorageNode } from './storage-node.ts';
 
-// Work on very many keys is split over turns, so that other requests do not wait for it.
+// Work on very many keys is split over event-loop turns, so that other requests do not wait for it.
 
 const KEYS = Array.from({ length: 2.5 * KEYS_PER_TURN_MAX }, (_, index) => `k${index}`);
 const written: Capsule = registerOf({
@@ -89,7 +89,7 @@ test('[STO13] a write of very many keys spreads its loads and events over turns'
   await untilWritten(stage, noteTurn);
   expect(stage.emitted).toHaveLength(KEYS.length);
   expect(mostReported).toBe(WRITES_PER_TURN_MAX);
-  // A key that is not there is looked for among the deleted ones too.
+  // A missing key takes a second load, to look for its tombstone.
   expect(mostLoaded).toBeLessThanOrEqual(2 * WRITES_PER_TURN_MAX);
   node.close();
 });

@@ -1,19 +1,22 @@
 /**
- * The three states of a clock's correction, and their order: *waiting* after a jump, then *slowing* if
- * `wallMs` is ahead of the source, and then *following*. All times here are the source's.
+ * The three states of a clock correction, in order: *waiting* after a jump, then *slowing* if `wallMs` is
+ * ahead of the source, and finally *following*. All times here are by the source clock.
  */
 import type { Correction } from '../protocol/values/clock-setting.ts';
 
-/** A clock runs at most this much slower or faster than its source while it is corrected. */
+/** While a clock is being corrected, its rate differs from its source's by at most this fraction. */
 const SLEW = 0.05;
 
 export const FOLLOWING: Correction = { status: 'following' };
 
-/** The rest of an error after `elapsedMs` of correction. */
+/** The part of an error that remains after `elapsedMs` of correction. */
 export const remainderOf = (errorMs: number, elapsedMs: number): number =>
   Math.sign(errorMs) * Math.max(0, Math.abs(errorMs) - SLEW * Math.max(0, elapsedMs));
 
-/** A clock that is behind steps ahead immediately. */
+/**
+ * The correction that removes a lead. A clock that is ahead slows down, and a clock that is behind steps
+ * forward immediately.
+ */
 export const catchingUp = (leadMs: number, sinceMs: number): Correction =>
   leadMs > 0 ? { status: 'slowing', leadMs, sinceMs } : FOLLOWING;
 
@@ -36,7 +39,7 @@ export function leadAt(correction: Correction, nowMs: number): number {
   return reached.status === 'following' ? 0 : reached.leadMs;
 }
 
-/** The correction from now on with another lead. A wait continues. */
+/** The correction from `nowMs` on, with a different lead. A wait in progress continues. */
 export function withLead(correction: Correction, nowMs: number, leadMs: number): Correction {
   const reached = correctionAt(correction, nowMs);
   return reached.status === 'waiting' ? { ...reached, leadMs } : catchingUp(leadMs, nowMs);

@@ -1,6 +1,6 @@
 /**
- * While a jump of the clock has not lasted, values that it has ended are hidden, and not deleted
- * (docs/internals/protocol.md#expiry).
+ * While a forward jump of the clock is unconfirmed, values that would expire because of it are hidden instead
+ * of deleted (docs/internals/protocol.md#expiry).
  */
 import { type CapsuleOrAbsent, nextExpiryMs, type RegisterCapsule } from '@stormglass/core';
 import { type Clock, latestMsOf } from '../ports/clock.ts';
@@ -8,8 +8,8 @@ import { type Clock, latestMsOf } from '../ports/clock.ts';
 export const isHiding = (clock: Clock): boolean => (clock.jumpedAheadMs?.() ?? 0) > 0;
 
 /**
- * The value as a reader sees it. The version stays, so a write that follows replaces the hidden value like
- * any other.
+ * The value as a reader sees it. Its version is unchanged, so a later write replaces the hidden value like
+ * any other value.
  */
 export function hideExpired<Found extends CapsuleOrAbsent | undefined>(
   found: Found,

@@ -1,21 +1,22 @@
 /**
  * The clock of a single server: a {@link Timekeeper} whose source is the machine's clock.
  *
- * Only the server's process reads the machine's clock, and tells its workers. A worker that followed a jump
- * which the others had missed would stay ahead, and its writes would win against their later ones.
+ * Only the server process reads the machine's clock, and it passes the time on to its workers. Otherwise a
+ * worker could follow a jump that the others missed. It would then stay ahead, and its writes would win
+ * against their later writes.
  */
 import { type Clock, latestMsOf } from '../ports/clock.ts';
 import { type SavedTime, Timekeeper } from './timekeeper.ts';
 
-/** A smaller change is taken for jitter between two clocks, which must not reorder events. */
+/** A smaller change is treated as jitter between the two clocks, which must not reorder events. */
 const JUMP_MS_MIN = 250;
 /** Readings of two clocks that agree may differ by this much. */
 const READING_ERROR_MS_MAX = 10;
 
 interface ServerClockOptions {
-  /** Counts on from the start whatever the machine's clock does, and is the same in the workers. */
+  /** Counts from the start regardless of changes to the machine's clock. The workers have the same value. */
   readonly nowUs: Clock['nowUs'];
-  /** The same in the workers too. */
+  /** A monotonic clock that is also the same in the workers. */
   readonly monotonicMs: () => number;
   /** Reads the machine's clock, which the controller follows in both directions. */
   readonly machineMs: () => number;
@@ -41,7 +42,10 @@ export class ServerClock implements Clock {
     this.keeper.continueFrom(options.saved);
   }
 
-  /** The listener is called before any reader gets the new time. `byMs` is negative for a jump back. */
+  /**
+   * Registers a listener for clock jumps. It is called before any reader sees the new time. `byMs` is
+   * negative for a backward jump.
+   */
   onJump(listener: (byMs: number) => void): void {
     this.#listeners.push(listener);
   }
@@ -56,10 +60,13 @@ export class ServerClock implements Clock {
     return this.keeper.jumpedAheadMs();
   };
 
-  /** Each attempt begins with this reading, so its workers learn of a jump before they get its start. */
+  /**
+   * Each attempt begins with this reading, so its workers learn of a jump before they receive the attempt's
+   * start message.
+   */
   readonly controllerAheadMs = (): number | undefined => {
     this.#look();
-    // In this order, a pause between the readings never makes a wait end early.
+    // Read in this order, so that a pause between the two readings never makes a wait end early.
     const latestMs = latestMsOf(this.keeper);
     const aheadMs = Math.round(this.#options.machineMs() - latestMs);
     return Math.abs(aheadMs) > READING_ERROR_MS_MAX ? aheadMs : undefined;
@@ -75,7 +82,10 @@ export class ServerClock implements Clock {
     return this.#driftMs;
   };
 
-  /** A pause between the readings does not look like a jump. */
+  /**
+   * Checks for a jump. The estimate is read both before and after the machine's clock, so that a process
+   * pause between the readings does not look like a jump.
+   */
   #look(): void {
     const { sourceMs } = this.keeper;
     const beforeMs = sourceMs();

@@ -1,19 +1,25 @@
 /**
- * Estimates the source's time from readings of it, as a straight line over the monotonic clock.
+ * Estimates the source clock's time from readings of it, as a linear function of the monotonic clock.
  *
- * A reading arrives late by an unknown part of its round trip, so it only gives a range. The line goes
+ * A reading is delayed by an unknown part of its round trip, so it only gives a range. The line passes
  * through the ranges of the newest readings, along their lower ends.
  */
 import type { SourceLine } from '../protocol/values/clock-setting.ts';
 
-/** The slope of a line. Two clocks that are each a tenth off differ by 1.1 / 0.9. */
+/**
+ * The allowed slopes of the line. The rates of two clocks that are each 10% off can differ by a factor of 1.1
+ * / 0.9.
+ */
 const RATE = { min: 0.75, max: 1.25 };
-/** Two readings always lie on a line, also those around a jump. */
+/**
+ * The number of readings needed to estimate the rate. Any two readings lie on a line, even if there is a jump
+ * between them.
+ */
 const READINGS_FOR_RATE = 3;
 const READINGS_MAX = 32;
 /** Real clocks wander, so a reading may miss the line by this much. */
 const TOLERANCE_MS = 0.25;
-/** A reading that misses the line by more is a jump. */
+/** A reading that misses the line by more than this counts as a jump. */
 const JUMP_MS_MIN = 5;
 
 interface Range {
@@ -21,7 +27,7 @@ interface Range {
   readonly max: number;
 }
 
-/** The source's time at this monotonic time. */
+/** The range of the source's time at the monotonic time `atMs`. */
 interface Reading extends Range {
   readonly atMs: number;
 }
@@ -51,7 +57,7 @@ function ratesBetween(older: Reading, newer: Reading): Range {
   };
 }
 
-/** The newest readings that one line goes through, and the slopes of such lines. */
+/** The newest readings that fit a single line, and the range of slopes of the lines that fit them. */
 function straightPartOf(newestFirst: readonly Reading[]): [readonly Reading[], Range] {
   const straight: Reading[] = [];
   let rates: Range = RATE;
@@ -75,14 +81,18 @@ export class SourceEstimate {
     return this.#known === undefined ? 0 : this.#known.max - this.#known.min;
   }
 
-  /** The first reading counts as a jump. So do the first two after a change of the rate. */
+  /**
+   * Adds a reading. The very first reading counts as a jump, and so do the first two readings after the rate
+   * changes.
+   */
   take(reading: Reading): { readonly line: SourceLine; readonly isJump: boolean } {
     const { atMs } = reading;
     const shared = this.#known && overlapOf(reading, carriedTo(atMs, this.#known, this.#rate));
     const isJump = shared === undefined || shared.min - shared.max > JUMP_MS_MIN;
     const [straight, rates] = straightPartOf([reading, ...this.#newestFirst]);
     this.#newestFirst = straight.slice(0, READINGS_MAX);
-    // The true rate is among them, so the nearest one is never further from it than the last.
+    // Choose the possible rate that is nearest to the previous estimate. The true rate is in the range, so
+    // this never increases the error.
     if (straight.length >= READINGS_FOR_RATE) this.#rate = nearestIn(rates, this.#rate);
     let known: Range = reading;
     for (const older of straight) {

@@ -8,10 +8,10 @@ const ORIGIN_MS = 1_600_000_000_000;
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 20_000;
 const BEAT_MS = 500;
-/** A step of this size cannot be told from the noise of readings (ADR 46). */
+/** A step of this size is indistinguishable from measurement noise (ADR 46). */
 const NOISE_MS = 5;
 
-/** Machines beat in turn, on an engine whose generation is 400 days old. */
+/** Machines send heartbeats in turn, to a database whose generation is 400 days old. */
 function setUp() {
   const time = { monotonicMs: 5_000, aheadMs: ORIGIN_MS + 400 * DAY_MS };
   const engineMs = () => time.monotonicMs + time.aheadMs;
@@ -104,10 +104,10 @@ const gain = fc.oneof(
   fc.constantFrom(0, 0.1, -0.1, 1 / 12),
   fc.integer({ min: -100, max: 100 }).map((thousandths) => thousandths / 1_000),
 );
-/** The gains of the engine's clock and of three machines' own. */
+/** The gains of the database's clock and of the three machines' clocks. */
 const gains = fc.tuple(gain, gain, gain, gain);
 
-/** Each machine has a clock of its own, and a worker that goes by the settings that it is told. */
+/** Each machine has its own clock, and a worker that follows the settings that it receives. */
 function threeMachines() {
   const clocksMs = [ORIGIN_MS + DAY_MS, 7_000, 3_000_000, 11];
   const reports = new Map();
@@ -158,7 +158,7 @@ test('idle machines agree with each other and with the engine, while clocks run 
         behindMs = Math.max(behindMs, shownMs - Math.min(...wallsMs()));
         shownMs = Math.max(...wallsMs());
       });
-      // What any machine has shown, all have passed a step later.
+      // One step later, every machine has passed the time that any machine had shown.
       expect(behindMs).toBeLessThan(0);
       expect(spreadOf([engineMs(), ...wallsMs()])).toBeLessThan(5);
     }),
@@ -185,7 +185,7 @@ test('no worker is 5 ms behind the time of a commit, however often the rates cha
       };
       for (const [gainOf, ms] of all) pass(ms, gainOf, commit);
       expect(behindMs).toBeLessThan(5);
-      // Machines that take each other's time must not drive each other ahead.
+      // Machines that adopt each other's time must not push each other ever further ahead.
       pass(40_000, [0, 0, 0, 0], commit);
       expect(spreadOf([engineMs(), machines[0].keeper.wallMs()])).toBeLessThan(5);
     }),

@@ -1,21 +1,21 @@
 /**
- * The one rule for time, on a single server and on each machine of a cluster
+ * Keeps the time, by the same rules on a single server and on each machine of a cluster
  * (docs/operating/operations.md#the-clock).
  *
- * The *source* is the clock to follow: the system's, or the engine's. `wallMs` is the source plus a *lead*,
- * which is 0 while all is well. `wallMs` never goes back.
+ * The *source* is the clock to follow: the system clock, or in a cluster the database's clock. `wallMs` is
+ * the source plus a *lead*, which is normally 0. `wallMs` never goes back.
  *
  * - **The source jumps.** `wallMs` continues as before, so a jump that is reverted leaves no trace. Once the
- *   jump has lasted, `wallMs` steps ahead or slows down (`correction.ts`).
+ *   jump has persisted, `wallMs` steps ahead or slows down (`correction.ts`).
  * - **The source or the monotonic clock runs fast or slow.** Three readings give the rate
- *   (`source-estimate.ts`). Until then the readings count as small jumps.
- * - **Machines notice either at different moments.** Each reports its lead and the end of its wait, and all
- *   take the largest lead and the earliest end. Between two reports, a machine that commits tells the others
- *   its time, and none stays behind that.
+ *   (`source-estimate.ts`). Until then, the readings count as small jumps.
+ * - **Machines notice these changes at different moments.** Each machine reports its lead and the end of its
+ *   wait, and all adopt the largest lead and the earliest end. Between two reports, a machine that commits
+ *   sends its time to the others, which advance their clocks to at least that time.
  *
- * **The bound.** While every clock runs within a tenth of true time, no machine is more than 5 ms behind the
- * time at which another has committed, from the moment at which a message of that machine can have reached
- * it.
+ * **The bound.** Assume that every clock runs within 10% of the true rate. After one machine commits, and a
+ * message from it has had time to reach another machine, that machine's clock is at most 5 ms behind the time
+ * of the commit.
  */
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
 import * as z from 'zod';
@@ -32,40 +32,46 @@ import {
 } from './correction.ts';
 import { SourceEstimate, sourceMsAt } from './source-estimate.ts';
 
-/** Later times are never followed: within a month their timestamps would exceed the safe integers. */
+/**
+ * The clock never follows the source beyond this time, because timestamps would exceed the safe integer range
+ * within a month.
+ */
 export const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 3_600_000;
 
-/** Long enough for all machines to agree on its end. */
+/** The wait after a small jump. It is long enough for all machines to agree on when it ends. */
 const SMALL_JUMP_WAIT_MS = 10_000;
 /** For this long after a jump or a start, a member's report may correct `wallMs` by any amount. */
 const SETTLING_MS = 20_000;
-/** The lead that a machine gains until it knows a new rate, in two heartbeats. */
+/** The largest lead that a machine can gain in the two heartbeats that it takes to learn a new rate. */
 const RATE_CHANGE_MS_MAX = 250;
-/** Nothing can be done about timestamps that are ahead, so their condition ends after this time. */
+/**
+ * The condition for timestamps that are ahead of the source is cleared after this time, because an operator
+ * can do nothing about it.
+ */
 const AHEAD_CONDITION_MS = 24 * 3_600_000;
-/** A smaller correction is the noise of readings, and not worth a message to each worker. */
+/** A smaller correction is just measurement noise, and not worth a message to each worker. */
 const NOISE_MS = 1;
 /** JSON has no `Infinity`. */
 const NEVER_MS = Number.MAX_SAFE_INTEGER;
 
 /** A machine's report of its time, for the other members. */
 export const timeReport = z.object({
-  /** Its last reading of the source. */
+  /** The machine's last reading of the source. */
   sourceMs: z.number(),
   /** `wallMs` was at least this much ahead of that reading. */
   leadMs: z.number(),
-  /** The end of its wait, by the source. Absent if it does not wait. */
+  /** When the machine's wait ends, by the source clock. Absent if it is not waiting. */
   followsAtMs: z.number().optional(),
-  /** `nowUs` was this much ahead of the source's time since the origin. */
+  /** How far `nowUs` was ahead of the source's time since the origin. */
   elapsedLeadMs: z.number(),
 });
 type TimeReport = z.infer<typeof timeReport>;
 
-/** The time at which the last server or generation ended, as the stores know it. */
+/** The time at which the last server or generation ended, as recorded in the stores. */
 export interface SavedTime {
   /** No stored timestamp is later. */
   readonly watermarkMs: number;
-  /** The source had jumped ahead, and that had not lasted yet. */
+  /** True if the source had jumped ahead and the jump was still unconfirmed. */
   readonly wasWaiting?: boolean | undefined;
 }
 
@@ -85,22 +91,28 @@ export class Timekeeper implements Clock {
   readonly #estimate = new SourceEstimate();
   readonly #listeners: (() => void)[] = [];
   #setting: ClockSetting;
-  /** The setting of which the listeners know. */
+  /** The setting of which the listeners were last notified. */
   #announced: ClockSetting;
-  /** The last reading, with the correction that the reading and the members' reports gave. */
+  /** The last reading, and the setting that resulted from that reading and the members' reports. */
   #lastReading: { readonly sourceMs: number; readonly setting: ClockSetting } | undefined;
-  /** When it has noticed the last jump, and from which reading on the source is known to have run evenly. */
+  /**
+   * When the last jump was noticed (`atMs`), and the source time from which the source is known to have run
+   * without jumps.
+   */
   #evenSince = { sourceMs: Infinity, atMs: 0 };
   #hasStarted = false;
-  /** The monotonic time at which a wait ends that began with the start. `wallMs` then lacks the downtime. */
+  /**
+   * If the clock started with a wait, the monotonic time at which that wait ends. During it, `wallMs` does
+   * not include the downtime.
+   */
   #startWaitsUntilMs = 0;
   #lastWallMs = 0;
   #lastUs = 0;
 
   /**
-   * @param monotonicMs the same in all processes of the machine
-   * @param systemMs stands in for the source until the first reading
-   * @param waitMs how long a large jump has to last
+   * @param monotonicMs a clock that is the same in all processes of the machine
+   * @param systemMs used as the source's time until the first reading
+   * @param waitMs how long a large jump must persist before it is followed
    */
   constructor(monotonicMs: () => number, systemMs: number, waitMs = CLOCK_JUMP_WAIT_MS) {
     this.#waitMs = waitMs;
@@ -116,14 +128,17 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * Whether it has continued from the saved time, or from the members'. Until then `wallMs` is 0, so nothing
-   * expires.
+   * Whether the clock has been initialized from the saved time or from the other members' time. Until then
+   * `wallMs` is 0, so nothing expires.
    */
   get hasStarted(): boolean {
     return this.#hasStarted;
   }
 
-  /** The listener is called when a process with the last setting that it got would show another time. */
+  /**
+   * Registers a listener that is called whenever a process that still uses the last announced setting would
+   * show a different time.
+   */
   onCorrected(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -148,14 +163,20 @@ export class Timekeeper implements Clock {
     return this.#lastUs;
   };
 
-  /** By how much the source is ahead of `wallMs`, negative if it is behind. 0 unless somebody should know. */
+  /**
+   * How far the source is ahead of `wallMs`, or negative if it is behind. Returns 0 unless the difference is
+   * worth reporting.
+   */
   offByMs(): number {
     const leadMs = this.#leadMs();
     const isOld = leadMs > 0 && this.#monotonicMs() - this.#evenSince.atMs > AHEAD_CONDITION_MS;
     return !this.#hasStarted || isOld || Math.abs(leadMs) <= CLOCK_OFF_MS_MIN ? 0 : -leadMs;
   }
 
-  /** Takes a reading of the source, which has shown `sourceMs` within the last `ageMsMax`. */
+  /**
+   * Records a reading of the source, which showed `sourceMs` at some point in the last `ageMsMax`
+   * milliseconds.
+   */
   read(sourceMs: number, ageMsMax: number): void {
     const atMs = this.#monotonicMs();
     const before = this.#setting;
@@ -163,7 +184,8 @@ export class Timekeeper implements Clock {
     const { line, isJump } = this.#estimate.take({ atMs, min: sourceMs, max: sourceMs + ageMsMax });
     const byMs = line.sourceMs - expectedMs;
     if (isJump) {
-      // After a small jump back, the readings from before it would fit again.
+      // After a small backward jump, readings from before the jump would seem to fit again, so exclude that
+      // stretch of time.
       const isSmallStepBack = this.#lastReading !== undefined && -byMs <= CLOCK_OFF_MS_MIN;
       this.#evenSince = { sourceMs: sourceMs + (isSmallStepBack ? Math.max(0, -byMs) : 0), atMs };
     }
@@ -180,7 +202,7 @@ export class Timekeeper implements Clock {
     this.#tellIfCorrected();
   }
 
-  /** `nowUs` counts from this time of the source. It changes only before a machine is ready. */
+  /** Sets the source time from which `nowUs` counts. It changes only before a machine is ready. */
   countFrom(originMs: number): void {
     if (originMs === this.#setting.originMs) return;
     const elapsedLeadMs = Math.max(0, originMs - this.#setting.source.sourceMs);
@@ -189,8 +211,9 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * For a server, or the bootstrapping machine of a generation. The time since the watermark may be a
-   * downtime of any length, so the source counts immediately, unless it was in doubt before.
+   * Starts the clock from the saved time, on a single server or on the machine that bootstraps a generation.
+   * The time since the watermark may be a downtime of any length, so the source is trusted immediately,
+   * unless a jump was still unconfirmed before.
    */
   continueFrom({ watermarkMs, wasWaiting = false }: SavedTime): void {
     const nowMs = this.sourceMs();
@@ -201,7 +224,7 @@ export class Timekeeper implements Clock {
     this.#settleOn(waits ? { status: 'waiting', leadMs, untilMs } : catchingUp(leadMs, nowMs));
   }
 
-  /** `undefined` until it has started. */
+  /** This machine's time report, or `undefined` until the clock has started. */
   report(): TimeReport | undefined {
     if (!this.#hasStarted || this.#lastReading === undefined) return undefined;
     const { sourceMs, setting } = this.#lastReading;
@@ -215,10 +238,10 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * Call right after {@link read}, with the reports of the other members that serve. A machine that joins
-   * starts with the first report whose reading fits its own, since an older one may be from before a jump.
-   *
-   * @param ageMsMax older reports only say what `wallMs` has reached
+   * Reconciles this clock with the reports of the other serving members. Call it right after {@link read}. A
+   * joining machine starts from the first report whose reading fits its own, because an older report may
+   * predate a jump.
+   * @param ageMsMax reports older than this are used only as a lower bound for `wallMs`
    */
   agreeWith(reports: readonly TimeReport[], ageMsMax: number): void {
     const readMs = this.#lastReading?.sourceMs ?? -Infinity;
@@ -252,17 +275,21 @@ export class Timekeeper implements Clock {
     );
   }
 
-  /** Takes a time that another machine's `wallMs` has shown. */
+  /** Advances `wallMs` to a time that another machine's `wallMs` has already shown. */
   reach(wallMs: number): void {
     if (!this.#hasStarted || wallMs <= this.wallMs() + NOISE_MS) return;
     const nowMs = this.sourceMs();
     const correction = withLead(this.#setting.correction, nowMs, wallMs - nowMs);
-    // The next report leaves it out: this lead may only show that the source has run ahead of its estimate.
+    // Leave this lead out of the next report, because it may only mean that the source has run ahead of its
+    // estimate.
     this.#setting = { ...this.#setting, correction };
     this.#tellIfCorrected();
   }
 
-  /** For a machine that joins while no report fits, as when the source jumps at every reading. */
+  /**
+   * Starts the clock approximately, for a joining machine to which no report fits, for example because the
+   * source jumps at every reading.
+   */
   startRoughlyWith(reports: readonly TimeReport[]): void {
     const watermarkMs = Math.max(0, ...reports.map(({ sourceMs, leadMs }) => sourceMs + leadMs));
     this.continueFrom({ watermarkMs, wasWaiting: reports.length > 0 });
@@ -281,7 +308,7 @@ export class Timekeeper implements Clock {
     this.#settleOn(correctionOf(report));
   }
 
-  /** Sets the correction, also for the next report. */
+  /** Sets the correction, and includes it in the next report. */
   #settleOn(correction: Correction): void {
     this.#setting = { ...this.#setting, correction };
     this.#lastReading &&= { ...this.#lastReading, setting: this.#setting };
@@ -290,14 +317,16 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * The correction with which `wallMs` stays where it is, when the source is `byMs` ahead of `expectedMs`.
+   * The correction that keeps `wallMs` unchanged when the source turns out to be `byMs` ahead of
+   * `expectedMs`.
    */
   #correctionAfter(expectedMs: number, byMs: number, isJump: boolean): Correction {
     const before = correctionAt(this.#setting.correction, expectedMs);
     const nowMs = expectedMs + byMs;
     const leadMs = leadAt(before, expectedMs) - byMs;
     if (!isJump) return withLead(before, expectedMs, leadMs);
-    // The machines would stop slowing down at different moments.
+    // Keep slowing down instead of waiting, because the machines would otherwise stop slowing down at
+    // different moments.
     if (before.status === 'slowing' && before.leadMs > CLOCK_OFF_MS_MIN && leadMs > 0)
       return catchingUp(leadMs, nowMs);
     const isDowntime =
@@ -322,7 +351,7 @@ export class Timekeeper implements Clock {
     const atMs = this.#monotonicMs();
     const differsAt = (laterMs: number): boolean =>
       Math.abs(wallMsAt(this.#setting, laterMs) - wallMsAt(this.#announced, laterMs)) > NOISE_MS;
-    // A new rate, or the end of a wait, shows only later.
+    // Also compare one second ahead, because a new rate or the end of a wait has an effect only later.
     if (!this.#hasStarted || !(differsAt(atMs) || differsAt(atMs + 1_000))) return;
     this.#announced = this.#setting;
     for (const listener of this.#listeners) listener();

@@ -1,6 +1,6 @@
 /**
- * Builds the JSON text of a large set or map over several turns. The text is the same as that of `valueOf`,
- * which would sort and join all members in one.
+ * Builds the JSON text of a large set or map over several event-loop turns. The result is the same as from
+ * `valueOf`, which would sort and join all members in one turn.
  */
 import {
   type Capsule,
@@ -18,16 +18,16 @@ import { MEMBERS_PER_TURN_MAX } from '../limits.ts';
 import { runsOf } from './pieces.ts';
 
 type Collection = Extract<Capsule, { kind: 'set' | 'map' }>;
-/** Work that yields at the end of each turn. */
+/** A generator that yields after each event-loop turn's worth of work. */
 type Steps<Result> = Generator<undefined, Result>;
 
-/** Searching a member for duplicates costs many times more than comparing or copying it. */
+/** Checking a member for duplicates costs many times more than comparing or copying it. */
 const SORTED_PER_TURN_MAX = { count: MEMBERS_PER_TURN_MAX / 8, length: 128 * 1024 };
 
 const membersOf = (capsule: Collection): { readonly size: number } =>
   capsule.kind === 'set' ? capsule.elements : capsule.fields;
 
-/** Whether the key is a set or a map whose text takes more than one turn. */
+/** Whether the value is a set or a map whose text takes more than one event-loop turn to build. */
 export function isLargeCollection(found: CapsuleOrAbsent): found is Collection {
   if (found === 'absent' || (found.kind !== 'set' && found.kind !== 'map')) return false;
   const { size } = membersOf(found);
@@ -44,8 +44,8 @@ const elementLengths = setSum((element) => element.length + 1);
 const fieldLengths = mapSum<MapField>((name, { value }) => fieldText(name, value).length + 1);
 
 /**
- * The length of a value's JSON text, for events. The text of a large collection is not built, so the
- * elements of a large set that differ only in the order of their fields all count.
+ * The length of a value's JSON text, for events. The text of a large collection is not built, so elements of
+ * a large set that differ only in the order of their fields are each counted.
  */
 export function valueLengthOf(capsule: Capsule): number {
   if (!isLargeCollection(capsule)) return valueOf(capsule)?.length ?? 0;
@@ -89,7 +89,9 @@ function* sorted(texts: Iterable<string>): Steps<readonly string[]> {
   return runs[0] ?? [];
 }
 
-/** The sets that are known to hold no equal elements, so that only their first read searches for some. */
+/**
+ * The sets that are known to contain no duplicates, so that only a set's first read has to search for them.
+ */
 const withoutDuplicates = new WeakSet<object>();
 
 function* setText(elements: ReadonlySet<EncodedValue>): Steps<EncodedValue> {
@@ -127,10 +129,13 @@ interface Building {
   text?: EncodedValue;
 }
 
-/** By members. Readers at the same time share the work, so its memory does not grow with their number. */
+/**
+ * The texts being built, keyed by the collection's members. Concurrent readers share the work, so memory use
+ * does not grow with their number.
+ */
 const building = new WeakMap<object, Building>();
 
-/** The text of a collection that has members. Call `next` once a turn. */
+/** Builds the text of a non-empty collection. Call `next` once per event-loop turn. */
 export function* collectionText(capsule: Collection): Steps<EncodedValue> {
   const members = membersOf(capsule);
   const shared: Building = building.get(members) ?? {

@@ -1,6 +1,6 @@
 /**
- * Splits long work over turns of the event loop, so that other messages are handled in between. Only for
- * work that may be delayed, and observed half done.
+ * Splits long work over several event-loop turns, so that other messages are handled in between. Use it only
+ * for work that may be delayed and may be observed while half done.
  */
 import type { Timers } from '../ports/timers.ts';
 
@@ -50,7 +50,10 @@ export class Pieces {
     });
   }
 
-  /** Like `later`, for a step that polls. As long work it would keep the thread spinning. */
+  /**
+   * Like `later`, but for a step that polls. Scheduling such a step with `later` would make the thread
+   * busy-wait.
+   */
   afterPause(step: () => void): void {
     this.#timers.after(0, () => {
       if (!this.#isClosed) step();
@@ -70,7 +73,7 @@ export function chunksOf<Item>(items: Iterable<Item>, size: number): readonly It
   );
 }
 
-/** The texts in their order, cut lazily into arrays that end once they reach either limit. */
+/** Lazily splits the strings, in order, into arrays that end once they reach either limit. */
 export function* runsOf(
   texts: Iterable<string>,
   limits: { readonly count: number; readonly length: number },

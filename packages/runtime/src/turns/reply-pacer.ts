@@ -1,7 +1,7 @@
 /**
- * Flow control for large replies. They are spread over turns, because encoding them keeps the thread, and
- * held back while their recipient has not read the earlier ones, because every small message to it would
- * queue behind them.
+ * Flow control for large replies. They are spread over event-loop turns, because encoding them blocks the
+ * thread. They are also held back while their recipient has not read earlier replies, because every small
+ * message to that recipient would queue behind them.
  */
 import type { Key } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, PACED_BYTES_MIN } from '../limits.ts';
@@ -29,7 +29,7 @@ export class ReplyPacer {
     this.#transport = transport;
   }
 
-  /** Runs `send` now or later. A retry for a key whose reply still waits gets no second reply. */
+  /** Runs `send` now or later. A retry for a key whose reply is still queued does not get a second reply. */
   reply(
     { from, request, key }: { readonly from: Address; readonly request: number; readonly key: Key },
     bytes: number,

@@ -39,8 +39,8 @@ export function runningTimers<Given extends Pick<Timers, 'after'>>(
 }
 
 /**
- * Detects process pauses from the gaps between its readings. So something must read it often, or say how long
- * the process has run.
+ * Detects process pauses from the gaps between its readings. The caller must therefore either read it often,
+ * or report through `ranMsSinceReading` how long the process has been running.
  */
 export function processPauseMeter(
   nowMs: () => number,

@@ -1,9 +1,12 @@
-/** Runs steps one after the other, each when the one before has ended, and only so many in one turn. */
+/**
+ * Runs steps sequentially, starting each when the previous step has ended, with a limit on the steps per
+ * event-loop turn.
+ */
 import type { Pieces } from './pieces.ts';
 
 const STEPS_PER_TURN_MAX = 100;
 
-/** Calls `next` when the following step may begin. */
+/** A step, which calls `next` when the following step may begin. */
 type Step = (next: () => void) => void;
 
 export class StepQueue {
@@ -36,7 +39,7 @@ export class StepQueue {
     });
   }
 
-  /** Runs `action` immediately if no step is left, and otherwise as a step. */
+  /** Runs `action` immediately if no step is running or queued, and otherwise queues it as a step. */
   afterSteps(action: () => void): void {
     if (!this.#isStepOpen && this.length === 0) action();
     else this.addAction(action);
@@ -48,7 +51,9 @@ export class StepQueue {
     this.#reversed = [];
   }
 
-  /** A loop, because most steps end synchronously and recursion would exhaust the stack. */
+  /**
+   * Runs the steps in a loop, because most steps end synchronously and recursion would overflow the stack.
+   */
   #run(): void {
     if (this.#isRunning) return;
     this.#isRunning = true;

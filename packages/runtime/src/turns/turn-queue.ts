@@ -1,14 +1,15 @@
 /**
- * The one way in which long work yields to the event loop. A *job* is an iterator, usually a generator,
- * that yields between its steps. No step is ever cut. Once the time slice is over, a job makes only one.
+ * The single mechanism by which long work yields to the event loop. A *job* is an iterator, usually a
+ * generator, that yields between its steps. A step is never interrupted. Once the time slice is over, a job
+ * runs only one step.
  *
- * An iteration of the loop has at most two slices, however many jobs there are. Jobs that start as their
- * input arrives share the first. Queued jobs share the second, and take turns to begin it.
+ * One iteration of the event loop has at most two slices, no matter how many jobs there are. Jobs that start
+ * when their input arrives share the first slice. Queued jobs share the second, and take turns going first.
  *
- * While the rest of each iteration takes long, the second slice is as long. A server would otherwise spend
- * nearly all its time on new requests, and never finish the calls that it has taken.
+ * While the rest of each iteration takes a long time, the second slice grows to match it. Otherwise a server
+ * would spend nearly all its time on new requests, and never finish the calls that it has accepted.
  *
- * Roles never see this queue, because its slices depend on real time. They use `Timers.inLaterTurn`.
+ * Roles never use this queue directly, because its slices depend on real time. They use `Timers.inLaterTurn`.
  */
 
 const SLICE_MS = 3;
@@ -28,17 +29,17 @@ const SETTLED = Promise.resolve();
 export class TurnQueue {
   static readonly #ofLoop = new WeakMap<EventLoop, TurnQueue>();
   readonly #loop: EventLoop;
-  /** The first job begins the next slice. */
+  /** The queued jobs. The first job goes first in the next slice. */
   readonly #jobs = new Set<Job>();
   /** `undefined` between two slices. */
   #sliceEndMs: number | undefined;
   #isTurnSet = false;
-  /** Since when the next turn waits. The queue's own slice does not count. */
+  /** When the queue began waiting for its next turn. The queue's own slice is not counted. */
   #waitingSinceMs = 0;
-  /** How long the last turn waited for the rest of its iteration. */
+  /** How long the queue's last turn had to wait for the rest of its event-loop iteration. */
   #waitedMs = 0;
 
-  /** The queue of a thread, given its `globalThis`. All packages get the same one. */
+  /** Returns a thread's queue, given its `globalThis`. All packages share the same queue. */
   static of(loop: EventLoop): TurnQueue {
     const queue = TurnQueue.#ofLoop.get(loop) ?? new TurnQueue(loop);
     TurnQueue.#ofLoop.set(loop, queue);
@@ -79,15 +80,15 @@ export class TurnQueue {
   }
 
   /**
-   * Resolves in the caller's turn. A loop with `await` calls this when the slice is over: a promise that is
-   * resolved from memory lets no other request in.
+   * Resolves when the queue reaches the caller. A loop that uses `await` calls this when the slice is over,
+   * because awaiting an already resolved promise does not let other requests run.
    */
   nextTurn(): Promise<void> {
     return new Promise((resolve) => this.add({ next: () => ({ done: true, value: resolve() }) }));
   }
 
   #beginSlice(): number {
-    // The queue's turn ends the slice, even if there is no job.
+    // Schedule the queue's turn even if there is no job, because that is what ends the slice.
     if (this.#sliceEndMs === undefined) this.#setTurn();
     return (this.#sliceEndMs ??= this.#loop.performance.now() + SLICE_MS);
   }
@@ -102,14 +103,14 @@ export class TurnQueue {
   readonly #onTurn = (): void => {
     const nowMs = this.#loop.performance.now();
     const waitedMs = nowMs - this.#waitingSinceMs;
-    // The shorter of two waits, so that one pause does not cause another.
+    // Use the shorter of the last two waits, so that a single long pause does not cause another.
     const sliceMs = Math.max(SLICE_MS, Math.min(waitedMs, this.#waitedMs, SLICE_MS_MAX));
     this.#isTurnSet = false;
     this.#waitedMs = waitedMs;
     this.#sliceEndMs = nowMs + sliceMs;
     const due = [...this.#jobs];
     const [first] = due;
-    // The next slice begins with another job.
+    // Rotate the jobs, so that a different job goes first in the next slice.
     if (first !== undefined && this.#jobs.delete(first)) this.#jobs.add(first);
     this.#runNext(due.values());
   };
@@ -135,8 +136,8 @@ export class TurnQueue {
   }
 
   /**
-   * Calls back when no promise continuation is left, so that those of a step count towards its slice. Node
-   * runs a tick that a microtask has queued only after all other microtasks.
+   * Calls back when no promise continuations are left, so that a step's continuations count against its
+   * slice. This works because Node runs a tick queued by a microtask only after all other microtasks.
    */
   #afterContinuations(callback: () => void): void {
     void SETTLED.then(() => this.#loop.process.nextTick(callback));
@@ -155,7 +156,7 @@ function* reporting<Result>(
   }
 }
 
-/** Actions that run in their order and never inside each other. Together they are one job of the queue. */
+/** Runs actions in order and never re-entrantly. Together, the actions form one job of the queue. */
 export class Lane {
   readonly #queue: TurnQueue;
   /** A queue of two stacks: `shift` takes linear time on a long array. */
@@ -174,8 +175,8 @@ export class Lane {
   };
 
   /**
-   * Adds the action, and runs the oldest one now even if the slice is over. That is back-pressure: a thread
-   * that only queued what arrives could take in work faster than it does it.
+   * Adds the action, and runs the oldest action now even if the slice is over. This provides back-pressure: a
+   * thread that only queued incoming work could accept work faster than it completes it.
    */
   readonly advance = (action: () => void): void => {
     this.#added.push(action);
@@ -192,7 +193,7 @@ export class Lane {
     return this.#reversed.length + this.#added.length === 0;
   }
 
-  /** Not a generator, which would end with the first action that throws. */
+  /** This is not a generator, because a generator would end at the first action that throws. */
   readonly #job: Job = {
     next: () => {
       if (this.#reversed.length === 0) this.#reversed = this.#added.splice(0).toReversed();

@@ -1,5 +1,6 @@
 /**
- * Cuts the writes of a large commit into parts, each of which a role or a link handles in one turn.
+ * Splits the writes of a large commit into parts that a role or a link can each handle in one event-loop
+ * turn.
  */
 import { type Capsule, encodedBytes, type Key } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
@@ -7,8 +8,8 @@ import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 export type Writes = [Key, Capsule][];
 
 /**
- * Cuts lazily, and preserves order. A value is never split, so a part with one write may exceed the byte
- * limit.
+ * Splits lazily and preserves order. A value is never split, so a part with a single write may exceed the
+ * byte limit.
  */
 export function* partsOfWrites(
   writes: Iterable<[Key, Capsule]>,

@@ -20,7 +20,7 @@ import { StorageNode } from '../storage-node.ts';
 // X1: the conditions under which a dependency is dropped.
 
 const PACE = { intervalMs: 1_000, leaseMs: 30_000 };
-/** How long storage counts on a cache that is silent. */
+/** How long storage keeps the registration of a silent cache. */
 const KEPT_MS = PACE.leaseMs + SILENT_ATTEMPT_TIMEOUTS * ATTEMPT_TIMEOUT_MS_DEFAULT;
 const [OLD, NEW] = [clockOf([['h', 1]]), clockOf([['i', 1]])];
 

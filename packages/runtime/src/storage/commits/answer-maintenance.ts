@@ -1,7 +1,8 @@
 /**
- * The background work on idempotency records: it removes those that have expired, turns the oldest answers
- * of a full budget into facts, and indexes the records of earlier releases. Saves set it off, so an idle node
- * reads nothing. Each change happens in its key's turn, and depends on what the store has then.
+ * Background maintenance of idempotency records. It removes expired records, drops the oldest answers of a
+ * full budget (keeping only the fact that each request ran), and indexes the records of earlier releases.
+ * Saves trigger the work, so an idle node reads nothing. Each change goes through its key's queue, and is
+ * based on what the store contains at that point.
  */
 import {
   type InvocationId,
@@ -51,29 +52,29 @@ export interface AnswerMaintenanceOptions {
 
 interface Listed {
   readonly name: AnswerName;
-  /** Absent if it is damaged. */
+  /** Absent if the index entry is damaged. */
   readonly entry: AnswerEntry | undefined;
 }
 
 interface Revision {
-  /** The record's entry from now on. */
+  /** The record's new index entry. */
   readonly entry: AnswerEntry | undefined;
   /** Absent if the record stays as it is. */
   readonly record?: Uint8Array | 'removed';
 }
 
-/** The records that are read together. */
+/** Limits on how many records are read at a time. */
 const PAGE = { limit: 200, bytesMax: 4 * 1024 * 1024 };
 const FORGOTTEN_PAGE_LIMIT = 1_000;
-/** The pause between two pages of work that nobody waits for. It leaves the cores to requests. */
+/** The pause between two pages of background work, which leaves CPU time for requests. */
 const PAUSE_MS = 40;
 const EXPIRY_STEP_MS = 60_000;
-/** A full budget is brought down to this share, so that not every new answer costs a pass. */
+/** A full budget is reduced to this fraction of its limit, so that not every new answer triggers a pass. */
 const ROOMY_SHARE = 63 / 64;
 
 const isOfMain = (budget: string): boolean => [MAIN_SPACE, ENDPOINTS_BUDGET].includes(budget);
 
-/** The first of the records, as many as fit a page or have `bytes` together. */
+/** Returns the leading records, up to the one at which their total size reaches `bytes` or a page's size. */
 function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[] {
   let left = Math.min(bytes, PAGE.bytesMax);
   const last = listed.findIndex(({ entry }) => (left -= entry?.bytes ?? 0) <= 0);
@@ -82,14 +83,14 @@ function firstOf(listed: readonly Listed[], bytes = Infinity): readonly Listed[]
 
 export class AnswerMaintenance {
   readonly #options: AnswerMaintenanceOptions;
-  /** The passes in progress → whether one more was asked for since. */
+  /** For each pass in progress, whether another pass has been requested since it began. */
   readonly #passes = new Map<string, boolean>();
   readonly #pauses = new Set<Cancel>();
-  /** The time of the save that began the last period of grace. */
+  /** The time of the save that began the previous grace period. */
   #lastPeriodMs = -Infinity;
   /** Records that had expired by this time are removed. */
   #expireAsOfMs = -Infinity;
-  /** When the answer was saved that a budget of `main` has dropped last. */
+  /** The save time of the answer that was most recently dropped from a budget of `main`. */
   #droppedAtMs = -Infinity;
   #isClosed = false;
 
@@ -97,7 +98,10 @@ export class AnswerMaintenance {
     this.#options = options;
   }
 
-  /** The fuller of the two budgets of `main`, and for how long they have kept an answer at least. */
+  /**
+   * The usage of the fuller of the two budgets of `main`, and the minimum time for which they currently keep
+   * an answer.
+   */
   get usage(): Readonly<Record<'bytes' | 'bytesMax' | 'keepsMs', number>> {
     const { tally, budgets, clock } = this.#options;
     const sums = [MAIN_SPACE, ENDPOINTS_BUDGET].map((budget) => tally.sumOf(BUDGET_SUM + budget));
@@ -110,7 +114,10 @@ export class AnswerMaintenance {
     for (const cancel of this.#pauses) cancel();
   }
 
-  /** Call when an indexed record has become durable. @param keptAtMs without a jump that has not lasted */
+  /**
+   * Call when an indexed record has become durable.
+   * @param keptAtMs the time of the save, excluding any unconfirmed clock jump
+   */
   onSaved(keptAtMs: number, { isBudgeted }: AnswerEntry): void {
     const { tally } = this.#options;
     const { graceSinceMs = -Infinity } = tally.marks;
@@ -119,8 +126,8 @@ export class AnswerMaintenance {
       this.#lastPeriodMs = Math.min(graceSinceMs, keptAtMs);
       tally.mark({ graceSinceMs: keptAtMs });
     }
-    // It reaches the last period's beginning at this one's end, so an hour's records do not go at the same
-    // time.
+    // The cutoff advances gradually, and reaches the start of the previous period at the end of the current
+    // period. Otherwise an hour's worth of records would expire together.
     const sinceMs = Math.max(0, keptAtMs - (tally.marks.graceSinceMs ?? keptAtMs));
     const asOfMs = this.#lastPeriodMs - ANSWER_GRACE_MS + sinceMs;
     if (Math.abs(asOfMs - this.#expireAsOfMs) >= EXPIRY_STEP_MS) {
@@ -130,17 +137,17 @@ export class AnswerMaintenance {
     if (isBudgeted) this.#makeRoomSoon();
   }
 
-  /** Indexes the records that were saved without an index, unless that is done. */
+  /** Indexes the records that were saved without an index, unless that has already been done. */
   indexEarlier(): void {
     if (this.#options.tally.marks.answersIndexed !== true)
       this.#start('index', () => this.#indexAll());
   }
 
-  /** Gives a record its entries, unless it has them. */
+  /** Creates a record's index entries, unless they exist. */
   index(name: AnswerName, entry: AnswerEntry): Promise<void> {
     const { tally } = this.#options;
     return this.#revise({ name, entry: undefined }, async (before) => {
-      // The sums of a damaged tally lack the entries that there are.
+      // A damaged tally's sums do not include the existing entries, so add this entry again.
       if (before !== undefined && tally.isDamaged) tally.add(amountsOfEntry(name.key, before));
       return before === undefined ? { entry } : undefined;
     });
@@ -153,7 +160,10 @@ export class AnswerMaintenance {
     this.#makeRoomSoon();
   }
 
-  /** Removes the key's record, if it has one. A damaged one leaves its entries, which expire. */
+  /**
+   * Removes the key's record, if there is one. A damaged record leaves its index entries behind, and they
+   * expire later.
+   */
   async remove(key: string): Promise<void> {
     const record = await this.#load(key);
     if (record === undefined) return;
@@ -161,7 +171,7 @@ export class AnswerMaintenance {
     await this.#removeOne({ name: { key, atMs }, entry: undefined });
   }
 
-  /** Nothing may be saved for the space meanwhile. */
+  /** Removes all records of a space. Nothing may be saved for the space meanwhile. */
   async removeSpace(space: SpaceId): Promise<void> {
     const prefix = ANSWER_PREFIX + qualify(space, '');
     for (;;) {
@@ -172,8 +182,8 @@ export class AnswerMaintenance {
   }
 
   /**
-   * Takes the values out of the answers of these runs, in one page of records. No index leads from a run to
-   * its record. Resolves with the `after` of the next page, if there is one.
+   * Removes the values from the answers of these runs, in one page of records. It has to scan, because no
+   * index maps a run to its record. Resolves with the `after` of the next page, if there is one.
    */
   async forget(
     runs: ReadonlySet<InvocationId>,
@@ -238,7 +248,7 @@ export class AnswerMaintenance {
     }
   }
 
-  /** The budgets that have to give way, with their bytes beyond this share of their limits. */
+  /** The budgets that must shrink, each with the number of bytes by which it exceeds `share` of its limit. */
   #excesses(share: number): (readonly [budget: string, bytes: number])[] {
     const { mainBytes, spaceBytes, allSpacesBytes } = this.#options.budgets;
     const sums = this.#options.tally.sumsUnder(BUDGET_SUM);
@@ -259,7 +269,8 @@ export class AnswerMaintenance {
     const { tally, store } = this.#options;
     while (tally.marks.answersIndexed !== true) {
       const { names, last } = await this.#recordsAfter(ANSWER_PREFIX, tally.marks.answersIndexed);
-      // A refused batch would take waiting deletes with it. The next start continues from here.
+      // Stop if the disk is nearly full, because a refused batch would also fail the deletes that share it.
+      // The next start continues from here.
       if (names.length > 0 && store.reserve?.(PAGE.bytesMax / 8) !== undefined) return;
       await Promise.all(names.map(({ name, entry }) => this.index(name, entry)));
       tally.mark({ answersIndexed: last ?? true });
@@ -268,7 +279,10 @@ export class AnswerMaintenance {
     this.#makeRoomSoon();
   }
 
-  /** A page of records. A damaged one counts as new: its request has taken effect, and must not run again. */
+  /**
+   * Reads a page of records. A damaged record is treated as just saved, so that it is kept: its request took
+   * effect and must not run again.
+   */
   async #recordsAfter(prefix: string, after: string | undefined) {
     const { store, codec, clock, budgets } = this.#options;
     const names: { name: AnswerName; entry: AnswerEntry }[] = [];
@@ -288,7 +302,10 @@ export class AnswerMaintenance {
     return { names, last: page.at(-1)?.key };
   }
 
-  /** An entry's name says which record is its own, so a damaged one is listed too. */
+  /**
+   * Lists the oldest index entries under a prefix. Damaged entries are included, because an entry's key alone
+   * identifies its record.
+   */
   async #oldestOf(prefix: string): Promise<readonly Listed[]> {
     const listed: Listed[] = [];
     const note = (key: string, entry?: AnswerEntry): void =>
@@ -315,7 +332,7 @@ export class AnswerMaintenance {
     });
   }
 
-  /** `undefined` if the key has no record, or one of another time. */
+  /** Returns `undefined` if the key has no record, or if its record was saved at a different time. */
   async #recordOf({ key, atMs }: AnswerName): Promise<IdempotencyRecord | 'damaged' | undefined> {
     const record = await this.#load(key);
     return typeof record === 'object' && Math.floor(record.keptAtMs) !== atMs ? undefined : record;
@@ -330,8 +347,8 @@ export class AnswerMaintenance {
   }
 
   /**
-   * Changes a record, its entries and the tally in one batch. Rejects with a {@link StoreRefusal}.
-   * @param decide gets the entry as it is now, and resolves with `undefined` to change nothing
+   * Changes a record, its index entries and the tally in one batch. Rejects with a {@link StoreRefusal}.
+   * @param decide receives the current entry, and resolves with `undefined` to change nothing
    */
   #revise(
     { name, entry: asListed }: Listed,
@@ -346,7 +363,7 @@ export class AnswerMaintenance {
       );
       const revision = await decide(before);
       if (revision === undefined) return;
-      // Like the promises of a closed store.
+      // Never settle once closed, like the promises of a closed store.
       if (this.#isClosed) await new Promise(() => undefined);
       const { entry, record } = revision;
       const entries = entry === undefined ? [] : indexEntriesOf(name, entry);
@@ -363,7 +380,7 @@ export class AnswerMaintenance {
     });
   }
 
-  /** Never ends once the node is closed. */
+  /** Never resolves once the node is closed. */
   #pause(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#isClosed) return;

@@ -178,7 +178,7 @@ test('[CTL5] of two runs of one invocation, only the first is told that it has c
       ordinal: ordinalBaseOf(machine, 1) + 1,
     };
   };
-  // The second comes while the first is being saved, and again afterwards.
+  // The second commit arrives while the first is being saved, and again afterwards.
   stage.node.receive(runOn('m1', 'w1', 1));
   stage.node.receive(runOn('m2', 'w17', 2));
   expect(await allTaken(stage, 'storage.write-result', 2)).toMatchObject([
@@ -336,7 +336,7 @@ test.each(['released', 'still held'])(
     if (other === 'released')
       await resultOf({ type: 'storage.release', request: 4, from: 'storage/s2', commit: 'b' });
 
-    // A promise to this counter would keep the recorded part out.
+    // Accepting this counter's prepare would block the recorded part.
     expect(await resultOf(prepare(5, 'c', 'counter'))).toBe('lattice-mismatch');
     expect(await resultOf(part(6))).toBeUndefined();
   },

@@ -71,14 +71,19 @@ import {
 import { diskBytesOf } from '../admission/write-admission.ts';
 import { validateReads } from '../../messaging/validate-reads.ts';
 
-/** A commit for which the machine may have every key. Exactly one of the two functions is called. */
+/**
+ * A commit whose keys may all be owned by this machine's nodes. Exactly one of `done` and `inTwoPhases` is
+ * called.
+ */
 export interface LocalCommit {
   readonly coordinator: StorageId;
-  /** All writes, conditions and reads. Its records are the coordinator's. */
+  /**
+   * All writes, conditions and reads of the commit. The request's `records` go into the coordinator's store.
+   */
   readonly request: MergeRequest;
   readonly ownerOf: (key: Key) => StorageId;
   readonly done: OnResult;
-  /** The machine cannot make the commit in one batch, and has changed nothing. */
+  /** Called if the machine cannot perform the commit in one batch. Nothing has changed in that case. */
   readonly inTwoPhases: () => void;
 }
 
@@ -88,7 +93,7 @@ export interface CommitCoordinatorOptions {
   readonly incarnation: number;
   readonly ownerOf: (key: Key) => StorageId;
   readonly nodes: readonly StorageId[];
-  /** The newest term known of another node. */
+  /** The newest term that this node knows for another node. */
   readonly termOf: (node: Address) => number;
   readonly work: OpenWork;
   readonly ports: Ports;
@@ -98,7 +103,7 @@ export interface CommitCoordinatorOptions {
   readonly outbox: Outbox;
   readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
-  /** Absent if the node shares its machine with no other. */
+  /** Absent if no other node shares this node's machine. */
   readonly localNodes: { readonly commit: (commit: LocalCommit) => void } | undefined;
   readonly prepareHere: (
     request: PrepareRequest,
@@ -106,9 +111,9 @@ export interface CommitCoordinatorOptions {
   ) => void;
   /** Makes room on disk for a commit record of this size. */
   readonly reserveRecord: (bytes: number) => Failure | undefined;
-  /** Reserves room in their space for the writes, until `onSettled`. */
+  /** Reserves quota for the writes in their space, until `onSettled` is called. */
   readonly reserveQuota: (writes: CommitRecord['writes']) => Failure | undefined;
-  /** The commit of these writes is durable or refused. */
+  /** Called when the commit of these writes is durable or refused. */
   readonly onSettled: (writes: CommitRecord['writes']) => void;
   readonly releaseHere: (commit: string) => void;
 }
@@ -126,11 +131,14 @@ export class CommitCoordinator {
   readonly #inFlight = new InFlightMap<string, Commit>();
   /** By commit id. */
   readonly #refused = new Refusals();
-  /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
+  /**
+   * The ids of recent commits. A commit whose `follows` names an id that is no longer remembered is ignored,
+   * until a retry omits that id.
+   */
   readonly #committed = new RecentSet(COMMITTED_MAX);
   /**
-   * Requests that were notified of their commit. A retry that has crossed the reply is not merged and traced
-   * again.
+   * Requests that were already told that they committed. A retry that crossed the reply in transit is not
+   * merged and traced again.
    */
   readonly #answered = new RecentSet(COMMITTED_MAX);
   readonly #idempotencyQueue: IdempotencyQueue;
@@ -181,8 +189,8 @@ export class CommitCoordinator {
   }
 
   /**
-   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own
-   * prepared writes for them are restored, which must be before it takes another write.
+   * Finishes the commits whose records were found after a restart. Calls `then` once this node's own prepared
+   * writes for them are restored. The node must not accept other writes before that.
    */
   resume(records: readonly CommitRecord[], then: () => void): void {
     const { address, ownerOf, nodes, writesPerPartMax, work } = this.#options;
@@ -215,15 +223,15 @@ export class CommitCoordinator {
   }
 
   /**
-   * Has a node that begins a term restore its prepared writes, and repeats what its last term left
-   * unanswered.
+   * Restores the prepared writes of a node that is beginning a new term, and resends the requests that its
+   * previous term left unanswered.
    */
   restoreAt(owner: Address, done: () => void): void {
     this.#requests.resend([parseAddress(owner).id]);
     this.#restore(this.promisedBy(owner), done);
   }
 
-  /** Repeats the requests to nodes that may have lost them. */
+  /** Resends the pending requests to nodes that may have lost them. */
   resend(nodes: readonly StorageId[]): void {
     this.#requests.resend(nodes);
   }
@@ -265,7 +273,8 @@ export class CommitCoordinator {
   }
 
   /**
-   * The first commit for an idempotency key wins; later ones get its answer, unless they continue from it.
+   * Decides a commit that has an idempotency key. The first commit for a key wins. Later commits get its
+   * answer, unless they continue from that answer.
    */
   #decideOnce(commit: Commit): void {
     const { idempotentResult } = commit;
@@ -277,7 +286,8 @@ export class CommitCoordinator {
     );
     this.#deciding.set(identity.key, commit);
     this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
-      // Only its own gateway has compared the request with others, so one of another machine may differ.
+      // Compare the requests here too. A gateway compares only the requests that it receives itself, so a
+      // request from another machine may differ.
       const differs = found === undefined ? [] : differingParts(found.identity, identity);
       const succession = found && successionOf(found.answer, answer);
       if (damage !== undefined) this.#settle(commit, damage);
@@ -299,7 +309,8 @@ export class CommitCoordinator {
     const beside = [...(encoded?.entries ?? []), ...(starts ?? [])];
     const noteBytes = starts === undefined ? 0 : bytesOfNotes(starts);
     const isSmall = !commit.isLarge && (reads?.size ?? 0) <= KEYS_PER_TURN_MAX;
-    // Two parts here, for the owner and for a replica, would not be saved in one batch.
+    // Require a single part. Two local parts, one as owner and one as replica, would not be saved in one
+    // batch.
     const isAllHere =
       isSmall &&
       commit.parts.length <= 1 &&
@@ -364,7 +375,8 @@ export class CommitCoordinator {
     let recordBytes = 0;
     const prepare = (part: CommitPart, onResult: OnResult): void => {
       recordBytes += diskBytesOf(part.writes);
-      // Growing the file blocks the thread, so it grows part by part. Only the last request for room decides.
+      // Growing the file blocks the thread, so grow it part by part. Only the final reservation decides
+      // whether there is room.
       if (commit.isLarge) reserveRecord(recordBytes);
       this.#prepare(part, prepareRequestOf(part, commit.conditions), (failure) => {
         if (failure === undefined) commit.promised.add(part);
@@ -380,7 +392,10 @@ export class CommitCoordinator {
     });
   }
 
-  /** The second round follows the first, so that of two commits that cross, one sees the other's promise. */
+  /**
+   * Validates the commit's reads. This must follow the prepares, so that of two concurrent conflicting
+   * commits, at least one sees the other's prepared write.
+   */
   #validate(commit: Commit, then: () => void): void {
     validateReads(
       commit.reads,
@@ -397,7 +412,7 @@ export class CommitCoordinator {
     );
   }
 
-  /** Each try names the owner's newest term. */
+  /** Sends a prepare request. Each try carries the owner's newest known term. */
   #prepare({ owner }: CommitPart, request: PrepareRequest, onResult: OnResult): void {
     const { id, prepareHere, ports, termOf } = this.#options;
     if (owner === id) {
@@ -455,7 +470,8 @@ export class CommitCoordinator {
         }
         commit.promised.delete(part);
         const [[key] = ['']] = part.writes;
-        // The replica was recalled: after it had merged this part, or while all nodes started together.
+        // The replica was recalled, either after it merged this part or during a cluster start. Send the part
+        // to the key's owner.
         if (failure === ELSEWHERE)
           merge({ ...part, owner: ownerOf(key), route: undefined }, onResult);
         else onResult(failure);
@@ -483,14 +499,17 @@ export class CommitCoordinator {
     });
   }
 
-  /** Only after the merges, since the started runs read the commit's writes. */
+  /**
+   * Releases the commit's notes, which start runs. Call this only after the merges, because those runs read
+   * the commit's writes.
+   */
   #handOutStarts({ starts }: Commit): void {
     if (starts !== undefined) this.#options.outbox.feed.add(starts);
   }
 
   /**
-   * Runs `send` for every part: concurrently, or for a large commit one after another in separate turns.
-   * When all parts have a result, `done` gets the first failure, if any.
+   * Runs `send` for every part: concurrently, or for a large commit sequentially, in separate event-loop
+   * turns. When all parts have a result, `done` receives the first failure, if any.
    */
   #forEachPart(
     { parts, isLarge }: Commit,
@@ -544,7 +563,7 @@ export class CommitCoordinator {
     this.#options.onSettled(commit.record.writes);
     if (failure === undefined) this.#committed.add(commit.id);
     else this.#refused.note(commit.id, failure);
-    // An idempotency record answers the retries of its commit.
+    // Remember only commits without an idempotency record, because such a record already answers retries.
     if (failure === undefined && commit.idempotentResult === undefined) {
       for (const [from, request] of commit.requesters)
         this.#answered.add(requestOf(commit, from, request));

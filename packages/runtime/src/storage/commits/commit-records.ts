@@ -81,7 +81,7 @@ export class CommitRecords {
     if (this.#unremoved.length > 0) await this.#options.store.remove(this.#unremoved.splice(0));
   }
 
-  /** The commits that an earlier incarnation had decided and not finished, each with all its writes. */
+  /** Loads the commits that an earlier incarnation decided but did not finish, each with all its writes. */
   async recover(): Promise<readonly CommitRecord[]> {
     const { store, codec } = this.#options;
     const limit = Number.MAX_SAFE_INTEGER;

@@ -1,5 +1,5 @@
 /**
- * One commit in progress at its coordinator, and the parts in which it goes to the owners of its keys.
+ * One commit in progress at its coordinator, and the parts that are sent to the owners of its keys.
  */
 import { commitIdOf, type Key, type StorageId } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
@@ -24,9 +24,9 @@ interface CommitOptions {
   readonly work: OpenWork;
 }
 
-/** Writes that one owner promises to take, and later merges, in one step. */
+/** Writes that one owner prepares in one step, and later merges in one step. */
 export interface CommitPart {
-  /** Identifies the promise at the owner. */
+  /** Identifies the prepared writes at the owner. */
   readonly id: string;
   /** The key's owner, or the replica that takes the write in its place. */
   readonly owner: StorageId;
@@ -39,19 +39,19 @@ export class Commit {
   readonly id: string;
   readonly idempotentResult: IdempotentResult | undefined;
   readonly conditions: MergeRequest['conditions'];
-  /** The keys that a validated commit has only read. */
+  /** The keys that a validated commit read but did not write. */
   readonly reads: MergeRequest['reads'];
   /** Absent in a recovered commit, whose notes are in the store already. */
   readonly starts: readonly EncodedNote[] | undefined;
   /** One part per owner. A large commit may have several per owner, and has none before {@link cut}. */
   readonly parts: CommitPart[] = [];
-  /** The writes exceed one turn's limits, so the parts are processed sequentially. */
+  /** True if the writes exceed the limits of one event-loop turn, so the parts are processed sequentially. */
   readonly isLarge: boolean;
   /** Address → latest request number, for each role that awaits the result. */
   readonly requesters = new Map<Address, number>();
-  /** The parts that their owners have promised and not yet merged. */
+  /** The parts that their owners have prepared but not yet merged. */
   readonly promised = new Set<CommitPart>();
-  /** The commit named replicas, and went to the owners instead. */
+  /** True if the commit was addressed to replicas but was sent to the owners instead. */
   isRerouted = false;
   /** The commit record is durable, so the commit can no longer abort. */
   isRecorded = false;
@@ -74,8 +74,8 @@ export class Commit {
   }
 
   /**
-   * Sends every write to its owner. The parts get other ids, so that no late release ends their prepared
-   * writes.
+   * Redirects every write to its key's owner. The new parts get different ids, so that a late release of an
+   * old part cannot cancel their prepared writes.
    */
   reroute(): void {
     this.record = { ...this.record, replicas: undefined };
@@ -100,8 +100,9 @@ export class Commit {
   }
 
   /**
-   * Makes the parts of a large commit, once, and yields after each turn's share of that work. A recovered
-   * record gets the same parts again, so their ids still match the promises at the other owners.
+   * Splits a large commit into parts, yielding after each event-loop turn's share of the work. Call this only
+   * once. A recovered record is split into the same parts again, so their ids still match the prepared writes
+   * at the other owners.
    */
   *cut(): Generator<undefined, void> {
     const { ownerOf, writesPerPartMax } = this.#options;

@@ -1,4 +1,4 @@
-// What becomes of a storage node's idempotency records when their budget is used up, and when they expire.
+// A storage node's idempotency records when their budget is used up and when they expire.
 import { qualify } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { createStorageNode } from '../../cluster/server-roles.ts';
@@ -13,7 +13,7 @@ import { HashRing } from '../hash-ring.ts';
 import type { StorageNode } from '../storage-node.ts';
 
 const LARGE = 10_000;
-/** Three large answers fit, and two in a space. */
+/** Three large answers fit in `main`, and two in any other space. */
 const answerBudgets = {
   smallBytes: 1_024,
   mainBytes: 3.5 * LARGE,
@@ -44,7 +44,7 @@ class Stage extends RoleStage {
     return this;
   }
 
-  /** The store in memory answers within a turn. */
+  /** The in-memory store replies within one event-loop turn. */
   async settle(): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
   }
@@ -55,7 +55,7 @@ class Stage extends RoleStage {
     return this.take(type)[0]!;
   }
 
-  /** Resolves with the answer that came first, if another did. */
+  /** Resolves with the earlier answer for the key, if there is one. */
   async commit(key: string, bytes = LARGE, { invocation = `for ${key}`, ...rest } = {}) {
     this.advance(1);
     const answer: InvocationAnswer = {
@@ -89,7 +89,7 @@ class Stage extends RoleStage {
     return (await this.ask('storage.usage-result', usage)).totals?.answerBytes;
   }
 
-  /** Saves once an hour, until all that has expired by now may go. */
+  /** Saves once an hour, until everything that has expired by now can be removed. */
   async passGrace(): Promise<void> {
     for (const key of numbered('hourly', 3)) {
       await this.commit(key, 1);

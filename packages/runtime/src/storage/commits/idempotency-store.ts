@@ -62,22 +62,28 @@ interface Awaited {
   readonly name: AnswerName;
   readonly invocation: InvocationId;
   readonly entry: AnswerEntry;
-  /** Whether it counts towards its budget once it is released. */
+  /** Whether the record counts against its budget once it is released. */
   readonly isLarge: boolean;
 }
 
-/** The most keys in each of the three collections in memory. They only save work. */
+/** The maximum number of keys in each of the three in-memory collections. They are only optimizations. */
 const REMEMBERED_MAX = 10_000;
 
 export class IdempotencyStore {
-  /** Whoever reads a key's record in order to act on it takes a turn here. */
+  /**
+   * Serializes access to each key. Code that reads a key's record in order to act on it must go through this
+   * queue.
+   */
   readonly queue = new IdempotencyQueue();
   readonly maintenance: AnswerMaintenance;
   readonly #options: Omit<AnswerMaintenanceOptions, 'queue'>;
   /** Keys that were looked up and have no record, so that their commits need not look again. */
   readonly #absent = new Set<string>();
   readonly #awaited = new Map<string, Awaited>();
-  /** The keys of all commits' own records, if they are few. Most commits that have one are sent once. */
+  /**
+   * The keys of all records that commits made for themselves, or `undefined` if there are too many. This
+   * avoids a read for most such commits, because they are sent only once.
+   */
   #ownKeys: Set<string> | undefined;
 
   constructor(options: Omit<AnswerMaintenanceOptions, 'queue'>) {
@@ -96,7 +102,8 @@ export class IdempotencyStore {
   }
 
   /**
-   * Call in the key's turn. `then` may run before this returns.
+   * Looks up a key's record. Call this only while first in the key's `queue`. `then` may run before this
+   * returns.
    * @param requester the invocation that would run if there were no record
    */
   find(
@@ -127,7 +134,10 @@ export class IdempotencyStore {
     );
   }
 
-  /** Encodes the record. The caller saves it atomically with the invocation's writes, in the key's turn. */
+  /**
+   * Encodes the record. The caller must save it atomically with the invocation's writes, while first in the
+   * key's `queue`.
+   */
   encode({ identity, answer, isAwaited }: IdempotentResult): PendingRecord {
     const { codec, clock, budgets } = this.#options;
     const { key } = identity;
@@ -152,8 +162,8 @@ export class IdempotencyStore {
   }
 
   /**
-   * The controller has saved the outcome of this accepted run, so its answer may go for lack of room. After
-   * a take-over, or without this call, the answer stays until it expires.
+   * Allows an accepted run's answer to be dropped to save space, because the controller has saved the run's
+   * outcome. After a takeover, or if this is never called, the answer stays until it expires.
    */
   release(key: string, invocation: InvocationId): void {
     const awaited = this.#awaited.get(key);
@@ -162,13 +172,17 @@ export class IdempotencyStore {
     if (awaited.isLarge) this.maintenance.addToBudget(awaited.name).catch(this.#options.failed);
   }
 
-  /** Removes a record that nobody will ask for again. If the disk refuses, it expires like any other. */
+  /**
+   * Removes a record that will never be looked up again. If the disk refuses the removal, the record expires
+   * normally.
+   */
   discard(key: string): void {
     const { store, tally, failed } = this.#options;
     const { name, entry } = this.#awaited.get(key) ?? {};
     this.#awaited.delete(key);
     const isTallied = amountsOfEntry(key, entry).some(([sum]) => sum !== BYTES || tally.hasBytes);
-    // A removal that changes no sum need not hold up the node's next batch.
+    // A removal that changes no sum in the tally bypasses the group commit, so that it does not delay the
+    // node's next batch.
     const removed =
       name === undefined || isTallied
         ? this.maintenance.remove(key)
@@ -185,7 +199,7 @@ export class IdempotencyStore {
     );
   }
 
-  /** See {@link AnswerUpkeep.forget}. */
+  /** See {@link AnswerMaintenance.forget}. */
   forget(
     runs: readonly InvocationId[],
     after: string | undefined,

@@ -1,4 +1,4 @@
-// A commit too large for one turn, on a node with two writes per part.
+// A commit that is too large for one event-loop turn, on a node with two writes per part.
 import {
   type Capsule,
   clockOf,

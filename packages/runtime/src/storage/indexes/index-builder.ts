@@ -1,6 +1,6 @@
 /**
- * Gives the keys that were there before an index their entries, and removes those of a deleted index. Both
- * continue beside the writes, page by page, and each page saves how far the work has come.
+ * Backfills a new index with entries for the existing keys, and removes the entries of a deleted index. Both
+ * jobs run concurrently with writes, page by page, and save their progress with each page.
  */
 import {
   type Capsule,
@@ -22,20 +22,23 @@ interface IndexBuilderOptions {
   readonly store: Store;
   readonly timers: Timers;
   readonly indexes: NodeIndexes;
-  /** A page of durable values, also those that are overdue. */
+  /** Reads a page of durable values, including values that are past their expiry. */
   readonly readPage: (range: KeyRange) => Promise<ScannedKeys<Capsule>>;
   readonly failed: (cause: unknown) => void;
 }
 
 const KEYS_PER_STEP = 500;
-/** Lets the writes that have waited for a step go before the next. */
+/** The pause between steps, which lets the writes that waited for one step run before the next. */
 const PAUSE_MS = 1;
 const RETRY_MS = 5_000;
 
 export class IndexBuilder {
   readonly #options: IndexBuilderOptions;
   #status: 'idle' | 'working' | 'closed' = 'idle';
-  /** While a page is read: the keys that batches have changed since, which the page may show or not. */
+  /**
+   * Set while a page is being read: the keys that batches have changed meanwhile. The page may or may not
+   * reflect those changes.
+   */
   #changed: Set<Key> | undefined;
   #cancelPause: Cancel | undefined;
 
@@ -43,7 +46,7 @@ export class IndexBuilder {
     this.#options = options;
   }
 
-  /** Call when the node takes every write, and after each change of the definitions. */
+  /** Call when the node starts accepting all writes, and after each change of the index definitions. */
   wake(): void {
     if (this.#status === 'idle') this.#proceed(PAUSE_MS);
   }
@@ -97,7 +100,7 @@ export class IndexBuilder {
   #nextStep(): (() => Promise<Failure | undefined>) | undefined {
     const { indexes } = this.#options;
     const records = indexes.spaces.map((space) => ({ space, ...indexes.of(space) }));
-    // Builds come first, since somebody waits for them.
+    // Builds take priority over sweeps, because a caller is waiting for them.
     for (const { space, indexes: all, swept } of records) {
       const index = all.find(({ built }) => built !== true);
       if (index === undefined) continue;
@@ -136,7 +139,7 @@ export class IndexBuilder {
       limit: KEYS_PER_STEP,
     });
     const built = complete || localName(page.at(-1)?.[0] ?? '');
-    // A key that has been written since has received its entry from that write.
+    // Skip keys that were written since the page was read, because those writes created their entries.
     const entries = (written: ReadonlyMap<string, unknown>) =>
       page.flatMap(([key, capsule]) => {
         if (changed.has(key) || written.has(storeKeyOf('user', key))) return [];

@@ -1,6 +1,7 @@
 /**
- * Takes the lists of indexes that a storage node is sent. The first node of a space passes its list on to the
- * others until they have it, so a change that has reached that node is completed, whoever dies.
+ * Handles the lists of index definitions that a storage node receives. The first node of a space resends its
+ * list to the other nodes until they have it, so a change that has reached the first node is completed even
+ * if a process crashes.
  */
 import type { Failure, SpaceId, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -34,7 +35,10 @@ const listOf = ({ revision, indexes }: IndexRecord): IndexList => ({
   indexes: indexes.map(({ built: _built, ...index }) => index),
 });
 
-/** A new index is swept first, since a node whose record was damaged may have had it before. */
+/**
+ * Applies a list to a node's record. A new index is swept before it is built, because a node whose record was
+ * damaged may still have old entries for it.
+ */
 function recordWith(record: IndexRecord, { revision, indexes }: IndexList): IndexRecord {
   const before = new Map(record.indexes.map((index) => [index.id, index]));
   const changed = new Set(before.keys()).symmetricDifference(new Set(indexes.map(({ id }) => id)));
@@ -54,7 +58,7 @@ export class IndexLists {
     this.#requests = new Requests(options.ports, options.term);
   }
 
-  /** Continues with what an earlier term has left. Call once the node takes every write. */
+  /** Continues the work that an earlier term left unfinished. Call this once the node accepts all writes. */
   start(): void {
     this.#options.builder.wake();
     this.#passOn(this.#options.indexes.spaces);
@@ -72,7 +76,7 @@ export class IndexLists {
     else this.#take(space, list).then(reply, failed);
   }
 
-  /** A node that has refused the list gets it again. */
+  /** A refusal leaves the request pending, so that the list is sent again. */
   onResult({ request, failure }: MessageOf<'storage.indexes-result'>): void {
     if (failure === undefined) this.#requests.onReply(request, undefined);
   }

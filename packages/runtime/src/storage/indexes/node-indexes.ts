@@ -1,7 +1,7 @@
 /**
  * The indexes of a storage node's keys (docs/internals/protocol.md#indexes). Their definitions are in the
- * node's own store, so they hold from the first write of a term, and a key's entries change in the batch of
- * its value.
+ * node's own store, so they apply from the first write of a term. A key's index entries change in the same
+ * batch as its value.
  */
 import {
   type Capsule,
@@ -111,15 +111,17 @@ export class NodeIndexes {
     for (const [at, index] of indexes.entries()) {
       const [from, to] = [left[at], entered[at]];
       if (from !== undefined && from !== to) removed.push(entryOf(space, index, from).key);
-      // A build leaves a key that is written meanwhile to that write.
+      // While the index is being built, add the entry even if the position is unchanged, because the builder
+      // skips keys that are written meanwhile.
       if (to !== undefined && (from !== to || index.built !== true))
         entries.push(entryOf(space, index, to));
     }
   }
 
   /**
-   * Finds the old entries of the damaged values that a batch replaces. Such a value cannot tell its
-   * positions, so the indexes are searched. `undefined` if the batch replaces none.
+   * Finds the old index entries of the damaged values that a batch replaces. The positions of a damaged value
+   * cannot be computed, so the indexes are searched. Returns `undefined` if the batch replaces no damaged
+   * value.
    */
   findOutdated(capsules: ReadonlyMap<string, Capsule>): Promise<readonly string[]> | undefined {
     if (this.#records.size === 0) return undefined;
@@ -139,8 +141,8 @@ export class NodeIndexes {
   }
 
   /**
-   * Saves a change, which holds for all later batches. Resolves with its refusal, if any.
-   * @param decide runs when the earlier changes have ended; with `undefined` nothing changes
+   * Saves a change, which applies to all later batches. Resolves with the failure if the change is refused.
+   * @param decide runs after all earlier changes have finished; if it returns `undefined`, nothing changes
    */
   change(
     space: SpaceId,
@@ -185,7 +187,7 @@ export class NodeIndexes {
     );
   }
 
-  /** The mark spares a node without indexes a read at its start. */
+  /** Marks the node as having indexes. A node without the mark skips a read at startup. */
   #mark(): void {
     const { tally } = this.#options;
     if (tally.marks.hasIndexes !== true) tally.mark({ hasIndexes: true });

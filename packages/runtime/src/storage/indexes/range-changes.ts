@@ -1,7 +1,7 @@
 /**
- * Knows which writes touch a range of positions: the durable ones since a numbered change, and those that are
- * pending or prepared (docs/internals/protocol.md#phantoms). It keeps nothing for an index that nobody
- * validates.
+ * Tracks which writes affect a range of index positions: durable writes since a given change number, and
+ * pending or prepared writes (docs/internals/protocol.md#phantoms). It keeps no history for an index that is
+ * never validated.
  */
 import {
   type Capsule,
@@ -52,7 +52,7 @@ interface Follower {
 
 const MOVES_KEPT = 10_000;
 
-/** The ranges of a space's keys share one source, since they share one order. */
+/** All ranges over a space's keys share one source, because they share one sort order. */
 const sourceIdOf = ({ space, index }: Source): string => `${space}/${index.id ?? ''}`;
 
 const touches = (range: ReadRange, { from, to }: Move): boolean =>
@@ -95,7 +95,10 @@ export function mayTouch(
   );
 }
 
-/** A large commit and one with replicas number their promises. */
+/**
+ * Whether a prepared part belongs to the commit. In a large commit, or a commit with replicas, a part's id is
+ * the commit id plus a suffix.
+ */
 const isPartOf = (promise: string, commit: string | undefined): boolean =>
   commit !== undefined &&
   promise.startsWith(commit) &&
@@ -104,11 +107,11 @@ const isPartOf = (promise: string, commit: string | undefined): boolean =>
 export class RangeChanges {
   readonly #options: RangeChangesOptions;
   readonly #followers = new Set<Follower>();
-  /** The follower that keeps the moves of each validated source. */
+  /** For each validated source, the follower that logs its moves. */
   readonly #logged = new Map<string, Follower>();
-  /** A ring of the last moves, each at its number. */
+  /** A ring buffer of the most recent moves, indexed by move number. */
   readonly #moves: (Move & { readonly sourceId: string })[] = [];
-  /** The number of the next move. A version has no entry of 0. */
+  /** The number of the next move. It starts at 1, because a version cannot have an entry of 0. */
   #next = 1;
 
   constructor(options: RangeChangesOptions) {
@@ -130,7 +133,7 @@ export class RangeChanges {
     return () => void this.#followers.delete(follower);
   }
 
-  /** This node's part in the version of a range, as it is now. */
+  /** This node's current entry in the version of a range. */
   versionOf({ space, index }: ReadRange): VectorClock {
     const source = { space, index: index.id === undefined ? { prefix: '', fields: [] } : index };
     const sourceId = sourceIdOf(source);
@@ -147,7 +150,10 @@ export class RangeChanges {
     return new Map([[this.#writer, this.#next]]);
   }
 
-  /** A key that has entered or left the range since that version; `unknown` if this node cannot tell. */
+  /**
+   * Returns a key that has moved into, out of or within the range since `version`, or `unknown` if this node
+   * cannot determine that.
+   */
   movedSince(
     range: ReadRange,
     version: VectorClock,
@@ -163,7 +169,9 @@ export class RangeChanges {
     return undefined;
   }
 
-  /** The keys whose writes are on their way to the disk, and touch the range. Each is at `from` until then. */
+  /**
+   * The moves of pending writes that affect the range. Each key stays at `from` until its write is durable.
+   */
   pendingIn(range: ReadRange): Move[] {
     const { groupCommit, durable } = this.#options.values;
     return groupCommit.unsaved().flatMap(([storeKey, capsule]) => {
@@ -174,7 +182,7 @@ export class RangeChanges {
     });
   }
 
-  /** The keys whose prepared writes may touch the range, but for those of this commit. */
+  /** The keys whose prepared writes may affect the range, ignoring the writes of `commit`. */
   preparedIn(range: ReadRange, commit?: string): Key[] {
     return this.#options.admission.prepared().flatMap(([key, promises]) => {
       const writes = [...promises].flatMap(([id, capsule]) =>

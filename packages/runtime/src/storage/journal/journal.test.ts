@@ -135,7 +135,7 @@ test('[STO48] a replay changes nothing before it has reported a damaged record',
 });
 
 const key = fc.constantFrom('a', 'b', 'c', 'd', 'e\uDC00');
-/** 0 removes the key. The largest is too large for a detour through the journal. */
+/** Size 0 removes the key. The largest size is too large to be written twice through the journal. */
 const size = fc.constantFrom(0, 0, 1, 2, 3, 3, 1_100_000);
 const change = fc.dictionary(fc.constantFrom(...IDS), fc.dictionary(key, size, { maxKeys: 3 }));
 const step = fc.oneof(

@@ -1,7 +1,7 @@
 /**
- * Saves to several stores of a single server atomically, with one sync (ADR 40). The first store takes its
- * own changes and a record of the others' in one transaction. The others catch up in a later checkpoint, and
- * until then their own saves go through the journal too, which keeps them in order.
+ * Saves to several stores of a single server atomically, with one sync (ADR 40). The first store saves its
+ * own changes and a journal record of the other stores' changes in one transaction. The other stores catch up
+ * at a later checkpoint. Until then, their own saves also go through the journal, which keeps them in order.
  */
 import { type Failure, must, type StorageId } from '@stormglass/core';
 import {
@@ -19,19 +19,22 @@ import {
 } from '../records/journal-record.ts';
 import { LaggingStore, roomOf } from './lagging-store.ts';
 
-/** How long changes gather for a checkpoint, unless they need more room than {@link LAG_BYTES_MAX}. */
+/** How long changes accumulate before a checkpoint, unless they exceed {@link LAG_BYTES_MAX} first. */
 const CHECKPOINT_MS = 100;
 const LAG_BYTES_MAX = 4 * 1024 * 1024;
-/** A save to one store that needs more room than this is not written twice: it waits for a checkpoint. */
+/**
+ * A save to one lagging store that is larger than this waits for a checkpoint, instead of being written twice
+ * through the journal.
+ */
 const DETOUR_BYTES_MAX = 1024 * 1024;
-/** A commit that would leave less room than this takes two phases. */
+/** A commit that would leave less free space than this uses two-phase commit instead. */
 const SPARE_BYTES = 64 * 1024;
 
 export interface JournalOptions {
-  /** The first has the journal, which must have been replayed. */
+  /** The first store holds the journal, which must already have been replayed. */
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly timers: Pick<Timers, 'after'>;
-  /** A checkpoint has failed, and the disk may have lost bytes. */
+  /** Called when a checkpoint has failed and the disk may have lost data. */
   readonly onStoreFailure: (storage: StorageId, cause: unknown) => void;
 }
 
@@ -49,16 +52,16 @@ const roomOfPart = ({ entries, removed }: StorePart): number =>
   entries.reduce((sum, { bytes }) => sum + roomOf(bytes), removed.length * roomOf(undefined));
 
 export class Journal implements StoreGroup {
-  /** The stores for the storage nodes. Nothing else may write to those beneath them. */
+  /** The stores for the storage nodes to use. Nothing else may write to the underlying stores. */
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly #options: JournalOptions;
   readonly #firstId: StorageId;
   readonly #first: Store;
   readonly #followers = new Map<Store, Follower>();
-  /** The oldest waits for a checkpoint, and the others must not overtake it. */
+  /** Queued saves. The oldest is waiting for a checkpoint, and the others must not overtake it. */
   readonly #queue: Save[] = [];
   #lastNumber = 0;
-  /** The keys of the durable records that no checkpoint has covered. */
+  /** The keys of the durable journal records that no checkpoint has applied yet. */
   #recorded: string[] = [];
   readonly #recording = new Set<Promise<unknown>>();
   #checkpoint: Promise<Failure | undefined> | undefined;
@@ -88,13 +91,16 @@ export class Journal implements StoreGroup {
     );
   }
 
-  /** Whether the store's own record of the key is outdated by the journal. */
+  /** Whether the journal has a newer change of the key than the underlying store. */
   hasChange(id: StorageId, key: string): boolean {
     const store = this.stores.get(id);
     return (store && this.#followers.get(store))?.lagging.has(key) === true;
   }
 
-  /** Resolves when nothing is being saved. Later saves never settle, and what is left needs a replay. */
+  /**
+   * Resolves when no save is in flight. Later saves never settle, and unapplied journal records must be
+   * replayed at the next start.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#cancelTimer?.();
@@ -122,7 +128,7 @@ export class Journal implements StoreGroup {
     return store;
   }
 
-  /** `undefined` if the save has to wait until its store has caught up. */
+  /** Begins a save, or returns `undefined` if it has to wait until its store has caught up. */
   #begin(parts: readonly StorePart[]): Promise<void> | undefined {
     if (this.#isClosed) return new Promise(() => undefined);
     const [part] = parts;
@@ -152,7 +158,8 @@ export class Journal implements StoreGroup {
         own = part;
         continue;
       }
-      // Once the record is durable, the store can no longer refuse its part.
+      // Reserve the space now, because the store can no longer refuse its part once the journal record is
+      // durable.
       const room = roomOfPart(part);
       const refusal = part.store.reserve?.(room, true);
       if (refusal?.type === 'storage-full') throw new StoreRefusal(refusal);
@@ -171,7 +178,8 @@ export class Journal implements StoreGroup {
     };
     count(1);
     try {
-      // A store may report its saves out of order, and a checkpoint must not pass an earlier record.
+      // Wait for earlier records too. A store may acknowledge its saves out of order, and a checkpoint must
+      // not skip an earlier record.
       const saved = this.#first.save([...own.entries, record], own.removed);
       await Promise.all([saved, ...this.#recording]);
     } finally {
@@ -200,7 +208,10 @@ export class Journal implements StoreGroup {
     }
   }
 
-  /** Resolves when the stores have all that was saved before the call, or with the reason why not. */
+  /**
+   * Resolves when the stores have applied everything saved before this call, or with the reason why they
+   * cannot.
+   */
   async catchUp(): Promise<Failure | undefined> {
     await Promise.all([...this.#recording, this.#checkpoint]);
     return this.#checkpointNow();
@@ -214,7 +225,7 @@ export class Journal implements StoreGroup {
     });
   }
 
-  /** Joins the checkpoint that is in progress, if there is one. */
+  /** Starts a checkpoint, or joins the checkpoint in progress. */
   #checkpointNow(): Promise<Failure | undefined> {
     if (this.#isClosed) return new Promise(() => undefined);
     this.#checkpoint ??= this.#applyRecorded().finally(() => {

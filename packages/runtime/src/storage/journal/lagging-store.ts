@@ -1,5 +1,6 @@
 /**
- * A store with the changes that are durable in the journal, and that it does not have yet. Reads see both.
+ * Overlays a store with the changes that are durable in the journal but not yet applied to the store. Reads
+ * see both.
  */
 import {
   boundsBehind,
@@ -12,7 +13,7 @@ import {
 import { APPLIED_KEY } from '../records/journal-record.ts';
 import { numberEntry } from '../records/number-record.ts';
 
-/** A change of a small record copies a page of the file. */
+/** The disk space charged per change, because changing even a small record copies a page of the file. */
 const PAGE_BYTES = 4_096;
 
 export const roomOf = (bytes: Uint8Array | undefined): number => PAGE_BYTES + (bytes?.length ?? 0);
@@ -20,15 +21,15 @@ export const roomOf = (bytes: Uint8Array | undefined): number => PAGE_BYTES + (b
 interface Change {
   /** `undefined` for a removal. */
   readonly bytes: Uint8Array | undefined;
-  /** The number of its record in the journal. */
+  /** The number of the change's journal record. */
   readonly number: number;
 }
 
 export class LaggingStore {
   readonly base: Store;
-  /** The records of the journal that are being saved, and have changes for this store. */
+  /** How many journal records with changes for this store are currently being saved. */
   recording = 0;
-  /** An upper bound of the room that the changes need, those of {@link recording} included. */
+  /** An upper bound on the disk space that the changes need, including those counted in {@link recording}. */
   room = 0;
   readonly #changes = new Map<string, Change>();
   #lastNumber = 0;
@@ -45,7 +46,7 @@ export class LaggingStore {
     return this.#changes.has(key);
   }
 
-  /** Call in the order of the journal. */
+  /** Records a change. Call this in journal order. */
   note(key: string, bytes: Uint8Array | undefined, number: number): void {
     const replaced = this.#changes.get(key);
     this.room += roomOf(bytes) - (replaced === undefined ? 0 : roomOf(replaced.bytes));
@@ -53,7 +54,7 @@ export class LaggingStore {
     this.#lastNumber = number;
   }
 
-  /** Saves the changes noted so far. One call at a time. */
+  /** Saves the changes recorded so far. Calls must not overlap. */
   async catchUp(): Promise<void> {
     if (this.#changes.size === 0) return;
     const applied = this.#lastNumber;
@@ -101,7 +102,8 @@ export class LaggingStore {
     };
     const all: StoreEntry[] = [];
     let keptBytes = 0;
-    // The base's unchanged entries must fill the answer alone, or else an added key could skip some of them.
+    // Read until the base store's unchanged entries alone fill the result. Otherwise an added key could make
+    // the scan skip some of them.
     for (let rest = range; all.length < limit && keptBytes < bytesMax;) {
       const left = { limit: limit - all.length, bytesMax: bytesMax - keptBytes };
       const page = await this.base.scan({ ...rest, ...left, onDamaged });

@@ -1,4 +1,4 @@
-// A replay into a store on which a release without a journal has started since.
+// Replaying the journal into a store on which an older release, without journal support, has run since.
 import { EMPTY_CLOCK, NO_DEPENDENCIES } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { memoryStore } from '../../memory/memory-store.ts';
@@ -11,7 +11,7 @@ import { replayJournal } from './replay-journal.ts';
 const codec = plainDataCodec((value) => value);
 const START = 4;
 
-/** A record whose version is its time. */
+/** A record whose version is its timestamp. */
 const record = (timestamp: number, start = START) => {
   const write = { writer: 'w', timestamp, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
   return codec.encode({ kind: 'register', writes: [{ ...write, value: '1' }], start });

@@ -1,6 +1,7 @@
 /**
- * Keeps a replay from undoing later writes. A release before format 12 knows no journal, and can start on a
- * folder of format 12 that has one. What it writes then is later than all that the journal has.
+ * Prevents a journal replay from undoing later writes. Releases before format 12 do not know about the
+ * journal, but can start on a format 12 folder that has one. Anything that such a release writes is newer
+ * than everything in the journal.
  */
 import { covers, type StorageId, versionOf } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
@@ -16,7 +17,7 @@ import {
 } from '../records/store-key.ts';
 import { parseStoredCapsule, type StoredCapsule } from '../records/stored-capsule.ts';
 
-/** A store, and the last bytes that the journal has for each of its keys: `undefined` for a removal. */
+/** A store, and the journal's latest bytes for each of its keys, or `undefined` for a removal. */
 export interface Backlog {
   readonly store: Store;
   readonly changes: ReadonlyMap<string, Uint8Array | undefined>;
@@ -52,10 +53,11 @@ async function isOvertaken(
     storeKey === undefined ? undefined : store.load(storeKey).catch(ignoreRefusal);
   const bytes = (await load(key)) ?? (await load(tombstoneKey));
   const since = journaled.start ?? 0;
-  // A start removes the tombstones of the one before, so the key may have been deleted.
+  // Each start removes the previous start's tombstones, so a key with no record may have been deleted.
   if (bytes === undefined) return tombstoneKey !== undefined && start > since + 1;
   const stored = decode(bytes);
-  // A start finishes interrupted commits under the number of the one before.
+  // A start finishes interrupted commits under the previous start's number, so with equal numbers, compare
+  // the versions.
   if (stored.start === since) return !covers(versionOf(journaled), versionOf(stored));
   return (stored.start ?? 0) > since;
 }
@@ -73,7 +75,8 @@ async function outdatedIn(
     if (isOfValue(key)) return current.has(valueKeyOf(key));
     if (key.startsWith(ANSWER_PREFIX))
       return (await store.load(key).catch(ignoreRefusal)) === undefined;
-    // No such release touches these two. Its start has settled all others: commits, replicas, dependencies.
+    // Older releases never touch notes and watches, so those changes are current. Starting such a release
+    // settled all other records: commits, replicas and dependencies.
     return key.startsWith(NOTE_PREFIX) || key.startsWith(WATCHES_PREFIX);
   };
   const outdated = new Set<string>();
@@ -81,7 +84,10 @@ async function outdatedIn(
   return outdated;
 }
 
-/** There are none unless a store has had a start after the one in which the journal got its values. */
+/**
+ * Finds the journal's outdated changes. There are none unless a store has been started again since the start
+ * in which the journal's values were written.
+ */
 export async function outdatedChanges(
   backlogs: ReadonlyMap<StorageId, Backlog>,
   codecOf: CodecFactory,

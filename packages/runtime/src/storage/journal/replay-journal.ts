@@ -1,6 +1,6 @@
 /**
- * Gives each store of a single server what only the journal has, and empties the journal. It may be
- * interrupted at any point, and then runs again. Nothing else may use the stores meanwhile.
+ * Applies the journal's outstanding changes to each store of a single server, and empties the journal. A
+ * replay that is interrupted at any point can safely run again. Nothing else may use the stores meanwhile.
  */
 import type { StorageId } from '@stormglass/core';
 import type { Store } from '../../ports/store.ts';
@@ -16,10 +16,10 @@ interface Follower extends Backlog {
 
 /**
  * Rejects with `StoreRefusal` if a store has no room.
- * @param stores the first has the journal
- * @param onDamaged is called for each store that a damaged record keeps from being whole, before anything
- * changes. If it returns, the replay continues without that record.
- * @param findOutdated names the changes to leave out, if something else may have written to the stores
+ * @param stores the first store holds the journal
+ * @param onDamaged called, before anything changes, for each store that a damaged record leaves incomplete.
+ * If it returns, the replay continues without that record.
+ * @param findOutdated returns the changes to skip, if something else may have written to the stores
  */
 export async function replayJournal(
   stores: ReadonlyMap<StorageId, Store>,
@@ -36,7 +36,7 @@ export async function replayJournal(
   for (const [id, store] of others) {
     const applied = await readNumber(store, APPLIED_KEY, () => {
       if (records.length > 0) onDamaged(id);
-      // A record that is applied twice could undo a later write.
+      // Treat all records as applied, because applying a record twice could undo a later write.
       return Infinity;
     });
     followers.set(id, { store, changes: new Map(), applied });
@@ -58,7 +58,7 @@ export async function replayJournal(
   }
   const keys = [...damaged, ...records.map(({ key }) => key)];
   if (keys.length > 0) await first[1].remove(keys);
-  // The next journal counts from 1 again.
+  // Reset the applied numbers, because the next journal counts from 1 again.
   for (const { store, applied } of followers.values())
     if (keys.length > 0 || applied !== undefined) await store.remove([APPLIED_KEY]);
 }

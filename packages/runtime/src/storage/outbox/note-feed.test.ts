@@ -1,4 +1,4 @@
-// The depth of a change's note, when the reader goes through the store while the note is also in memory.
+// The depth of a change note when the reader scans the store while the note is also in memory.
 import { expect, test } from 'vitest';
 import { changeNoteKeyOf } from '../records/store-key.ts';
 import { NoteFeed } from './note-feed.ts';

@@ -1,7 +1,7 @@
 /**
- * Hands a node's notes to their reader. The reader first goes through the store, and then follows the notes
- * that have become ready since, which are in memory. If those outgrow their room, or the term changes, it
- * goes through the store again. So it gets every note at least once, and a backlog costs no memory.
+ * Delivers a node's notes to their reader. The reader first scans the store, and then follows the notes that
+ * have become ready since, which are kept in memory. If those exceed their memory limit, or the term changes,
+ * the reader scans the store again. So every note is delivered at least once, and a backlog uses no memory.
  */
 import { totalLength } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
@@ -47,7 +47,7 @@ export class NoteFeed {
   readonly #options: NoteFeedOptions;
   /** By store key, in the order of their positions. */
   readonly #recent = new Map<string, Recent>();
-  /** The requests that wait for a note, by sender. */
+  /** The requests that are waiting for a new note, by sender. */
   readonly #asks = new Map<Address, Ask>();
   #recentBytes = 0;
   #position = 0;
@@ -63,7 +63,10 @@ export class NoteFeed {
     this.#isClosed = true;
   }
 
-  /** Call when the notes are durable, and so are the writes that their runs must see. */
+  /**
+   * Makes notes available to the reader. Call this once the notes are durable, and so are the writes that
+   * their runs must see.
+   */
   add(notes: readonly EncodedNote[]): void {
     for (const { key, note, bytes } of notes) {
       const replaced = this.#drop(key);
@@ -71,7 +74,8 @@ export class NoteFeed {
       this.#position += 1;
       const position = this.#position;
       this.#recent.set(key, {
-        // One run stands for both changes, so the end of a loop must not swallow a change from outside.
+        // One run handles both changes, so keep the smaller depth. Otherwise the depth limit that ends a loop
+        // could also discard a change that came from outside the loop.
         note:
           unsent?.kind === 'change' && note.kind === 'change'
             ? { ...note, depth: Math.min(unsent.depth, note.depth) }
@@ -101,7 +105,8 @@ export class NoteFeed {
     else {
       this.#dropUpTo(cursor.position);
       const page = this.#recent.values().take(NOTE_PAGE.limit).toArray();
-      // The last notes may be gone already, and `onFindEnd` has counted them.
+      // Unless the page is full, advance to the current position. The last notes may already have been
+      // removed, but `onFindEnd` has counted them.
       const position =
         (page.length < NOTE_PAGE.limit ? undefined : page.at(-1)?.position) ?? this.#position;
       for (const recent of page) recent.isSent = true;
@@ -130,7 +135,10 @@ export class NoteFeed {
       .catch(failed);
   }
 
-  /** A commit that has been answered may still be merging, and its notes are added only after that. */
+  /**
+   * Replies with the cursor at the end of the notes. It first waits for work in progress, because an
+   * acknowledged commit may still be merging, and its notes are added only afterwards.
+   */
   onFindEnd({ from, request }: MessageOf<'storage.find-notes-end'>): void {
     const { transport, address, term, work } = this.#options;
     work.whenEnded(() => {
@@ -153,14 +161,18 @@ export class NoteFeed {
           );
           this.#reply(ask, notes, { ...cursor, after: page.at(-1)?.key });
         };
-        // The store may show a batch before it is durable, and a start before its commit is merged.
+        // Wait for work in progress. The store may show a batch before it is durable, or a start note before
+        // its commit is merged.
         if (page.length === 0) reply();
         else work.whenEnded(reply);
       }, ignoreRefusal)
       .catch(failed);
   }
 
-  /** The note to send for a stored one. If that is in memory too, it goes as it would from there. */
+  /**
+   * The note to send for a stored note. If the note is also in memory, the in-memory copy is sent and marked
+   * as sent.
+   */
   #handOut(key: string, stored: Note): Note {
     const recent = this.#recent.get(key);
     if (recent?.note.id !== stored.id) return stored;

@@ -1,7 +1,7 @@
 /**
- * The notes of a storage node (docs/internals/commits.md#notes). A note asks for one run, or signals one. It
- * is saved in the batch of the commit or change that it tells of, and stays until the controller has it
- * removed.
+ * The outbox of a storage node (docs/internals/commits.md#notes). Each entry, called a note, requests a run
+ * or signals a run. A note is saved in the same batch as the commit or change that caused it, and stays until
+ * the controller asks for its removal.
  */
 import {
   type Capsule,
@@ -35,7 +35,10 @@ import { type EncodedNote, NOTE_PAGE, NoteFeed, type NoteFeedOptions } from './n
 import { Watches } from './watches.ts';
 import { latestMsOf } from '../../ports/clock.ts';
 
-/** The characters of both values of a change, so that its note fits into a frame between machines. */
+/**
+ * The maximum combined length of a change's old and new values, so that its note fits into a frame between
+ * machines.
+ */
 const CHANGE_LENGTH_MAX = 16 * 1024 * 1024;
 
 interface OutboxOptions extends NoteFeedOptions {
@@ -49,7 +52,7 @@ interface Change {
   readonly after: Capsule;
 }
 
-/** A removal that is reading which note the store has. */
+/** A removal that is checking which note is currently stored under its key. */
 interface Check {
   readonly key: string;
   isReplaced: boolean;
@@ -66,7 +69,10 @@ function storeKeyOfNote(name: NoteName): string {
 const isReplaceable = (name: NoteName): boolean =>
   name.kind === 'change' && name.cause === undefined;
 
-/** A commit that repeats a flushed write adds only dependencies, and a delete may find nothing to delete. */
+/**
+ * Whether a write actually changed the key. A commit that repeats a flushed write adds only dependencies, and
+ * a delete may find nothing to delete.
+ */
 const isChange = ({ before, after }: Change): boolean =>
   hasValue(before) && hasValue(after)
     ? !clocksEqual(versionOf(before), versionOf(after))
@@ -82,7 +88,7 @@ export class Outbox {
   readonly watches: Watches;
   readonly feed: NoteFeed;
   readonly #options: OutboxOptions;
-  /** By store key, how many notes of changes are on their way to the disk. */
+  /** For each store key, how many change notes are being saved. */
   readonly #unsaved = new Map<string, number>();
   readonly #checks = new Map<string, Set<Check>>();
   #changes = 0;
@@ -97,7 +103,7 @@ export class Outbox {
     return { note, key: storeKeyOfNote(note), bytes: this.#options.codec.encode(note) };
   }
 
-  /** The notes that a write leaves; `undefined` if it leaves none. */
+  /** The notes that a write produces, or `undefined` if there are none. */
   notesOf(change: Change, request: MergeRequest): EncodedNote[] | undefined {
     const { key, before, after } = change;
     const watches = this.watches.of(key);
@@ -112,7 +118,8 @@ export class Outbox {
       : [];
     const noteOf = (trigger: string, more: Partial<ChangeNote>): EncodedNote => {
       this.#changes += 1;
-      // Terms begin again after an import, while the idempotency records of earlier notes stay.
+      // Include the time in the id, because terms restart after an import while the idempotency records of
+      // earlier notes remain.
       const id = noteIdOf(`${address} ${term} ${this.#changes} ${nowMs} ${trigger}`);
       const note = { kind: 'change', id, depth: depth + 1, trigger, key, by, ...more } as const;
       const length = (more.before?.length ?? 0) + (more.value?.length ?? 0);
@@ -124,12 +131,13 @@ export class Outbox {
     };
     const notes: EncodedNote[] = [];
     for (const [trigger, own] of Map.groupBy(watches, (candidate) => candidate.trigger)) {
-      // A trigger that puts back what it has tidied must come to an end. Other triggers see every put.
+      // A trigger that normalizes a value and writes it back must not loop forever, so it ignores its own
+      // write if the value is unchanged. Other triggers see every put.
       const isEcho = trigger === watch && keepsValue(change);
       if (!isEcho && own.some(({ on }) => on === undefined)) notes.push(noteOf(trigger, {}));
       for (const keyChange of changes) {
         if (!own.some(({ on }) => on?.includes(keyChange.cause) === true)) continue;
-        // The writer that has found a value due is not the cause of its expiry.
+        // Do not attribute an expiry to the writer that happened to find the value expired.
         if (keyChange.cause === 'expiry')
           notes.push(noteOf(trigger, { ...keyChange, by: undefined, depth: 1 }));
         else if (!isEcho || keyChange.before !== keyChange.value)
@@ -139,7 +147,10 @@ export class Outbox {
     return notes.length === 0 ? undefined : notes;
   }
 
-  /** Call as notes of changes join a batch. Returns the function to call when that has ended. */
+  /**
+   * Call when change notes join a batch. Returns the callback to call when that batch has been saved or
+   * refused.
+   */
   whileSaving(notes: readonly EncodedNote[]): Saved {
     for (const { key } of notes) {
       this.#unsaved.set(key, (this.#unsaved.get(key) ?? 0) + 1);
@@ -155,7 +166,7 @@ export class Outbox {
     };
   }
 
-  /** Removes the notes, except those of changes that a newer note has replaced. */
+  /** Removes the notes, except for change notes that a newer note has replaced. */
   remove(names: readonly NoteName[], done: Saved): void {
     const changes = names.filter(isReplaceable);
     const others = names.filter((name) => !isReplaceable(name)).map(storeKeyOfNote);

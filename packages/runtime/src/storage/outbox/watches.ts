@@ -1,6 +1,6 @@
 /**
- * The prefixes whose keys leave a note when they change. They are in the node's own store, so they hold from
- * the first write of a term.
+ * The prefixes whose keys produce a note when they change. They are stored in the node's own store, so they
+ * apply from the first write of a term.
  */
 import { type Failure, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
@@ -22,7 +22,9 @@ type Outcome = Pick<MessageOf<'storage.watch-result'>, 'revision' | 'isSet' | 'f
 
 const NO_WATCHES: readonly Watch[] = [];
 
-/** A key is looked up once for each length that a prefix has, however many watches there are. */
+/**
+ * Finds the watches of a key with one lookup per distinct prefix length, regardless of the number of watches.
+ */
 class PrefixIndex {
   readonly #byPrefix: ReadonlyMap<string, readonly Watch[]>;
   readonly #lengths: readonly number[];
@@ -47,7 +49,7 @@ export class Watches {
   readonly #revisions = new Map<SpaceId, number>();
   /** Only the spaces that have a watch. */
   readonly #indexes = new Map<SpaceId, PrefixIndex>();
-  /** By space whose watches are being saved, the requests that wait for that. */
+  /** For each space whose watches are being saved, the requests that are waiting for that save. */
   readonly #saving = new Map<SpaceId, (() => void)[]>();
 
   constructor(options: WatchesOptions) {
@@ -81,7 +83,7 @@ export class Watches {
       return;
     }
     const before = this.#revisions.get(space) ?? 0;
-    // A store gets no record until a key trigger exists, so an earlier release can still open it.
+    // Write no record until a key trigger exists, so that an earlier release can still open the store.
     const isNeverWatched = before === 0 && watches.length === 0;
     if (isNeverWatched || before !== request.revision) {
       then({ revision: before, isSet: isNeverWatched });

@@ -1,6 +1,7 @@
 /**
- * Answers `storage.get` with the keys' durable values, and subscribes the cache that asks. The small values
- * that are at hand share one reply. Each other value has its own, so that no key waits for another.
+ * Answers `storage.get` with the keys' durable values, and subscribes the requesting cache. Small values that
+ * are immediately available share one reply. Every other value gets its own reply, so that no key waits for
+ * another.
  */
 import { type CapsuleOrAbsent, encodedBytes, type Failure, type Key } from '@stormglass/core';
 import { PACED_BYTES_MIN } from '../../limits.ts';
@@ -73,7 +74,7 @@ export class Gets {
       values.durable.withLoaded([storeKey], () => {
         const found = values.durable.get(storeKey);
         const bytes = found === undefined || found === 'absent' ? 0 : encodedBytes(found);
-        // The value may be evicted while the reply waits for its turn.
+        // Load the value again, because it may be evicted while the pacer delays the reply.
         const reply = (): void =>
           pacer.reply({ from, request, key }, bytes, () =>
             values.durable.withLoaded([storeKey], () => answer(bytes)),

@@ -1,7 +1,8 @@
 /**
- * Answers a `storage.scan` that names further nodes, with one page for all of them. It asks each node of this
- * machine, and one node of each other machine for all that are there. That node divides its share again if
- * some have moved meanwhile, so the page is whole even where the holders are known wrongly.
+ * Answers a `storage.scan` that names additional nodes, with one page for all of them. It queries each node
+ * on this machine directly, and one node on each other machine on behalf of all nodes there. That node splits
+ * its share again if some nodes have moved, so the page is complete even if this machine's view of the
+ * holders is stale.
  */
 import { parseQueryText, type StorageId } from '@stormglass/core';
 import { memoryBytesOf } from '../../encoding/capsule-size.ts';
@@ -22,7 +23,7 @@ interface JointScansOptions {
   readonly address: Address;
   readonly incarnation: number;
   readonly ports: Ports;
-  /** Absent without an engine. */
+  /** Finds the machine that holds a node. Absent on a single server. */
   readonly holderOf: HolderOf | undefined;
 }
 
@@ -50,7 +51,7 @@ export class JointScans {
       moreNodes = [],
     } = message;
     const { id, address, ports, holderOf } = this.#options;
-    // Ignore a retry: the parts are repeated from here.
+    // Ignore a retry, because this node retries the sub-requests itself.
     const messageId = `${from} ${request}`;
     if (this.#inProgress.has(messageId)) return;
     this.#inProgress.add(messageId);
@@ -61,7 +62,7 @@ export class JointScans {
       { prefix, after, limit, isNamesOnly, omitsEpochs, positions },
       (answers) => {
         this.#inProgress.delete(messageId);
-        // The sender has given up by now, or asks again.
+        // On a timeout, send nothing. The sender has either given up or will retry.
         if (answers === undefined) return;
         ports.transport.send(from, {
           type: 'storage.scan-result',
@@ -90,7 +91,10 @@ function pageOfNames(answers: readonly ScanResult[], limit: number): Page {
   return { entries: [], names: entries.map(([key, epoch]) => [key, epoch]), complete };
 }
 
-/** No larger than one node's page, since it has to fit into a frame. */
+/**
+ * Merges the replies into a page that is no larger than a single node's page, because it has to fit into a
+ * frame.
+ */
 function pageOfValues(answers: readonly ScanResult[], limit: number): Page {
   const all = mergeAnswers(answers, limit);
   const entries: Page['entries'] = [];

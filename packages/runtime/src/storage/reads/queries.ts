@@ -1,6 +1,6 @@
 /**
- * Answers a scan of positions for this node's keys (docs/internals/protocol.md#queries): after the writes
- * in progress that touch the range, and from one durable state.
+ * Answers a scan of index positions for this node's keys (docs/internals/protocol.md#queries). It waits for
+ * the writes in progress that affect the range, and then answers from a single durable state.
  */
 import {
   type Key,
@@ -44,8 +44,10 @@ export class Queries {
   }
 
   /**
-   * A wrong query gets the index and no positions, so that its sender finds the mistake.
-   * @param dueKeys resolves with the store keys that may be without a value; with `undefined` if any may be
+   * Finds the positions that a scan asks for. An invalid query gets the index but no positions, so that its
+   * sender can diagnose the error.
+   * @param dueKeys resolves with the store keys that may have no value, or with `undefined` if any key may
+   * have none
    */
   async find(
     space: SpaceId,
@@ -70,34 +72,40 @@ export class Queries {
       mayChangeRange(range, parseStoreKey(storeKey).key);
     const dueInRange = [...(due ?? [])].filter(isOfRange);
     if (dueInRange.length > 0) await expireDue(this.#parts, dueInRange);
-    // A hidden value is still in the indexes.
+    // Read the values if some may be hidden as expired, because a hidden value is still in the indexes.
     const readsValues =
       due === undefined || (dueInRange.length > 0 && isHiding(this.#parts.ports.clock));
     const found = await (scan.method === 'count'
       ? this.#count(range, scan, readsValues)
       : this.#page(range, scan, readsValues));
-    // The entries of an index that was deleted meanwhile are being removed.
+    // Discard the result if the index was deleted meanwhile, because its entries are being removed.
     return prefix === undefined && stored()?.id !== index.id
       ? NO_POSITIONS
       : { ...found, index, isReady: true };
   }
 
-  /** A commit of which a part is visible elsewhere is prepared or pending here. */
+  /**
+   * Waits for the prepared and pending writes that affect the range. If part of a commit is already visible
+   * on another node, its part on this node is one of those writes.
+   */
   async #afterWrites(range: Range): Promise<void> {
     const { ports, changes, admission, values, replication } = this.#parts;
     const isReplicated = (key: Key): boolean => mayChangeRange(range, key);
-    // Replicas neither add nor delete a key, and those of a new index's keys are being recalled.
+    // Replicas never add or delete a key, so they matter only for an index. The replicas of a new index's
+    // keys are being recalled, so wait for that.
     if (range.index.id !== undefined && replication.owned.replicatedKeys().some(isReplicated))
       await replication.owned.whenSteady();
     const prepared = changes.preparedIn(range);
-    // A promise ends just before its write is joined, in the same turn.
+    // Wait for the end of the event-loop turn, because a prepared write is released just before it is joined,
+    // in the same turn.
     if (prepared.length > 0)
       await new Promise<void>((resolve) =>
         admission.whenReleased(prepared, () => ports.timers.atTurnEnd(resolve)),
       );
     if (changes.pendingIn(range).length === 0) return;
     const failure = await new Promise((resolve) => values.groupCommit.afterUnsaved(resolve));
-    // The part of a recorded commit that is refused gets its promise back.
+    // Wait again after a refused batch, because a refused part of a recorded commit becomes a prepared write
+    // again.
     if (failure !== undefined) await this.#afterWrites(range);
   }
 
@@ -116,7 +124,10 @@ export class Queries {
       .finally(walk.close);
   }
 
-  /** The count follows the moves within its earlier pages, so it is that of the last page's moment. */
+  /**
+   * Counts the keys in the range. The count is adjusted for moves within earlier pages, so it is correct as
+   * of the last page.
+   */
   async #count(range: Range, scan: PositionScan, readsValues: boolean): Promise<Found> {
     const except = new Set(scan.except);
     let count = 0;
@@ -136,7 +147,8 @@ export class Queries {
             : undefined;
         });
         if (found !== undefined) return found;
-        // A store in this process answers immediately, and a long count must not hold the thread.
+        // Yield between pages. An in-process store replies immediately, so a long count would otherwise block
+        // the thread.
         await new Promise<void>((resolve) => this.#parts.ports.timers.inLaterTurn(resolve));
       }
     } finally {

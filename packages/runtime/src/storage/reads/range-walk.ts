@@ -1,7 +1,7 @@
 /**
- * Reads the positions of one range from the store, page by page. Each page is as of one durable state,
- * although the store may show more or less: the moves that this node has made meanwhile replace what it
- * shows.
+ * Reads the positions of one range from the store, page by page. Each page reflects a single durable state.
+ * The store's scan may be ahead of that state or behind it, so the page is corrected with the moves that this
+ * node has made meanwhile.
  */
 import {
   compareTexts,
@@ -37,14 +37,17 @@ export interface RangeWalkParts {
 export interface RangePage {
   /** In the range's order. */
   readonly positions: readonly Position[];
-  /** The page has all up to this position. Absent if it has all. */
+  /** The page is complete up to this position. Absent if the page reaches the end of the range. */
   readonly end: Position | undefined;
 }
 
-/** Values may be large, and stay in memory until their tombstones are saved. */
+/**
+ * How many keys are loaded at a time. Values may be large, and they stay in memory until their tombstones are
+ * saved.
+ */
 const KEYS_LOADED_TOGETHER = 64;
 
-/** Deletes the due writes of these keys. `onLoaded` sees each key while it is in memory. */
+/** Deletes the expired writes of these keys. `onLoaded` is called for each key while it is in memory. */
 export async function expireDue(
   { values, expiries }: Pick<RangeWalkParts, 'values' | 'expiries'>,
   storeKeys: readonly string[],
@@ -65,16 +68,25 @@ export class RangeWalk {
   readonly #parts: RangeWalkParts;
   readonly #range: QueryRange & ReadRange;
   readonly #storePrefix: string;
-  /** Whether the store's names prove nothing, so that each key's value has to be read. */
+  /**
+   * Whether each key's value must be read, because a key's presence in the store does not prove that it is
+   * live.
+   */
   readonly #readsValues: boolean;
-  /** While a page is read: by local name, the positions that the page may show wrongly. */
+  /**
+   * While a page is being read: the correct positions, by local name, of the keys that the store's scan may
+   * show wrongly.
+   */
   readonly #known = new Map<Key, Position | undefined>();
   /** The last position of the pages so far. */
   #end: Position | undefined;
   /** Ends the walk. */
   readonly close: () => void;
 
-  /** @param onPassed gets the changes by which a key enters (1) or leaves (-1) the pages so far */
+  /**
+   * @param onPassed called when a key enters (1) or leaves (-1) the part of the range that has already been
+   * read
+   */
   constructor(
     parts: RangeWalkParts,
     range: QueryRange & ReadRange,
@@ -95,7 +107,7 @@ export class RangeWalk {
     });
   }
 
-  /** Calls `take` with the next page, in the turn in which that is the durable state. */
+  /** Calls `take` with the next page, in the event-loop turn in which that page matches the durable state. */
   async next<T>(limit: number, take: (page: RangePage) => T): Promise<T> {
     const { index, isDescending } = this.#range;
     const rest = this.#end === undefined ? this.#range : rangeBehind(this.#range, this.#end);
@@ -124,7 +136,8 @@ export class RangeWalk {
     const range: StoreRange = {
       ...{ prefix: this.#storePrefix + prefix, from: inStore(from), before: inStore(before) },
       ...{ isDescending, limit, isKeysOnly: true },
-      // The name says all, and the read of a damaged value tells of that.
+      // Include damaged entries. The store key alone gives the position, and reading the value later reports
+      // the damage.
       onDamaged: (key) => void damaged.push(key),
     };
     const keys = (await this.#parts.store.scan(range)).map(({ key }) => key);

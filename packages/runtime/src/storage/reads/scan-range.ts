@@ -1,5 +1,5 @@
 /**
- * Reads a range of a keyspace from the store, in key order and page by page. Skips deleted and overdue keys.
+ * Reads a range of a keyspace from the store, in key order and page by page. Skips deleted and expired keys.
  */
 import {
   type Capsule,
@@ -16,7 +16,7 @@ import { parseStoreKey, storeKeyOf } from '../records/store-key.ts';
 
 export interface ScannedRange<Value> {
   readonly entries: [Key, Value][];
-  /** False if `limit` or the size of the values truncated the result, which is not empty then. */
+  /** False if `limit` or the size of the values truncated the result. A truncated result is never empty. */
   readonly complete: boolean;
 }
 
@@ -24,7 +24,10 @@ export interface ScannedRange<Value> {
 const STEP = { limit: 100, bytesMax: 1024 * 1024 };
 const STEP_OF_NAMES = { limit: 1_000, isKeysOnly: true };
 
-/** A result ends with the value that reaches this size: all its values are in memory together. */
+/**
+ * A result ends with the value at which its total size reaches this limit, because all its values are in
+ * memory together.
+ */
 export const RESULT_BYTES_MAX = 8 * 1024 * 1024;
 
 export interface ScanRangeOptions {
@@ -34,7 +37,7 @@ export interface ScanRangeOptions {
   readonly known: (storeKey: string) => CapsuleOrAbsent | undefined;
   /** Keys whose delete the store may already show, although the delete is not durable. */
   readonly leaving: () => readonly string[];
-  /** `undefined` if the entry is not the whole value. */
+  /** Decodes an entry, or returns `undefined` if the entry does not hold the whole value. */
   readonly decode: (entry: StoreEntry) => CapsuleOrAbsent | undefined;
   readonly load: (storeKey: string) => Promise<CapsuleOrAbsent>;
 }
@@ -118,8 +121,9 @@ export async function scanRange(
 }
 
 /**
- * The user keys of a store that has its tombstones apart, each with 0 in place of its epoch.
- * @param due the store keys that may be overdue, which alone are read
+ * Lists user keys without reading their values, and returns 0 as each key's epoch. The store must keep its
+ * tombstones separate from its values.
+ * @param due the store keys that may have expired; only their values are read
  */
 export async function scanNames(
   range: Range,

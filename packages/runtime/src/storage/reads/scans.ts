@@ -1,5 +1,5 @@
 /**
- * Answers `storage.scan` from the store, with what memory and the replicas know better.
+ * Answers `storage.scan` from the store, corrected by the values in memory and at the replicas.
  */
 import { type Capsule, epochOf, type Key, spaceOf } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -53,7 +53,7 @@ export class Scans {
     this.#pageOf(message).then(reply, (cause: unknown) => failed(cause));
   }
 
-  /** A page of this node's own durable values, with those that are overdue. */
+  /** A page of this node's own durable values, including expired values. */
   durableValues(range: KeyRange): Promise<ScannedKeys<Capsule>> {
     return scanRange({ ...range, keyspace: 'user' }, { ...this.#optionsOf([]), nowMs: -Infinity });
   }
@@ -69,7 +69,7 @@ export class Scans {
         complete: true,
       };
     }
-    // Replicas neither add nor delete a key, so names need no collecting.
+    // Replicas never add or delete a key, so a scan of names need not collect their writes.
     const options = this.#optionsOf(
       isNamesOnly ? [] : this.#parts.replication.owned.replicatedKeys(),
     );
@@ -84,7 +84,7 @@ export class Scans {
       : { entries, complete };
   }
 
-  /** The keys whose record may be without a value; `undefined` if any may be. */
+  /** The keys whose record may have no live value, or `undefined` if that may be true of any key. */
   async #dueKeys(nowMs: number): Promise<ReadonlySet<string> | undefined> {
     const { store, expiries } = this.#parts;
     this.#areTombstonesApart ||= (await store.load(APART_KEY).catch(ignoreRefusal)) !== undefined;
@@ -105,7 +105,8 @@ export class Scans {
         const stored = values.codec.decode(bytes);
         return stored.layerCount === undefined ? values.sinceStart(key, stored) : undefined;
       },
-      // Through memory, because no save of the key may come between the reads of its head and its layers.
+      // Load through the in-memory values, which ensures that the key is not saved between the reads of its
+      // head and its layers.
       load: async (storeKey) => {
         const key = partial.get(storeKey);
         if (key !== undefined)

@@ -22,18 +22,18 @@ const packedWrites = z
 export const commitRecord = z.object({
   invocation: z.string(),
   attempt: z.number(),
-  /** Counts the commits of the invocation. The oldest records lack it. */
+  /** The commit's sequence number within its invocation. Records from the earliest releases lack it. */
   ordinal: z.number().default(1),
   writes: z.union([writes, packedWrites]),
   /** Set if a key has a space prefix. Without it all keys are local names of `main`, as before version 5. */
   isQualified: z.boolean().optional(),
   /** The key of the idempotency record that became durable in the same batch. */
   identityKey: z.string().optional(),
-  /** The `depth` of the note that has led to the run, for the notes that its writes leave. */
+  /** The `depth` of the note that started the run, for the notes that the run's writes produce. */
   depth: z.number().optional(),
-  /** The id of the key trigger that has started the run. */
+  /** The id of the key trigger that started the run. */
   watch: z.string().optional(),
-  /** By key, the replica that has promised to take the write. */
+  /** For each key, the replica that has prepared the write. */
   replicas: z.map(z.string(), z.string()).optional(),
   /** In the head of a large commit, whose `writes` are empty: the number of part records. */
   parts: z.number().optional(),

@@ -1,5 +1,6 @@
 /**
- * A storage node's record of one space's indexes: their definitions, and how far its work on them has come.
+ * A storage node's record of one space's indexes: their definitions, and the progress of building and
+ * removing them.
  */
 import type { SpaceId } from '@stormglass/core';
 import * as z from 'zod';
@@ -16,11 +17,17 @@ export const indexRecord = z.object({
       prefix: z.string(),
       fields: z.array(z.string()).readonly(),
       readsBrackets: z.literal(true).optional(),
-      /** True once every key has its entry; until then the last key that the build has met, or ''. */
+      /**
+       * True once every key has its entry. Until then, the last key that the build has processed, or '' at
+       * the start.
+       */
       built: z.union([z.literal(true), z.string()]),
     }),
   ),
-  /** The ids whose entries have yet to be removed. An index that is among them is built after that. */
+  /**
+   * The ids of the indexes whose entries still have to be removed. If a current index is listed, it is built
+   * after that removal.
+   */
   swept: z.array(z.string()),
 });
 export type IndexRecord = z.infer<typeof indexRecord>;
@@ -30,8 +37,8 @@ export const indexRecordEntry = (space: SpaceId, record: IndexRecord): StoreEntr
   jsonEntry(INDEXES_PREFIX + space, record);
 
 /**
- * The record for a node that gets keys from the nodes with these records. A build that one of them had not
- * finished begins again.
+ * Builds the record for a node that receives keys from the nodes with these records. If any of those nodes
+ * had not finished building an index, its build restarts.
  */
 export function repartitionIndexRecord(all: readonly (IndexRecord | undefined)[]): IndexRecord {
   const records = all.filter((record) => record !== undefined);

@@ -1,15 +1,22 @@
 /**
- * A record of the journal: the changes that one save makes to other stores than the one that has the record.
- * Texts are UTF-16, since a key may have a lone surrogate. Each text and value follows its length.
+ * A journal record: the changes that one save makes to stores other than the store that holds the journal.
+ * Strings are encoded as UTF-16, because a key may contain a lone surrogate. Each string and value is
+ * preceded by its length.
  */
 import type { StorageId } from '@stormglass/core';
 
 /** A key's new bytes, or `undefined` for its removal. */
 export type JournalChange = readonly [node: StorageId, key: string, bytes: Uint8Array | undefined];
 
-/** The record's number follows, padded so that records sort by it. */
+/**
+ * The key prefix of journal records. It is followed by the record's number, padded so that records sort
+ * numerically.
+ */
 export const JOURNAL_PREFIX = '!journal/';
-/** In each other store: the number of the last record of the journal that it has applied. */
+/**
+ * The key under which each of the other stores keeps the number of the last journal record that it has
+ * applied.
+ */
 export const APPLIED_KEY = '!applied';
 
 const NUMBER_DIGITS = 16;

@@ -8,7 +8,10 @@ export const numberEntry = (key: string, number: number): StoreEntry => ({
   bytes: Uint8Array.from(String(number), (digit) => digit.charCodeAt(0)),
 });
 
-/** `undefined` if there is no such record. For a damaged one, `ifDamaged` gives the result. */
+/**
+ * Reads the number, or returns `undefined` if there is no such record. If the record is damaged, returns the
+ * result of `ifDamaged`.
+ */
 export const readNumber = (
   store: Pick<Store, 'load'>,
   key: string,

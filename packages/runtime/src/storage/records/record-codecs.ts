@@ -47,7 +47,7 @@ function withQualifiedKeys(record: CommitRecord): CommitRecord {
   };
 }
 
-/** Whether the record's key says all. */
+/** Whether the record is an index entry, which is identified by its key and holds no capsule. */
 const isEmptyByDesign = (key: string): boolean =>
   key.startsWith(EXPIRY_PREFIX) || key.startsWith(ENTRY_PREFIX) || isOfAnswerIndex(key);
 

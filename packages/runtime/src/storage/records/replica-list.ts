@@ -1,20 +1,24 @@
 /**
- * The record of a key's replicas. It has no schema, because the lessons' engine reads it without Zod.
+ * The record of a key's replicas. It has no schema, because the runtime that plays the lessons reads it
+ * without Zod.
  */
 import { assert } from '@stormglass/core';
 
 export interface ReplicaList {
   /** Absent while the key has no replicas. */
   tenure?: string | undefined;
-  /** The owner first. */
+  /** The nodes that hold the key, with the owner first. */
   nodes: string[];
-  /** At a replica: it takes no more writes. */
+  /** At a replica: true once it has been recalled and accepts no more writes. */
   isRecalled?: boolean | undefined;
-  /** At the owner: the number to have, the owner included. `writes` is set if the policy chose it. */
+  /**
+   * At the owner: the desired number of replicas, including the owner. `writes` is set if the policy chose
+   * that number.
+   */
   wanted?: { count: number; why: string; writes?: number | undefined } | undefined;
 }
 
-/** Throws if the text is no such record. */
+/** Throws if the text is not a valid record. */
 export function parseReplicaList(text: string): ReplicaList {
   const list: ReplicaList = JSON.parse(text);
   const { tenure = '', nodes, isRecalled = false, wanted = { count: 0, why: '' } } = list;

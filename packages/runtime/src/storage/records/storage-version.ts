@@ -1,16 +1,18 @@
 /**
  * How data on disk is versioned.
  *
- * `STORAGE_VERSION` numbers the format of a data folder or an engine. Nothing is migrated in bulk: records
- * carry their field names, a version only adds optional fields or new kinds of record, and so the schemas in
- * this folder read records of all supported versions side by side.
+ * `STORAGE_VERSION` numbers the format of a data folder or a cluster's database. Nothing is migrated in bulk.
+ * Records carry their field names, and a version only adds optional fields or new kinds of record, so the
+ * schemas in this folder can read records of all supported versions side by side.
  *
- * A release refuses a newer format. A folder has the number in the mark of each store, and an engine in the
- * cluster's state. An engine takes it when its upgrade ends, so a new format needs a new `PROTOCOL_VERSION`.
+ * A release refuses a newer format. A data folder keeps its format number in the mark of each store, and a
+ * database keeps it in the cluster state. A database's number is raised when its cluster's upgrade ends, so a
+ * new format needs a new `PROTOCOL_VERSION`.
  *
- * The format byte of a value (`storedCodec` in `@stormglass/node`) is separate. It names the encoding,
- * MessagePack with field names. A record that older code would misread must have another byte, because older
- * code refuses one that it does not know. So far that is 2 for the head of a set or map, and 1 for all else.
+ * The format byte of a value (`storedCodec` in `@stormglass/node`) is separate. It identifies the encoding,
+ * MessagePack with field names. A record that older code would misread must have a different byte, because
+ * older code refuses a byte that it does not know. So far, the byte is 2 for the head of a set or map, and 1
+ * for everything else.
  *
  * To change a schema: raise the version, add a line below and a fingerprint in each test that names
  * `STORAGE_VERSION`, and record a data folder for `e2e/contract/recorded-data`.
@@ -123,8 +125,8 @@
  */
 export const STORAGE_VERSION = 19;
 
-/** The oldest version whose data folders still open whole. */
+/** The oldest version whose data folders can still be opened without losing anything. */
 export const STORAGE_VERSION_MIN = 1;
 
-/** The newest version that a folder or an engine can have if it does not store one. */
+/** The newest version that a data folder or a database can have if it does not store its version. */
 export const STORAGE_VERSION_UNMARKED = 12;

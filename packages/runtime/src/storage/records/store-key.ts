@@ -42,11 +42,14 @@ const REPLICA_LIST_PREFIX = `${REPLICA_PREFIX}s/`;
 
 export const replicaListKeyOf = (key: Key): string => `${REPLICA_LIST_PREFIX}${key}`;
 
-/** Names the node, so that an import can bring the values of all replicas into one store. */
+/**
+ * The key of a replica's value. It includes the node, so that an import can put the values of all replicas
+ * into one store.
+ */
 export const replicaValueKeyOf = (key: Key, node: StorageId): string =>
   `${REPLICA_PREFIX}/${node}/${key}`;
 
-/** The inverse of both. A list has no `node`. */
+/** The inverse of `replicaListKeyOf` and `replicaValueKeyOf`. The result for a list has no `node`. */
 export function parseReplicaKey(storeKey: string): {
   readonly key: Key;
   readonly node?: StorageId;
@@ -69,15 +72,18 @@ export const startNoteKeyOf = (space: SpaceId, id: string): string =>
 export const signalNoteKeyOf = (space: SpaceId, id: string): string =>
   `${notePrefixOf(space)}signal/${id}`;
 
-/** One for each trigger and key, so that a newer note replaces the older. */
+/** There is one such key per trigger and changed key, so that a newer note replaces the older note. */
 export const changeNoteKeyOf = (trigger: string, key: Key): string =>
   `${notePrefixOf(spaceOf(key))}change/${trigger}/${localName(key)}`;
 
-/** For a trigger with `on`: one for each change, so that none is replaced. */
+/** For a trigger with `on`. There is one such key per change, so that no note is replaced. */
 export const eachChangeNoteKeyOf = (trigger: string, id: string, key: Key): string =>
   changeNoteKeyOf(`${trigger}.${id}`, key);
 
-/** The qualified name whose owner keeps the note: the changed key, or else the note's id. */
+/**
+ * The qualified name whose owner stores the note: the changed key for a change note, and otherwise the note's
+ * id.
+ */
 export function subjectOfNoteKey(storeKey: string): Key {
   const [, space, kind, ...rest] = storeKey.split('/');
   return qualify(space, rest.slice(kind === 'change' ? 1 : 0).join('/'));
@@ -86,13 +92,16 @@ export function subjectOfNoteKey(storeKey: string): Key {
 /** Prefix of the watches of a space, whose id follows. */
 export const WATCHES_PREFIX = '!watches/';
 
-/** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
+/**
+ * Prefix of the tombstones of user keys. They are stored separately, so that scans and counts of user keys
+ * see only live values.
+ */
 export const DELETED_PREFIX = '!deleted/';
 
 /** Prefix of the layers of large sets and maps. A layer's number and the store key of its value follow. */
 export const LAYER_PREFIX = '!layer/';
 
-/** Prefix of the expiry index: one empty record for each key that expires, in the order of time. */
+/** Prefix of the expiry index, which has one empty record for each expiring key, sorted by expiry time. */
 export const EXPIRY_PREFIX = '!expiry/';
 const EXPIRY_DIGITS = 15;
 
@@ -116,7 +125,10 @@ export const ENTRY_PREFIX = '!index/';
 export const entryPrefixOf = (space: SpaceId, id: string): string =>
   `${ENTRY_PREFIX}${space}/${id}/`;
 
-/** The store key of the value that a layer, a tombstone or an entry is about; else `storeKey`. */
+/**
+ * The store key of the value to which a layer, a tombstone or an index entry belongs. Any other store key is
+ * returned unchanged.
+ */
 export function valueKeyOf(storeKey: string): string {
   if (storeKey.startsWith(ENTRY_PREFIX)) {
     const [, space = '', id = ''] = storeKey.split('/', 3);
@@ -141,8 +153,9 @@ export const USER_PREFIX = 'user/';
 const SPACES_PREFIX = 'user@';
 
 /**
- * A user key is stored under its local name, so the keys of `main` are where they have always been, whatever
- * they begin with. Names of functions and DAGs have a small alphabet and are stored qualified.
+ * Builds the store key of a value. A user key is stored under its local name, so the keys of `main` keep the
+ * store keys that they had before spaces existed, regardless of what they begin with. Names of functions and
+ * DAGs have a restricted alphabet and are stored qualified.
  */
 export function storeKeyOf(keyspace: StoredKeyspace, key: Key): string {
   if (keyspace !== 'user' || !hasSpacePrefix(key)) return `${keyspace}/${key}`;
@@ -184,15 +197,15 @@ export const withoutLayer = (storeKey: string): string =>
     : storeKey;
 
 /**
- * Whether a record of a stopped cluster can go although no role has removed it: a deleted space leaves
- * tombstones, which have the names of its keys and functions. Dependency records name keys too, and the next
- * start forgets them all.
+ * Whether a record of a stopped cluster can be discarded although no role has removed it. A deleted space
+ * leaves tombstones, which contain the names of its keys and functions. Dependency records contain key names
+ * too, and the next start would discard all of them anyway.
  */
 export function isLeftOver(storeKey: string, deletedSpaces: ReadonlySet<SpaceId>): boolean {
   if (storeKey.startsWith(DEPENDENCIES_PREFIX)) return true;
   if (storeKey.startsWith(INDEXES_PREFIX))
     return deletedSpaces.has(storeKey.slice(INDEXES_PREFIX.length));
-  // An entry outlives a record that was replaced.
+  // An index entry can outlive its idempotency record if the record was replaced.
   if (storeKey.startsWith(ANSWER_AGE_PREFIX))
     return deletedSpaces.has(
       spaceOf(storeKey.slice(storeKey.indexOf('/', ANSWER_AGE_PREFIX.length) + 1)),
@@ -215,7 +228,7 @@ const NOUNS = [
   [RECORD_PART_PREFIX, 'the unfinished commit'],
 ] as const;
 
-/** Names a record in messages for people. */
+/** Describes a record for messages shown to users. */
 export function describeStoreKey(recordKey: string): string {
   const storeKey = withoutLayer(recordKey);
   if (isUserStoreKey(storeKey))

@@ -70,7 +70,10 @@ function parseCapsule(value: unknown): Capsule {
   return parsed.kind === 'set' ? { ...parsed, elements: value.elements } : parsed;
 }
 
-/** From format 6 on, the record of a set always says which tag it has. */
+/**
+ * Determines which kind of entity tag a set has. From format 6 on, its record always says so. An older record
+ * has the former kind.
+ */
 function withKindOfTag(capsule: Capsule): Capsule {
   if (capsule.kind !== 'set') return capsule;
   const { hasFormerTag = true, ...rest } = capsule;

@@ -1,6 +1,6 @@
 /**
- * Tells the other holders of one key about the writes that this node has taken. Each gets what the value has
- * gained since its last receipt; in a new term, the whole value.
+ * Sends the writes that this node has accepted to the other holders of one key. Each holder is sent what the
+ * value has gained since that holder's last acknowledgment. In a new term, it is sent the whole value.
  */
 import { type Capsule, deltaSince, type Key, type StorageId, versionOf } from '@stormglass/core';
 import { siblingPreviewsOf, toVersionVector, valuePreviewOf } from '@stormglass/contract';
@@ -20,10 +20,10 @@ export interface GossipOptions {
 
 interface Peer {
   readonly node: StorageId;
-  /** The last value that the peer has saved. */
+  /** The last value that the peer has acknowledged as saved. */
   receipted?: Capsule;
   isBehind: boolean;
-  /** One gossip at a time is on its way to a peer. */
+  /** True while a gossip message to the peer is in flight. There is at most one at a time. */
   isAsked: boolean;
   cancel?: Cancel;
 }
@@ -46,7 +46,7 @@ export class Gossip {
     return this.#options.nodes;
   }
 
-  /** Call when writes that this node has taken are durable. */
+  /** Call when writes that this node has accepted are durable. */
   tellAll(writes: number): void {
     this.#writes += writes;
     for (const peer of this.#peers) peer.isBehind = true;
@@ -96,7 +96,7 @@ export class Gossip {
   }
 }
 
-/** Reports that this node has saved the join of what another holder sent. */
+/** Emits the event for this node having joined and saved what another holder sent. */
 export function emitGossip(
   { id, ports }: ReplicaContext,
   { from, key, capsule }: { readonly from: string; readonly key: Key; readonly capsule: Capsule },

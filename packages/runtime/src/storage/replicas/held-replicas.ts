@@ -1,7 +1,7 @@
 /**
  * The replicas that this node holds of other nodes' keys (docs/internals/protocol.md#replicas). A replica
- * takes a write without asking anybody. What it cannot take, it answers with `ELSEWHERE`, and the commit goes
- * to the owner.
+ * accepts a write without coordinating with any other node. If it cannot accept a write, it replies with
+ * `ELSEWHERE`, and the commit goes to the owner.
  */
 import {
   type Capsule,
@@ -33,7 +33,10 @@ export class HeldReplicas {
   readonly #context: ReplicaContext;
   readonly #reserve: (bytes: number) => Failure | undefined;
   readonly #replicas = new Map<Key, Replica>();
-  /** The requests for the values of keys to which this node is invited, by tenure and key. */
+  /**
+   * The pending requests for the values of keys that this node has been invited to replicate, by tenure and
+   * key.
+   */
   readonly #adoptions = new Map<string, Cancel | undefined>();
   readonly #promisedBy = new InFlightMap<string, Replica>();
 
@@ -43,7 +46,10 @@ export class HeldReplicas {
     this.#reserve = reserve;
   }
 
-  /** Continues with a replica of an earlier term, whose gossip may not have arrived. */
+  /**
+   * Restores a replica from an earlier term, and gossips its value again because the earlier gossip may not
+   * have arrived.
+   */
   restore(key: Key, value: Capsule, { tenure = '', nodes, isRecalled }: ReplicaList): void {
     const stage = isRecalled === true ? 'recalled' : 'active';
     const replica = new Replica(this.#context, { key, tenure, nodes, value, stage });
@@ -55,7 +61,7 @@ export class HeldReplicas {
     return this.#replicas.get(key)?.durable;
   }
 
-  /** The part of a commit that goes to a replica has one write. */
+  /** Prepares a write at a replica. A commit part that goes to a replica always has exactly one write. */
   promise({ commit, offers, isRestored = false }: PrepareRequest): Failure | undefined {
     const { key, capsule } = must(offers[0], 'a part has a write');
     const replica = this.#replicas.get(key);
@@ -95,7 +101,10 @@ export class HeldReplicas {
     }
   }
 
-  /** The value is asked for, not sent along, so a late invitation cannot bring back a recalled replica. */
+  /**
+   * Handles an invitation to hold a replica. The value is requested from the owner instead of being sent with
+   * the invitation, so that a late invitation cannot resurrect a recalled replica.
+   */
   onInvited(message: MessageOf<'storage.replicate'>): void {
     const { key, tenure, nodes } = message;
     const { links } = this.#context;
@@ -125,7 +134,8 @@ export class HeldReplicas {
     replica.save((failure) => {
       if (failure !== undefined) return;
       emitGossip(this.#context, message, after, replica.gossip);
-      // Dependencies are dropped with the owner's receipt, which a replica without writes would never get.
+      // Gossip to the owner even without writes. A replica drops its dependencies only when the owner
+      // acknowledges its gossip.
       if (after.kind !== 'register' && dependenciesOf(after).size > 0) replica.gossip.tellOwner();
       this.#context.links.answer(message);
     });

@@ -1,5 +1,6 @@
 /**
- * Counts the writes of an owner's keys each second, and has the policy plan their replicas.
+ * Counts the writes to an owner's keys each second, and asks the policy how many replicas each key should
+ * have.
  */
 import type { Key } from '@stormglass/core';
 import { CALM_MS, planReplicas } from '../../policy/plan-replicas.ts';
@@ -26,7 +27,7 @@ export class HotKeys {
   readonly #options: HotKeysOptions;
   /** The writes of this round. */
   #counts = new Map<Key, number>();
-  /** The last minute of the keys that the policy has given replicas. */
+  /** The write rates during the last minute, for the keys to which the policy has given replicas. */
   readonly #rates = new Map<Key, readonly Rate[]>();
   /** `undefined` while no round is in progress. */
   #roundFromMs: number | undefined;
@@ -45,7 +46,7 @@ export class HotKeys {
     this.#beginRound();
   }
 
-  /** Continues with a key that an earlier term found hot. */
+  /** Continues tracking a key that an earlier term found to be hot. */
   watch(key: Key, writes: number): void {
     this.#rates.set(key, [{ atMs: this.#nowMs(), writes }]);
     this.#beginRound();

@@ -1,6 +1,6 @@
 /**
- * Which values may have replicas, and which writes a replica may take. While a key has replicas it keeps its
- * kind and is not deleted, so that no replica needs to know what the others have taken.
+ * Decides which values may have replicas, and which writes a replica may accept. While a key has replicas,
+ * its kind does not change and it is not deleted, so no replica needs to know what the others have accepted.
  */
 import {
   type Capsule,
@@ -16,7 +16,7 @@ import {
 import { REPLICATED_BYTES_MAX } from '../../limits.ts';
 import { isApplied } from '../admission/write-admission.ts';
 
-/** The reason why a value has to be at its owner alone, if there is one. */
+/** The reason why a value cannot have replicas, if there is one. */
 export function whyOwnerOnly(value: Capsule): string | undefined {
   if (nextExpiryMs(value) < Infinity) return 'A value that expires stays with its owner.';
   return encodedBytes(value) > REPLICATED_BYTES_MAX
@@ -39,8 +39,9 @@ export function whyNotJoinable(held: Capsule | undefined, incoming: Capsule): st
 }
 
 /**
- * The owner's value as a replica gets it. The dependencies of a counter, set, map or maximum only add up, and
- * no cache reads a replica, so it need not keep those that the owner has.
+ * The owner's value in the form that is sent to a replica. The dependencies of a counter, set, map or maximum
+ * only accumulate, and no cache reads from a replica, so a replica need not store dependencies that the owner
+ * already has.
  */
 export const forReplica = (value: Capsule): Capsule =>
   value.kind === 'register' ? value : withDependencies(value, () => NO_DEPENDENCIES);

@@ -1,6 +1,7 @@
 /**
- * The replicas of this node's own keys (docs/internals/protocol.md#replicas): requests for them, the policy,
- * and the reads and writes that have to wait for them. Keys without replicas are not known here.
+ * Manages the replicas of this node's own keys (docs/internals/protocol.md#replicas): explicit requests for
+ * replicas, the replication policy, and the reads and writes that must wait for replicas. Keys without
+ * replicas are not tracked here.
  */
 import {
   type Capsule,
@@ -35,10 +36,13 @@ export interface OwnedReplicasOptions {
   readonly isIndexed: (key: Key) => boolean;
 }
 
-/** On fewer machines the policy still gives this many, although more than one a machine gains no speed. */
+/**
+ * The policy may plan this many replicas even on fewer machines, although a second replica on the same
+ * machine adds no throughput.
+ */
 const PLANNED_REPLICAS_MAX = 3;
 
-/** Only the owner leaves notes, in the batch of the value. */
+/** Only the owner produces notes, in the same batch as the value. */
 const WATCHED = 'A key that a trigger watches stays with its owner.';
 const INDEXED = 'A key that is in an index stays with its owner.';
 
@@ -76,7 +80,8 @@ export class OwnedReplicas {
         for (const to of this.schedulers)
           ports.transport.send(to, { type: 'scheduler.replicas', key, nodes: [...nodes] });
       },
-      // A timer of a key that was forgotten may end after the key has been given replicas again.
+      // Compare identities, because a timer of a discarded entry may fire after the key has been given
+      // replicas again.
       onOrdinary: (known) => this.#keys.get(known.key) === known && this.#keys.delete(known.key),
     };
     this.#hotKeys = new HotKeys({
@@ -89,7 +94,10 @@ export class OwnedReplicas {
     });
   }
 
-  /** The earlier term may have begun a recall or a promotion, so a new one recalls, and promotes again. */
+  /**
+   * Restores a replicated key in a new term. The earlier term may have been in the middle of a recall or a
+   * promotion, so this recalls the replicas and then promotes the key again.
+   */
   restore(key: Key, list: ReplicaList): void {
     const known = new ReplicatedKey(this.#owner, key, list);
     this.#keys.set(key, known);
@@ -97,7 +105,7 @@ export class OwnedReplicas {
     if (list.wanted?.writes !== undefined) this.#hotKeys.watch(key, list.wanted.writes);
   }
 
-  /** Promotes keys from now on. Call once the node takes every write. */
+  /** Enables promotions. Call this once the node accepts all writes. */
   start(): void {
     this.#isStarted = true;
     this.#advanceAll();
@@ -125,17 +133,20 @@ export class OwnedReplicas {
     onSteady();
   }
 
-  /** Such a key stays in memory. */
+  /** Whether the key has replicas or should have them. Such a key stays in memory. */
   has(key: Key): boolean {
     return this.#keys.has(key);
   }
 
-  /** The keys of which a replica may have a write that the owner lacks. */
+  /** The keys for which a replica may have a write that the owner lacks. */
   replicatedKeys(): readonly Key[] {
     return [...this.#keys.values()].flatMap(({ key, tenure }) => (tenure === undefined ? [] : key));
   }
 
-  /** Calls back when the owner has every write that is acknowledged by now; immediately without replicas. */
+  /**
+   * Calls `then` when the owner has every write that has been acknowledged so far. For a key without
+   * replicas, that is immediately.
+   */
   collect(key: Key, then: () => void): void {
     const tenure = this.#keys.get(key)?.tenure;
     if (tenure === undefined) then();
@@ -143,8 +154,8 @@ export class OwnedReplicas {
   }
 
   /**
-   * Whether the merge has to wait, for a recall or for the base of a delta. If so, `retry` gets it later.
-   * Its keys must be loaded.
+   * Whether the merge must wait, either for a recall or for the base of a delta. If so, `retry` is called
+   * with the request later. The request's keys must be loaded.
    */
   delaysMerge(request: MergeRequest, retry: (request: MergeRequest) => void): boolean {
     if (this.#keys.size === 0 || request.keyspace !== 'user') return false;
@@ -175,7 +186,7 @@ export class OwnedReplicas {
     });
   }
 
-  /** Call when writes that the owner has taken are durable. */
+  /** Call when writes that the owner has accepted are durable. */
   onWritten(writes: MergeRequest['writes']): void {
     if (this.#keys.size === 0 && !this.#hotKeys.isOn) return;
     for (const [key] of writes) {

@@ -3,14 +3,15 @@
  */
 import type { MachineId, StorageId } from '@stormglass/core';
 
-/** Where a storage node is, and the share of that machine's time that goes into calls. */
+/** Returns the machine that holds a storage node, and the fraction of that machine's time spent in calls. */
 export type HolderOf = (
   node: StorageId,
 ) => { readonly machine: MachineId; readonly busy: number } | undefined;
 
 /**
- * The other nodes, best first: one of each other machine, the least busy first, before a machine gets a
- * second. Within a machine they follow the owner, so that the keys of different owners go to different nodes.
+ * Returns the other nodes, best first. Each other machine, least busy first, contributes one node before any
+ * machine contributes a second. Within a machine, the nodes are taken in list order starting after the owner,
+ * so that the keys of different owners go to different nodes.
  */
 export function nodesForReplicas(
   owner: StorageId,

@@ -1,6 +1,6 @@
 /**
- * Makes up for lists of replicas that were damaged, or lost with their store. When all nodes start together,
- * the replicas' values show who holds a key, and the usual recall does the rest.
+ * Repairs replica lists that were damaged, or were lost with their store. When all nodes start together, the
+ * stored replica values show which nodes hold each key, and the normal recall does the rest.
  */
 import { must, type StorageId } from '@stormglass/core';
 import type { Ownership } from '../../ports/ownership.ts';
@@ -14,7 +14,10 @@ export interface ReplicasOfNode extends FoundReplicas {
 
 const LOST_TENURE = 'lost';
 
-/** The records of the node `id`, with lists by which each owner knows every replica of its keys. */
+/**
+ * Returns the records of node `id`, with the lists repaired so that each owner knows every replica of its
+ * keys.
+ */
 export function withRepairedLists(
   id: StorageId,
   all: readonly ReplicasOfNode[],
@@ -33,7 +36,8 @@ export function withRepairedLists(
         const nodes = [...new Set([id, ...(list?.nodes ?? []), holder.id])];
         lists.set(key, { ...list, tenure, nodes });
       } else if (own === holder && lists.get(key)?.tenure !== tenure) {
-        // A counter of another start would count twice. Without a list it is only removed.
+        // A counter from another cluster start would be counted twice, so drop the list. A value without a
+        // list is just removed, not merged.
         if (start !== (owner.start ?? start)) lists.delete(key);
         else lists.set(key, { tenure, nodes: [owner.id, id], isRecalled: true });
       }

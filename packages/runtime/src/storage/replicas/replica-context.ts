@@ -10,7 +10,7 @@ import type { ReplicaRecords } from './replica-records.ts';
 export interface ReplicaContext {
   readonly id: StorageId;
   readonly term: number;
-  /** Its timers end when the node closes. */
+  /** The timers of these ports are cancelled when the node closes. */
   readonly ports: Ports;
   readonly ring: Ownership;
   /** Default `GOSSIP_MS`. */

@@ -1,6 +1,7 @@
 /**
- * The requests between the holders of a key. All are idempotent, and repeated until they are answered. A
- * holder leaves a request unanswered while it lacks the key or the room, so the timer repeats it on any link.
+ * The requests between the holders of a key. All are idempotent, and are retried until they are answered. A
+ * holder ignores a request while it lacks the key or the disk space, so the retry timer runs even on a
+ * lossless link.
  */
 import type { Capsule, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -46,7 +47,7 @@ export class ReplicaLinks {
     this.#requests.onReply(request, capsule);
   }
 
-  /** Repeats the requests to nodes that have begun a term. */
+  /** Resends the pending requests to nodes that have begun a new term. */
   resend(nodes: readonly StorageId[]): void {
     this.#requests.resend(nodes);
   }

@@ -1,6 +1,7 @@
 /**
- * Loads and saves what a node knows of replicas: a key's list, at its owner and at each replica, and the
- * value of a replica. Neither is among the user keys, so no scan or count meets them.
+ * Loads and saves a node's replica records: each key's replica list, which the owner and every replica store,
+ * and each replica's value. They are stored separately from the user keys, so scans and counts do not see
+ * them.
  */
 import {
   type Capsule,

@@ -24,7 +24,8 @@ export interface ReplicaOptions {
   readonly nodes: readonly StorageId[];
   readonly value: Capsule;
   /**
-   * `new`: not saved yet. `recalled`: it only completes its prepared writes. `returned`: it takes nothing.
+   * A `new` replica has not been saved yet. A `recalled` replica only completes its prepared writes. A
+   * `returned` replica accepts nothing.
    */
   readonly stage: 'new' | 'active' | 'recalled' | 'returned';
 }
@@ -65,13 +66,16 @@ export class Replica {
     });
   }
 
-  /** Whether it takes the write, or has promised to under the id `commit`. */
+  /** Whether the replica accepts the write, or has already prepared it under the id `commit`. */
   takes(incoming: Capsule, commit?: string): boolean {
     if (commit !== undefined && this.#promises.has(commit)) return true;
     return this.#stage === 'active' && whyNotJoinable(this.newest, incoming) === undefined;
   }
 
-  /** A recall waits until the promise is released. Returns false if that is too late. */
+  /**
+   * Records a prepared write, which a recall then waits for. Returns false if the replica has already been
+   * returned.
+   */
   promise(commit: string): boolean {
     if (this.#stage !== 'returned') this.#promises.add(commit);
     return this.#stage !== 'returned';
@@ -82,19 +86,25 @@ export class Replica {
     if (this.#promises.size === 0) for (const then of this.#whenSettled.splice(0)) then();
   }
 
-  /** The base of a delta has to be here. */
+  /** Joins a value into the replica. If the value is a delta, the replica must already have its base. */
   join(incoming: Capsule): Capsule {
     this.newest = withoutBase(joinCopies(this.newest, incoming));
     return this.newest;
   }
 
-  /** Saves the newest value. Writes that come during a save share the next one, and its encoding. */
+  /**
+   * Saves the newest value. Writes that arrive during a save share the next save, so the value is encoded
+   * once for all of them.
+   */
   save(done: Saved, records: readonly StoreEntry[] = []): void {
     this.#unsaved.push({ records, done });
     if (!this.#isSaving) this.#saveNext();
   }
 
-  /** Calls back with all that the replica will ever have acknowledged. After a refused save it does not. */
+  /**
+   * Calls `then` with a value that includes every write that this replica has acknowledged or ever will. If
+   * the save is refused, `then` is not called.
+   */
   returnToOwner(then: (value: Capsule) => void): void {
     if (this.#stage !== 'returned') this.#stage = 'recalled';
     const save = (): void => {
@@ -132,7 +142,10 @@ export class Replica {
     });
   }
 
-  /** The writes that wait are refused too, because they are joined with the refused ones. */
+  /**
+   * Refuses a batch and the writes waiting behind it, because those have already been joined with the refused
+   * writes.
+   */
   #refuse(batch: readonly { readonly done: Saved }[], failure: Failure): void {
     this.newest = this.durable;
     for (const { done } of [...batch, ...this.#unsaved.splice(0)]) done(failure);

@@ -1,6 +1,6 @@
 /**
- * A key that has replicas or is to have them, at its owner. It is promoted and recalled until it has the
- * wanted number; every change of that number is a recall and a new promotion.
+ * The owner's state for a key that has replicas or should have them. The key is promoted and recalled until
+ * it has the desired number of replicas. Every change of that number takes a recall and a new promotion.
  */
 import { toVersionVector } from '@stormglass/contract';
 import { type Capsule, hasValue, type Key, type StorageId, versionOf } from '@stormglass/core';
@@ -29,13 +29,13 @@ export interface OwnedValues {
 export interface KeyOwner {
   readonly context: ReplicaContext;
   readonly values: OwnedValues;
-  /** The reason why the key may have no replicas now, whatever its value. */
+  /** The reason, if any, why the key may not have replicas now, regardless of its value. */
   readonly whyNone: (key: Key) => string | undefined;
   /** The other nodes, best first. */
   readonly candidates: () => readonly StorageId[];
   readonly nextTenure: () => string;
   readonly announce: (key: Key, nodes: readonly StorageId[]) => void;
-  /** The key has no replicas and is to have none. */
+  /** Called when the key has no replicas and should have none. */
   readonly onOrdinary: (known: ReplicatedKey) => void;
 }
 
@@ -49,7 +49,7 @@ export class ReplicatedKey {
   /** The writes that wait for the recall, in order. */
   readonly waiting: (() => void)[] = [];
   #preferred: readonly StorageId[] = [];
-  /** Set for a while after a write that needed the whole value, since more of them are likely. */
+  /** Set for a while after a write that needed the whole value, because more such writes are likely. */
   #pause: { readonly why: string; readonly cancel: Cancel } | undefined;
   #savesInProgress = 0;
   readonly #whenSteady: (() => void)[] = [];
@@ -69,13 +69,13 @@ export class ReplicatedKey {
     return this.tenure?.nodes ?? [this.#owner.context.id];
   }
 
-  /** Why the key has the replicas that it has; `undefined` if nobody has asked for any. */
+  /** Explains the key's current number of replicas, or returns `undefined` if none were requested. */
   why(): string | undefined {
     const isLacking = this.tenure === undefined && (this.wanted?.count ?? 1) > 1;
     return (isLacking ? this.#whyNoReplicas() : undefined) ?? this.wanted?.why;
   }
 
-  /** Saves the wish. The replicas follow. */
+  /** Saves the desired number of replicas. The replicas are adjusted afterwards. */
   want(wanted: Wanted, done: Saved, preferred: readonly StorageId[] = []): void {
     const before = this.wanted;
     this.wanted = wanted;
@@ -94,7 +94,7 @@ export class ReplicatedKey {
     this.advance();
   }
 
-  /** Keeps the key at its owner for a while. */
+  /** Prevents promotion of the key for a while. */
   pause(why: string): void {
     this.#pause?.cancel();
     const cancel = this.#owner.context.ports.timers.after(PROMOTION_PAUSE_MS, () => {
@@ -104,17 +104,21 @@ export class ReplicatedKey {
     this.#pause = { why, cancel };
   }
 
-  /** Call when a write that the owner has taken is durable. */
+  /** Call when a write that the owner has accepted is durable. */
   onWritten(): void {
     const { tenure } = this;
     tenure?.gossip.tellAll(0);
-    // The scheduler that sent it may have missed the announcement.
+    // Announce the replicas again, because the scheduler that sent this write to the owner may have missed
+    // the announcement.
     const sinceUs = this.#owner.context.ports.clock.nowUs() - this.#announcedAtUs;
     if (tenure?.stage === 'active' && sinceUs > REQUEST_RETRY_MS * 1_000) this.#announce();
     this.advance();
   }
 
-  /** Takes the next step towards the wanted number. Call whenever something that decides it has changed. */
+  /**
+   * Takes the next step towards the desired number of replicas. Call this whenever an input to that decision
+   * has changed.
+   */
   advance(): void {
     this.#owner.values.withLoaded(this.key, () => {
       if (this.#savesInProgress > 0 || this.#isRecalling()) return;
@@ -130,7 +134,7 @@ export class ReplicatedKey {
     });
   }
 
-  /** The key must be loaded. */
+  /** Recalls the replicas. The key must be loaded. */
   recall(why: string): void {
     const { tenure } = this;
     if (tenure === undefined || this.#isRecalling()) return;
@@ -168,7 +172,7 @@ export class ReplicatedKey {
   #advanceAlone(): void {
     const { values, onOrdinary } = this.#owner;
     const { key } = this;
-    // A number that was fixed ends with the key.
+    // Deleting the key also cancels a requested number of replicas.
     if (this.wanted !== undefined && !hasValue(values.durable(key))) {
       this.wanted = undefined;
       this.#save(undefined, () => undefined);
@@ -235,7 +239,9 @@ export class ReplicatedKey {
     context.ports.events.emit({ kind: 'storage.replicated', key, replicas, why, version });
   }
 
-  /** No step is taken while a list is being saved, so that each step depends on a durable one. */
+  /**
+   * Saves the replica list. No step is taken during the save, so that every step is based on a durable list.
+   */
   #save(tenure: Tenure | undefined, done: Saved): void {
     const { records } = this.#owner.context;
     const { key, wanted } = this;

@@ -1,4 +1,4 @@
-// Three storage nodes with stores in memory, whose messages and time the test moves.
+// Three storage nodes with in-memory stores. The test delivers their messages and advances their time.
 import { type Capsule, NO_DEPENDENCIES, type StorageId, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { createStorageNode, startStorageFromScratch } from '../../cluster/server-roles.ts';
@@ -95,7 +95,7 @@ async function startNodes({
   return { stage, stores, nodes, owner, settle, write, read, scan, replicas, pass };
 }
 
-/** The owner has counted 1. Its replicas have counted 10 and 100, and told nobody yet. */
+/** The owner has counted 1. Its replicas have counted 10 and 100, and have not gossiped yet. */
 async function startDiverged() {
   const started = await startNodes();
   await started.write(started.owner.id, counted('a', 1));
@@ -128,7 +128,7 @@ test('[STO41] a scan collects the writes of all replicas', async () => {
   expect(await scan()).toEqual(['111']);
 });
 
-/** The store as it scans when this record fails its checksum. */
+/** Wraps the store so that its scans skip this record, as if it had failed its checksum. */
 const withDamage = (store: Store, damaged: string): Store => ({
   ...store,
   scan: async (range) => (await store.scan(range)).filter(({ key }) => key !== damaged),

@@ -67,7 +67,7 @@ export class Replication {
     return this.#context.records.load();
   }
 
-  /** Call when the node's values can be loaded, before it finishes a commit or takes a message. */
+  /** Call once the node's values can be loaded, and before it finishes any commit or handles any message. */
   async restore({ lists, values }: FoundReplicas): Promise<void> {
     for (const { key, node, value } of values) {
       const list = lists.get(key);
@@ -123,7 +123,7 @@ export class Replication {
     return this.#context.ring.ownerOf('user', key) === this.#context.id;
   }
 
-  /** An import or export has brought a replica's value to the key's new owner. */
+  /** Merges a replica's value that an import or export has placed in the store of the key's new owner. */
   #takeImported(key: Key, node: StorageId, value: Capsule): Promise<void> {
     return new Promise((resolve, reject) => {
       const end = (failure?: Failure): void =>

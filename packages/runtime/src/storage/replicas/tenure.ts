@@ -1,5 +1,5 @@
 /**
- * One promotion of a key, at its owner: from the invitation of the replicas to their dismissal.
+ * The owner's state for one promotion of a key, from inviting the replicas to dismissing them.
  */
 import type { Capsule, Key, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -15,7 +15,7 @@ import type { Question } from './replica-links.ts';
 export interface TenureOptions {
   readonly id: string;
   readonly key: Key;
-  /** The owner first. */
+  /** The nodes that hold the key, with the owner first. */
   readonly nodes: readonly StorageId[];
   readonly durable: () => Capsule | undefined;
   /** Joins a replica's value into the owner's, saves and pushes it. */
@@ -30,7 +30,10 @@ export class Tenure {
   readonly #context: ReplicaContext;
   readonly #options: TenureOptions;
   #invitations: readonly Cancel[] = [];
-  /** Those who wait for the next round of collecting; `undefined` while no round is in progress. */
+  /**
+   * The callbacks that are waiting for the next round of collection. `undefined` while no round is in
+   * progress.
+   */
   #collectors: (() => void)[] | undefined;
 
   constructor(context: ReplicaContext, options: TenureOptions) {
@@ -65,7 +68,10 @@ export class Tenure {
     else this.#collectors.push(then);
   }
 
-  /** Calls back when the owner has saved all that the replicas took, and they have forgotten the key. */
+  /**
+   * Recalls the replicas. Calls `then` when the owner has saved every write that they accepted, and they have
+   * dropped the key.
+   */
   recall(then: () => void): void {
     this.stage = 'recalling';
     for (const cancel of this.#invitations) cancel();

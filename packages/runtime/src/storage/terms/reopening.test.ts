@@ -95,7 +95,7 @@ class NodeStage extends RoleStage {
     return { type: 'storage.commit', ...this.header(), ...id, writes, trace: false, ...fields };
   }
 
-  /** Whether `k` takes a register. */
+  /** Whether `k` accepts a register. */
   async takesText(): Promise<boolean> {
     await this.deliver(this.merge(['k', text]));
     return this.take('storage.write-result').at(-1)!.failure === undefined;
@@ -236,7 +236,7 @@ test('[STO29] nothing is stable until the caches of every live machine have regi
   stage.node.term.setMachines(['m1']);
   expect(await stage.isStable('k')).toBe(false);
   stage.advance(ROLL_CALL_RETRY_MS);
-  // The worker w2 is lost, and w1 is not called again.
+  // Worker w2 has died, and w1 gets no second roll call.
   expect(await list(['cache/w1'])).toEqual([]);
   expect(await stage.isStable('k')).toBe(true);
   stage.advance(ROLL_CALL_RETRY_MS);
@@ -258,7 +258,7 @@ test('[STO14] dependencies survive several moves, and their records are removed 
     stage = await new NodeStage(term, store).open();
     const found = (await stage.get('k')) as Capsule;
     expect([...dependenciesOf(found).keys()].toSorted()).toEqual(['far p', 'far q']);
-    // The record of p also names this key, which now stops needing it.
+    // The dependency record of p also lists this key, which now no longer needs it.
     const context = clockOf([['p', 1]]);
     await stage.deliver(stage.merge(['other', causal('free', ['r', 1], { context })]));
   }

@@ -33,15 +33,15 @@ export interface ReopeningOptions {
   readonly address: Address;
   readonly term: number;
   readonly ports: Ports;
-  /** The ids of the parts that `owner` has promised to this node's commits and not yet merged. */
+  /** The ids of the parts of this node's commits that `owner` has prepared but not yet merged. */
   readonly promisedBy: (owner: Address) => readonly string[];
-  /** Has `owner` make those promises again, then calls `done`. */
+  /** Makes `owner` prepare those parts again, then calls `done`. */
   readonly restoreAt: (owner: Address, done: () => void) => void;
-  /** Ends a promise of this node. */
+  /** Releases a write that this node has prepared. */
   readonly release: (commit: string) => void;
 }
 
-/** The sender of a message between storage nodes. Gateways and schedulers name no term. */
+/** The sender of a message between storage nodes. Messages from gateways and schedulers have no term. */
 interface Sender {
   readonly from: Address;
   readonly term?: number | undefined;
@@ -50,13 +50,16 @@ interface Sender {
 export class Reopening {
   readonly #options: ReopeningOptions;
   readonly #requests: Requests<undefined>;
-  /** The newest term known of each other node. */
+  /** The newest known term of each other node. */
   readonly #terms = new Map<Address, number>();
   /** The latest reopening of each other node. */
   readonly #others = new Map<Address, { readonly term: number; isRestored: boolean }>();
-  /** Commit id → the coordinator that has this node's promise. */
+  /** Commit id → the coordinator for which this node has prepared writes. */
   readonly #promisedTo = new InFlightMap<string, Sender>();
-  /** Whether this node began its term alone, so that prepares for its earlier terms may still arrive. */
+  /**
+   * Whether this node began its term while the others kept running, so that prepares for its earlier terms
+   * may still arrive.
+   */
   #isAlone = false;
 
   constructor(options: ReopeningOptions) {
@@ -64,7 +67,7 @@ export class Reopening {
     this.#requests = new Requests(options.ports, options.term);
   }
 
-  /** Calls `then` when each of the other nodes has restored what this node had promised to it. */
+  /** Calls `then` when every other node has restored the writes that this node had prepared for it. */
   begin(others: readonly Address[], then: () => void): void {
     const { address, term, promisedBy } = this.#options;
     this.#isAlone = true;
@@ -82,7 +85,7 @@ export class Reopening {
     }
   }
 
-  /** 0 for a node that has not reopened or answered since this one started. */
+  /** The newest known term of a node, or 0 if it has not reopened or replied since this node started. */
   termOf(node: Address): number {
     return this.#terms.get(node) ?? 0;
   }
@@ -93,8 +96,9 @@ export class Reopening {
   }
 
   /**
-   * Whether the prepare is from or for an earlier term. Its commit may have ended there, and nobody would
-   * release the promise. A coordinator that still needs it sends it again.
+   * Whether the prepare comes from an earlier term or is addressed to an earlier term. Its commit may already
+   * have ended, in which case nothing would release the prepared write. A coordinator that still needs it
+   * sends it again.
    */
   isLate(prepare: MessageOf<'storage.prepare'>): boolean {
     const isForEarlier = this.#isAlone && (prepare.ownerTerm ?? 0) < this.#options.term;
@@ -109,7 +113,7 @@ export class Reopening {
     this.#promisedTo.delete(commit);
   }
 
-  /** Call only when this node's own recorded commits are resumed. */
+  /** Call this only after this node's own recorded commits have been resumed. */
   onReopen(message: MessageOf<'storage.reopen'>): void {
     if (this.isOutdated(message)) return;
     const { from, term, request } = message;
@@ -134,7 +138,7 @@ export class Reopening {
       other.isRestored = true;
       answer();
     });
-    // The other node may have been absent when this one asked.
+    // Resend this node's own request, because the other node may have been down when it was first sent.
     this.#requests.resend([parseAddress(from).id]);
   }
 
@@ -144,7 +148,7 @@ export class Reopening {
     this.#requests.onReply(message.request, undefined);
   }
 
-  /** Repeats the requests to nodes that may have lost them. */
+  /** Resends the pending requests to nodes that may have lost them. */
   resend(nodes: readonly StorageId[]): void {
     this.#requests.resend(nodes);
   }

@@ -1,6 +1,6 @@
 /**
- * Spreads the records of stopped storage nodes over another set of nodes. Unfinished commits go along, and
- * the next start finishes them as it does after a crash.
+ * Redistributes the records of stopped storage nodes over another set of nodes. Unfinished commits are moved
+ * too, and the next start finishes them as it does after a crash.
  */
 import { MAIN_SPACE, must, qualify, type SpaceId, type StorageId } from '@stormglass/core';
 import { ANSWER_BUDGETS } from '../../limits.ts';
@@ -55,7 +55,10 @@ export interface RepartitionOptions {
 const isOfCommit = (storeKey: string): boolean =>
   storeKey.startsWith(RECORD_PREFIX) || storeKey.startsWith(RECORD_PART_PREFIX);
 
-/** A record that describes its own store, that is rebuilt, or that the next start would drop unread. */
+/**
+ * Whether a record is not moved, because it describes its own store, is rebuilt, or would be dropped unread
+ * by the next start.
+ */
 const staysBehind = (storeKey: string): boolean =>
   !storeKey.includes('/') ||
   storeKey.startsWith(INDEXES_PREFIX) ||
@@ -70,7 +73,7 @@ function ownerOf(ring: HashRing, storeKey: string): StorageId {
   return ring.ownerOf(keyspace, key);
 }
 
-/** The latest start that any of the nodes has served; 0 if none says. */
+/** The latest cluster start that any of the nodes has served, or 0 if none has recorded a start. */
 export async function readLastStart(nodes: Iterable<ReadableStore>): Promise<number> {
   const starts = await Promise.all(Array.from(nodes, readStart));
   return Math.max(0, ...starts.map((start) => Number(start) || 0));
@@ -105,8 +108,8 @@ async function repartitionIndexes(
 }
 
 /**
- * Resolves with the number of records that were left out because their node does not own them. A change of
- * the number of nodes leaves such records behind, and no read finds them.
+ * Resolves with the number of records that were skipped because their node does not own them. Changing the
+ * number of nodes leaves such records behind, and no read can find them.
  */
 export async function repartitionRecords(options: RepartitionOptions): Promise<number> {
   const { from, to, add } = options;
@@ -115,7 +118,8 @@ export async function repartitionRecords(options: RepartitionOptions): Promise<n
   const watched = new Set<string>();
   const answers = options.codecOf((value) => idempotencyRecord.parse(value));
   const apart = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
-  // Tombstones among the values would pass for keys. The next start then counts, and tells them apart.
+  // If tombstones are mixed with the values, they would be counted as keys here. In that case the next start
+  // does the counting, and distinguishes them.
   const isApart = !apart.includes(undefined);
   const sums = new Map(to.map((node) => [node, new Map<string, number>()]));
   const addOwned = (entry: StoreEntry): void => {
@@ -139,19 +143,22 @@ export async function repartitionRecords(options: RepartitionOptions): Promise<n
   for (const [node, store] of from) {
     for await (const { entries, bytes } of scanPages(store)) {
       for (const entry of entries.filter(({ key }) => !staysBehind(key))) {
-        // Any node can finish a commit, but its idempotency record is looked up where the commit is.
+        // Any node could finish the commit, but it must go to the node that has its idempotency record,
+        // because the coordinator looks that up locally.
         if (isOfCommit(entry.key))
           add(after.ownerOf('user', commits.decode(entry.bytes).identityKey ?? ''), entry);
         else if (entry.key.startsWith(NOTE_PREFIX))
           add(after.ownerOf('user', subjectOfNoteKey(entry.key)), entry);
         else if (entry.key.startsWith(WATCHES_PREFIX)) {
-          // Expiries and unfinished commits change keys before the controller has sent its watches.
+          // Copy the watches, because expiries and unfinished commits change keys before the controller has
+          // sent the watches again.
           const space = entry.key.slice(WATCHES_PREFIX.length);
           const nodes = space === MAIN_SPACE ? to : [after.ownerOf('user', qualify(space, ''))];
           if (!watched.has(space)) for (const target of nodes) add(target, entry);
           watched.add(space);
         } else if (entry.key.startsWith(REPLICA_PREFIX)) {
-          // The new owner joins the values of the replicas at its start, and needs only the owner's list.
+          // Send everything to the new owner, which joins the replicas' values when it starts. Of the lists,
+          // it needs only the old owner's.
           const { key, node: replica } = parseReplicaKey(entry.key);
           if (replica !== undefined || before.ownerOf('user', key) === node)
             add(after.ownerOf('user', key), entry);
@@ -162,7 +169,8 @@ export async function repartitionRecords(options: RepartitionOptions): Promise<n
     }
   }
   const indexed = await repartitionIndexes(options, [before, after]);
-  // The nodes differ only after a crash during a start, when no commit is unfinished.
+  // The nodes' last starts differ only after a crash during a start, and no commit is unfinished at that
+  // point.
   const start = await readLastStart(from.values());
   for (const [node, tally] of sums) {
     if (start > 0) add(node, startEntry(start));

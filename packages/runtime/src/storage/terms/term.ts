@@ -77,9 +77,9 @@ export class Term {
   }
 
   /**
-   * In place of {@link recover} and {@link startFromScratch}, while other nodes and the caches continue
-   * (docs/internals/machines.md#take-over). Resolves when the node takes every message, for which all other
-   * nodes must have answered. Never settles if the node is closed first.
+   * Starts the node while other nodes and the caches keep running (docs/internals/machines.md#take-over). It
+   * replaces {@link recover} and {@link startFromScratch}. Resolves when the node accepts every message,
+   * which requires a reply from all other nodes. Never settles if the node is closed first.
    */
   async takeOver(): Promise<void> {
     await this.#load();
@@ -88,11 +88,12 @@ export class Term {
     if (this.#parts.isClosed()) return promise;
     this.startExpiring();
     this.#parts.waiting.whenOpen(resolve);
-    // The earlier term may have been ended before it had removed them.
+    // The earlier term may have ended before it finished removing old tombstones.
     if (this.#parts.values.clusterStart !== undefined)
       this.#parts.values.deletedKeys.removeEarlier(this.#parts.values.clusterStart);
     this.#parts.reopening.begin(others, () => {
-      // Recovered commits may write to spaces. The writes that waited begin after those.
+      // Recovered commits may write to limited spaces, so buffered writes to those spaces begin only after
+      // the commits finish.
       let isFinished = false;
       this.#parts.work.whenEnded(() => {
         isFinished = true;
@@ -105,7 +106,7 @@ export class Term {
     return promise;
   }
 
-  /** Names the live machines, whose caches a node that takes over has to hear from. */
+  /** Sets the live machines. A node that takes over must get a reply from each of their caches. */
   setMachines(machines: readonly MachineId[]): void {
     this.setSchedulers(machines.map((machine) => `${SCHEDULER}/${machine}`));
   }
@@ -116,8 +117,9 @@ export class Term {
   }
 
   /**
-   * Recalls the replicas of this node's keys, and promotes none until {@link allowReplicas}. Resolves when
-   * they have forgotten the keys. Never settles if the node is closed first; a new term is not held.
+   * Recalls the replicas of this node's keys, and promotes no key until {@link allowReplicas} is called.
+   * Resolves when the replicas have dropped the keys. Never settles if the node is closed first. The hold
+   * does not carry over to a new term.
    */
   async holdReplicas(): Promise<void> {
     this.#parts.replication.owned.setHeld(true);
@@ -163,8 +165,9 @@ export class Term {
   }
 
   /**
-   * Comes to rest for a compaction: finishes what it has taken, and begins nothing of its own until
-   * {@link resume}. Call when gateways and schedulers have paused. Never settles if the node is closed first.
+   * Quiesces the node for a compaction: it finishes the work that it has accepted, and starts no work of its
+   * own until {@link resume}. Call this when gateways and schedulers have paused. Never settles if the node
+   * is closed first.
    */
   async settle(): Promise<void> {
     this.#parts.expiries.pause();
@@ -173,22 +176,25 @@ export class Term {
     await this.whenIdle();
   }
 
-  /** Starts again while it runs. Call when every node has settled. A second call joins the first. */
+  /**
+   * Performs a cluster start without restarting the node. Call this when every node has settled. A second
+   * call for the same generation returns the same promise.
+   */
   compact(generation: number): Promise<void> {
     if (this.#compacted?.generation !== generation)
       this.#compacted = { generation, done: this.#compact(generation) };
     return this.#compacted.done;
   }
 
-  /** Ends what {@link settle} has begun, with or without a compaction. */
+  /** Undoes {@link settle}, whether or not a compaction took place. */
   resume(): void {
     this.#parts.expiries.resume();
     this.allowReplicas();
   }
 
   /**
-   * Deletes the writes that are overdue, and others from now on, gives keys their replicas back, and
-   * continues building indexes. Call after {@link startFromScratch}.
+   * Starts the background work: deletes expired writes now and from now on, gives keys their replicas back,
+   * and continues building indexes. Call this after {@link startFromScratch}.
    */
   startExpiring(): void {
     this.#parts.waiting.whenOpen(() => {
@@ -225,11 +231,12 @@ export class Term {
   }
 
   async #compact(generation: number): Promise<void> {
-    // A node that has just taken over has not settled.
+    // Settle first, because a node that has just taken over has not settled yet.
     await this.settle();
     this.#parts.waiting.enter('loading');
     await new Promise<void>((resolve) => this.#parts.work.whenEnded(resolve));
-    // Other nodes may have started again already, so a full disk cannot call the compaction off.
+    // Retry until this succeeds. Other nodes may already have compacted, so a full disk cannot cancel the
+    // compaction.
     for (;;) {
       await this.startFromScratch(generation).catch(ignoreRefusal);
       if (this.#parts.values.clusterStart === generation || this.#parts.isClosed()) break;

@@ -5,10 +5,12 @@ import { type Key, MAIN_SPACE, spaceOf } from '@stormglass/core';
 import type { RoleMessage } from '../../protocol/role-message.ts';
 
 /**
- * The stages of a starting node, in order. It takes everything when it is `open`.
- * - `loading` its records: it takes nothing.
- * - `reopening`: it serves reads, and takes no write until its prepared writes are restored.
- * - `finishing` its recovered commits: it takes the writes of `main`, which has no limits to count them for.
+ * The stages of a starting node, in order.
+ *
+ * While `loading` its records, the node accepts nothing. While `reopening`, it serves reads but accepts no
+ * writes until its prepared writes are restored. While `finishing` its recovered commits, it accepts only
+ * writes to `main`, which has no quota that those commits would count against. Once `open`, it accepts
+ * everything.
  */
 export type Stage = 'loading' | 'reopening' | 'finishing' | 'open';
 
@@ -30,12 +32,13 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
     case 'storage.find-start':
     case 'storage.find-notes-end':
       return true;
-    // It has to wait for prepared writes, and may expire keys.
+    // A scan of positions has to wait for prepared writes, and may expire keys.
     case 'storage.scan':
       return message.positions !== undefined;
     case 'storage.release':
       return stage === 'reopening';
-    // Unlike a get, these rest on the promises. They may also expire a key, which is a write.
+    // Unlike a get, validations and locks depend on the prepared writes. They may also expire a key, which is
+    // a write.
     case 'storage.validate':
       return holdsWrite(stage, message.reads.keys().next().value);
     case 'storage.lock':
@@ -65,7 +68,7 @@ export class WaitingMessages {
     return this.#stage;
   }
 
-  /** Returns false if the message can be handled now. */
+  /** Holds the message if it has to wait. Returns false if it can be handled now. */
   hold(message: RoleMessage): boolean {
     if (this.#stage === 'open' || !mustWait(message, this.#stage)) return false;
     this.#messages.push(message);

@@ -1,6 +1,7 @@
 /**
- * Ties the next batches of several storage nodes together: they begin at one moment, and are saved all or not
- * at all. A commit ties the batches that have its writes, and ties that share a batch become one.
+ * Ties the next batches of several storage nodes together, so that they begin at the same moment and are
+ * saved atomically. A commit ties the batches that contain its writes, and ties that share a batch are
+ * merged.
  */
 import type { Failure } from '@stormglass/core';
 import { type StoreGroup, type StorePart, StoreRefusal } from '../../ports/store.ts';
@@ -8,7 +9,9 @@ import type { GroupCommit, Tie } from './group-commit.ts';
 
 export class BatchTie implements Tie {
   readonly #stores: StoreGroup;
-  /** Each node → what begins its batch, once its earlier batch has ended. */
+  /**
+   * For each node, the callback that begins its batch. `undefined` until the node's previous batch has ended.
+   */
   readonly #members = new Map<GroupCommit, (() => void) | undefined>();
   readonly #parts: StorePart[] = [];
   readonly #saved = Promise.withResolvers<void>();

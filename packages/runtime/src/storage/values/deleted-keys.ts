@@ -1,6 +1,6 @@
 /**
  * Garbage collection of tombstones. While the cluster runs, a cache, session token or commit may refer to a
- * tombstone's version. No such reference counts after a cluster start or a compaction, so earlier tombstones
+ * tombstone's version. A cluster start or a compaction invalidates all such references, so earlier tombstones
  * are then removed in the background.
  */
 import { isDeleted } from '@stormglass/core';
@@ -40,7 +40,10 @@ export class DeletedKeys {
     this.#isClosed = true;
   }
 
-  /** Reads nothing if an earlier term of this cluster start has removed them all. */
+  /**
+   * Removes the tombstones of earlier cluster starts. Reads nothing if an earlier term has already removed
+   * them all during this cluster start.
+   */
   removeEarlier(clusterStart: number): void {
     this.#clusterStart = clusterStart;
     if (this.#options.tally.marks.sweptStart !== clusterStart)
@@ -71,7 +74,7 @@ export class DeletedKeys {
         ...STEP,
         onDamaged: (key) => damaged.push(key),
       });
-      // The pass of a later compaction does the rest.
+      // Stop if a later compaction has begun, because its own pass does the rest.
       if (start !== this.#clusterStart) return;
       const last = found.at(-1);
       const over = found.filter(({ key, bytes }) => {

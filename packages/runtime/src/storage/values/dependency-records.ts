@@ -1,9 +1,9 @@
 /**
- * Stores the dependencies of values apart from the values, so that dropping dependencies rewrites no value.
- * Values that share a dependency set share one record, which is removed when no value needs it. After a
- * crash a value may get more dependencies than it had, never fewer.
+ * Stores the dependencies of values separately from the values, so that dropping dependencies does not
+ * rewrite any value. Values that share a dependency set share one record, which is removed when no value
+ * needs it. After a crash, a value may have more dependencies than before, but never fewer.
  *
- * Values of later batches with the same set, such as the parts of a large commit, are listed in supplements
+ * Values with the same set in later batches, such as the parts of a large commit, are listed in supplements
  * that do not repeat the set.
  */
 import {
@@ -64,8 +64,9 @@ export class DependencyRecords {
   }
 
   /**
-   * Encodes a batch lazily: first the values without dependencies, then the dependency records. A sibling
-   * that was saved before already has its record. `undefined` ends a turn in the middle of a large set.
+   * Encodes a batch lazily: first the values without their dependencies, then the dependency records. A
+   * sibling that was saved before already has its record. Yields `undefined` in the middle of a large set, to
+   * let the caller continue in a later event-loop turn.
    */
   *entriesOf(capsules: ReadonlyMap<string, Capsule>): Generator<StoreEntry | undefined> {
     const sharers = new Map<Dependencies, string[]>();
@@ -112,7 +113,10 @@ export class DependencyRecords {
     for (const record of held) this.#leave(record);
   }
 
-  /** The batch was refused. Its additions to records are not on disk, so later values get new records. */
+  /**
+   * Call when the batch was refused. Its additions to records are not on disk, so later values get new
+   * records.
+   */
   abandon(): void {
     for (const record of this.#held) record.isReusable = false;
     this.release();
@@ -147,7 +151,7 @@ export class DependencyRecords {
     return [...this.#found.keys()];
   }
 
-  /** Call when the values that {@link recover} has named are loaded. */
+  /** Call when the values that {@link recover} returned have been loaded. */
   onRestored(): void {
     this.#isRestored = true;
     this.#forgetIfUnused();

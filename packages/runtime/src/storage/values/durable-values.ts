@@ -47,7 +47,10 @@ interface Entry {
 
 /** Entries visited by one eviction pass, which keeps the pass short when few are evictable. */
 const EVICTION_SCAN_MAX = 1_000;
-/** The same for a pass that looks for keys without a value. It is short, as one follows each load. */
+/**
+ * The same limit for a pass that looks for keys without a value. It is small because such a pass follows
+ * every load.
+ */
 const SURPLUS_SCAN_MAX = 32;
 
 /** Copies the value strings: a substring would keep its whole message alive, far beyond its counted size. */
@@ -66,7 +69,7 @@ const entryBytesOf = (storeKey: string, value: CapsuleOrAbsent): number =>
   ENTRY_BYTES + storeKey.length + (value === 'absent' ? 0 : memoryBytesOf(value));
 
 export class DurableValues {
-  /** The memory budget from now on. */
+  /** The current memory budget. */
   bytesMax: number;
   readonly #options: DurableValuesOptions;
   readonly #entries = new Map<string, Entry>();
@@ -89,7 +92,7 @@ export class DurableValues {
     return this.#bytes;
   }
 
-  /** `undefined`: not in memory. */
+  /** The key's durable value, or `undefined` if it is not in memory. */
   get(storeKey: string): CapsuleOrAbsent | undefined {
     const entry = this.#entries.get(storeKey);
     if (entry === undefined) return undefined;
@@ -107,7 +110,7 @@ export class DurableValues {
     return this.#entries.get(storeKey);
   }
 
-  /** Notes the layers that a save has left in the store. The key must be loaded. */
+  /** Records the layers that a save has left in the store. The key must be loaded. */
   setLayers(storeKey: string, layers: SavedLayers | undefined): void {
     must(this.#entries.get(storeKey), 'a saved value is in memory').layers = layers;
   }

@@ -20,12 +20,15 @@ import type { DurableValues } from './durable-values.ts';
 import type { GroupCommit, Saved } from './group-commit.ts';
 import { EXPIRY_PREFIX, parseExpiryKey, parseStoreKey } from '../records/store-key.ts';
 
-/** The least time between two sweeps, so that keys which expire close together share a save. */
+/** The minimum time between two sweeps, so that keys which expire close together share a save. */
 const SWEEP_GAP_MS = 100;
 const RETRY_MS = 1_000;
 /** Most sweeps find few keys due, so the pages of the index begin small and double. */
 const PAGE_SIZE = { first: 16, max: 512 };
-/** Values may be large, and stay in memory until their tombstones are saved. */
+/**
+ * How many keys are loaded at a time. Values may be large, and they stay in memory until their tombstones are
+ * saved.
+ */
 const KEYS_LOADED_TOGETHER = 16;
 const UNSAVED_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -42,19 +45,22 @@ export interface ExpiriesOptions {
 export class Expiries {
   readonly #options: ExpiriesOptions;
   #status: 'new' | 'waiting' | 'sweeping' | 'closed' = 'new';
-  /** No key is due before this time, other than those that a sweep in progress will meet. */
+  /** No key expires before this time, except for keys that the sweep in progress will handle. */
   #nextMs = Infinity;
   #cancelWait: Cancel | undefined;
-  /** Keys that the current sweep has expired. Like a call, it traces only its first writes. */
+  /** How many keys the current sweep has expired. Like a call, a sweep traces only its first writes. */
   #expired = 0;
-  /** Defined during a pause: the deletes that wait for its end. */
+  /** Defined while paused: the deletes that are waiting for the pause to end. */
   #held: (() => void)[] | undefined;
 
   constructor(options: ExpiriesOptions) {
     this.#options = options;
   }
 
-  /** Begins with what is overdue. Call once the node takes writes to all spaces. */
+  /**
+   * Starts expiring, beginning with the writes that are already overdue. Call this once the node accepts
+   * writes to all spaces.
+   */
   start(): void {
     if (this.#status === 'new') this.#sweep();
   }
@@ -64,7 +70,7 @@ export class Expiries {
     this.#cancelWait?.();
   }
 
-  /** Begins no delete until {@link resume}. */
+  /** Defers all deletes until {@link resume} is called. */
   pause(): void {
     this.#held ??= [];
   }
@@ -88,7 +94,7 @@ export class Expiries {
     return dueMs < Infinity && this.#status !== 'new' && dueMs <= this.#nowMs();
   }
 
-  /** The store keys that have a write which is due by then; `undefined` if they are many. */
+  /** The store keys that have a write which expires by `nowMs`, or `undefined` if there are too many. */
   async dueAt(nowMs: number): Promise<ReadonlySet<string> | undefined> {
     if (this.#status === 'waiting' && this.#nextMs > nowMs) return new Set();
     const page = await this.#pageOfIndex(undefined, PAGE_SIZE.max);
@@ -96,7 +102,9 @@ export class Expiries {
     return due.length < PAGE_SIZE.max ? new Set(due.map(({ storeKey }) => storeKey)) : undefined;
   }
 
-  /** Replaces the due writes of a key that is in memory, unless a pending write has done so. */
+  /**
+   * Replaces the expired writes of a loaded key with a tombstone, unless a pending write has already done so.
+   */
   expire(storeKey: string, done: Saved, isTraced = true): void {
     const { durable, groupCommit, merge } = this.#options;
     if (this.#held !== undefined) {
@@ -156,7 +164,10 @@ export class Expiries {
     }
   }
 
-  /** An entry's name says all, so one with a damaged record counts too. */
+  /**
+   * Reads a page of the expiry index. Damaged entries are included, because an entry's key holds all its
+   * information.
+   */
   async #pageOfIndex(after: string | undefined, limit: number): Promise<readonly string[]> {
     const damaged: string[] = [];
     const onDamaged = (key: string): void => void damaged.push(key);
@@ -194,7 +205,8 @@ export class Expiries {
     const { store, durable, groupCommit } = this.#options;
     const { dueMs, storeKey } = parseExpiryKey(entry);
     const states = [durable.get(storeKey), groupCommit.pending(storeKey)];
-    // The key was written since the scan, or its record is damaged: then no save would remove the entry.
+    // Remove a stale entry directly, because no save would remove it. An entry is stale if the key was
+    // written since the scan, or if its record is damaged.
     if (states.every((state) => nextExpiryMs(state) !== dueMs))
       return store.remove([entry]).then(
         () => true,

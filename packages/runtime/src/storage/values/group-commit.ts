@@ -39,14 +39,16 @@ import type { Amounts, TalliedEntry } from '../records/tally-record.ts';
 import type { TallySave } from './tally.ts';
 import type { LayeredSave } from './value-layers.ts';
 
-/** Called when a save ends. After a failure none of its entries is or will be saved. */
+/** Called when a save ends. After a failure, none of its entries has been or will be saved. */
 export type Saved = (failure?: Failure) => void;
 
 /** Joins the next batches of several nodes into one atomic save. */
 export interface Tie {
-  /** The node has no earlier batch left. `begin` is called once that holds for all. */
+  /**
+   * Reports that the node's previous batch has ended. `begin` is called once that is true of all tied nodes.
+   */
   readonly onReady: (node: GroupCommit, begin: () => void) => void;
-  /** The node has dropped its batch, so those of the others must be refused. */
+  /** Reports that the node has dropped its batch, so the other nodes' batches must be refused too. */
   readonly onRefused: (node: GroupCommit, failure: Failure) => void;
   readonly save: (part: StorePart) => Promise<void>;
 }
@@ -56,13 +58,13 @@ interface Batch {
   tie?: Tie | undefined;
   readonly capsules: Map<string, Capsule>;
   records: StoreEntry[];
-  /** Store keys of records. */
+  /** The store keys of the records to remove. */
   removed?: Set<string>;
   /** The amounts that the records add to the tally. */
   readonly amounts: Amounts[];
   readonly announcements: (() => void)[];
   readonly callbacks: Saved[];
-  /** Steps that run when the batch is served, before the next one begins. */
+  /** Steps that run once the batch's values are being served, before the next batch begins. */
   steps?: (() => void)[];
   derived?: Derive[];
   /** By store key, the capsules that have layers or had some. Set when the save begins. */
@@ -71,7 +73,7 @@ interface Batch {
 
 type Promote = (capsules: Batch['capsules'], layered: Batch['layered']) => void;
 
-/** The tally's part in a batch of these capsules, whose records have these amounts. */
+/** Computes the tally update for a batch with these capsules, whose records have these amounts. */
 type TallyOf = (capsules: Batch['capsules'], amounts: Amounts) => TallySave;
 
 export interface StoreChanges {
@@ -79,7 +81,7 @@ export interface StoreChanges {
   readonly removed: string[];
 }
 
-/** Adds to a batch what follows from a user key's new value. */
+/** Adds to a batch the changes that a user key's new value implies, such as index entries. */
 export type Place = (
   storeKey: string,
   before: CapsuleOrAbsent | undefined,
@@ -88,8 +90,8 @@ export type Place = (
 ) => void;
 
 /**
- * Finds the records that these new values outdate, and that only the store can name. `undefined` if there are
- * none to look for.
+ * Finds the records that these new values make obsolete and that can only be found by searching the store.
+ * Returns `undefined` if no search is needed.
  */
 export type FindOutdated = (
   capsules: ReadonlyMap<string, Capsule>,
@@ -97,7 +99,7 @@ export type FindOutdated = (
 
 type Derive = (capsules: ReadonlyMap<string, Capsule>, changes: StoreChanges) => void;
 
-/** Runs a step synchronously or in a separate turn. */
+/** Runs a step, either synchronously or in a later event-loop turn. */
 type InTurn = (step: () => void) => void;
 
 const isLarge = (capsules: ReadonlyMap<string, Capsule>): boolean => {
@@ -144,7 +146,7 @@ export class GroupCommit {
     readonly findOutdated: FindOutdated;
     /** Runs when a batch is durable, before the callbacks of its saves. */
     readonly promote: Promote;
-    /** The store may have lost bytes: nothing of the batch may be acknowledged. */
+    /** Called when the store may have lost data. Nothing in the batch may be acknowledged. */
     readonly failed: (cause: unknown) => void;
   }) {
     this.#store = options.store;
@@ -164,12 +166,14 @@ export class GroupCommit {
     return this.#waiting.capsules.get(storeKey) ?? this.#saving?.capsules.get(storeKey);
   }
 
-  /** The capsules that are not durable yet, by store key. A key may come twice. */
+  /** The capsules that are not durable yet, by store key. A key may appear twice. */
   unsaved(): readonly (readonly [string, Capsule])[] {
     return [...(this.#saving?.capsules ?? []), ...this.#waiting.capsules];
   }
 
-  /** Calls back when the capsules of {@link unsaved} are durable or refused. It needs no batch of its own. */
+  /**
+   * Calls `then` when the capsules in {@link unsaved} are durable or refused. This does not create a batch.
+   */
   afterUnsaved(then: Saved): void {
     const last = this.#waiting.capsules.size > 0 ? this.#waiting : this.#saving;
     if (last === undefined) then();
@@ -210,7 +214,10 @@ export class GroupCommit {
     if (!this.#isBusy) this.#next();
   }
 
-  /** Runs `step` when all batches so far are served, and no other has begun. Resolves with whether it ran. */
+  /**
+   * Runs `step` after all batches so far have been applied and before the next begins. Resolves with whether
+   * it ran.
+   */
   betweenBatches(step: () => void): Promise<boolean> {
     (this.#waiting.steps ??= []).push(step);
     return new Promise((resolve) => this.save([], [], (failure) => resolve(failure === undefined)));
@@ -239,8 +246,9 @@ export class GroupCommit {
   }
 
   /**
-   * Writes that had to wait are a sign of load, so more are likely to be ready in this turn. Each batch
-   * costs an fsync and a push to every cache. A lone write never waits here.
+   * Begins the next batch at the end of this event-loop turn. Writes that had to wait indicate load, so more
+   * writes are likely to arrive in this turn, and each batch costs an fsync and a push to every cache. A
+   * write on an idle node never waits here.
    */
   #nextAtTurnEnd(): void {
     this.#isBusy = true;

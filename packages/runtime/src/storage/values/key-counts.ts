@@ -1,6 +1,6 @@
 /**
- * Counts a node's keys, tombstones and bytes with the saves that change them. Records from before the tally
- * are counted once, in the background and page by page, while writes continue.
+ * Counts a node's keys, tombstones and bytes, updating the counts in the saves that change them. Records that
+ * predate the tally are counted once, in the background and page by page, while writes continue.
  */
 import {
   type Capsule,
@@ -24,12 +24,17 @@ export interface KeyCountsOptions {
   readonly timers: Timers;
   readonly tally: Tally;
   readonly clusterStart: () => number | undefined;
-  /** Runs `step` when the batches so far have counted, and before the next. Resolves with whether it ran. */
+  /**
+   * Runs `step` after all batches so far have been counted and before the next begins. Resolves with whether
+   * it ran.
+   */
   readonly betweenBatches: (step: () => void) => Promise<boolean>;
   readonly failed: (cause: unknown) => void;
 }
 
-/** In the order of their keys. Each ends below `end`. All keys of values come after `"`. */
+/**
+ * The key ranges to count, in key order. Each range ends before its `end`. All keys of values sort after `"`.
+ */
 const RANGES = [
   { prefix: DELETED_PREFIX, end: '!deleted0' },
   { prefix: LAYER_PREFIX, end: '"' },
@@ -37,7 +42,7 @@ const RANGES = [
 ] as const;
 
 const PAGE = { limit: 500, bytesMax: 1024 * 1024 };
-/** A store with no more records than this is counted before its node serves. */
+/** A store up to this size is counted completely before its node starts serving. */
 const AT_ONCE = { records: 1_000, bytes: 1024 * 1024 };
 const PAUSE_MS = 200;
 const RETRY_MS = 5_000;
@@ -45,7 +50,9 @@ const RETRY_MS = 5_000;
 /** The estimated size of a value's record, without its key and its members. */
 const RECORD_BYTES = 100;
 
-/** Leaves out clocks, which a start shortens without a save. */
+/**
+ * The estimated size of a value. It excludes clocks, because a cluster start shortens them without a save.
+ */
 function bytesOf(capsule: Capsule): number {
   if (capsule.kind === 'register')
     return capsule.writes.reduce((sum, { value }) => sum + (value?.length ?? 0), RECORD_BYTES);
@@ -58,7 +65,10 @@ function bytesOf(capsule: Capsule): number {
 const recordKeyOf = (storeKey: string, state: Capsule): string =>
   (isDeleted(state) ? deletedKeyOf(storeKey) : undefined) ?? storeKey;
 
-/** The amounts that a record adds to the tally. It must be no tombstone of an earlier start. */
+/**
+ * The amounts that a record adds to the tally. The record must not be a tombstone from an earlier cluster
+ * start.
+ */
 export function amountsOfRecord(key: string, bytes: number, sign = 1): Amounts {
   if (key.startsWith(DELETED_PREFIX)) return [[TOMBSTONES, sign]];
   const size = [BYTES, sign * (key.length + bytes)] as const;
@@ -68,15 +78,18 @@ export function amountsOfRecord(key: string, bytes: number, sign = 1): Amounts {
 interface Page {
   readonly entries: readonly StoreEntry[];
   readonly damaged: readonly string[];
-  /** The count has come up to here with it. */
+  /** How far the count has progressed once this page is counted. */
   readonly end: string | true;
 }
 
 export class KeyCounts {
   readonly #options: KeyCountsOptions;
-  /** While a page is read: the keys that batches have changed since, which the page may show or not. */
+  /**
+   * Set while a page is being read: the keys that batches have changed meanwhile. The page may or may not
+   * reflect those changes.
+   */
   #changed: Map<string, Capsule> | undefined;
-  /** Whether tombstones may lie among the values. */
+  /** Whether tombstones may be mixed with the values. */
   #isMixed = false;
   #cancelPause: Cancel | undefined;
   #isClosed = false;
@@ -115,7 +128,8 @@ export class KeyCounts {
     }
     if (tally.marks.counted === true) return;
     this.#isMixed = (await store.load(APART_KEY).catch(ignoreRefusal)) === undefined;
-    // A store that knows its size is on this machine's disk. It counts without reading its values.
+    // A store that knows its own size is on this machine's disk, and can count its keys without reading their
+    // values.
     if (!tally.hasBytes && !this.#isMixed && tally.marks.counted === undefined) {
       tally.add([[KEYS, await store.count(USER_PREFIX)]]);
       tally.mark({ counted: true });
@@ -131,7 +145,7 @@ export class KeyCounts {
     this.#proceed(PAUSE_MS);
   }
 
-  /** Call when the cluster start may have changed. Tombstones of earlier ones do not count. */
+  /** Call when the cluster start may have changed. Tombstones from earlier starts are not counted. */
   onStart(): void {
     const { tally, clusterStart } = this.#options;
     if (tally.marks.start === clusterStart()) return;
@@ -156,7 +170,10 @@ export class KeyCounts {
     this.#changed?.set(storeKey, after);
   }
 
-  /** The record is taken for a value, as most are. The next start counts again. */
+  /**
+   * Adjusts the counts when a damaged record is replaced. The record is assumed to have been a value, as most
+   * records are, and the next start recounts.
+   */
   onDamagedReplaced(storeKey: string): void {
     const { tally } = this.#options;
     tally.add(amountsOfRecord(storeKey, RECORD_BYTES, -1));
@@ -187,13 +204,13 @@ export class KeyCounts {
     this.#changed = changed;
     const page = await this.#nextPage();
     if (this.#isClosed) return;
-    // Without a page, the batch saves the end of the count.
+    // If there is no page, the batch just saves the fact that the count has finished.
     const hasRun = await betweenBatches(() => page && this.#count(page, changed));
     this.#changed = undefined;
     if (page !== undefined) this.#proceed(hasRun ? PAUSE_MS : RETRY_MS);
   }
 
-  /** `undefined` when all is counted. */
+  /** Reads the next page to count, or returns `undefined` when everything has been counted. */
   async #nextPage(): Promise<Page | undefined> {
     const { store, tally } = this.#options;
     const { counted = '' } = tally.marks;

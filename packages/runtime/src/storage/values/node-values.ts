@@ -1,6 +1,6 @@
 /**
- * The values of one storage node: the durable ones in memory, the pending ones, and the way from pending to
- * durable. It reads and writes them as of the latest cluster start.
+ * The values of one storage node: the durable values in memory, the pending values, and the promotion from
+ * pending to durable. Values are read and written relative to the latest cluster start.
  */
 import {
   afterRestart,
@@ -45,7 +45,7 @@ interface NodeValuesOptions {
   readonly findOutdated: FindOutdated;
   readonly onLoaded: (key: Key, capsule: CapsuleOrAbsent) => void;
   readonly onDurable: (change: ValueChange) => void;
-  /** Follows the last {@link onDurable} of a batch. */
+  /** Called after the last {@link onDurable} of a batch. */
   readonly onBatch: (changes: readonly ValueChange[]) => void;
   readonly failed: (cause: unknown) => void;
 }

@@ -1,6 +1,6 @@
 /**
- * A storage node's sums and marks. They are saved in the batch that changes them, so that a start or a
- * take-over reads one record for them, however much is stored.
+ * A storage node's sums and progress marks. They are saved in the same batch that changes them, so that a
+ * start or a takeover reads only one record, no matter how much data is stored.
  */
 import { ignoreRefusal, type Store, type StoreEntry } from '../../ports/store.ts';
 import { parseJsonRecord } from '../records/json-record.ts';
@@ -14,7 +14,7 @@ import {
   tallyRecord,
 } from '../records/tally-record.ts';
 
-/** The tally's part in one batch. */
+/** The tally update for one batch. */
 export interface TallySave {
   /** Absent if the stored record stays as it is. */
   readonly entry: StoreEntry | undefined;
@@ -26,10 +26,10 @@ export class Tally {
   readonly hasBytes: boolean;
   readonly #store: Store;
   #sums = new Map<string, number>();
-  /** Until it is loaded, the tally is that of an empty store. */
+  /** Until the tally is loaded, it describes an empty store. */
   #marks: TallyMarks = { counted: true };
   #isDamaged = false;
-  /** Counts the changes that belong to no batch. */
+  /** Counts the changes that were made outside any batch. */
   #revision = 0;
   #savedRevision = 0;
 
@@ -42,7 +42,7 @@ export class Tally {
     return this.#marks;
   }
 
-  /** Whether the stored record could not be read, so that the sums lack what it had. */
+  /** Whether the stored record could not be read, so that its sums have been lost. */
   get isDamaged(): boolean {
     return this.#isDamaged;
   }
@@ -70,7 +70,10 @@ export class Tally {
     );
   }
 
-  /** Like {@link mark} and {@link reset}, it holds immediately, and is saved with the next batch. */
+  /**
+   * Adds to the sums. Like {@link mark} and {@link reset}, this takes effect immediately and is saved with
+   * the next batch.
+   */
   add(amounts: Amounts): void {
     addAmounts(this.#sums, this.#kept(amounts));
     this.#revision += 1;

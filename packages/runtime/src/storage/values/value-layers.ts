@@ -1,8 +1,9 @@
 /**
- * How a large set or map lies in the store, so that a merge saves little more than what it adds
- * (docs/internals/adr/0025-deltas.md). The key's own record is a *head*: all metadata, and the newest
- * members. The others are in up to {@link LAYERS_MAX} *layers*, the oldest first, each several times larger
- * than the next. A full head moves into a new layer, together with the layers that are not much larger.
+ * The storage layout of a large set or map, designed so that a merge saves little more than what it adds
+ * (docs/internals/adr/0025-deltas.md). The key's own record is a *head*, which holds all metadata and the
+ * newest members. The other members are in up to {@link LAYERS_MAX} *layers*, oldest first, each several
+ * times larger than the next. A full head becomes a new layer, and is merged with any layers that are not
+ * much larger.
  */
 import {
   type Capsule,
@@ -21,13 +22,15 @@ import { describeStoreKey, isUserStoreKey, layerKeyOf } from '../records/store-k
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 
 const LAYERS_MAX = 8;
-/** A layer is saved again with the members above it unless it is more than this many times as large. */
+/**
+ * A layer is merged with the newer members and rewritten, unless it is more than this many times their size.
+ */
 const GROWTH = 8;
 
-/** The stored layers of a value, as far as its next save needs them. Members are shared with the value. */
+/** What the next save needs to know about a value's stored layers. The members are shared with the value. */
 export interface SavedLayers {
   readonly oldestBytes: number;
-  /** The members of the other layers. */
+  /** The members of all layers except the oldest. */
   readonly newer: readonly Capsule[];
   readonly head: Capsule;
 }
@@ -64,17 +67,18 @@ const membersOf = (capsule: Capsule): Capsule => withMembersOf(noMembersOf(capsu
 const layerCountOf = (layers: SavedLayers | undefined): number =>
   layers === undefined ? 0 : 1 + layers.newer.length;
 
-/** The store keys of the layers with the numbers `from` to `to`, the latter excluded. */
+/** The store keys of the layers numbered from `from` up to but excluding `to`. */
 const layerKeys = (storeKey: string, from: number, to: number): string[] =>
   Array.from({ length: Math.max(0, to - from) }, (_, index) => layerKeyOf(storeKey, from + index));
 
-/** The layers after a save, and the members of the last if that has to be written. */
+/** Returns the layers after a save, and the members of the last layer if it has to be written. */
 function grownLayers(
   saved: SavedLayers | undefined,
   { after, delta }: { readonly after: Capsule; readonly delta: Capsule },
   headBytesMax: number,
 ): { readonly layers: SavedLayers; readonly written?: Capsule } {
-  // The second case is a map whose large fields were overwritten.
+  // Rewrite the whole value if it has no layers yet, or if it has shrunk to less than half of its oldest
+  // layer, as a map does when its large fields are overwritten.
   if (saved !== undefined && saved.oldestBytes <= 2 * encodedBytes(after)) {
     let members = joinCopies(saved.head, membersOf(delta));
     if (encodedBytes(members) <= headBytesMax) return { layers: { ...saved, head: members } };
@@ -96,8 +100,8 @@ function grownLayers(
 }
 
 /**
- * The changes to the store that save `after`. Only a value that is merged into gets layers.
- * @returns `undefined` if the value is one record, as it was
+ * Computes the store changes that save `after`. A value gets layers only when it is merged into.
+ * @returns `undefined` if the value was a single record and remains one
  */
 export function layeredSaveOf(
   storeKey: string,
@@ -135,11 +139,11 @@ export interface ReadValue {
   readonly layers?: SavedLayers;
 }
 
-/** The store keys of the records that belong to this one; none unless it is a head. */
+/** The store keys of a record's layers. Empty unless the record is a head. */
 export const layerKeysOf = (storeKey: string, { layerCount = 0 }: StoredCapsule): string[] =>
   layerKeys(storeKey, 0, layerCount);
 
-/** The whole value, from its record and those of {@link layerKeysOf}. */
+/** Assembles the whole value from its record and the layers that {@link layerKeysOf} lists. */
 export function joinLayers(record: StoredCapsule, layers: readonly Capsule[]): ReadValue {
   const [oldest, ...newer] = layers.map(membersOf);
   if (oldest === undefined) return { stored: record };
@@ -152,7 +156,10 @@ export function joinLayers(record: StoredCapsule, layers: readonly Capsule[]): R
   };
 }
 
-/** Completes a head. The key must not be saved meanwhile. Rejects with a `StoreRefusal` if it is damaged. */
+/**
+ * Loads a head's layers and assembles the value. The key must not be saved meanwhile. Rejects with a
+ * `StoreRefusal` if the value is damaged.
+ */
 export async function readLayers(
   { store, codec }: { readonly store: Store; readonly codec: Pick<Codec<StoredCapsule>, 'decode'> },
   storeKey: string,

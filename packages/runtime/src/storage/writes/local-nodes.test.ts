@@ -1,4 +1,4 @@
-// Three storage nodes of one machine, whose saves end when the test says.
+// Three storage nodes of one machine, whose saves complete only when the test completes them.
 import { type Capsule, type Key, NO_DEPENDENCIES, type StorageId } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { createStorageNode, startStorageFromScratch } from '../../cluster/server-roles.ts';
@@ -72,7 +72,7 @@ test('[STO47] a commit over the nodes of one machine is one save, with no messag
   const { stage, saves, commit, answers, stored } = await startMachine();
   await commit([A, B]);
   expect([saves.map(({ parts }) => parts), stage.sent]).toEqual([[2], []]);
-  // These wait for the first save, and share the next.
+  // These commits wait for the first save, and share the next save.
   await commit([B, C]);
   await commit([A, C]);
   await saves.shift()!.end();

@@ -1,6 +1,7 @@
 /**
- * The storage nodes of one machine, as one participant of a commit (docs/internals/commits.md#commits). Each
- * checks its share in the same turn, as for a commit of its own, and one atomic save has the batches of all.
+ * Lets the storage nodes of one machine act as a single participant in a commit
+ * (docs/internals/commits.md#commits). All nodes check their shares in the same event-loop turn, as they
+ * would for a single-node commit, and one atomic save contains all their batches.
  */
 import { type Failure, type Key, type StorageId } from '@stormglass/core';
 import type { Store, StoreGroup } from '../../ports/store.ts';
@@ -33,13 +34,13 @@ interface LocalNode {
 interface Share {
   readonly node: LocalNode;
   readonly request: MergeRequest;
-  /** The keys that it writes or has only read. */
+  /** The keys that the share writes or reads. */
   readonly keys: readonly Key[];
 }
 
 interface LocalNodesOptions {
   readonly stores: StoreGroup;
-  /** False while the machine's commits have to take two phases. */
+  /** False while the machine's commits must use two-phase commit. */
   readonly isAllowed?: (() => boolean) | undefined;
 }
 
@@ -49,7 +50,7 @@ export class LocalNodes {
   readonly #options: LocalNodesOptions;
   /** The nodes that take part in new commits. */
   readonly #nodes = new Map<StorageId, LocalNode>();
-  /** The shares of each commit in progress → who waits for its end. */
+  /** The shares of each commit in progress → the callbacks that wait for the commit to end. */
   readonly #inProgress = new Map<readonly Share[], (() => void)[]>();
 
   constructor(options: LocalNodesOptions) {
@@ -60,7 +61,10 @@ export class LocalNodes {
     this.#nodes.set(node.id, node);
   }
 
-  /** Keeps a node out of new commits. Calls back when it has a share in none, so that it can close alone. */
+  /**
+   * Excludes a node from new commits. Calls `then` when the node has no share in any commit, so that it can
+   * close without affecting other nodes.
+   */
   withdraw(id: StorageId, then: () => void): void {
     this.#nodes.delete(id);
     const [open] = this.#commitsOf(id);
@@ -69,8 +73,8 @@ export class LocalNodes {
   }
 
   /**
-   * Forgets a node that is closed. Returns the nodes that share a commit with it. They cannot learn its
-   * outcome, so they have to close too.
+   * Removes a closed node, and returns the nodes that share a commit with it. They cannot learn that commit's
+   * outcome, so they must close too.
    */
   remove(id: StorageId): readonly StorageId[] {
     this.#nodes.delete(id);
@@ -94,7 +98,7 @@ export class LocalNodes {
     };
     whenLoaded(shares, () => {
       if (!this.#inProgress.has(shares)) return;
-      // While one node has loaded, another may have evicted a key, or begun to leave.
+      // Check again: while one node was loading, another may have evicted a key or begun to withdraw.
       if (!this.#canTake(shares) || !shares.every(isLoaded)) endWith(commit.inTwoPhases);
       else this.#merge(shares, (failure) => endWith(() => commit.done(failure)));
     });
@@ -106,7 +110,10 @@ export class LocalNodes {
     );
   }
 
-  /** `undefined` unless the machine has every key. The coordinator has a share even if it has no key. */
+  /**
+   * Splits a commit into shares, or returns `undefined` unless this machine owns every key. The coordinator
+   * gets a share even if it owns no key.
+   */
   #sharesOf({ coordinator, request, ownerOf }: LocalCommit): readonly Share[] | undefined {
     const { writes, conditions, reads, records, noteBytes, isVoid, ...common } = request;
     const keysByNode = Map.groupBy(
@@ -132,7 +139,10 @@ export class LocalNodes {
     return shares;
   }
 
-  /** Replicas would make a share wait for messages, and a nearly full disk needs the promises of room. */
+  /**
+   * Whether the shares can be committed in one batch. Replicas would make a share wait for messages, and a
+   * nearly full disk needs the space reservations of two-phase commit.
+   */
   #canTake(shares: readonly Share[]): boolean {
     const { stores, isAllowed } = this.#options;
     let bytes = 0;

@@ -35,7 +35,7 @@ import type { NodeValues } from '../values/node-values.ts';
 import type { Prepares } from './prepares.ts';
 import { type Validation, withoutRanges } from './validation.ts';
 
-/** Ends a commit whose predecessor was refused. Its waiting requesters get no reply. */
+/** The failure of a commit whose predecessor was refused. Its waiting requesters get no reply. */
 const VOID: Failure = { type: 'unavailable', detail: 'A commit that it counts on was refused.' };
 
 interface MergesParts {
@@ -57,7 +57,7 @@ interface MergesParts {
   readonly onMerges: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
 }
 
-/** The events and the notes that tell of a merge, and the room that it needs. */
+/** The events and notes that a merge produces, and the disk space that it needs. */
 interface Checked {
   readonly bytes: number;
   readonly merged: readonly RuntimeEvent[];
@@ -89,7 +89,7 @@ export class Merges {
       return;
     }
     this.#parts.replication.held.merge(request, (failure) => {
-      // The coordinator retries a part that meets a full disk, so its promise must stay.
+      // Keep the prepared write if the disk is full, because the coordinator retries this part.
       if (commit !== undefined && failure?.type !== 'storage-full')
         this.#parts.prepares.release(commit);
       done([], failure);
@@ -122,8 +122,9 @@ export class Merges {
   }
 
   /**
-   * Checks a merge whose keys are in memory and need no replica, and reserves its room. Returns the function
-   * that joins and saves it, which must run in this turn; or `undefined` if `done` gets a refusal.
+   * Checks a merge whose keys are in memory and need nothing from a replica, and reserves its disk space.
+   * Returns the function that joins and saves the merge, which must be called in this event-loop turn. If the
+   * merge is refused, returns `undefined` and passes the refusal to `done`.
    */
   check(
     request: MergeRequest,
@@ -164,9 +165,11 @@ export class Merges {
         done([], mismatchFailure(key, both.mismatch));
         return undefined;
       }
-      // A merge's base was durable here or is collected, so it is missing only if its record was damaged.
+      // A delta's base is either durable here or was collected from the replicas, so it can be missing only
+      // if its record was damaged.
       const after = withoutBase(both);
-      // A recorded commit cannot be refused. Any promise of another kind deletes its write.
+      // A recorded commit cannot be refused, so it skips the check of promised kinds. Any commit that was
+      // promised another kind deletes this write.
       const broken =
         isUser && after !== before
           ? ((request.commit === undefined
@@ -196,7 +199,8 @@ export class Merges {
     }
 
     const { records = [], noteBytes = 0, commit, writes } = request;
-    // An idempotency record without writes needs space too. That of a delete is exempt, like the delete.
+    // An idempotency record needs space even if there are no writes. The record of a delete is exempt, like
+    // the delete itself.
     const bytes =
       writes.length === 0
         ? Math.max(records[0]?.bytes.length ?? 0, noteBytes)
@@ -212,7 +216,7 @@ export class Merges {
       );
   }
 
-  /** Both rounds of a validated commit whose keys are all this node's. */
+  /** Runs both rounds of validation for a commit whose keys all belong to this node. */
   #conflictOf({ writes, conditions, reads }: MergeRequest): Failure | undefined {
     const { validation } = this.#parts;
     for (const [key, write] of conditions === undefined ? [] : writes) {
@@ -222,7 +226,10 @@ export class Merges {
     return validation.checkReads(reads);
   }
 
-  /** A large merge emits its events over several turns, all stamped with a time before the first push. */
+  /**
+   * Saves a checked merge. A large merge emits its events over several event-loop turns, but all are stamped
+   * with a time before the first push.
+   */
   #save(
     joined: readonly (readonly [string, Capsule])[],
     request: MergeRequest,
@@ -230,7 +237,7 @@ export class Merges {
     done: Saved,
   ): void {
     const { records = [], commit, writes } = request;
-    // Pending writes of the same key count its space once.
+    // Count a key's space only once, even if it has several pending writes.
     const isSaving = joined.every(
       ([storeKey]) => this.#parts.values.groupCommit.pending(storeKey) !== undefined,
     );

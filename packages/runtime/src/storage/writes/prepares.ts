@@ -1,5 +1,6 @@
 /**
- * The first round of a commit at a key's owner or replica: promises that its merge will be taken.
+ * The prepare phase of a commit at a key's owner or replica, in which the node promises to accept the later
+ * merge.
  */
 import { type Capsule, covers, type Failure, partsOf, versionOf } from '@stormglass/core';
 import type { KindOffer } from '../../protocol/to-storage.ts';
@@ -31,7 +32,10 @@ export class Prepares {
     this.withOffered(request, () => this.promise(request, done));
   }
 
-  /** Runs `then` when the keys are in memory, and those that need it are recalled. */
+  /**
+   * Runs `then` when the keys are in memory, and the replicas of any key that needs a recall have been
+   * recalled.
+   */
   withOffered(request: PrepareRequest, then: () => void): void {
     const { offers, route } = request;
     const storeKeys = route === 'replica' ? [] : offers.map(({ key }) => storeKeyOf('user', key));
@@ -50,7 +54,8 @@ export class Prepares {
       isReplica ||
       (request.route !== undefined && owned.delaysPrepare(request, () => undefined))
     ) {
-      // Promises no kind, but notes the message, so that a duplicate after the release is ignored.
+      // Promise no kind, but record the message id, so that a duplicate that arrives after the release is
+      // ignored.
       this.#parts.promises.take({ ...request, offers: [] }, this.#parts.values.heldOf);
       done(isReplica ? held.promise(request) : ELSEWHERE);
       return;
@@ -92,7 +97,8 @@ export class Prepares {
 
   #conflictOf({ commit, offers }: PrepareRequest): Failure | undefined {
     const { admission, validation } = this.#parts;
-    // A copy of a prepare would meet its own promise. But the version that it has read early may be lost.
+    // A duplicate prepare would conflict with its own prepared write, so skip those checks. Still check the
+    // version, because a version that was read early may have been lost since.
     const isCopy = admission.hasPromised(commit);
     for (const { key, condition, capsule } of offers) {
       const conflict = isCopy
@@ -103,7 +109,7 @@ export class Prepares {
     return undefined;
   }
 
-  /** Whether the answer to the offer may rest on a write that a crash could still undo. */
+  /** Whether the reply to the offer may depend on a write that a crash could still undo. */
   #countsOnPending({ key, kind, condition }: KindOffer): boolean {
     const storeKey = storeKeyOf('user', key);
     const pending = this.#parts.values.groupCommit.pending(storeKey);

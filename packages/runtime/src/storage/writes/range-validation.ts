@@ -17,7 +17,7 @@ import type { Conflict } from '../../protocol/values/conflict.ts';
 import type { KeyLocks } from '../admission/key-locks.ts';
 import { mayTouch, type RangeChanges } from '../indexes/range-changes.ts';
 
-/** The part of a conflict that a range decides. */
+/** The fields of a conflict that range validation determines. */
 export type Phantom = Pick<Conflict, 'key' | 'because' | 'rangeLocks'>;
 
 interface RangeValidationParts {
@@ -33,7 +33,10 @@ export class RangeValidation {
     this.#parts = parts;
   }
 
-  /** The second round. The commit's own prepared writes do not count. */
+  /**
+   * The second round of validation, for a range that the commit read. The commit's own prepared writes are
+   * ignored.
+   */
   checkRead(name: Key, version: VectorClock, commit: string | undefined): Phantom | undefined {
     const { changes } = this.#parts;
     const range = rangeOfName(name);
@@ -45,7 +48,7 @@ export class RangeValidation {
     return key === undefined ? undefined : this.#phantom(range, key, 'prepared');
   }
 
-  /** The first round, for a key that is in memory. */
+  /** The first round of validation, for a written key. The key must be in memory. */
   checkWrite(key: Key, write: Capsule, holder: string): Phantom | undefined {
     const { locks, changes } = this.#parts;
     for (const name of locks.ranges) {

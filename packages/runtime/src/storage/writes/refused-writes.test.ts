@@ -251,7 +251,7 @@ test('[STO18] a key is listed from when its put is durable until its delete is',
   }
 });
 
-/** The run `first` has updated the key `a`, and the save of that has begun. */
+/** The run `first` has updated the key `a`, and that update is being saved. */
 async function whileSaving(disposition: 'saved' | 'refused') {
   const { disks, nodes, stage, answers } = await start();
   const capsule = sibling('1', '1');

@@ -1,16 +1,20 @@
 /**
- * Keeps a deposed controller from changing functions and DAGs behind the next one's back. A controller's scan
- * sees every change that the node has taken, and the node takes none of an earlier term after it.
+ * Prevents a deposed controller from changing functions and DAGs without its successor noticing. A
+ * controller's scan sees every change that the node has accepted, and after the scan the node accepts no
+ * change from an earlier term.
  *
- * The term need not be stored: whoever holds the node next has seen a later membership, and so receives
- * nothing from the deposed controller's machine.
+ * The term need not be stored. The node's next holder has seen a later membership, and so receives nothing
+ * from the deposed controller's machine.
  */
 export class RegistryFence {
   #term = 0;
   #saving = 0;
   readonly #scans: (() => void)[] = [];
 
-  /** Runs `save` unless a later term has scanned. It must call `done` once the change is durable or refused. */
+  /**
+   * Runs `save` unless a controller of a later term has already scanned. `save` must call `done` once the
+   * change is durable or refused.
+   */
   change(term: number, save: (done: () => void) => void): void {
     if (term < this.#term) return;
     this.#saving += 1;

@@ -1,6 +1,7 @@
 /**
- * A key's owner compares the versions that a validated commit has seen with its own
- * (docs/internals/commits.md#validation). The first round is a part of a prepare or of a one-turn commit.
+ * Validation at a key's owner: compares the versions that a validated commit has seen with the owner's
+ * current versions (docs/internals/commits.md#validation). The first round is part of a prepare or of a
+ * single-step commit.
  */
 import {
   type Capsule,
@@ -51,7 +52,7 @@ export const withoutRanges = (names: Iterable<Key>): Key[] =>
 
 export class Validation {
   readonly #parts: ValidationParts;
-  /** By value that a validated commit has left in a batch, the run of that commit. */
+  /** For each value that a validated commit has added to a batch, the run that made the commit. */
   readonly #writtenBy = new WeakMap<Capsule, InvocationId>();
 
   constructor(parts: ValidationParts) {
@@ -78,8 +79,8 @@ export class Validation {
   }
 
   /**
-   * The second round. The keys must be in memory.
-   * @param commit its own prepared writes do not count
+   * The second round, for the keys that were only read. The keys must be in memory.
+   * @param commit the commit being validated, whose own prepared writes are ignored
    */
   checkReads(reads: Dependencies | undefined, commit?: string): Conflict | undefined {
     for (const [key, version] of reads ?? []) {
@@ -91,13 +92,19 @@ export class Validation {
     return undefined;
   }
 
-  /** Whether the key has another version, with its pending writes. It must be in memory. */
+  /**
+   * Returns a conflict if the key's version, including pending writes, differs from `version`. The key must
+   * be in memory.
+   */
   checkVersion(key: Key, version: VectorClock): Conflict | undefined {
     if (clocksEqual(versionOf(this.#parts.values.heldOf(key)), version)) return undefined;
     return this.#conflict(key, this.#isDurable(key, version) ? 'prepared' : 'changed');
   }
 
-  /** A version that was read early passes only once it is durable, so nothing depends on one that is lost. */
+  /**
+   * Handles `storage.validate`. A version that was read early passes only once it is durable, so that nothing
+   * depends on a version that is later lost.
+   */
   onValidate(
     { reads, commit }: MessageOf<'storage.validate'>,
     reply: (failure?: Failure) => void,
@@ -116,8 +123,9 @@ export class Validation {
   }
 
   /**
-   * Call when a merge has joined the next batch. A validated commit then needs its locks no more: whatever
-   * builds on it goes into that batch or a later one, and is refused with it.
+   * Call when a merge has been added to the next batch. A validated commit then no longer needs its locks,
+   * because anything that builds on it goes into the same batch or a later batch, and is refused if this
+   * batch is refused.
    */
   onJoined({ holder, invocation, writes, reads }: MergeRequest): void {
     if (holder === undefined || invocation === undefined) return;
@@ -131,8 +139,8 @@ export class Validation {
   }
 
   /**
-   * Answers with the keys' durable versions once the run holds the locks, and the earlier writes are durable
-   * or go with the answer.
+   * Handles `storage.lock`. Replies with the keys' durable versions once the run holds the locks, and all
+   * earlier writes are either durable or included in the reply as early values.
    */
   onLock(
     message: MessageOf<'storage.lock'>,
@@ -159,7 +167,8 @@ export class Validation {
       if (isSaving && earlyValues() === undefined) values.groupCommit.afterUnsaved(answer);
       else answer();
     };
-    // A promise ends just before its write is joined, in the same turn.
+    // Wait for the end of the event-loop turn, because a prepared write is released just before it is joined,
+    // in the same turn.
     const onHeld = (): void =>
       admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
     const asked = { id: `${from} ${request}`, holder: invocation, keys: names, waiters, onHeld };
@@ -175,8 +184,8 @@ export class Validation {
   }
 
   /**
-   * Runs `then` when the keys are in memory, with every write that their replicas have acknowledged, and
-   * without the values that are due. The names of ranges need nothing.
+   * Runs `then` when the keys are in memory, include every write that their replicas have acknowledged, and
+   * have had their expired values deleted. Range names are ignored.
    */
   withCurrent(names: readonly Key[], then: () => void): void {
     const keys = withoutRanges(names);
@@ -199,7 +208,7 @@ export class Validation {
     onCollected();
   }
 
-  /** The tombstone counts immediately, as a pending write. */
+  /** Deletes an expired value. The tombstone takes effect immediately, as a pending write. */
   #expireIfDue(key: Key): void {
     if (this.#isDue(key)) this.#parts.expiries.expire(userKeyOf(key), () => undefined);
   }
@@ -207,12 +216,14 @@ export class Validation {
   #checkRead(key: Key, version: VectorClock): Conflict | undefined {
     const stale = this.checkVersion(key, version);
     if (stale !== undefined) return stale;
-    // The delete of a due value may have been held back.
+    // Treat an expired value as about to be written, because its delete may have been deferred.
     const isWritten = this.#parts.admission.promisedOf(key).length > 0 || this.#isDue(key);
     return isWritten ? this.#conflict(key, 'prepared') : undefined;
   }
 
-  /** The keys' pending values. `undefined` if there is none, or if one may not be read early. */
+  /**
+   * The keys' pending values. Returns `undefined` if there are none, or if any of them may not be read early.
+   */
   #earlyValuesOf(keys: readonly Key[]): EarlyValues | undefined {
     const early = new Map<Key, EarlyValue>();
     for (const key of keys) {
@@ -234,7 +245,10 @@ export class Validation {
     return dueMs < Infinity && dueMs <= this.#parts.ports.clock.wallMs();
   }
 
-  /** A pending write may still be lost, so no later attempt must be bound to its version. */
+  /**
+   * The key's durable version. A pending write may still be lost, so no later attempt may be required to read
+   * its version.
+   */
   #durableVersionOf(key: Key): VectorClock {
     return versionOf(this.#parts.values.durable.get(userKeyOf(key)));
   }
