@@ -137,7 +137,7 @@ export class CommitCoordinator {
    */
   readonly #committed = new RecentSet(COMMITTED_MAX);
   /**
-   * Requests that were already told that they committed. A retry that crossed the reply in transit is not
+   * Requests whose commit has already been acknowledged. A retry that crossed the reply in transit is not
    * merged and traced again.
    */
   readonly #answered = new RecentSet(COMMITTED_MAX);

@@ -24,7 +24,7 @@
  *    a table of replaced values, which no reader requires.
  * 5: spaces beside `main`, whose records keep their names; the class.
  * 6: the eras of the folder; a nonce on each saved definition; a set says which entity tag it has.
- * 7: an era may be a cluster's, whose session tokens have a time. An engine has the history as records.
+ * 7: an era may be a cluster's, whose session tokens have a time. A database has the history as records.
  * 8: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  *    A definition may have an objective; scaling keeps its settings and error budgets in tables.
  *    A write may expire, and a store has an index of the keys that do.
@@ -44,7 +44,7 @@
  * 12: a line of the history may have several reads.
  *    The first storage node's store may have a journal, and the others say what they have of it.
  *    A block of the history may have parts that machines have closed.
- * 13: a folder and an engine store their format.
+ * 13: a folder and a database store their format.
  *    The server's own store has the ends of waits, and the results of items that have left a checkpoint.
  *    A run of a note has its lineage, and the index of due times names each run's line in the queue.
  *    The server's own store has the rounds in which a class buys.
@@ -87,7 +87,7 @@
  *    The request of an accepted run may have a `requestLog`, and say `isOfEndpoint`.
  *    A checkpoint has the outline of each unfinished list. An answer may say `isVoid`.
  *    A function may have `hashes`, `blobs` and `keepWarm`.
- *    A folder has `blobs/`, and an engine their records.
+ *    A folder has `blobs/`, and a database their records.
  *    A storage node's store may have indexes: a record for each space, and an entry for each index and key.
  *    A key trigger and its watch may have `on`. Each of its notes has a `cause`, and a store key of its own.
  *    Such a note has the key's `value` and the one `before`, or says `isTooLarge`.

@@ -27,7 +27,7 @@ const LAYERS_MAX = 8;
  */
 const GROWTH = 8;
 
-/** What the next save needs to know about a value's stored layers. The members are shared with the value. */
+/** A value's stored layers, as far as its next save needs them. The members are shared with the value. */
 export interface SavedLayers {
   readonly oldestBytes: number;
   /** The members of all layers except the oldest. */
