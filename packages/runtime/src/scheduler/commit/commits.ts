@@ -93,7 +93,7 @@ interface CommitNotice {
   readonly attempt: number;
   /** The attempt ends with this commit; false for a flush. */
   readonly final: boolean;
-  /** Other writes of the attempt are durable too, whose notice may have been lost. */
+  /** The attempt has other durable writes, and their commit notice may have been lost. */
   readonly isUncertain?: boolean;
 }
 
@@ -104,12 +104,15 @@ export interface CommitsOptions {
   readonly requests: Requests<StorageReply>;
   readonly pieces: Pieces;
   readonly writesPerPartMax: number | undefined;
-  /** Is added to the ordinal of each commit; see `ordinalBaseOf`. */
+  /** Added to the ordinal of each commit; see `ordinalBaseOf`. */
   readonly ordinalBase: number;
   readonly hasTakeOvers: boolean;
-  /** Whether the attempt runs, or is being committed. */
+  /** Whether the attempt is still running or committing. */
   readonly isAlive: (attempt: AttemptId) => boolean;
-  /** Makes the answer for the idempotency record. `then` runs in a later turn if the session is large. */
+  /**
+   * Builds the answer for the idempotency record. For a large session, `then` runs in a later event-loop
+   * turn.
+   */
   readonly makeAnswer: (
     invocation: Invocation,
     session: Session,
@@ -122,11 +125,14 @@ export interface CommitsOptions {
     answer?: InvocationAnswer,
   ) => void;
   readonly onFailed: (invocation: Invocation, failure: Failure) => void;
-  /** The attempt has lost the validation of the versions `seen`. */
+  /** Called when validation fails because a version in `seen` is no longer current. */
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
-  /** The request was answered before: by another invocation, or by this one on another machine. */
+  /**
+   * Called when the request already has a stored answer, from another invocation or from this invocation on
+   * another machine.
+   */
   readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
-  /** The attempt has read a write that will never be committed. */
+  /** Called when the attempt has read a write that will never be committed. */
   readonly onLost: (invocation: Invocation) => void;
 }
 
@@ -134,7 +140,7 @@ export class Commits {
   readonly #options: CommitsOptions;
   /** Committed attempts whose writes other attempts may have read early. */
   readonly #committed = new RecentSet(ENDED_ATTEMPTS_MAX);
-  /** Waiters by the attempt whose commit they await. */
+  /** Commits, flushes and failures that are waiting, keyed by the attempt that must commit first. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
   readonly #sent = new InFlightMap<AttemptId, Sent>();
 
@@ -161,7 +167,10 @@ export class Commits {
     else this.#advance([{ invocation, attempt: attemptOf(invocation), commitsAfter, run }]);
   }
 
-  /** Validates an attempt that saves nothing. Calls `then`, or else `onRefused`. */
+  /**
+   * Validates the reads of an attempt that has nothing to commit. Calls `then` on success, and `onRefused` on
+   * a conflict.
+   */
   whenValid(invocation: Invocation, seen: Dependencies | undefined, then: () => void): void {
     if (seen === undefined) {
       then();
@@ -172,7 +181,7 @@ export class Commits {
     );
   }
 
-  /** Asks whether storage still has these versions. */
+  /** Asks storage whether these versions are still current. */
   validate(seen: Dependencies, then: (failure: Failure | undefined) => void): void {
     const { ring, requests } = this.#options;
     validateReads(
@@ -197,7 +206,10 @@ export class Commits {
     else this.#options.onFailed(invocation, failure);
   }
 
-  /** The current attempt has ended without a commit. Attempts that read its writes are lost too. */
+  /**
+   * Call when the current attempt has ended without a commit. Attempts that read its writes are reported to
+   * `onLost`.
+   */
   onStopped(invocation: Invocation): void {
     if (this.#waiting.size + this.#sent.size === 0) return;
     const stopped = attemptOf(invocation);
@@ -215,7 +227,9 @@ export class Commits {
     for (const lostInvocation of lost) this.#options.onLost(lostInvocation);
   }
 
-  /** Makes an answer durable without any write. `then` gets the first answer stored for its request. */
+  /**
+   * Makes an answer durable without writing any key. `then` receives the first answer stored for the request.
+   */
   recordAnswer(
     invocation: Invocation,
     answer: InvocationAnswer,
@@ -229,8 +243,8 @@ export class Commits {
   }
 
   /**
-   * Sends committed writes to the attempt's caches; a large commit goes in parts, one per turn. `sent` runs
-   * after the last part, synchronously unless the commit is large.
+   * Sends committed writes to the attempt's caches. A large commit is sent in parts, one per event-loop turn.
+   * `sent` runs after the last part, synchronously unless the commit is large.
    */
   notifyCaches(invocation: Invocation, notice: CommitNotice, sent: () => void): void {
     const { ports, pieces, writesPerPartMax } = this.#options;
@@ -253,8 +267,9 @@ export class Commits {
   }
 
   /**
-   * Tells caches that the attempt has ended without a commit. Its flushes are repeated, in case a notice was
-   * lost: a cache reuses a writer id only if it knows which of that id's writes are durable.
+   * Notifies caches that the attempt has ended without a commit. The notice repeats the attempt's flushed
+   * writes in case an earlier notice was lost, because a cache can reuse a writer id only if it knows which
+   * of that id's writes are durable.
    */
   notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
     const committed = invocation.attempt.commits.durableWrites();
@@ -264,8 +279,8 @@ export class Commits {
   }
 
   /**
-   * `cloud.flush()`: commits the writes that the call has not flushed yet. A retried flush is committed
-   * once and answered again.
+   * Handles `cloud.flush()` by committing the writes that the call has not flushed yet. A duplicate flush
+   * request is answered again but not committed again.
    */
   flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
     const { session } = message;
@@ -305,8 +320,8 @@ export class Commits {
   }
 
   /**
-   * `cloud.commit()`: validates and commits the session, with the provisional `answer` if the request has an
-   * idempotency key. On success the caches have been told when `then` runs.
+   * Handles `cloud.commit()` by validating and committing the session, with the provisional `answer` if the
+   * request has an idempotency key. On success, the caches are notified before `then` runs.
    */
   commitSoFar(
     invocation: Invocation,
@@ -453,7 +468,7 @@ export class Commits {
       const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
     }
-    // Only the owner judges a condition, and keeps commits that follow each other in order.
+    // Only a key's owner can evaluate a write condition and keep dependent commits in order.
     const needsOwners = (conditions ?? session.commitsAfter ?? starts) !== undefined;
     return needsOwners ? { ...plain, conditions } : this.#withReplicas(plain, writes);
   }
@@ -494,7 +509,10 @@ export class Commits {
       : { ...commit, replicas };
   }
 
-  /** Retries until storage replies. Each try names those of `follows` that are still unanswered. */
+  /**
+   * Sends the commit, and retries until storage replies. Each try lists the commits in `follows` that are
+   * still unanswered.
+   */
   #send(
     commit: MessageOf<'storage.commit'>,
     then: (result: MessageOf<'storage.write-result'>) => void,
@@ -505,7 +523,8 @@ export class Commits {
     const recordKey = idempotentResult?.identity.key;
     const isOwnRecord = recordKey !== undefined && isKeyOfOwnRecord(recordKey);
     const start = commit.starts?.[0];
-    // A request's record is looked up at the owner of its key, so that node has to coordinate.
+    // A request's idempotency record is looked up at the owner of the record's key, so that node must
+    // coordinate the commit.
     const key = must(
       (isOwnRecord ? undefined : recordKey) ??
         commit.writes[0]?.[0] ??
@@ -527,7 +546,7 @@ export class Commits {
       const { failure } = reply;
       if (isOwnRecord && failure === undefined)
         ports.transport.send(to, { type: 'storage.discard-answer', key: recordKey });
-      // The owner announces the replicas again, if the key still has any.
+      // Forget the outdated routes. The owner announces the key's replicas again if it still has any.
       if (reply.isElsewhere === true)
         for (const named of replicas?.keys() ?? []) routes.set(named, []);
       then(
@@ -542,7 +561,10 @@ export class Commits {
   }
 }
 
-/** At the causal levels, even a flushed write gains dependencies, and early readers await its commit. */
+/**
+ * Whether the attempt has anything to commit. At the causal levels, even flushed writes must be committed
+ * again, because they gain dependencies and because attempts that read them early wait for this commit.
+ */
 function needsCommit({ invocation, session }: Complete): boolean {
   const { level, writes, starts } = session;
   if (invocation.request.savesCheckpoint === true && isReadOnlySegment(invocation, session))
@@ -568,8 +590,9 @@ function* writesToCommitSteps(
 }
 
 /**
- * A session that reads a merged value and deletes it must have seen every merge that it deletes. Blind
- * deletes are exempt, since a restart would change nothing, and so are attempts that have flushed.
+ * Returns the write conditions for deletes of merged values. A session that reads a merged value and then
+ * deletes it must have seen every merge that it deletes. Blind deletes are exempt, since a restart would
+ * change nothing. Attempts that have flushed are exempt too.
  */
 function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
   const { number, commits } = invocation.attempt;

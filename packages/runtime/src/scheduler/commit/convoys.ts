@@ -1,7 +1,7 @@
 /**
- * Finds the runs that may begin ahead of their locks, right behind the attempt that has them first
- * (docs/internals/commits.md#convoys). Their executor passes the values on, which saves each turn at the keys
- * its way to the worker and back.
+ * Finds runs that may start before they receive their locks, directly behind the attempt that is ahead of
+ * them in the lock queue (docs/internals/commits.md#convoys). The executor passes the locked values from one
+ * run to the next, which saves a round trip to the worker for each lock handover.
  */
 import { InFlightMap, type Key } from '@stormglass/core';
 import type { FunctionQueue } from '../queue/function-queue.ts';
@@ -13,21 +13,23 @@ interface Place {
   readonly invocation: Invocation;
   readonly attempt: Attempt;
   readonly keys: ReadonlySet<Key>;
-  /** Whether it may be in a convoy. */
+  /** Whether the attempt is eligible for a convoy. */
   readonly isFit: boolean;
   next?: Place;
 }
 
 interface ConvoysOptions {
   readonly functionQueueOf: (invocation: Invocation) => FunctionQueue;
-  /** With other machines, a scheduler does not know which runs are neighbours in a lock's queue. */
+  /**
+   * In a cluster, a scheduler cannot know which runs are adjacent in a lock's queue, so it forms no convoys.
+   */
   readonly hasOtherMachines: boolean;
 }
 
 export class Convoys {
   readonly #options: ConvoysOptions;
   readonly #places = new Map<Attempt, Place>();
-  /** By key, the attempt that has asked for its lock last. */
+  /** For each key, the attempt that most recently requested its lock. */
   readonly #last = new InFlightMap<Key, Place>();
 
   constructor(options: ConvoysOptions) {
@@ -35,8 +37,9 @@ export class Convoys {
   }
 
   /**
-   * Notes that the attempt asks for these locks. Returns the run that it may follow, if there is one.
-   * @param readsEarly whether it may read values that are not durable
+   * Records that the attempt is requesting these locks. Returns the run that it may follow in a convoy, if
+   * any.
+   * @param readsEarly whether the attempt may read values that are not yet durable
    */
   enter(
     invocation: Invocation,
@@ -54,7 +57,8 @@ export class Convoys {
     for (const key of keys) this.#last.set(key, place);
     this.#places.set(attempt, place);
     const [before] = lasts;
-    // A place in a convoy may cost an attempt, and one that has lost already must need no third.
+    // Joining a convoy can cost an attempt. A run that has already lost a validation must not need a third
+    // attempt, so only runs with predicted locks may join.
     const follows =
       isFit &&
       contention.lost?.isPredicted === true &&
@@ -75,13 +79,16 @@ export class Convoys {
     for (const key of place.keys) if (this.#last.get(key) === place) this.#last.delete(key);
   }
 
-  /** The keys whose values the attempt passes on. `undefined` if no run will follow it. */
+  /**
+   * The keys whose values the attempt passes to its successor. `undefined` if it is not eligible for a
+   * convoy.
+   */
   keysOf({ attempt }: Invocation): Key[] | undefined {
     const place = this.#places.size === 0 ? undefined : this.#places.get(attempt);
     return place?.isFit === true ? [...place.keys] : undefined;
   }
 
-  /** The run that waits for the locks right behind this one, and may follow it. */
+  /** The run that is directly behind this run in the lock queue and may follow it in a convoy. */
   nextOf({ attempt }: Invocation): Invocation | undefined {
     const next = this.#places.size === 0 ? undefined : this.#places.get(attempt)?.next;
     return next?.attempt.state.status === 'locking' ? next.invocation : undefined;

@@ -1,16 +1,20 @@
 /**
- * Finds runs that wait for each other's locks. Each waiting run leaves at its locks the path of the runs
- * that it waits for, and learns that of the run in its way. A path that leads back to it is a deadlock.
+ * Detects deadlocks between runs. Each waiting run attaches its wait-for path (the runs that it is waiting
+ * for) to its locks, and receives the path of the run that blocks it. A path that leads back to the run
+ * itself is a deadlock.
  */
 import { compareTexts } from '@stormglass/core';
 import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
 
 type Waiter = LockWaiters[number];
 
-/** A longer path tells of no deadlock that would be found in time. */
+/** Paths are truncated to this length, because a longer cycle would not be detected in time anyway. */
 const PATH_LENGTH_MAX = 32;
 
-/** Every run of a deadlock chooses the same victim: one that can yield, if there is any. */
+/**
+ * Returns the wait-for path of `self`, and whether `self` must break a deadlock. All runs in a deadlock
+ * choose the same victim, preferring a run that can give up its locks.
+ */
 export function pathBehind(
   self: Waiter,
   behind: LockWaiters,

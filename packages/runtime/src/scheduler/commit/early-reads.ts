@@ -48,20 +48,26 @@ import { keepsLocks } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 interface EarlyReadsOptions {
-  /** Answers without a failure once storage has exactly these versions, and they are durable. */
+  /** Calls `then` without a failure once storage confirms that exactly these versions are durable. */
   readonly validate: (versions: Dependencies, then: (failure: Failure | undefined) => void) => void;
   readonly onDurable: (invocation: Invocation, versions: Dependencies) => void;
-  /** Must end the attempt. */
+  /** Called when an early value cannot be confirmed. The callback must end the attempt. */
   readonly onLost: (invocation: Invocation) => void;
 }
 
 /** The state of an attempt whose early values may still be lost. */
 interface Unconfirmed {
-  /** Those that came with its locks. In a convoy it gets them from its predecessor instead. */
+  /**
+   * The early values that arrived with the locks. In a convoy, the attempt gets them from its predecessor
+   * instead.
+   */
   readonly values: EarlyValues | undefined;
-  /** In a convoy, absent until its executor has reported them. */
+  /** The versions read early. In a convoy, they are unknown until the executor reports them. */
   versions: Dependencies | undefined;
-  /** `ahead`: it has begun in a convoy, and still waits for its locks. `validating`: storage is asked. */
+  /**
+   * `ahead`: the attempt started in a convoy and is still waiting for its locks. `validating`: a validation
+   * request to storage is in flight.
+   */
   status: 'ahead' | 'unasked' | 'validating';
   readonly held: (() => void)[];
 }
@@ -75,9 +81,11 @@ export function mayReadEarly({
   externalEffects,
 }: Invocation): boolean {
   const { ordersAcrossKeys, bindsLaterReads } = levelTraits[level];
-  // Only the cache's causal cut would meet the value's dependencies, and the value is in none.
+  // At such a level, only the cache's causal cut ensures that a value's dependencies are met, and an early
+  // value is not part of any cut.
   if (ordersAcrossKeys && !bindsLaterReads) return false;
-  // Pins are taken from the cache, and a request or a chunk would wait for the save anyway.
+  // Pinned versions come from the cache, and a request or stream chunk would have to wait for durability
+  // anyway.
   if (
     conflictKeys.size > 0 ||
     contention.lost?.hasHeldRequest === true ||
@@ -89,7 +97,7 @@ export function mayReadEarly({
 
 export class EarlyReads {
   readonly #options: EarlyReadsOptions;
-  /** For each run's current attempt. */
+  /** The state of each run's current attempt. */
   readonly #byRun = new InFlightMap<InvocationId, Unconfirmed>();
 
   constructor(options: EarlyReadsOptions) {
@@ -101,7 +109,7 @@ export class EarlyReads {
     return this.#of(invocation) !== undefined;
   }
 
-  /** Whether the attempt has begun ahead of its locks, and still waits for them. */
+  /** Whether the attempt started in a convoy and is still waiting for its locks. */
   isAhead(invocation: Invocation): boolean {
     return this.#of(invocation)?.status === 'ahead';
   }
@@ -110,7 +118,7 @@ export class EarlyReads {
     return this.#of(invocation)?.values;
   }
 
-  /** The attempt will begin with the values that have come with its locks. */
+  /** Records the early values that arrived with the attempt's locks. */
   begin({ id }: Invocation, values: EarlyValues): void {
     if (values.size > 0)
       this.#byRun.set(id, {
@@ -125,13 +133,13 @@ export class EarlyReads {
     this.#byRun.set(id, { values: undefined, versions: undefined, status: 'ahead', held: [] });
   }
 
-  /** The attempt has received these versions from its predecessor in a convoy. */
+  /** Records the versions that the attempt received from its predecessor in a convoy. */
   onReported(invocation: Invocation, versions: Dependencies): void {
     const state = this.#of(invocation);
     if (state !== undefined) state.versions ??= versions;
   }
 
-  /** The attempt that has begun ahead of its locks has received them, or has given them up. */
+  /** Call when an attempt that started ahead of its locks has received them or stopped waiting for them. */
   onWaitEnded(invocation: Invocation): void {
     const state = this.#of(invocation);
     if (state?.status !== 'ahead') return;
@@ -145,8 +153,9 @@ export class EarlyReads {
   }
 
   /**
-   * Returns whether the attempt has early values that may be lost. If so, `again` runs when more is known,
-   * unless the attempt ends first, and has to ask again.
+   * Returns whether output must be held back because the attempt has early values that could still be lost.
+   * If so, `again` is called when the state changes, unless the attempt ends first. `again` must repeat this
+   * check.
    */
   holds(invocation: Invocation, again: () => void): boolean {
     const state = this.#of(invocation);
@@ -156,7 +165,10 @@ export class EarlyReads {
     return true;
   }
 
-  /** Like {@link holds} for a result, which only has to stay behind the locks and behind what is held. */
+  /**
+   * Like {@link holds}, but for a result. A result only has to wait for the locks and for output that is
+   * already held, so this method starts no validation.
+   */
   defers(invocation: Invocation, again: () => void): boolean {
     const state = this.#of(invocation);
     if (state === undefined || state.status === 'unasked') return false;
@@ -165,8 +177,8 @@ export class EarlyReads {
   }
 
   /**
-   * Whether the session's commit validates every early value. Storage then saves it with them or after them,
-   * or refuses it, so it need not wait.
+   * Whether the session's commit validates every early value. If so, the commit need not wait: storage either
+   * saves it with or after those values, or refuses it.
    */
   areValidatedBy(invocation: Invocation, session: Session): boolean {
     const state = this.#of(invocation);

@@ -5,9 +5,12 @@
 import { isKey, isRangeName, type Key, localName } from '@stormglass/core';
 import type { Invocation } from '../state/invocation.ts';
 
-/** A key in which some words are replaced by the arguments that had those values. */
+/**
+ * A key template, in which words that matched an argument's value are replaced by a reference to that
+ * argument.
+ */
 export interface KeyPattern {
-  /** The fixed start. It includes the prefix of the space, so no argument can lead to another space. */
+  /** The fixed prefix. It includes the space's prefix, so no argument can produce a key in another space. */
   readonly start: string;
   readonly parts: readonly (string | { readonly argument: string })[];
 }
@@ -31,7 +34,10 @@ export function argumentWordsOf({ request }: Invocation): ArgumentWords {
   return words;
 }
 
-/** The pattern of a key. It is the key itself for a range, or if no word of the key is an argument. */
+/**
+ * Derives a pattern from a key. The pattern is the literal key if the key names a range, or if none of its
+ * words matches an argument.
+ */
 export function patternOf(key: Key, words: ArgumentWords): KeyPattern {
   if (isRangeName(key) || words.size === 0) return { start: key, parts: [] };
   const name = localName(key);
@@ -42,7 +48,9 @@ export function patternOf(key: Key, words: ArgumentWords): KeyPattern {
   return { start: key.slice(0, key.length - name.length), parts };
 }
 
-/** The key that a pattern gives for a run. `undefined` if an argument is missing, or the key is too long. */
+/**
+ * Fills in a pattern with a run's arguments. `undefined` if an argument is missing or the key is too long.
+ */
 export function keyOfPattern(pattern: KeyPattern, words: ArgumentWords): Key | undefined {
   if (pattern.parts.length === 0) return pattern.start;
   let name = '';

@@ -1,10 +1,10 @@
 /**
- * Predicts the locks of new runs, for a function or DAG whose runs keep losing on the same keys
- * (docs/internals/commits.md#predicted-locks). Such a run queues immediately, since its first attempt would
- * lose too. A wrong prediction costs a wait, and never changes an outcome.
+ * Predicts which locks a new run will need, for a function or DAG whose runs keep losing validations on the
+ * same keys (docs/internals/commits.md#predicted-locks). Such a run queues for the locks immediately, since
+ * an optimistic first attempt would lose too. A wrong prediction costs a wait but never changes an outcome.
  *
- * `LossStreak` says which keys a run will need. This class decides whether those keys are busy enough to
- * queue for, and limits how long a run that may not need its locks can wait for them or hold them.
+ * `LossStreak` predicts the keys. This class decides whether those keys are busy enough to queue for, and
+ * limits how long a run may wait for or hold locks that it might not need.
  */
 import {
   type Dependencies,
@@ -23,35 +23,38 @@ import type { Invocation } from '../state/invocation.ts';
 import { type ArgumentWords, argumentWordsOf } from './key-patterns.ts';
 import { LossStreak, type PredictedLocks } from './loss-streak.ts';
 
-/** A function's losses are kept this long, since bursts have pauses, as between the questions of a quiz. */
+/**
+ * How long a function's lost validations are remembered. Bursts have pauses, such as between the questions of
+ * a quiz.
+ */
 const CONTENTION_TTL_MS = 60_000;
-/** A key stays hot until this many runs in a row have come to it alone. */
+/** A key stays hot until this many consecutive runs have found no other run at it. */
 const LONE_RUNS_MAX = 8;
 /** For each function queue, this many hot keys are remembered. */
 const HOT_KEYS_MAX = 1_024;
-/** For each function queue, the losses of this many different arguments are counted. */
+/** For each function queue, losses are counted separately for up to this many argument sets. */
 const ARGUMENT_SETS_MAX = 64;
-/** Longer arguments seldom repeat. */
+/** Longer arguments are not tracked, because they seldom repeat. */
 const ARGUMENTS_LENGTH_MAX = 512;
 /** A predicted run may hold its locks this many times as long as recent runs that needed them. */
 const HOLD_FACTOR = 4;
-/** The longest recent hold shrinks by this factor with each run. */
+/** The longest recent lock hold time is multiplied by this factor with each run. */
 const HOLD_DECAY = 0.99;
 
 /** The recent conflicts of one function queue. */
 interface Contended {
   readonly ofAll: LossStreak;
-  /** The streak that has lost longest ago comes first. */
+  /** One streak per argument set, ordered by last loss, oldest first. */
   readonly byArguments: Map<string, LossStreak>;
-  /** For each hot key, how many more runs may come alone before it is cold. The oldest comes first. */
+  /** For each hot key, how many more uncontended runs it takes for the key to become cold. Oldest first. */
   readonly hotKeys: Map<Key, number>;
-  /** The runs in progress that a streak expects at each key. */
+  /** For each key, the runs in progress that are predicted to need it. */
   readonly queues: Map<Key, KeyQueue>;
   /** When each run has received its locks. */
   readonly lockedUs: WeakMap<Invocation, number>;
   /** The longest recent time from receiving locks to a result that needed them. */
   holdMs: number | undefined;
-  /** When a run last lost or received locks. */
+  /** When a run last lost a validation or received locks. */
   activeUs: number;
 }
 
@@ -61,7 +64,10 @@ interface KeyQueue {
   movedUs: number;
 }
 
-/** A run that a streak expects at a key. It takes the predicted locks unless it came alone to a cold key. */
+/**
+ * A run that is predicted to need a key. It takes the predicted locks unless the key is cold and no other run
+ * is expected there.
+ */
 interface Expected {
   readonly invocation: Invocation;
   readonly contended: Contended;
@@ -98,7 +104,10 @@ export class LockPredictions {
     return queue !== undefined && queue.runs.size >= PREDICTED_RUNS_MAX;
   }
 
-  /** Returns the locks that the run takes before its attempt. `undefined` if none, or if their queue is full. */
+  /**
+   * Returns the locks that the run should take before its attempt. `undefined` if none are predicted or their
+   * queue is full.
+   */
   enter(invocation: Invocation): LostValidations | undefined {
     const prediction = this.#predict(invocation);
     if (prediction === undefined) return undefined;
@@ -146,7 +155,7 @@ export class LockPredictions {
       this.#after(expected, holdLimitMsOf(contended), () => this.giveUp(invocation));
   }
 
-  /** Ends the run's prediction as a wrong one, unless the run has come to need its locks. */
+  /** Abandons the run's prediction as wrong, unless the run has turned out to need its locks. */
   giveUp(invocation: Invocation): void {
     const expected = this.#expectedOf(invocation);
     if (expected === undefined || !hasPredictedLocks(invocation)) return;
@@ -170,10 +179,10 @@ export class LockPredictions {
   }
 
   /**
-   * Checks the predictions against an attempt whose functions have ended. An attempt that has not needed its
-   * predicted locks gives them up here, so that nobody waits for its commit.
-   * @param validatedOf the versions that the attempt has to validate
-   * @param written absent if the attempt has failed
+   * Checks the predictions against an attempt whose functions have ended. If the attempt did not need its
+   * predicted locks, it releases them here, so that no other run waits for its commit.
+   * @param validatedOf returns the versions that the attempt has to validate
+   * @param written absent if the attempt failed
    */
   onResult(
     invocation: Invocation,
@@ -213,19 +222,23 @@ export class LockPredictions {
     return undefined;
   }
 
-  /** Lets the runs behind a wrong prediction continue without locks, since each might hold them in vain. */
+  /**
+   * Lets the runs queued behind a wrong prediction continue without locks, since they may not need them
+   * either.
+   */
   #releaseQueue({ queue, invocation: first }: Expected): void {
     for (const expected of queue.runs) {
       const { invocation } = expected;
       if (invocation === first || !hasPredictedLocks(invocation)) continue;
-      // A timer does it, because dropping a run dispatches others, and the caller is in the middle of a run.
+      // Deferred to a timer, because dropping a run's locks dispatches other runs while the caller is still
+      // handling this run.
       this.#after(expected, 0, () => {
         if (hasPredictedLocks(invocation)) this.#options.drop(invocation);
       });
     }
   }
 
-  /** Keeps the run waiting for as long as the queue of its key moves. */
+  /** Keeps the run waiting as long as its key's queue makes progress, and gives up if the queue stalls. */
   #watchWait(expected: Expected): void {
     this.#after(expected, LOCK_STALL_MS, () => {
       const stillMs = (this.#nowUs() - expected.queue.movedUs) / 1_000;
@@ -250,7 +263,10 @@ export class LockPredictions {
     return this.#expected.size === 0 ? undefined : this.#expected.get(id);
   }
 
-  /** A function queue is forgotten once its runs have neither lost nor queued for a while. */
+  /**
+   * Returns the recent conflicts of the run's function queue. They expire once no run has lost a validation
+   * or received locks for a while.
+   */
   #contendedOf(invocation: Invocation): Contended | undefined {
     const functionQueue = this.#options.functionQueueOf(invocation);
     const contended = this.#byFunctionQueue.get(functionQueue);
@@ -275,14 +291,17 @@ const newContended = (): Contended => ({
   activeUs: 0,
 });
 
-/** A dry run must hold up no other run, and the others wait for their neighbours in another way. */
+/**
+ * A dry run must not delay other runs. The other excluded runs already wait for competing runs by another
+ * mechanism.
+ */
 const mayBePredicted = ({ contention, request, plan }: Invocation): boolean =>
   contention.lost === undefined &&
   request.isDryRun !== true &&
   request.startedWith === undefined &&
   !plan.limits.isSerial;
 
-/** Whether the run holds or waits for locks that nothing has shown it to need. */
+/** Whether the run holds or waits for locks only because of a prediction. */
 const hasPredictedLocks = ({ contention, attempt }: Invocation): boolean =>
   contention.lost?.isPredicted === true && !isDecided(attempt);
 

@@ -2,22 +2,26 @@
  * Learns from lost validations which locks the next runs will need
  * (docs/internals/commits.md#predicted-locks).
  *
- * A loss at `scores:red` by a run with the argument "red" has two explanations: all runs share that key, or
- * each room has its own. A streak keeps both as guesses, and drops a guess when a later loss fits only the
- * other. Until then it predicts only for runs on which both agree, so a pattern needs two keys as proof.
+ * If a run with the argument "red" loses on `scores:red`, there are two explanations: all runs share that
+ * key, or each room has its own key. A streak keeps both guesses, and drops a guess when a later loss fits
+ * only the other. Until then it predicts only where both guesses agree, so confirming a pattern takes losses
+ * on two different keys.
  */
 import type { Key } from '@stormglass/core';
 import { PREDICTION_LOSSES_MIN } from '../../limits.ts';
 import type { LostValidations } from '../state/contention.ts';
 import { type ArgumentWords, keyOfPattern, type KeyPattern, patternOf } from './key-patterns.ts';
 
-/** A guess follows at most this many keys of a run. */
+/** A guess tracks at most this many of a run's keys. */
 const CANDIDATES_MAX = 32;
-/** A run that lacks the main key adds two, and a run that uses it subtracts one. So a third may lack it. */
+/**
+ * The miss score above which a prediction ends. A run that does not use the main key adds two, and a run that
+ * uses it subtracts one, so up to a third of the runs may miss.
+ */
 const MISS_SCORE_MAX = 16;
 /** A prediction ends when this many predicted runs in a row have written none of its keys. */
 const READ_ONLY_RUNS_MAX = 8;
-/** This many correct predictions undo one doubling of the losses that a prediction needs. */
+/** After this many correct predictions, the number of losses required to predict is halved again. */
 const HITS_TO_RECOVER = 128;
 
 const NO_WORDS: ArgumentWords = new Map();
@@ -27,7 +31,7 @@ interface Candidate {
   losses: number;
 }
 
-/** The keys that all losers have needed, with the one that most have lost on first. That is the main key. */
+/** The keys that every losing run needed, sorted by number of losses. The first is called the main key. */
 type Guess = Candidate[];
 
 /** The locks that a run is expected to need. */
@@ -39,7 +43,7 @@ export interface PredictedLocks {
 export class LossStreak {
   #guesses: Guess[] = [];
   #losses = 0;
-  /** The losses that a prediction needs. Each wrong prediction doubles them. */
+  /** How many losses are required before predicting. Each wrong prediction doubles the number. */
   #lossesMin = PREDICTION_LOSSES_MIN;
   #missScore = 0;
   #hits = 0;
@@ -50,8 +54,8 @@ export class LossStreak {
   }
 
   /**
-   * The locks of a run with these arguments. They include only keys on which a run has lost, since a key that
-   * all rooms merely read would put them all in one queue.
+   * Predicts the locks for a run with these arguments. Only keys on which a run has lost are included.
+   * Locking a key that all rooms merely read would put them all in one queue.
    */
   locksFor(words: ArgumentWords): PredictedLocks | undefined {
     const mainKey = this.#mainKeyFor(words);
@@ -69,7 +73,7 @@ export class LossStreak {
       this.#losses += 1;
       this.#readOnlyRuns = 0;
     } else if (this.predicts) this.#countMiss();
-    // The key of a loss on a range is only its prefix, which cannot be locked.
+    // For a loss on a range, `lost.key` is only the range's prefix, which cannot be locked.
     else if (lost.keys.has(lost.key)) {
       this.#guesses = [firstGuess(lost, words), firstGuess(lost, NO_WORDS)];
       this.#losses = 1;
@@ -137,7 +141,7 @@ function hasMainKey(guess: Guess, words: ArgumentWords, keys: ReadonlySet<Key>):
   return key !== undefined && keys.has(key);
 }
 
-/** Drops the keys that a run has not needed. They were an earlier run's own, such as a new id. */
+/** Drops the keys that this run did not need. They were specific to an earlier run, such as a new id. */
 const narrowed = (guess: Guess, words: ArgumentWords, needed: ReadonlySet<Key>): Guess =>
   guess.filter(({ pattern }) => needed.has(keyOfPattern(pattern, words) ?? ''));
 

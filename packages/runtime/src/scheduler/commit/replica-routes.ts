@@ -1,23 +1,23 @@
 /**
- * Chooses the replica that takes a write. All writes of one writer go to the same replica, which then has the
- * base of the next delta. What a scheduler knows here is only a hint: a node that is no replica passes
- * a write on.
+ * Chooses the replica to which a write is sent. All writes from one writer go to the same replica, so that it
+ * has the base of the next delta. The routes are only hints: a node that is not a replica of the key forwards
+ * the write.
  */
 import { type Capsule, isDeleted, type Key, type StorageId, type WriterId } from '@stormglass/core';
 
-/** Returns one of `nodes`, whose first is the owner. */
+/** Picks a node from `nodes`, which lists the owner first. */
 export type ReplicaFor = (key: Key, writer: WriterId, nodes: readonly StorageId[]) => StorageId;
 
 export interface ReplicaRoutesOptions {
-  /** Whether the node is on the scheduler's machine. Absent without an engine. */
+  /** Whether the node is on the scheduler's machine. Absent on a single server. */
   readonly isNear?: ((node: StorageId) => boolean) | undefined;
-  /** Fixes the choice, for simulations. */
+  /** Overrides the choice, for simulations. */
   readonly replicaFor?: ReplicaFor | undefined;
 }
 
 interface Route {
   readonly nodes: readonly StorageId[];
-  /** Writers in the order in which they first wrote. */
+  /** Each writer's round-robin index, assigned at its first write. */
   readonly turns: Map<WriterId, number>;
 }
 
@@ -31,13 +31,16 @@ export class ReplicaRoutes {
     this.#options = options;
   }
 
-  /** @param nodes the owner first */
+  /** @param nodes the key's owner, followed by its replicas */
   set(key: Key, nodes: readonly StorageId[]): void {
     if (nodes.length < 2) this.#routes.delete(key);
     else this.#routes.set(key, { nodes, turns: this.#routes.get(key)?.turns ?? new Map() });
   }
 
-  /** The keys whose writes go to another node than their owner; `undefined` if there are none. */
+  /**
+   * Maps each key whose write goes to a replica instead of the owner to that replica. `undefined` if there
+   * are no such keys.
+   */
   of(writes: ReadonlyMap<Key, Capsule>): Map<Key, StorageId> | undefined {
     if (this.#routes.size === 0) return undefined;
     const replicas = new Map<Key, StorageId>();
@@ -50,7 +53,7 @@ export class ReplicaRoutes {
     return replicas.size === 0 ? undefined : replicas;
   }
 
-  /** The owner has pushes and reads to do, so its turn comes last. */
+  /** Assigns writers to nodes round-robin. The owner comes last, because it also serves pushes and reads. */
   #choose(key: Key, writer: WriterId, { nodes, turns }: Route): StorageId | undefined {
     const { isNear, replicaFor } = this.#options;
     if (replicaFor !== undefined) return replicaFor(key, writer, nodes);

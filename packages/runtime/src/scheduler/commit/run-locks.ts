@@ -1,8 +1,10 @@
 /**
- * Takes and renews the locks of runs that have lost a validation, are about to let something
- * leave, or update a key when they cannot restart (docs/internals/commits.md#validation).
- * Nothing waits for a lock to be given back: one that is not renewed lapses.
- * Each renewal also looks whether another try of the run's request has ended, making the locks redundant.
+ * Takes and renews locks for runs that have lost a validation, are about to cause an external effect, or
+ * update a key when they can no longer restart (docs/internals/commits.md#validation). Unlock messages are
+ * not acknowledged, because a lock that is not renewed expires anyway.
+ *
+ * Each renewal also checks whether another try of the same request has finished, which would make the locks
+ * redundant.
  */
 import {
   compareTexts,
@@ -35,9 +37,12 @@ interface RunLocksOptions {
   readonly ports: Ports;
   readonly ring: Ownership;
   readonly requests: Requests<StorageReply>;
-  /** Whether another machine may run a request of this one. A gateway runs each only once at a time. */
+  /**
+   * Whether another machine could be running the same request. A single gateway never runs a request twice
+   * concurrently.
+   */
   readonly hasOtherMachines: boolean;
-  /** Storage has recorded this answer for the run's request. */
+  /** Called when storage turns out to have an answer recorded for the run's request. */
   readonly onAnswered: (invocation: Invocation, earlier: InvocationAnswer) => void;
 }
 
@@ -49,15 +54,18 @@ interface Ask {
 /** A run's wait in the queues of locks. */
 interface Wait {
   readonly mayYield: boolean;
-  /** The run waits for this key, and is the one that has to end a deadlock. */
+  /** Called when the run, which is waiting for this key, is chosen to break a deadlock. */
   readonly onVictim: (key: Key) => void;
-  /** As its last renewal has left it at its locks. */
+  /** The wait-for path that the run attaches to its locks when it renews them. */
   path?: LockWaiters;
-  /** The last renewal has found it a victim. A path may be outdated, so that has to happen twice. */
+  /**
+   * The last renewal chose this run as the victim. A path can be outdated, so the run must be chosen twice in
+   * a row.
+   */
   wasVictim?: boolean;
 }
 
-/** The answers to a run's requests. */
+/** The combined replies to a run's lock requests. */
 interface Granted {
   readonly versions: Map<Key, VectorClock>;
   readonly early: Map<Key, EarlyValue>;
@@ -67,21 +75,21 @@ const nothingGranted = (): Granted => ({ versions: new Map(), early: new Map() }
 
 interface Locking {
   readonly invocation: Invocation;
-  /** The requests so far. All but the pending one are granted. */
+  /** The lock requests sent so far. All except `pending` have been granted. */
   readonly asked: Set<Ask>;
   pending: Ask | undefined;
   wait: Wait | undefined;
   readonly held: Set<Key>;
   cancelTimeout: Cancel | undefined;
   cancelRenewal: Cancel | undefined;
-  /** The number of the latest look-up of the run's idempotency key. */
+  /** The request number of the latest lookup of the run's idempotency key. */
   recall: number | undefined;
 }
 
 export class RunLocks {
   readonly #options: RunLocksOptions;
   readonly #byRun = new Map<InvocationId, Locking>();
-  /** By the number of the request with which they wait, from its first renewal on. */
+  /** Waiting runs, keyed by the number of their pending lock request. A run is added at its first renewal. */
   readonly #blocked = new Map<number, Locking>();
 
   constructor(options: RunLocksOptions) {
@@ -104,9 +112,10 @@ export class RunLocks {
   }
 
   /**
-   * Waits for the locks of the keys, at one owner after another. The run keeps those that it holds, unless it
-   * waits too long for the others: it then gives all back and asks in order, so no two runs wait for each
-   * other. `then` gets the durable versions of all its keys, and with `readsEarly` their newer values.
+   * Acquires the locks on the keys, from one owner at a time. The run keeps the locks that it already holds,
+   * unless it waits too long for the others. In that case it releases everything and requests all locks in
+   * order, which prevents a deadlock. `then` receives the durable versions of all the run's keys and, with
+   * `readsEarly`, any newer values that are not yet durable.
    */
   take(
     invocation: Invocation,
@@ -121,7 +130,8 @@ export class RunLocks {
       this.release(invocation.id);
       this.take(invocation, keys, readsEarly, then);
     };
-    // It takes no other lock until the one in its way is free, or the holder would meet it at each key.
+    // Take no other lock until the blocking lock is free. Otherwise its holder would collide with this run
+    // again at every key.
     const giveWay = (key: Key): void => {
       this.release(invocation.id);
       this.take(invocation, new Set([key]), false, () => this.take(invocation, keys, false, then));
@@ -134,7 +144,7 @@ export class RunLocks {
     };
     bePatientFor(LOCK_EXTENSION_MS);
     this.#askInTurn(locking, added, nothingGranted(), (some) => {
-      // A lock that it believes to hold may have lapsed, and gone to another run.
+      // Request the held locks again, because one may have expired and gone to another run.
       bePatientFor(LOCK_TTL_MS);
       this.#askInTurn(locking, again, some, ({ versions, early }) => {
         locking.cancelTimeout?.();
@@ -145,8 +155,8 @@ export class RunLocks {
   }
 
   /**
-   * Waits for further locks of a run that cannot restart, and so keeps those that it holds. `then` gets the
-   * versions of the new keys.
+   * Acquires additional locks for a run that cannot restart and must therefore keep the locks that it holds.
+   * `then` receives the versions of the new keys.
    */
   add(
     invocation: Invocation,
@@ -178,7 +188,7 @@ export class RunLocks {
     if (hasPathChanged) this.#renew(locking, pending);
   }
 
-  /** Adds the locks of the keys if nobody has them. `then` gets the conflict otherwise. */
+  /** Acquires the locks on the keys only if they are free. Otherwise `then` receives the conflict. */
   takeIfFree(
     invocation: Invocation,
     keys: ReadonlySet<Key>,
@@ -189,7 +199,7 @@ export class RunLocks {
     this.#askInTurn(locking, asks, nothingGranted(), () => then(), then);
   }
 
-  /** Ends the run's wait for a lock. It keeps those that it holds. */
+  /** Cancels the run's pending lock request. The run keeps the locks that it already holds. */
   stopAsking(invocation: InvocationId): void {
     const locking = this.#byRun.get(invocation);
     if (locking?.pending === undefined) return;
@@ -204,7 +214,7 @@ export class RunLocks {
     if (asked.size === 0) this.release(invocation);
   }
 
-  /** Ends the run's locks, and its wait for them. */
+  /** Releases the run's locks and cancels its pending request. */
   release(invocation: InvocationId): void {
     const locking = this.#byRun.get(invocation);
     if (locking === undefined) return;
@@ -241,7 +251,7 @@ export class RunLocks {
     return locking;
   }
 
-  /** The requests for the keys that the run does not hold, in the order of their owners. */
+  /** Builds one lock request per owner for the keys that the run does not hold yet, sorted by owner. */
   #asksFor(
     { invocation, held }: Locking,
     keys: ReadonlySet<Key>,
@@ -259,7 +269,10 @@ export class RunLocks {
       }));
   }
 
-  /** A request that is sent again renews its locks, and is answered with the present versions. */
+  /**
+   * Sends the lock requests one at a time. Resending a request renews its locks and returns the current
+   * versions.
+   */
   #askInTurn(
     locking: Locking,
     asks: readonly Ask[],
@@ -281,7 +294,7 @@ export class RunLocks {
         const { failure } = reply;
         this.#blocked.delete(ask.message.request);
         if (failure !== undefined && isConflict(failure)) {
-          // A lock that had lapsed is lost too. The run notices that at its next validation.
+          // This includes locks that had expired. The run finds out at its next validation.
           for (const key of ask.message.keys) locking.held.delete(key);
           locking.asked.delete(ask);
           if (onTaken !== undefined) {
@@ -330,7 +343,10 @@ export class RunLocks {
     }
   }
 
-  /** Its locks must not keep saying that it waits. */
+  /**
+   * Ends the wait, and clears the wait-for path from the run's locks so that they no longer report it as
+   * waiting.
+   */
   #endWait(locking: Locking): void {
     const hasReportedWait = locking.wait?.path !== undefined;
     locking.wait = undefined;
@@ -341,7 +357,7 @@ export class RunLocks {
     const { ring, requests, hasOtherMachines, onAnswered } = this.#options;
     const { invocation } = locking;
     const { identity } = invocation.request;
-    // After its own `cloud.commit()` no other try can end.
+    // Once the run has called `cloud.commit()`, no other try of the request can finish.
     if (
       identity === undefined ||
       !hasOtherMachines ||
@@ -357,7 +373,7 @@ export class RunLocks {
       { type: 'storage.recall', request, from: SCHEDULER, key, invocation: invocation.id },
       (reply) => {
         const found = reply.type === 'storage.recall-result' ? reply.found : undefined;
-        // A different request with this key is refused by its commit.
+        // If a different request used this idempotency key, the run's commit will be refused later.
         if (found !== undefined && differingParts(found.identity, identity).length === 0)
           onAnswered(invocation, found.answer);
       },

@@ -1,5 +1,5 @@
 /**
- * Turns the starts and signals of a session into the notes that its commit carries.
+ * Converts the starts and signals of a session into outbox entries ("notes") for its commit.
  */
 import {
   type Failure,
@@ -14,14 +14,20 @@ import type { Clock } from '../../ports/clock.ts';
 import type { CommitNote } from '../../protocol/values/note.ts';
 import type { Invocation } from '../state/invocation.ts';
 
-/** Branches and items may each keep the limits, and exceed them together. */
+/**
+ * Checks the limits on starts for the whole session. Branches and list items can each stay within the limits
+ * and still exceed them together.
+ */
 export function checkStartLimits({ starts }: Session): Failure | undefined {
   if (starts === undefined) return undefined;
   const length = starts.values().reduce((sum, start) => sum + lengthOfStart(start), 0);
   return startsFailure(starts.size, length);
 }
 
-/** Leaves out the starts that a flush has made durable. `undefined` if none is left. */
+/**
+ * Builds the outbox entries, omitting starts that a flush has already made durable. `undefined` if none
+ * remain.
+ */
 export function startNotesOf(
   invocation: Invocation,
   { starts }: Session,

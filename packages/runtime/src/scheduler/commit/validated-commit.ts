@@ -1,5 +1,5 @@
 /**
- * The fields that make a commit a validated one (docs/internals/commits.md#validation).
+ * Adds the fields that make storage validate a commit (docs/internals/commits.md#validation).
  */
 import {
   commitIdOf,
@@ -35,9 +35,9 @@ export function withValidation(
 }
 
 /**
- * An idempotency record for a commit whose request has none. Repeated after a take-over, the commit would
- * fail against its own writes, and its run would take effect twice. Only the coordinator reads the record,
- * so it has no results.
+ * Creates an idempotency record for a commit whose request has no idempotency key. Without it, a commit that
+ * is resent after a failover would fail validation against its own writes, and the run would take effect
+ * twice. Only the coordinator reads the record, so it contains no results.
  */
 export const ownRecordOf = (commit: Commit, { level }: Session): IdempotentResult => ({
   identity: { key: `${OWN_RECORD_PREFIX}${commitIdOf(commit)}`, digests: new Map() },

@@ -21,7 +21,7 @@ import { type Invocation, type InvocationTerms, openInvocation } from '../state/
 import type { Placement } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
-/** A function or DAG with fewer invocations in progress may use the reserve. */
+/** A function or DAG with fewer than this many invocations in progress may use the reserved capacity. */
 const FEW_INVOCATIONS = 50;
 
 export const overloaded = (
@@ -51,7 +51,7 @@ export const admit = (
   if (request.sessionToken !== undefined && !mayBeSessionToken(request.sessionToken)) {
     return fail(unreadableToken(request.sessionToken));
   }
-  // Its sender has not kept the run's versions, and would take a checkpoint for the end.
+  // The sender has not saved the run's versions, and would mistake a checkpoint for the end of the run.
   if (plan.hasWaits && request.given === undefined && request.isDryRun !== true) {
     const detail = `${plan.label} has a wait, which its caller did not know of. Try again.`;
     return fail({ type: 'unavailable', detail });
@@ -80,7 +80,7 @@ export interface AdmissionOptions {
 }
 
 type Entry =
-  /** `excess` are the calls that wait beyond the queue's bound, and fail in the same way. */
+  /** `excess` lists queued calls that are beyond the queue's limit. They fail with the same error. */
   | {
       readonly type: 'refuse';
       readonly failure: Failure;
@@ -113,12 +113,13 @@ export function entryOf(
   if (request.refusedBefore !== undefined)
     functionQueue.backlog?.noteRefused(nowUs / 1_000, request.refusedBefore);
   const isFull = !queue.offer(functionQueue, fleet.total);
-  // A short call may find a worker that the long ones in its queue may not take.
+  // A short call may be able to use a worker that is off limits to the long calls in its queue.
   const placement = isFull ? place(invocation, functionQueue) : undefined;
   if (!isFull || placement !== undefined)
     return { type: 'take', invocation, functionQueue, placement };
   const failure = overloaded(request, causeOfBacklog(functionQueue, nowUs));
-  // A short call may pass long ones. A DAG with waits has only its dry runs in this queue.
+  // `fullForMs` must hold for later calls too. It would not here if short calls can overtake long calls, or
+  // for a dry run: a DAG with waits has only its dry runs in this queue.
   const isAlike = request.isDryRun !== true && !placer.wantsOwnWorkers(invocation);
   const fullForMs = isAlike ? functionQueue.backlog?.fullForMs(nowUs / 1_000) : undefined;
   const excess = functionQueue.backlog?.excess(nowUs / 1_000) ?? [];

@@ -1,7 +1,7 @@
 /**
- * Decides whether an attempt survives the loss of a worker: its nodes there must have finished and their
- * results arrived. Versions pinned there are gone, which only matters to a read that needs one
- * (docs/internals/scheduling.md#failures).
+ * Decides whether an attempt survives the loss of a worker. It does if its nodes on that worker have finished
+ * and their results have arrived. Versions pinned on the worker are gone, but that only affects reads that
+ * need them (docs/internals/scheduling.md#failures).
  */
 import {
   type ConsistencyLevel,
@@ -40,12 +40,15 @@ export const remainderWithout = (
   const { schedule } = state.placement;
   const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
   const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
-  // Nothing tells whether a share of a list has been answered.
+  // There is no way to know here whether a share of a list has returned its results.
   if (isUnfinished || lost.values().some(isShareId)) return undefined;
   return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.has(node))) };
 };
 
-/** Notifies the executors downstream of the lost nodes. One that lacks an input sends `scheduler.restart`. */
+/**
+ * Notifies the executors downstream of the lost nodes. An executor that is still missing an input replies
+ * with `scheduler.restart`.
+ */
 export const sendLost = (
   { id, attempt, plan }: Invocation,
   { lost, schedule }: Remainder,
@@ -67,8 +70,9 @@ export const sendLost = (
 };
 
 /**
- * A run is blamed for crashes only after so many attempts. Its neighbours restart with it and may share its
- * next workers, until the random pauses of accepted invocations part them.
+ * A run is blamed for worker crashes only after this many attempts. Innocent runs on the same worker restart
+ * with it and may share its next workers too, until the random retry delays of accepted invocations separate
+ * them.
  */
 const BLAMED_ATTEMPTS_MIN = 3 * ATTEMPTS_MAX;
 

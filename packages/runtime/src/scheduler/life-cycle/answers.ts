@@ -52,7 +52,10 @@ export class Answers {
     this.#options = options;
   }
 
-  /** `then` runs synchronously, or after the turns that the token of a very large session takes. */
+  /**
+   * Builds the answer of a successful run. `then` runs synchronously unless the session is so large that
+   * encoding its token takes several event-loop turns.
+   */
   ofSuccess(
     invocation: Invocation,
     session: Session,
@@ -66,14 +69,15 @@ export class Answers {
     if (token !== undefined) withToken(token);
     else if (session.causalContext.size + session.readRequirements.size <= KEYS_PER_TURN_MAX)
       withToken(encodeSessionToken(session, clusterStart));
-    // Begins later: this turn has already handled the session's writes.
+    // Start in a later event-loop turn, because this turn has already processed the session's writes.
     else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
   }
 
   /**
-   * The session stays as it came, or as `cloud.commit()` left it: reads would wait for ever for the dropped
-   * writes that a token named.
-   * @param standing a session that has lost nothing, so its receipts count as committed
+   * Builds the answer of a run that succeeds without committing. The session token is returned as it arrived,
+   * or as `cloud.commit()` left it. If the token named the dropped writes, later reads would wait for them
+   * forever.
+   * @param standing the session, if none of its writes were dropped; its receipts then count as committed
    */
   ofUncommitted(invocation: Invocation, standing?: Session): InvocationAnswer {
     const { id, attempt, level, request } = invocation;
@@ -96,7 +100,10 @@ export class Answers {
     return lostValidations === undefined ? answer : { ...answer, lostValidations };
   }
 
-  /** The answer that is saved with a `cloud.commit()`. It stands if this machine is lost. */
+  /**
+   * Builds the provisional answer that is saved with a `cloud.commit()`. It becomes final if this machine is
+   * lost.
+   */
   ofCommit(
     invocation: Invocation,
     commit: NonNullable<ExternalEffects['commit']>,
@@ -113,8 +120,8 @@ export class Answers {
   }
 
   /**
-   * Emits `invocation.finished`, unless the run continues, and answers the gateway.
-   * @param answer this invocation's, or the earlier answer for the same idempotency key
+   * Emits `invocation.finished`, unless the run continues, and replies to the gateway.
+   * @param answer this invocation's answer, or the earlier answer for the same idempotency key
    */
   send(
     invocation: Invocation,
@@ -165,7 +172,7 @@ export class Answers {
       type: 'invoked',
       request: request.request,
       ...answer,
-      // An accepted run continues after the timeout of another try, and must use no attempt's number twice.
+      // An accepted run continues after another try has timed out, and must not reuse an attempt number.
       ...(request.isAccepted === true && isOpenTimeOut(answer) && { attempts: attempt.number }),
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
@@ -226,13 +233,19 @@ export class Answers {
   }
 }
 
-/** A retry that neither succeeds nor commits must not keep the sender's next delivery from running. */
+/**
+ * A retry that neither succeeds nor commits leaves the idempotency key unused, so that the sender's next
+ * delivery can still run.
+ */
 const leavesKeyFree = (answer: InvocationAnswer, committed: Session | undefined): boolean =>
   (answer.checkpoint ?? answer.commit) === undefined &&
   (committed === undefined || !hasChanges(committed)) &&
   !isSuccessfulAnswer(answer);
 
-/** The field `keyedRequests`. A run that has sent without it is one of an earlier release. */
+/**
+ * Builds the `keyedRequests` field. It is set, even if empty, whenever the run may have sent a request,
+ * because a run that sent requests and lacks the field is taken to be from an earlier release.
+ */
 function keptKeyed(
   invocation: Invocation,
   reported: string | undefined,
@@ -243,8 +256,8 @@ function keptKeyed(
 }
 
 /**
- * Only an endpoint asks: if its sender has had its 202 before the function could refuse it, or if the failure
- * may be its caller's.
+ * Whether the run had no effect at all. Only HTTP endpoints need to know, in two cases: the sender received
+ * its 202 before the function could reject the request, or the run failed and the caller may be at fault.
  */
 const isVoid = (
   invocation: Invocation,
@@ -257,7 +270,10 @@ const isVoid = (
   !mayHaveSent(invocation) &&
   (committed === undefined || !hasChanges(committed));
 
-/** Storage records an accepted run's results, and only the history shows them. */
+/**
+ * Masks secrets in an accepted run's results. Those results are saved in storage, and only the history shows
+ * them.
+ */
 function withoutSecrets(
   results: InvocationAnswer['results'],
   { isAccepted, secrets }: Invocation['request'],

@@ -1,8 +1,9 @@
 /**
- * Holds back what is about to leave an attempt until the run has locked and validated what that depends on
- * (docs/internals/runs.md#what-leaves-a-run). While the run can restart, no call waits in a lock's queue,
- * since it would keep its instance from the holder: the attempt ends instead. A run that cannot restart
- * waits.
+ * Holds back an attempt's external effects until the run has locked and validated the keys that they depend
+ * on (docs/internals/runs.md#what-leaves-a-run).
+ *
+ * While the run can still restart, its calls never queue for a lock, because a waiting call would occupy an
+ * instance that the lock's holder may need. The attempt ends instead. A run that cannot restart does wait.
  */
 import {
   covers,
@@ -26,12 +27,12 @@ import type { Invocation } from '../state/invocation.ts';
 type Outbound = MessageOf<'scheduler.outbound'>;
 type Basis = NonNullable<Outbound['basis']>;
 
-/** An attempt has not passed the gate. */
+/** Describes why an attempt did not pass the gate. */
 export interface Loss {
   readonly before: 'a request' | 'a chunk';
   /** The keys that the next attempt has to lock. */
   readonly keys: readonly Key[];
-  /** Absent if storage has not answered in time. */
+  /** Absent if storage did not reply in time. */
   readonly conflict?: Conflict | undefined;
 }
 
@@ -39,10 +40,10 @@ export interface AttemptGateOptions {
   readonly timers: Timers;
   readonly locks: RunLocks;
   readonly commits: Commits;
-  /** Two calls of the attempt have put this validated key side by side. */
+  /** Called when two parallel calls of the attempt have both put this validated key. */
   readonly onSideBySide: (invocation: Invocation, key: Key) => void;
   readonly onLost: (invocation: Invocation, loss: Loss) => void;
-  /** The run waits for this key's lock, and has to end a deadlock. */
+  /** Called when the run, which is waiting for this key's lock, is chosen to break a deadlock. */
   readonly onDeadlock: (invocation: Invocation, key: Key) => void;
 }
 
@@ -51,21 +52,25 @@ interface Held {
   readonly run: () => void;
 }
 
-/** One for each attempt that needs locks or a validation before its end. */
+/**
+ * The gate of a single attempt. It is created only if the attempt needs locks or validation before it ends.
+ */
 export class AttemptGate {
   readonly #options: AttemptGateOptions;
   readonly #invocation: Invocation;
-  /** All versions that the external effects so far rest on. */
+  /** All versions that the attempt's external effects so far depend on. */
   readonly #seen = new Map<Key, VectorClock>();
   /** The keys that have been validated without a lock, and those that the run has written. */
   #unlocked = new Set<Key>();
   readonly #writtenKeys = new Set<Key>();
-  /** The locks and versions that storage has yet to be asked for. */
+  /** The keys to lock and the versions to validate in the next request to storage. */
   #toLock = new Set<Key>();
   #toValidate = new Map<Key, VectorClock>();
-  /** The versions with which its waits for locks were answered. */
+  /** The versions that storage returned when it granted locks that the run had waited for. */
   readonly #granted = new Map<Key, VectorClock>();
-  /** By key, the latest write that a request has followed, and the path of its call. */
+  /**
+   * For each key, the latest write that preceded a request, and the path of the call that made the request.
+   */
   readonly #written = new Map<Key, { readonly version: VectorClock; readonly path: string }>();
   #held: Held[] = [];
   #before: Loss['before'] = 'a chunk';
@@ -78,14 +83,17 @@ export class AttemptGate {
     this.#invocation = invocation;
   }
 
-  /** Whether it waits for storage. That ends within `LOCK_STALL_MS` if the run can restart. */
+  /**
+   * Whether the gate is waiting for storage. If the run can restart, the wait ends within `LOCK_STALL_MS`.
+   */
   get isAsking(): boolean {
     return this.#isAsking;
   }
 
   /**
-   * Calls `send` when the unsafe request or the chunk may leave, and behind all earlier ones. Never, if the
-   * attempt ends first. A request locks all validated keys, and a chunk only the written ones.
+   * Calls `send` when the unsafe request or the chunk may leave, in order behind all earlier output. `send`
+   * is never called if the attempt ends first. A request locks all validated keys, while a chunk locks only
+   * the written keys.
    */
   pass(message: Outbound, send: () => void): void {
     const { basis, node, ask } = message;
@@ -109,7 +117,10 @@ export class AttemptGate {
     this.#hold({ message, run: send });
   }
 
-  /** Calls `then` when the run has the locks, with the versions of those for which it has had to ask. */
+  /**
+   * Calls `then` once the run holds the locks. `then` receives the versions of the keys whose locks had to be
+   * requested.
+   */
   lock(keys: Iterable<Key>, then: (versions: Dependencies) => void): void {
     for (const key of keys) this.#toLock.add(key);
     this.#hold({ run: () => then(this.#granted) });
@@ -125,8 +136,8 @@ export class AttemptGate {
   }
 
   /**
-   * Returns whether something is held. If so, `then` runs once that has left, as a request that nobody awaits
-   * must.
+   * Returns whether any output is being held. If so, `then` runs after that output has left. This ensures
+   * that a request is sent even if the function does not await it.
    */
   defers(then: () => void): boolean {
     if (this.#isAsking) this.#held.push({ run: then });
@@ -147,7 +158,10 @@ export class AttemptGate {
     if (this.#isAsking) this.#lose();
   }
 
-  /** If calls have seen two versions, at least the older one is stale. */
+  /**
+   * Records a version that the attempt has read. If calls saw two versions of the key, the older is
+   * validated, because it is certainly stale.
+   */
   #note(key: Key, version: VectorClock): void {
     const before = this.#seen.get(key);
     if (before !== undefined && covers(version, before) && covers(before, version)) return;
@@ -176,7 +190,7 @@ export class AttemptGate {
   #sideBySideKeyOf({ written, writtenBy, putSideBySide }: Basis, path: string): Key | undefined {
     const { attempt, contention, externalEffects, plan } = this.#invocation;
     if (putSideBySide !== undefined || isSequential(contention)) return putSideBySide;
-    // A request of an earlier attempt has left for good, so the value that it depends on is taken.
+    // An earlier attempt's request cannot be undone, so the value that it depends on is already claimed.
     for (const [key, writer] of mayRestart(externalEffects) ? (writtenBy ?? []) : []) {
       const overtaken = overtakenWriters(externalEffects, key, writer, attempt.number);
       if (overtaken.some((other) => mayOverlap(plan.dag, writer, other))) return key;
@@ -184,7 +198,8 @@ export class AttemptGate {
     for (const [key, version] of written) {
       const other = this.#written.get(key);
       if (other !== undefined && covers(other.version, version)) continue;
-      // A call that follows a failed one does not cover its write either, which was dropped.
+      // Concurrent writes alone do not prove that the calls ran in parallel. A call that follows a failed
+      // call does not cover that call's write either, because the write was dropped.
       if (
         other !== undefined &&
         !covers(version, other.version) &&
@@ -220,7 +235,7 @@ export class AttemptGate {
     };
     const onLocked = (conflict?: Conflict): void => {
       if (conflict !== undefined || versions.size === 0) onValidated(conflict);
-      // Any other failure is left to the commit, which meets it too.
+      // Ignore failures other than conflicts. The commit will run into them too.
       else
         commits.validate(versions, (failure) =>
           onValidated(failure && isConflict(failure) ? failure : undefined),
@@ -238,7 +253,9 @@ export class AttemptGate {
   }
 }
 
-/** The nodes whose calls may have led up to the call at `path`. The items of a list lead to no other item. */
+/**
+ * The nodes whose calls may have led to the call at `path`. One item of a list never leads to another item.
+ */
 export function nodesBefore(dag: Dag, path: string): NodeId[] {
   const own = topNodeOf(path);
   const reached = new Set([own]);
@@ -248,7 +265,7 @@ export function nodesBefore(dag: Dag, path: string): NodeId[] {
   return [...reached];
 }
 
-/** Whether the calls at two paths can run side by side. */
+/** Whether the calls at two paths can run in parallel. */
 function mayOverlap(dag: Dag, a: string, b: string): boolean {
   const [topA, topB] = [topNodeOf(a), topNodeOf(b)];
   if (topA !== topB)

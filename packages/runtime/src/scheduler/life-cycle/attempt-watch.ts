@@ -1,13 +1,15 @@
 /**
- * Detects stuck attempts by probing their executors. An attempt is stuck if nothing runs and nothing
- * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
- * running user code or sending a large session. The same timer enforces the invocation's deadline.
- * An attempt is stalled at the first such sign, and while it waits long for the platform.
+ * Detects stuck attempts by probing their executors. An attempt is stuck if nothing is running and nothing
+ * progresses (a lost message). It is also stuck if an executor does not reply (a partition) although its
+ * worker is neither running user code nor sending a large session. The same timer enforces the invocation's
+ * deadline.
  *
- * Silence may only mean that a worker is slow. A run that cannot restart has nothing to gain from giving up,
- * so it keeps its attempt until the worker is reported lost, or until its deadline.
+ * An attempt is reported as stalled at the first such sign, and during any long wait for the platform.
  *
- * An accepted invocation gets a last probe at its deadline, since its worker may have been paused.
+ * A silent worker may just be slow. A run that cannot restart gains nothing by giving up, so it keeps its
+ * attempt until the worker is reported lost or the deadline passes.
+ *
+ * An accepted invocation gets a final probe at its deadline, since its worker may have been paused.
  */
 import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -32,7 +34,10 @@ export interface AttemptWatchOptions {
   readonly timeoutMs: number;
   readonly onDeadline: (invocation: Invocation) => void;
   readonly onStuck: (invocation: Invocation, cause: string) => void;
-  /** The attempt makes no progress at present. It may continue, and this may be called again. */
+  /**
+   * Called when the attempt is not making progress. The attempt may recover, and this may be called
+   * repeatedly.
+   */
   readonly onStalled: (invocation: Invocation) => void;
 }
 
@@ -40,9 +45,9 @@ interface Probe {
   readonly replies: Map<ExecutorId, MessageOf<'scheduler.progress'>>;
   /** The latest combined progress; `undefined` if a call was running. Unchanged means stuck. */
   progress: string | undefined;
-  /** The executors that have left the probe before this one unanswered. */
+  /** The executors that did not answer the previous probe. */
   readonly silent?: readonly ExecutorId[];
-  /** When it was sent, if that was at the deadline. */
+  /** When the probe was sent. Set only for the final probe at the deadline. */
   readonly lastUs?: number;
 }
 
@@ -50,7 +55,7 @@ export class AttemptWatch {
   readonly #options: AttemptWatchOptions;
   /** Each invocation's only timer, which drives probes and the deadline. */
   readonly #timers = new InFlightMap<InvocationId, Cancel>();
-  /** The latest probe of each attempt that has lasted long enough to get one. */
+  /** The latest probe of each attempt that has lasted long enough to be probed. */
   readonly #probes = new WeakMap<Attempt, Probe>();
   readonly #suspicions = new Map<WorkerId, Cancel>();
 
@@ -59,7 +64,8 @@ export class AttemptWatch {
   }
 
   /**
-   * Call again when the deadline has come closer, or the attempt is no longer decided.
+   * Starts or resets the invocation's timer. Call again when the deadline has moved earlier, or when the
+   * attempt is no longer decided.
    * @param soonMs brings the next probe forward
    */
   begin(invocation: Invocation, soonMs = Infinity): void {
@@ -80,7 +86,7 @@ export class AttemptWatch {
     this.#timers.delete(id);
   }
 
-  /** @param invocation its current attempt must be the one in the message */
+  /** @param invocation its current attempt must be the attempt that the message names */
   onProgress(invocation: Invocation, message: MessageOf<'scheduler.progress'>): void {
     const executors = executorsOf(scheduleOf(invocation.attempt));
     if (!executors.includes(message.executor)) return;
@@ -126,7 +132,7 @@ export class AttemptWatch {
       this.#options.onStalled(invocation);
   }
 
-  /** An executor that has been silent until now is to blame, and not the function. */
+  /** If an executor is still silent at the deadline, blame the executor instead of the function. */
   #onDeadline(invocation: Invocation): void {
     const { attempt } = invocation;
     const probe = isInProgress(attempt) ? this.#probes.get(attempt) : undefined;
@@ -171,7 +177,7 @@ export class AttemptWatch {
     this.#send(invocation, probe);
   }
 
-  /** The answers may have put the deadline off. */
+  /** The replies to the final probe may have extended the deadline. */
   #afterLastProbe(invocation: Invocation): void {
     this.#probes.delete(invocation.attempt);
     if (this.#options.ports.clock.nowUs() >= deadlineUsOf(invocation))
@@ -191,7 +197,7 @@ export class AttemptWatch {
   }
 
   #giveUp(invocation: Invocation, cause: string): void {
-    // The lost message may have been the one with the definitions.
+    // The lost message may have carried function definitions, so they must be sent again.
     for (const executor of executorsOf(scheduleOf(invocation.attempt))) {
       this.#options.fleet.forgetDefinitions(executor);
     }

@@ -37,7 +37,7 @@ interface Beginning extends Pick<
   MessageOf<'executor.start'>,
   'early' | 'convoyKeys' | 'predecessor'
 > {
-  /** The session that {@link Dispatcher.pin} has resulted in. */
+  /** The session that resulted from {@link Dispatcher.pin}. */
   readonly pinned?: Session;
 }
 
@@ -61,7 +61,8 @@ export class Dispatcher {
       space: plan.space,
       invocation: id,
       attempt: attempt.number,
-      // Viewers follow a DAG's runs by this name, and a dry run may have a graph of just one node.
+      // Viewers follow a DAG's runs by this name. A dry run gets another name, because its graph may be just
+      // a single node.
       dag:
         request.isDryRun === true && 'dag' in request.target ? `dry-run:${plan.label}` : plan.label,
       dagVersion: plan.dag.version,
@@ -185,7 +186,10 @@ export class Dispatcher {
     }
   }
 
-  /** Ends a committed attempt on the executors of its shares, of which a short list has left some waiting. */
+  /**
+   * Ends a committed attempt on the executors that were assigned shares of a list. If the list was short,
+   * some of them are still waiting for items.
+   */
   releaseShares(invocation: Invocation): void {
     const { plan, attempt } = invocation;
     if (plan.lists.length > 0 && scheduleOf(attempt).keys().some(isShareId))
@@ -201,7 +205,10 @@ export class Dispatcher {
     );
   }
 
-  /** The session with what earlier attempts require, and with the token unless that is long. */
+  /**
+   * Builds the starting session, with the minimum versions from earlier attempts and, unless it is long, the
+   * session token.
+   */
   #constrainedSession(invocation: Invocation): Session {
     const { id, attempt, level, minimumVersions, request } = invocation;
     const token =
@@ -216,7 +223,8 @@ export class Dispatcher {
       isTokenBinding: request.isTokenBinding,
       minimumVersions,
     });
-    // A note has no versions: 10,000 starts would each carry those of all their starter's writes.
+    // A run that was started from an outbox entry reads fresh values, because the entry carries no versions.
+    // Otherwise 10,000 starts would each carry the versions of all their parent run's writes.
     return request.depth === undefined ? session : { ...session, isFresh: true };
   }
 
@@ -238,8 +246,9 @@ const longTokenOf = ({ request: { sessionToken } }: Invocation): string | undefi
   (sessionToken?.length ?? 0) > TOKEN_LENGTH_PER_TURN_MAX ? sessionToken : undefined;
 
 /**
- * The arguments that an executor needs: those of its own nodes, and of other nodes only the references,
- * which decide what its triggers carry. Values may be large, and are encoded once for each executor.
+ * The arguments that an executor needs: all arguments of its own nodes, but only the key references of other
+ * nodes. Those references determine what its edge triggers carry. Values are omitted because they may be
+ * large and are encoded separately for each executor.
  */
 function argumentsFor(all: ArgumentMap, schedule: Schedule, executor: ExecutorId): ArgumentMap {
   const needed: ArgumentMap = new Map();

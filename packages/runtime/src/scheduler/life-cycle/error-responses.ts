@@ -1,6 +1,7 @@
 /**
- * Judges the run of an HTTP endpoint whose response has a status of 400 or above. Frameworks catch a throw
- * and answer so, which leaves the writes of a half-done route in the session.
+ * Decides what happens to the writes of an HTTP endpoint's run whose response has a status of 400 or above.
+ * Web frameworks catch an exception and respond with such a status, which leaves the writes of a
+ * half-finished route in the session.
  */
 import {
   errorResponseOf,
@@ -14,8 +15,8 @@ import type { EventSink } from '../../ports/event-sink.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
- * The run's error response, if its request says `rule` of that status. Results that are data are always
- * sent with 200, and a checkpoint with 202.
+ * Returns the run's error response, if the request's policy for that status range is `rule`. Plain data
+ * results are always sent with status 200, and checkpoints with 202.
  */
 function responseUnder(
   rule: 'roll-back' | 'warn',
@@ -71,7 +72,10 @@ export function warnOfCommit(events: EventSink, invocation: Invocation, session:
   warn(events, invocation, found.node, text);
 }
 
-/** Call when the writes of a run that succeeds are dropped. Nothing else would tell of its requests. */
+/**
+ * Call when a successful run's writes are dropped. Without this warning, nothing would show that its requests
+ * were still sent.
+ */
 export function warnOfDrop(events: EventSink, invocation: Invocation): void {
   const { senders, commit } = invocation.externalEffects;
   const hasNoRecord = invocation.request.trace && senders !== undefined && commit === undefined;

@@ -63,26 +63,36 @@ interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
   readonly ports: Ports;
   readonly answers: Answers;
   readonly onExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
-  /** The run has given up its locks, or its place in their queues, and its attempt continues. */
+  /** Called when the run has given up its locks or its place in their queues, and its attempt continues. */
   readonly onUnlocked: (invocation: Invocation) => void;
-  /** These three end the attempt of a `cloud.commit()`, as they would at its last commit. */
+  /**
+   * These three callbacks end the attempt when a `cloud.commit()` does not succeed, just as for a final
+   * commit.
+   */
   readonly onVerdict: (invocation: Invocation, verdict: Verdict, session: Session) => void;
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
 }
 
-/** A recorded response is no cover for a move: the next attempt's request may have another time in it. */
+/**
+ * Whether the message is a stream chunk or an unsafe request. An attempt must not be moved after an unsafe
+ * request, even if the response was recorded. The next attempt might send a different timestamp, and the
+ * recording would no longer match.
+ */
 export const isExternalEffect = ({ ask }: Outbound): boolean =>
   ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
 
 export class Gate {
   readonly #options: GateOptions;
   readonly #ofAttemptOptions: AttemptGateOptions;
-  /** For each run's current attempt, if that has needed one. */
+  /** The gate of each run's current attempt, created on demand. */
   readonly #gates = new Map<InvocationId, AttemptGate>();
-  /** The runs whose `cloud.commit()` is at storage, each with what has to wait for the outcome. */
+  /**
+   * The runs whose `cloud.commit()` is in flight to storage, each with the callbacks that wait for its
+   * outcome.
+   */
   readonly #committing = new Map<InvocationId, (() => void)[]>();
-  /** The timers of the streams that hold a lock. */
+  /** The warning timers for streaming runs that hold a lock. */
   readonly #lockWarnings = new Map<InvocationId, Cancel>();
   /** Ended runs whose answers wait for `scheduler.outbound-ended`. */
   readonly #ending = new Map<InvocationId, readonly [Invocation, InvocationAnswer]>();
@@ -109,7 +119,7 @@ export class Gate {
     this.#options.onExternalEffect(invocation, { kind: 'question' });
     if (ask.type === 'shield')
       this.#options.onExternalEffect(invocation, { kind: 'shield', path: message.node });
-    // A dry run commits nothing, so it must hold up no other run.
+    // A dry run commits nothing, so it must not delay other runs.
     const needsGate = basis !== undefined && invocation.request.isDryRun !== true;
     const gate = needsGate ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
     if (gate !== undefined && isExternalEffect(message))
@@ -128,7 +138,10 @@ export class Gate {
     }
   }
 
-  /** Calls `then` when no other run's lock can refuse the session's commit, if this run cannot restart. */
+  /**
+   * Calls `then` when the session may be committed. A run that cannot restart first locks the validated keys
+   * that it writes, so that another run's lock cannot make its commit fail.
+   */
   lockForCommit(
     invocation: Invocation,
     { level, writes, validated }: Session,
@@ -142,7 +155,8 @@ export class Gate {
   }
 
   /**
-   * Returns whether something has yet to leave. If so, `then` runs after it, unless the attempt ends first.
+   * Returns whether any output is still waiting to leave. If so, `then` runs after it has left, unless the
+   * attempt ends first.
    */
   defersResult(invocation: Invocation, then: () => void): boolean {
     return (
@@ -150,12 +164,18 @@ export class Gate {
     );
   }
 
-  /** Returns whether it is unknown for now if the run may restart. If so, `then` runs once that is known. */
+  /**
+   * Returns whether a `cloud.commit()` is in flight, so that it is not yet known whether the run may restart.
+   * If so, `then` runs once the outcome is known.
+   */
   defersEnd({ id }: Invocation, then: () => void): boolean {
     return this.#committing.get(id)?.push(then) !== undefined;
   }
 
-  /** Returns whether a shield holds the cancellation back. The controller carries it out at a checkpoint. */
+  /**
+   * Returns whether a shield defers the cancellation. The controller then cancels the run at its next
+   * checkpoint.
+   */
   defersCancellation(invocation: Invocation): boolean {
     const { ports, onExternalEffect } = this.#options;
     const { externalEffects, request } = invocation;
@@ -166,7 +186,10 @@ export class Gate {
     return true;
   }
 
-  /** The attempt makes no progress. One from which something has left keeps its keys, within its timeout. */
+  /**
+   * Releases the locks of an attempt that is making no progress. An attempt that has already had an external
+   * effect keeps its locks, at most until its timeout.
+   */
   onStalled(invocation: Invocation): void {
     if (
       !keepsLocks(invocation.externalEffects) &&
@@ -175,7 +198,7 @@ export class Gate {
       this.unlock(invocation);
   }
 
-  /** Gives the run's locks back, if another attempt could take them again. */
+  /** Releases the run's locks, provided that the run can still restart and take them again. */
   unlock(invocation: Invocation): void {
     const { id, externalEffects } = invocation;
     const { locks, onUnlocked } = this.#options;
@@ -195,8 +218,9 @@ export class Gate {
   }
 
   /**
-   * Answers, once the run's log has its warnings. The gateway knows which requests the attempts have shared.
-   * @param isEarlier the answer is that of another try
+   * Sends the run's answer, after any warnings have been added to its log. That can take a round trip to the
+   * gateway, which knows which requests the attempts shared.
+   * @param isEarlier whether the answer comes from another try
    */
   answer(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
     const { ports, answers } = this.#options;
@@ -246,7 +270,10 @@ export class Gate {
     return gate;
   }
 
-  /** Nothing must tell of a write that is lost in the end, so it waits like a flush. */
+  /**
+   * Forwards the message to the gateway. Like a flush, it first waits until the writes that the attempt has
+   * read are committed, so that it cannot reveal a write that is later lost.
+   */
   #send(invocation: Invocation, message: Outbound): void {
     const { ports, commits, onExternalEffect } = this.#options;
     const { request, from, attempt, node, ask } = message;
@@ -329,7 +356,7 @@ export class Gate {
     const answer = request.identity && answers.ofCommit(invocation, commit, session);
     commits.commitSoFar(invocation, message, answer, ({ failure, earlier }) => {
       this.#committing.delete(id);
-      // `unavailable` leaves open whether the commit has taken effect.
+      // After `unavailable`, the commit may or may not have taken effect, so assume that it has.
       if (earlier === undefined && (failure === undefined || failure.type === 'unavailable')) {
         invocation.attempt.commits.endCommit(message, session);
         onExternalEffect(invocation, { kind: 'commit', commit });
@@ -364,7 +391,7 @@ export class Gate {
   }
 }
 
-/** Whether the trace ends here, and an attempt before the last may have sent an unsafe request. */
+/** Whether the run's trace ends here and an earlier attempt may have sent an unsafe request. */
 function mayHaveAbandoned(
   invocation: Invocation,
   failure: Failure | undefined,
@@ -372,19 +399,21 @@ function mayHaveAbandoned(
 ): boolean {
   const { request, attempt, externalEffects } = invocation;
   if (!request.trace) return false;
-  // The saved requests are not abandoned if the try that sent them has given the answer.
+  // The saved requests do not count as abandoned if the answer comes from the try that sent them.
   const hasLeftSome = request.hasResponses === true && !isEarlier;
   if (!hasLeftSome && (externalEffects.senders ?? request.earlier?.lostValidations) === undefined)
     return false;
   const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
   if (isSentAgain(invocation, failure) && !isGivenUp) return false;
-  // Another machine may have had an accepted run, whose attempts then count from 1 again.
+  // An accepted run may have run on another machine before, in which case its attempt numbers start at 1
+  // again.
   return attempt.number > 1 || request.isAccepted === true;
 }
 
 /**
- * Each try is judged by the receipts of the answer with which it ends. If another invocation has given that
- * answer, its commit accounts for the requests that both have made, and for no other of this one.
+ * Builds what the repeat guard needs to check a try that has ended. A try is checked against the receipts in
+ * its final answer. If that answer comes from another invocation, its commit accounts only for the requests
+ * that both invocations made.
  */
 function endToJudge(
   invocation: Invocation,
@@ -407,14 +436,19 @@ function endToJudge(
   };
 }
 
-/** A retry takes what it needs from the last event of a DAG's run. */
+/**
+ * Whether the run failed and can be retried. A retry takes what it needs from the last event of a DAG's run.
+ */
 const mayBeRetried = (invocation: Invocation, failure: Failure | undefined): boolean =>
   failure !== undefined &&
   invocation.request.trace &&
   'dag' in invocation.request.target &&
   !isSentAgain(invocation, failure);
 
-/** A run that cannot restart has no use for intents, unless its handler is to learn of its requests. */
+/**
+ * A run that cannot restart does not need request intents, unless its requests must be reported to its
+ * failure handler.
+ */
 const needsIntents = ({ externalEffects, request }: Invocation): boolean =>
   mayRestart(externalEffects) || request.requestLog !== undefined;
 

@@ -1,7 +1,7 @@
 /**
- * The life cycle of invocations: begin an attempt, take its reports, restart it after a loss or a conflict,
- * commit, answer. This is the only file that changes an invocation or the state of an attempt
- * (`state/attempt.ts`); the other parts read them, and call back.
+ * Drives the life cycle of invocations: begin an attempt, process its reports, restart it after a loss or a
+ * conflict, commit, and answer. This is the only file that changes an invocation or the state of an attempt
+ * (`state/attempt.ts`). The other components only read them and call back into this class.
  */
 import {
   assert,
@@ -121,12 +121,12 @@ import { type CommitWay, commitWayOf, type Verdict, verdictOf } from './verdict.
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
-/** An invocation as this file sees it. Everywhere else its fields are read-only. */
+/** A writable view of an invocation. Outside this file its fields are read-only. */
 interface Owned extends Writable<Invocation> {
   attempt: Writable<Attempt>;
 }
 
-/** A flush, a message to another function, or a request or a chunk. */
+/** Output that an attempt asks to release: a flush, a message to another function, a request or a chunk. */
 export type Leaving = MessageOf<'scheduler.flush' | 'scheduler.effect' | 'scheduler.outbound'>;
 
 const ENDED: AttemptState = { status: 'ended' };
@@ -137,16 +137,16 @@ const FAILED_AHEAD: Restart = {
   reason: lostReason('It had failed before it had its locks, on values that may not be saved.'),
 };
 
-/** Each time that an accepted invocation is sent, it is another request. */
+/** The id used to detect duplicates. Each resend of an accepted invocation counts as a new request. */
 const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
   isAccepted === true ? `${invocation}#${earlier?.attempts ?? 0}` : invocation;
 
-/** A restart for the sake of isolation. */
+/** A restart that keeps one run from blocking or interrupting others. */
 export interface Move {
   readonly reason: RestartReason;
   /** The attempt has exceeded its time slice. */
   readonly isCutOff?: boolean;
-  /** The executor's request for the restart, if it made one. */
+  /** The executor's restart request, if the executor asked for the move. */
   readonly request?:
     | { readonly node: NodeId; readonly participants: readonly CacheId[] }
     | undefined;
@@ -204,7 +204,7 @@ export class Invocations {
     closeParts(this.#parts);
   }
 
-  // What the other parts may read.
+  // Read-only queries for the other components.
 
   /** The number of invocations in progress, including waiting ones. */
   get running(): number {
@@ -223,7 +223,7 @@ export class Invocations {
     return this.#inFlight.get(id);
   }
 
-  /** The invocation, if the message is of its current attempt and that is in progress. */
+  /** Returns the invocation if the message belongs to its current attempt and that attempt is in progress. */
   current(message: {
     readonly invocation: InvocationId;
     readonly attempt: number;
@@ -243,7 +243,7 @@ export class Invocations {
     return this.#inFlight.has(request.invocation) || this.#ended.has(requestIdOf(request));
   }
 
-  /** Whether the attempt runs, or is being committed. */
+  /** Whether the attempt is still running or committing. */
   isAlive(invocation: InvocationId, attempt: number): boolean {
     return this.#inFlight.get(invocation)?.attempt.number === attempt;
   }
@@ -260,7 +260,7 @@ export class Invocations {
 
   // From waiting to running.
 
-  /** Begins the invocation or lets it wait, unless there is no room for it. */
+  /** Starts or queues the invocation, or refuses it if there is no room. */
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
     const entry = entryOf(request, terms, this.running, this.#admissionOptions);
     if (entry.type === 'refuse') {
@@ -278,7 +278,7 @@ export class Invocations {
     else this.#start(invocation, functionQueue, placement);
   }
 
-  /** Fails the waiting invocations that need labels which no machine has any more. */
+  /** Fails the waiting invocations that need labels that no remaining machine has. */
   failUnplaceable(): void {
     this.#failWaiting(this.queue.calls(), ({ plan }) => this.#placer.remote.refusalOf(plan));
   }
@@ -291,12 +291,12 @@ export class Invocations {
       const failure = failureOf(invocation);
       return failure === undefined ? [] : [{ invocation, failure }];
     });
-    // All leave first, since each end tries to place those that wait.
+    // Dequeue them all first, because ending an invocation tries to place those that are still queued.
     for (const { invocation } of failing) this.queue.delete(invocation);
     for (const { invocation, failure } of failing) this.#fail(invocation, failure);
   }
 
-  /** Places the attempt and starts it; without a worker it keeps waiting. */
+  /** Places the attempt and starts it. If no worker is available, the attempt waits in the queue. */
   #begin(invocation: Owned): void {
     if (this.#parked.isPaused) {
       this.#park(invocation, this.#ports.clock.nowUs());
@@ -324,7 +324,8 @@ export class Invocations {
       functionQueue.noteHeldByLocks(nowMs);
       return undefined;
     }
-    // A later attempt may hold locks for which those in progress wait.
+    // Only first attempts are held back. A later attempt may hold locks that the calls in progress are
+    // waiting for.
     const isNewPython =
       plan.python !== 'none' && attempt.number === 1 && contention.lost === undefined;
     if (isNewPython && functionQueue.isHeldByPython(Math.max(1, this.#fleet.size)))
@@ -332,7 +333,7 @@ export class Invocations {
     return this.#placer.place(invocation, this.queue.has(invocation), functionQueue);
   }
 
-  /** @param predecessor the attempt that it follows in a convoy */
+  /** @param predecessor the attempt that this attempt follows in a convoy */
   #start(
     invocation: Owned,
     functionQueue: FunctionQueue,
@@ -367,7 +368,7 @@ export class Invocations {
     }
   }
 
-  /** Starts the run that waits for the locks right behind this one, if it may follow it in a convoy. */
+  /** Starts the run that is directly behind `before` in the lock queue, if it may follow in a convoy. */
   #startBehind(before: Invocation): void {
     const next: Owned | undefined = this.#parts.convoys.nextOf(before);
     const { state, number: attempt } = before.attempt;
@@ -409,13 +410,15 @@ export class Invocations {
     }
   }
 
-  // A pause for a compaction.
+  // Pausing for a compaction.
 
-  /** No attempt begins until {@link resume}, and the timeouts of those that wait stand still. */
+  /**
+   * Keeps attempts from beginning until {@link resume}. The timeouts of waiting invocations are suspended.
+   */
   pause(): void {
     this.#parked.pause();
     const invocations = [...this.#inFlight.values()];
-    // A lock's answer has versions, which must not cross a compaction.
+    // Stop waiting for locks. A lock grant carries versions, which are not valid across a compaction.
     for (const { attempt } of invocations)
       if (attempt.state.status === 'locking') attempt.state = WAITING;
     for (const invocation of invocations) {
@@ -425,7 +428,7 @@ export class Invocations {
     }
   }
 
-  /** Stops the attempts that are in progress. Neither the attempt limit nor the timeout counts them. */
+  /** Stops the attempts that are in progress. They count toward neither the attempt limit nor the timeout. */
   interrupt(): void {
     const reason = lostReason('The cluster was compacted.');
     for (const invocation of [...this.#inFlight.values()])
@@ -437,7 +440,8 @@ export class Invocations {
     const parked: readonly (readonly [Owned, number])[] = this.#parked.release();
     for (const [invocation, sinceUs] of parked) {
       invocation.time = afterPause(invocation.time, sinceUs, this.#ports.clock.nowUs());
-      // No compacted value covers a clock from before, and every one is as new as that.
+      // Drop the minimum versions. No compacted value covers a clock from before the compaction, although
+      // every value is at least that new.
       invocation.minimumVersions = NO_DEPENDENCIES;
       this.#parts.early.forget(invocation);
       this.#parts.watch.begin(invocation);
@@ -455,7 +459,7 @@ export class Invocations {
     this.#parked.add(invocation, sinceUs);
   }
 
-  // While it runs.
+  // While an attempt runs.
 
   onStarted(message: MessageOf<'scheduler.started'>): void {
     const invocation = this.current(message);
@@ -483,15 +487,15 @@ export class Invocations {
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
     if (message.waitsOutside === true)
       this.queue.functionQueueOf(invocation).onWaitsOutside(attempt);
-    // The report of its start may have been lost.
+    // Acknowledge the attempt here too, in case its `scheduler.started` message was lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
     this.#parts.watch.onProgress(invocation, message);
     this.queue.dispatch();
   }
 
   /**
-   * The one way in for all that an attempt asks to let out, so that nothing leaves before the values that it
-   * has read are durable. Call when no move is in its way.
+   * The single entry point for all output of an attempt, which ensures that nothing leaves before the values
+   * that the attempt has read are durable. Call only once it is clear that the attempt need not move first.
    */
   onLeaving(message: Leaving): void {
     const invocation = this.current(message);
@@ -531,18 +535,18 @@ export class Invocations {
     if (effect.kind === 'commit') invocation.contention = withoutLocks(invocation.contention);
   }
 
-  /** A call of the invocation has blocked a worker's thread. */
+  /** Records that a call of the invocation has blocked a worker's thread. */
   noteComputed(invocation: Owned, forMs: number): void {
     this.queue.functionQueueOf(invocation).onComputing(forMs);
     invocation.isolation = afterComputing(invocation.isolation);
   }
 
-  /** The invocation has come to use further functions, through `cloud.invoke`. */
+  /** Replaces the plan when the invocation starts to use more functions through `cloud.invoke`. */
   replacePlan(invocation: Owned, plan: Invocation['plan']): void {
     invocation.plan = plan;
   }
 
-  /** From now on, a move would repeat something that the attempt has done. */
+  /** Records an effect. From now on, moving the attempt would repeat that effect. */
   noteEffect(invocation: Owned): void {
     invocation.attempt.hasEffects = true;
     this.#noteExternalEffect(invocation, { kind: 'effect' });
@@ -687,7 +691,7 @@ export class Invocations {
     const judged = this.#judge(invocation, { kind: 'deadline' });
     if (judged.type === 'run-again')
       this.#restart(invocation, { cause: 'excuse', reason: lostReason(judged.cause) });
-    // `#fail` judges again, since it may first have to wait for a commit.
+    // `#fail` classifies the timeout again, since it may first have to wait for a commit.
     else this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
   }
 
@@ -704,7 +708,10 @@ export class Invocations {
     }
   }
 
-  /** The attempt has lost its validation. The next begins when the run has the locks of its keys. */
+  /**
+   * Restarts an attempt that lost its validation. The next attempt begins once the run holds the locks on its
+   * keys.
+   */
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
     const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
@@ -735,7 +742,7 @@ export class Invocations {
     this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.externalEffects));
   }
 
-  /** @param isLocked the run keeps its locks */
+  /** @param isLocked whether the run keeps its locks across the restart */
   #onLostValidation(invocation: Owned, cause: string, isLocked: boolean): void {
     const lost = must(invocation.contention.lost, 'the run has lost');
     this.#parts.predictions.onLost(invocation, lost);
@@ -746,8 +753,8 @@ export class Invocations {
   }
 
   /**
-   * A run that has lost a validation, and has no locks, first waits for them.
-   * @param takesLocks it may have some, and needs further ones
+   * Begins the next attempt. A run that has lost a validation and holds no locks first waits for them.
+   * @param takesLocks request locks even if the run already holds some
    */
   #beginAgain(invocation: Owned, takesLocks = false): void {
     assert(
@@ -763,7 +770,8 @@ export class Invocations {
   #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
     this.#parts.watch.begin(invocation);
-    // A restart gives up the locks of an attempt with early values, which one that has kept them must not.
+    // Restarting an attempt with early values releases its locks. A run that has kept its locks must not lose
+    // them, so it does not read early.
     const readsEarly = mayReadEarly(invocation) && !this.locks.has(invocation.id);
     const before = this.#parts.convoys.enter(invocation, lost.keys, readsEarly);
     this.locks.take(invocation, lost.keys, readsEarly, (versions, early) =>
@@ -799,14 +807,14 @@ export class Invocations {
     this.#begin(invocation);
   }
 
-  /** The run's later attempts read at least these versions, which are durable. */
+  /** Requires the run's later attempts to read at least these versions, which are durable. */
   #require(invocation: Owned, versions: Dependencies): void {
     invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
   }
 
   /**
-   * Call before an external effect. The run keeps its locks after that, so predicted ones stay only if the
-   * external effect depends on them.
+   * Call before an external effect. A run keeps its locks after such an effect, so predicted locks are given
+   * up now unless the effect depends on them.
    */
   #settlePrediction(invocation: Owned, validated: Dependencies | undefined): void {
     const { lost } = invocation.contention;
@@ -823,14 +831,18 @@ export class Invocations {
     this.queue.dispatch();
   }
 
-  /** Restarts an attempt that `moves.ts` wants elsewhere. The attempt limit does not count it. */
+  /**
+   * Restarts an attempt that `moves.ts` wants to place elsewhere. It does not count toward the attempt limit.
+   */
   move(invocation: Owned, { reason, isCutOff, request }: Move): void {
     if (request !== undefined) invocation.attempt.stoppedBy = request.node;
     const participants = request?.participants;
     this.#restart(invocation, { cause: 'move', reason, participants, isCutOff });
   }
 
-  /** Stops all these attempts before it begins a new one, so that no new call meets an old one. */
+  /**
+   * Stops all these attempts before beginning any replacement, so that new calls never run beside old calls.
+   */
   moveTogether(invocations: Iterable<Owned>, reason: RestartReason): void {
     const begins = Array.from(invocations, (one) => this.#replace(one, { cause: 'move', reason }));
     for (const begin of begins) begin?.();
@@ -871,8 +883,8 @@ export class Invocations {
   }
 
   /**
-   * Ends the attempt by the rule of the restart's cause.
-   * @returns the step that begins the next attempt, if there is one now
+   * Ends the attempt according to the rule for the restart's cause.
+   * @returns a function that begins the next attempt, or `undefined` if there is no new attempt yet
    */
   #replace(invocation: Owned, restart: Restart): (() => void) | undefined {
     const rule: RestartRule = RESTART_RULES[restart.cause];
@@ -882,7 +894,7 @@ export class Invocations {
     if (!rule.isCounted) invocation.isolation = afterMove(invocation.isolation, restart.isCutOff);
     if (rule.needsTimer) this.#parts.watch.begin(invocation);
     const keeps = rule.locks === 'kept' || (restart.keepsLocks === true && !this.#parked.isPaused);
-    // Its locks have come with values that may be lost, so it asks for them again.
+    // The locks came with early values that may be lost, so the run releases them and requests them again.
     const isEarly = this.#parts.early.has(invocation);
     if (isEarly) invocation.contention = afterEarlyRestart(invocation.contention);
     if (isEarly || !keeps) this.locks.release(invocation.id);
@@ -892,7 +904,10 @@ export class Invocations {
     return () => this.#beginAgain(invocation, rule.locks === 'taken');
   }
 
-  /** @returns whether there is a new attempt; at the limit, or if it cannot restart, the run fails */
+  /**
+   * Returns whether there is a new attempt. The run fails if it has reached the attempt limit or cannot
+   * restart.
+   */
   #replaceAttempt(invocation: Owned, restart: Restart): boolean {
     const { reason, participants = [] } = restart;
     const { cause, conflicts, minimumVersions } = reason;
@@ -949,7 +964,7 @@ export class Invocations {
     this.#placer.release(invocation, state.placement);
   }
 
-  // The end.
+  // Ending an invocation.
 
   #succeed(
     invocation: Invocation,
@@ -976,7 +991,7 @@ export class Invocations {
     });
   }
 
-  /** Another try of the request has ended first. */
+  /** Ends the invocation with the answer of another try of the same request, which finished first. */
   #endAsEarlier(
     invocation: Invocation,
     participants: readonly CacheId[],
@@ -986,19 +1001,25 @@ export class Invocations {
     this.#close(invocation, earlier, true);
   }
 
-  /** A refusal may stem from a stale read, so it is validated like a failure. */
+  /**
+   * Drops the writes of a run that responded with a 4xx status. That response may result from a stale read,
+   * so the reads are validated first, as for a failure.
+   */
   #drop(invocation: Invocation, session: Session): void {
     const seen = mayRestart(invocation.externalEffects) ? versionsToValidate(session) : undefined;
     this.#parts.commits.whenCommitted(invocation, session, () =>
       this.#parts.commits.whenValid(invocation, seen, () => {
         warnOfDrop(this.#ports.events, invocation);
-        // A rollback that drops no write loses no record of a request, so its answers are accounted for.
+        // If there are no writes to drop, no record of a request is lost, so the session's receipts still
+        // count.
         this.#endUncommitted(invocation, session, hasChanges(session) ? undefined : session);
       }),
     );
   }
 
-  /** The run succeeds, but the caches drop its writes, as those of a failed attempt. */
+  /**
+   * Ends the run successfully without a commit. The caches drop its writes, as they do for a failed attempt.
+   */
   #endUncommitted(invocation: Invocation, { participants }: Session, standing?: Session): void {
     const answer = this.#parts.answers.ofUncommitted(invocation, standing);
     this.#placer.shares.onOutcome(invocation, undefined);
@@ -1053,8 +1074,9 @@ export class Invocations {
   }
 
   /**
-   * Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. If
-   * it has not arrived, it never will, so the runs that were started with it stop waiting for it.
+   * Drops an invocation whose caller has disconnected, unless it has already begun. Its idempotency key stays
+   * unused. If the invocation has not arrived yet, it never will, so the runs that were started together with
+   * it stop waiting for it.
    */
   abandon(id: InvocationId): void {
     const invocation = this.#inFlight.get(id);
@@ -1065,7 +1087,8 @@ export class Invocations {
   }
 
   /**
-   * Ends the space's invocations, shielded ones too, the waiting ones first. Forgets it before `then` runs.
+   * Ends all of the space's invocations, even if shielded, starting with those that are waiting. The space is
+   * forgotten before `then` runs.
    */
   cancelSpace(space: SpaceId, then: () => void): void {
     for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.end(id, CANCELLED);
@@ -1099,7 +1122,10 @@ export class Invocations {
     this.#answerFailure(invocation, cause);
   }
 
-  /** A failure may stem from an early value. Returns whether it waits for that, or the attempt restarts. */
+  /**
+   * Holds back a failure that may result from an early value. Returns true if the failure now waits for that
+   * value to be confirmed, or if the attempt restarts instead.
+   */
   #holdsFailure(invocation: Owned, failure: Failure): boolean {
     const { early, dispatcher } = this.#parts;
     const { state } = invocation.attempt;
@@ -1119,10 +1145,14 @@ export class Invocations {
     this.#answerUncommitted(invocation, this.#parts.answers.ofFailure(invocation, failure));
   }
 
-  /** With an idempotency key, the answer becomes durable before the reply, unless a retry may do better. */
+  /**
+   * With an idempotency key, the answer is made durable before the reply, unless the failure is transient and
+   * a retry could succeed.
+   */
   #answerUncommitted(invocation: Invocation, own: InvocationAnswer): void {
     const answer = afterShield(invocation, own);
-    // The answer may take a save, during which no lock must begin another attempt.
+    // Release the locks now. Saving the answer takes time, and a lock granted meanwhile would begin another
+    // attempt.
     this.locks.release(invocation.id);
     const { identity } = invocation.request;
     const { failure } = answer;
@@ -1135,7 +1165,7 @@ export class Invocations {
       );
   }
 
-  /** @param isEarlier the answer is that of another try */
+  /** @param isEarlier whether the answer comes from another try */
   #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
     const { id } = invocation;
     this.#parts.watch.end(invocation);
@@ -1164,7 +1194,7 @@ function mayRepeat(invocation: Invocation, nowUs: number): boolean {
   return nowUs - state.placement.placedUs < deadlineUsOf(invocation) - nowUs;
 }
 
-/** No later attempt may be bound to a version that is lost. */
+/** Removes the minimum versions, so that no later attempt is required to read a version that was lost. */
 const withoutVersions = (restart: Restart): Restart => ({
   ...restart,
   reason: { ...restart.reason, minimumVersions: new Map() },

@@ -1,7 +1,7 @@
 /**
- * Decides whose fault it is that a run's time is over. Only a run that has used its time itself ends as
- * `timeout`, which is recorded under its idempotency key. One whose time went into the platform's waiting
- * ends with a failure that a retry may overcome, or runs again immediately.
+ * Decides whether the function or the platform is to blame when a run times out. Only a run that used up its
+ * time itself ends as `timeout`, which is recorded under its idempotency key. A run that spent its time
+ * waiting for the platform either fails with a retryable error or runs again immediately.
  */
 import type { Failure } from '@stormglass/core';
 import { EXCUSED_SHARE, EXCUSES_MAX } from '../../limits.ts';
@@ -12,11 +12,11 @@ import type { RunTime } from '../state/run-time.ts';
 import { overloaded } from './admission.ts';
 import { lateForLocks } from './lost-validations.ts';
 
-/** A worker ends a call at the run's deadline too, by a timer that may fire this much earlier. */
+/** A worker also ends a call at the run's deadline, and its timer may fire up to this much earlier. */
 const EARLY_US = 20_000;
 /** A run that has waited for a worker for more than this share of its time is refused as overloaded. */
 const WAITED_SHARE_MAX = 1 / 10;
-/** The same for a function that may loop, which would have used up any time. */
+/** The same threshold for a function that may be in an endless loop, and would then have timed out anyway. */
 const WAITED_SHARE_MAX_OF_LOOP = 1 / 2;
 /** A run that has lost more than this share of its time to faults or stalls fails as unavailable. */
 const LOST_SHARE_MAX = 1 / 2;
@@ -42,7 +42,10 @@ type CallTimeOut = Pick<
 >;
 
 export type Occasion =
-  /** A call's or a sub-DAG's time is over, and its executor asks before the DAG sees that. */
+  /**
+   * A call or a sub-DAG has timed out, and its executor checks with the scheduler before the DAG sees the
+   * timeout.
+   */
   | { readonly kind: 'call'; readonly report: CallTimeOut }
   /** The scheduler's own timer has reached the run's deadline. */
   | { readonly kind: 'deadline' }
@@ -54,15 +57,15 @@ export interface TimeFacts {
   readonly target: MessageOf<'scheduler.invoke'>['target'];
   readonly isAccepted: boolean;
   readonly timeoutMs: number;
-  /** The time to the deadline that the request has asked for; negative after it. */
+  /** The time until the requested deadline. Negative once the deadline has passed. */
   readonly leftUs: number;
   readonly status: AttemptState['status'];
   readonly lost: LostValidations | undefined;
-  /** The engine or a machine was unreachable while the run's time ran. */
+  /** Whether the database or a machine was unreachable while the run's timeout was counting. */
   readonly hadOutage: boolean;
   /** The function has exceeded a time slice, or has never finished. */
   readonly mayLoop: boolean;
-  /** How long another run's call has kept the attempt from its worker. */
+  /** How long another run's call has blocked the attempt's worker. */
   readonly heldUpUs: number;
   /** The longest that a call of the attempt has waited for storage or for an instance. */
   readonly stalledUs: number;
@@ -86,7 +89,10 @@ export function judgeTimeout(time: RunTime, facts: TimeFacts): Judgement {
   return cause === undefined ? STANDS : { type: 'run-again', cause };
 }
 
-/** The queue has cost an accepted run no time, and nor has an outage while it was there. */
+/**
+ * The waiting time that does not count against the run. An accepted run is not charged for time in the queue,
+ * or affected by an outage during that time.
+ */
 export const freeWaitUs = ({ waitedUs }: RunTime, isAccepted: boolean): number =>
   isAccepted ? waitedUs : 0;
 
@@ -97,7 +103,8 @@ function platformFailureOf(time: RunTime, facts: TimeFacts): Failure | undefined
     return overloaded(facts, `No worker was free for it within ${timeoutMs} ms.`);
   const late = { timedOutAfterMs: timeoutMs };
   if (facts.hadOutage) return { ...IN_OUTAGE, ...late };
-  // Before the run's deadline, the limit that was reached is the function's own or its space's.
+  // If the run's deadline has not been reached, the timeout was the function's own limit or its space's
+  // limit.
   if (facts.leftUs > EARLY_US) return undefined;
   if (lost !== undefined) return lateForLocks(lost, timeoutMs);
   const waitedUs = time.waitedUs - freeWaitUs(time, facts.isAccepted) + facts.heldUpUs;
@@ -119,10 +126,11 @@ function excuseOf(time: RunTime, facts: TimeFacts): string | undefined {
     cutShortUs = 0,
     workerStillUs = Infinity,
   } = facts.occasion.kind === 'call' ? facts.occasion.report : {};
-  // While the worker was paused too, the call's time did not advance.
+  // Subtract the time in which the worker was paused too, because the call's timeout did not advance then.
   const pauseUs = cutShortUs + Math.max(0, facts.serverPauseUs - workerStillUs);
   const isRunOver = facts.leftUs <= EARLY_US;
-  // A caller would rather have an answer than wait for slow storage again.
+  // Only an accepted run is rerun after slow storage. A waiting caller would rather have an answer than wait
+  // again.
   const storageUs = facts.isAccepted ? Math.max(stalledUs, isRunOver ? facts.stalledUs : 0) : 0;
   const lostUs = Math.max(pauseUs, storageUs);
   if (lostUs === 0 || lostUs < EXCUSED_SHARE * spanUs) return undefined;

@@ -1,5 +1,6 @@
 /**
- * Gathers the facts of a run whose time is over, for `judgeTimeout`, and words its timeout.
+ * Collects the facts that `judgeTimeout` needs about a run that has timed out, and builds the timeout's
+ * message.
  */
 import type { Ports } from '../../ports/ports.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
@@ -14,7 +15,7 @@ export interface FaultContext {
   readonly ports: Pick<Ports, 'clock'>;
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
-  /** Whether the engine or a machine has been unreachable since then. */
+  /** Whether the database or a machine has been unreachable at any point since `sinceUs`. */
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
 }
 
@@ -42,7 +43,7 @@ export function timeFactsOf(
   };
 }
 
-/** How long another invocation's call has kept the attempt from its worker. */
+/** How long another invocation's call has blocked the attempt's worker. */
 function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): number {
   const placement = placementInProgress(attempt);
   if (placement === undefined) return 0;
@@ -58,7 +59,7 @@ export function timeoutDetail(invocation: Invocation): string {
   const { timeoutMs, plan } = invocation;
   const { state, results } = invocation.attempt;
   const sinks = results.awaited();
-  // The scheduler hears only from sinks, so one of them may not even have begun.
+  // Only sinks report to the scheduler, so an awaited sink may not even have started.
   const isAfterOthers = plan.dag.edges.some(({ to }) => sinks.includes(to));
   const named = sinks.join(', ') + (isAfterOthers ? ', or an earlier node,' : '');
   const awaited = state.status === 'merging' ? 'Merging what its sinks had seen' : named;

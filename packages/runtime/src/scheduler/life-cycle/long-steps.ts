@@ -1,6 +1,6 @@
 /**
- * Runs slow steps, such as ending an invocation with a very large session, in separate turns so that other
- * requests run in between. Steps of one invocation stay in order.
+ * Runs slow steps, such as ending an invocation with a very large session, in separate event-loop turns so
+ * that other requests can run in between. The steps of each invocation stay in order.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { Timers } from '../../ports/timers.ts';

@@ -1,5 +1,5 @@
 /**
- * The event and the failures of a run whose commit cannot be validated.
+ * Builds the trace event and the failures for a run whose commit fails validation.
  */
 import { type RuntimeEvent, toVersionVector } from '@stormglass/contract';
 import { type Dependencies, type Failure, type Key, localName } from '@stormglass/core';
@@ -34,7 +34,7 @@ const reasonOfConflict = ({ key, because, rangeLocks }: Conflict): string =>
 export const causeOfConflict = (conflict: Conflict): string =>
   `Its commit was refused: ${reasonOfConflict(conflict)}.`;
 
-/** @param conflict absent if storage has not answered in time */
+/** @param conflict absent if storage did not reply in time */
 export const reasonOfHeldEffect = (conflict: Conflict | undefined): string =>
   conflict === undefined ? 'its keys could not be locked immediately' : reasonOfConflict(conflict);
 
@@ -68,7 +68,7 @@ const gaveUp = (count: number, key: Key): Failure => ({
     'Plain writes of a key wait for no lock, so let its other writers use cloud.update too.',
 });
 
-/** The failure of a run that has lost too often to begin again. */
+/** Returns a failure if the run has lost too many validations to restart. */
 export function failureOfLosses(
   invocation: Invocation,
   lost: LostValidations,
@@ -79,7 +79,10 @@ export function failureOfLosses(
   return isOver ? gaveUp(Math.max(lost.count, inAllTries), lost.key) : undefined;
 }
 
-/** In a long queue each run would send its request just before its time is over, and commit nothing. */
+/**
+ * Whether the run received its locks too close to its deadline to continue. Without this check, each run in a
+ * long queue would send its request just before timing out, and then commit nothing.
+ */
 export function isLateForLocks(invocation: Invocation, nowUs: number): boolean {
   const { contention, externalEffects, timeoutMs } = invocation;
   if (contention.lost?.hasHeldRequest !== true || keepsLocks(externalEffects)) return false;

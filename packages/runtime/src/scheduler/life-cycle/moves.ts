@@ -1,10 +1,10 @@
 /**
- * Decides when an attempt is moved, which restarts it without counting against the limit of attempts
+ * Decides when an attempt is moved, which restarts it without counting against the attempt limit
  * (docs/internals/adr/0022-one-isolation-policy.md). An attempt moves if
  *
  * - it has exceeded its time slice, or its function has just done so in another attempt;
- * - it is about to have an effect, and a cut-off could still end it;
- * - a long or a bulk call beside it holds it up, and another worker is free.
+ * - it is about to have an effect, and could still be cut off by a time slice;
+ * - a long or bulk call on the same worker is delaying it, and another worker is free.
  *
  * An attempt that has had an effect is never moved.
  */
@@ -44,9 +44,12 @@ export interface MovesOptions {
   readonly placer: Placer;
   readonly history: FunctionHistory;
   readonly invocations: Invocations;
-  /** The set of blocked workers may have changed. */
+  /** Called when the set of blocked workers may have changed. */
   readonly onChange: () => void;
-  /** A call keeps computing after its attempt has ended. Only ending its worker stops it. */
+  /**
+   * Called when a call keeps computing after its attempt has ended. The only way to stop it is to end its
+   * worker.
+   */
   readonly onOvertime: (worker: WorkerId, call: ComputingCall) => void;
 }
 
@@ -58,7 +61,7 @@ interface Movable {
   readonly workers: readonly WorkerId[];
 }
 
-/** Appears in a cause for a function of another space. */
+/** Replaces a function's name in a restart cause when the function belongs to another space. */
 const UNNAMED = 'A function';
 
 export class Moves {
@@ -81,8 +84,8 @@ export class Moves {
   }
 
   /**
-   * A call is about to flush, or to send a message or a request that may change something.
-   * @returns whether it may; if not, its attempt has ended
+   * Call when a function is about to flush, or to send a message or an unsafe request.
+   * @returns whether the effect is allowed; if not, the attempt has ended
    */
   allowEffect(call: {
     readonly invocation: InvocationId;
@@ -100,7 +103,10 @@ export class Moves {
     return true;
   }
 
-  /** Call before a run whose endpoint streams is placed, so that its first chunk need not move it. */
+  /**
+   * Call before placing the run of a streaming endpoint, so that the run does not have to move at its first
+   * chunk.
+   */
   expectStream(run: Pick<Invocation, 'plan' | 'request' | 'timeoutMs'>): void {
     const { plan, timeoutMs } = run;
     const untilUs = this.#options.clock.nowUs() + timeoutMs * 1_000;
@@ -110,8 +116,8 @@ export class Moves {
   }
 
   /**
-   * Gives the function no time slice any more, and the others of its run none until `untilUs`.
-   * @returns the reason of the moves that this causes
+   * Exempts the function from time slicing permanently, and the run's other functions until `untilUs`.
+   * @returns the restart reason for the moves that this causes
    */
   #withholdSlices(
     { plan, request }: Pick<Invocation, 'plan' | 'request'>,
@@ -119,8 +125,8 @@ export class Moves {
     untilUs: number,
   ): () => RestartReason {
     const own = functionVersionId(definition);
-    // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
-    // other function of the DAG could restart this attempt that way, for as long as that may last.
+    // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a cut-off in
+    // any other function of the DAG could therefore restart this attempt, for as long as the attempt lasts.
     const exposed = plan.limits.isSerial && request.sharesTurn !== true ? [own] : plan.versionIds;
     const newly = exposed.filter((id) =>
       this.#options.history.withholdSlice(id, id === own ? Infinity : untilUs),
@@ -133,7 +139,9 @@ export class Moves {
     return reason;
   }
 
-  /** A worker's watchdog says which call, if any, blocks the thread that all its functions share. */
+  /**
+   * Handles a report from a worker's watchdog on which call, if any, is blocking the worker's shared thread.
+   */
   onBusy({ worker, computing }: MessageOf<'scheduler.busy'>): void {
     const state = this.#fleet.worker(worker);
     if (state === undefined) return;
@@ -155,7 +163,10 @@ export class Moves {
     this.#options.onChange();
   }
 
-  /** Small attempts that were placed on the worker just before the report go to one without bulk work. */
+  /**
+   * Handles a worker's report of bulk work. Small attempts that were placed there just before the report move
+   * to a worker without bulk work.
+   */
   onBulk(message: MessageOf<'scheduler.bulk'>): void {
     const culprit = this.#invocations.current(message);
     if (culprit === undefined) return;
@@ -163,7 +174,7 @@ export class Moves {
     const { worker } = message;
     const nowUs = clock.nowUs();
     placer.bulk.onReported(culprit, worker);
-    // This machine's workers cannot take the calls of a lent one.
+    // This machine's workers cannot take over calls from a worker that another machine has lent.
     if (this.#fleet.worker(worker)?.lender !== undefined) return;
     for (const { invocation, placement, workers } of this.#movable()) {
       if (!workers.includes(worker) || nowUs - placement.placedUs >= BULK_NEIGHBOUR_MS * 1_000)
@@ -177,7 +188,10 @@ export class Moves {
     }
   }
 
-  /** The attempts that are in progress and have had no effect. Each is checked only when its turn comes. */
+  /**
+   * Yields the attempts that are in progress and have had no effect. Each is checked lazily, just before it
+   * is yielded.
+   */
   *#movable(): Generator<Movable> {
     for (const invocation of this.#invocations.inFlight()) {
       const placement = placementInProgress(invocation.attempt);
@@ -211,7 +225,8 @@ export class Moves {
 
   /**
    * Whether a time-sliced call that may share an isolate with this attempt has been cancelled since the
-   * attempt began. Nothing tells whether the worker has read that cancel yet. A new attempt starts behind it.
+   * attempt began. We cannot know whether the worker has processed that cancellation yet, but a new attempt
+   * is sure to start after it.
    */
   #mayBeCutOffBeside(invocation: Invocation): boolean {
     const { attempt, plan } = invocation;
@@ -246,8 +261,8 @@ export class Moves {
     const { invocation, attempt, node, function: name, forMs } = computing;
     const before = worker.computing;
     const isSame = before?.invocation === invocation && before.attempt === attempt;
-    // An attempt that has moved may have begun here all the same. Its caller has done nothing wrong, so
-    // it may finish while another worker is free.
+    // An attempt that was moved away may have started on this worker anyway. Its caller is not at fault, so
+    // the call may finish as long as another worker is free.
     const isTolerated =
       this.#invocations.get(invocation) !== undefined &&
       this.#fleet.freeWorkers().some(({ id }) => id !== worker.id);
@@ -268,9 +283,9 @@ export class Moves {
   }
 
   /**
-   * Ends a time-sliced attempt that computes in many short turns, which no slice cuts off, once it has taken
-   * the last worker that the pool may have.
-   * @returns whether it was ended
+   * Ends a time-sliced attempt that has taken the last worker of a pool that cannot grow. This catches calls
+   * that compute in many short bursts, none of which exceeds the time slice.
+   * @returns whether the attempt was ended
    */
   #cutOffIfLast(worker: WorkerState, call: ComputingCall): boolean {
     const invocation = this.#slicedOf(call);
@@ -294,13 +309,13 @@ export class Moves {
     return invocation?.isolation.isSliced === true ? invocation : undefined;
   }
 
-  /** Moves the attempt, and the other time-sliced ones that are now expected to be cut off too. */
+  /** Moves the attempt, along with other time-sliced attempts that are now expected to be cut off too. */
   #cutOff(culprit: Invocation, reason: RestartReason, request?: Move['request']): void {
     this.#invocations.move(culprit, { reason, isCutOff: true, request });
     const unnamed = lostReason(`${UNNAMED} computes for long: it gets a worker of its own.`);
     for (const { invocation, placement } of this.#movable()) {
       if (placement.sliceMs === undefined || !this.#options.history.isLong(invocation)) continue;
-      // A call that computes in short turns may keep the worker that it has taken.
+      // A call that computes in short bursts may keep the worker that it has taken.
       if (this.#isComputing(invocation)) continue;
       this.#invocations.move(invocation, {
         reason: isSameSpace(invocation, culprit) ? reason : unnamed,
@@ -324,7 +339,10 @@ export class Moves {
     }
   }
 
-  /** Whether a move would throw away much waiting or work, or only put the attempt among other long ones. */
+  /**
+   * Whether a move would discard a lot of waiting or work, or would merely put the attempt among other long
+   * attempts.
+   */
   #losesByMove(invocation: Invocation, { placedUs }: Placement, call: ComputingCall): boolean {
     if (call.sinceUs - placedUs > LONG_CALL_MS * 1_000) return true;
     const { workMs, isPaced, backlog } = this.#invocations.queue.functionQueueOf(invocation);
@@ -340,7 +358,10 @@ export class Moves {
   }
 }
 
-/** Whether an effect is no reason to move the attempt: it has had one, or was placed in order to stream. */
+/**
+ * Whether the attempt can have an effect without moving, because it has already had one or was placed for
+ * streaming.
+ */
 const isUnsliced = ({ attempt, request }: Invocation, { sliceMs }: Placement): boolean =>
   attempt.hasEffects || (isLive(request.stream) && sliceMs === undefined);
 

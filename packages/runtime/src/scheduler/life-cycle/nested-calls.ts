@@ -1,6 +1,6 @@
 /**
- * The scheduler's part in nested calls: it finds the callees of `cloud.invoke` and the targets of
- * `cloud.start`, and counts both in limited spaces. Neither waits in the run queue.
+ * Handles the scheduler's side of nested calls. It resolves the callees of `cloud.invoke` and the targets of
+ * `cloud.start`, and counts both in spaces that have limits. Neither kind of request waits in the run queue.
  */
 import { type Failure, spaceFull, succeed } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -57,7 +57,7 @@ export class NestedCalls {
     const { request, from, name } = message;
     const invocation = invocations.current(message);
     if (invocation === undefined) return;
-    // The new run does not have the versions that this one keeps.
+    // The new run does not inherit the definition versions that this run is pinned to.
     const { space, definitions } = invocation.request;
     const found = plans.ofCallee({ space, definitions }, name);
     const parameters = found.ok
@@ -76,7 +76,8 @@ export class NestedCalls {
     if (invocation === undefined || executor === undefined || worker === undefined) return;
     const refuse = (failure: Failure): void =>
       ports.transport.send(from, { type: 'executor.resolved', request, outcome: { failure } });
-    // Calls of the first version may still be in progress, and the plan must keep their nodes.
+    // Reuse the version that was resolved first. Its calls may still be in progress, and the plan must keep
+    // their nodes.
     const pinned = invocation.plan.invoked?.get(name);
     const found = pinned === undefined ? plans.ofCallee(invocation.request, name) : succeed(pinned);
     if (!found.ok) {

@@ -1,7 +1,7 @@
 /**
- * Finds the accepted invocations that cause their own faults, and would be sent again for days. A message
- * without a receipt, or a call without an instance, is the run's doing if it keeps happening while nothing
- * else explains it (ADR 31).
+ * Detects accepted invocations that cause their own platform faults, and would otherwise be retried for days.
+ * An unacknowledged message, or a call that gets no instance, is blamed on the run if it keeps happening and
+ * nothing else explains it (ADR 31).
  */
 import type { Failure, InvocationId, NodeId } from '@stormglass/core';
 import { isUnansweredMail } from '../../protocol/values/failure.ts';
@@ -11,15 +11,18 @@ import { workersOf } from '../state/placement.ts';
 import type { FaultContext } from './late-runs.ts';
 
 const UNEXPLAINED_MAX = 10;
-/** As many as may be accepted. Forgetting a count only grants a run more tries. */
+/** Matches the maximum number of accepted runs. Forgetting a count only gives a run more tries. */
 const COUNTED_RUNS_MAX = 10_000;
-/** A call waits much longer than this for an instance, so a younger attempt has not kept it waiting. */
+/**
+ * A call waits much longer than this for an instance, so an attempt younger than this cannot have caused the
+ * wait.
+ */
 const NEIGHBOUR_US_MIN = 1_000_000;
 
 export class OwnFaults {
   readonly #context: FaultContext;
   readonly #inFlight: () => Iterable<Invocation>;
-  /** The unexplained faults of each run on this scheduler, the run with the oldest first. */
+  /** The number of unexplained faults of each run on this scheduler, ordered by first fault. */
   readonly #counts = new Map<InvocationId, number>();
 
   constructor(context: FaultContext, inFlight: () => Iterable<Invocation>) {
@@ -27,7 +30,7 @@ export class OwnFaults {
     this.#inFlight = inFlight;
   }
 
-  /** Returns the failure that a node has reported, or a permanent one in its place. */
+  /** Returns the failure that a node reported, or a permanent failure if the run is to blame. */
   judge(invocation: Invocation, node: NodeId, failure: Failure): Failure {
     const { id, request } = invocation;
     if (request.isAccepted !== true || !this.#isUnexplained(invocation, node, failure))
@@ -46,13 +49,17 @@ export class OwnFaults {
 
   #isUnexplained(invocation: Invocation, node: NodeId, failure: Failure): boolean {
     if (this.#context.hadOutageSince?.(invocation.time.startedUs) === true) return false;
-    // A node is `overloaded` only for want of an instance.
+    // A node fails as `overloaded` only when no instance is available.
     if (failure.type === 'overloaded') return !this.#hasNeighbour(invocation, node);
-    // A node reports `no-placement` only from `cloud.invoke`, and no further try is placed for the callee.
+    // A node reports `no-placement` only from `cloud.invoke`, and placement does not consider the callee on
+    // later tries either.
     return failure.type === 'no-placement' || isUnansweredMail(failure);
   }
 
-  /** Whether another run may hold the instances of the node's worker, so that this one waits its turn. */
+  /**
+   * Whether another run may be occupying the instances on the node's worker, which would explain this run's
+   * wait.
+   */
   #hasNeighbour({ id, attempt }: Invocation, node: NodeId): boolean {
     const worker = scheduleOf(attempt).get(node)?.worker;
     if (worker === undefined) return true;

@@ -1,5 +1,5 @@
 /**
- * The runs that wait for the end of a compaction's pause, each with the time since when.
+ * Holds the runs that are waiting for a compaction to end, with the time at which each began to wait.
  */
 import type { Invocation } from '../state/invocation.ts';
 
@@ -15,7 +15,7 @@ export class ParkedRuns {
     this.#sinceUs ??= new Map();
   }
 
-  /** A run that is parked again keeps its first time. */
+  /** A run that is parked a second time keeps its original start time. */
   add(invocation: Invocation, sinceUs: number): void {
     if (this.#sinceUs?.has(invocation) === false) this.#sinceUs.set(invocation, sinceUs);
   }

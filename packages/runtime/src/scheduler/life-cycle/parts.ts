@@ -1,5 +1,6 @@
 /**
- * Builds the parts that carry out an invocation's life cycle, and connects them to its one writer.
+ * Builds the components that carry out an invocation's life cycle, and connects them to `Invocations`, the
+ * only class that changes an invocation.
  */
 import type {
   AttemptId,
@@ -62,19 +63,19 @@ export interface InvocationsOptions {
   readonly ordinalBase: number;
   readonly machine: MachineId | undefined;
   readonly hasTakeOvers: boolean;
-  /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
+  /** Whether the database or a machine has been unreachable since `sinceUs`. Absent on a single server. */
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
   readonly queueMs: number;
   readonly writesPerPartMax: number | undefined;
-  /** An invocation waits for a worker. */
+  /** Called when an invocation has to wait for a worker. */
   readonly onWaiting: () => void;
 }
 
-/** The steps that the parts may ask of `Invocations`. */
+/** The methods of `Invocations` that the components may call. */
 interface LifeCycle {
-  /** Whether the invocation is in progress, or has ended lately. */
+  /** Whether the invocation is in progress or has recently ended. */
   readonly knows: (id: InvocationId) => boolean;
   readonly get: (id: InvocationId) => Invocation | undefined;
   readonly inFlight: () => Iterable<Invocation>;
@@ -154,7 +155,7 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     requests,
     hasOtherMachines: ordinalBase > 0,
     onAnswered: (invocation, earlier) => {
-      // The reply to a commit in progress tells the same.
+      // If a commit is in flight, its reply will carry the same earlier answer.
       const isCommitting = gate.defersEnd(invocation, () => undefined);
       if (!isCommitting && !isDecided(invocation.attempt))
         cycle.endAsEarlier(invocation, [], earlier);
@@ -190,7 +191,8 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     const { attempt } = invocation;
     convoys.leave(invocation);
     if (!early.isAhead(invocation)) return;
-    // Its result may commit now, but whoever has found the attempt stalled may end it in this turn.
+    // The result may commit now. Wait until the end of this event-loop turn, because the code that found the
+    // attempt stalled may still end it.
     ports.timers.atTurnEnd(() => {
       if (attempt.state.status !== 'ended') early.onWaitEnded(invocation);
     });

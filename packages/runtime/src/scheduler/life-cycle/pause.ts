@@ -1,6 +1,7 @@
 /**
- * The scheduler's part of a compaction (docs/internals/machines.md#compaction): it holds new runs, interrupts
- * the attempts that take too long, and tells when nothing of its own can reach storage any more.
+ * Pauses the scheduler for a compaction (docs/internals/machines.md#compaction). It holds back new runs,
+ * interrupts attempts that take too long, and reports when the scheduler can no longer send anything to
+ * storage.
  */
 import { COMPACTION_GRACE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -9,15 +10,15 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
 import { isInProgress, placementInProgress } from '../state/attempt.ts';
 import type { Invocations } from './invocations.ts';
 
-/** A pause is rare, so it polls, and the paths of ordinary runs need not report to it. */
+/** Pauses are rare, so this class polls. That way ordinary runs do not have to report to it. */
 const POLL_MS = 5;
 
 interface PauseOptions {
   readonly ports: Pick<Ports, 'clock' | 'timers'>;
   readonly invocations: Invocations;
-  /** Whether storage has yet to answer a request. */
+  /** Whether any request to storage is still unanswered. */
   readonly hasRequests: () => boolean;
-  /** Gets the held messages at the end. */
+  /** Receives the held messages when the pause ends. */
   readonly receive: (message: RoleMessage) => void;
 }
 
@@ -31,7 +32,7 @@ export class Pause {
     this.#options = options;
   }
 
-  /** Begins the pause. Resolves when no attempt runs any more; never, if the pause ends first. */
+  /** Begins the pause. Resolves when no attempt is running. Never resolves if the pause ends first. */
   async begin(): Promise<void> {
     const { invocations, ports } = this.#options;
     const untilUs = ports.clock.nowUs() + COMPACTION_GRACE_MS * 1_000;
@@ -63,7 +64,7 @@ export class Pause {
     for (const message of held) this.#options.receive(message);
   }
 
-  /** Returns false if the message is to be handled now. */
+  /** Holds back a message until the pause ends. Returns false if the message should be handled now. */
   hold(message: RoleMessage): boolean {
     if (this.#held === undefined) return false;
     // A cancellation must not overtake its invocation.
@@ -76,8 +77,8 @@ export class Pause {
   }
 
   /**
-   * For how long the oldest attempt has been running; 0 if none is.
-   * @param needsEffects counts only those that have flushed or sent something, which a next one would repeat
+   * How long the oldest attempt has been running, or 0 if no attempt is running.
+   * @param needsEffects count only attempts that have flushed or sent something, which a restart would repeat
    */
   longestAttemptMs(needsEffects: boolean): number {
     const { invocations, ports } = this.#options;

@@ -1,5 +1,5 @@
 /**
- * The end of a run that fails while a shield holds back its cancellation.
+ * Decides the outcome of a run that fails while a shield is deferring its cancellation.
  */
 import { settingOf, type WithEdition, withPendingCancellation } from '@stormglass/core';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
@@ -11,7 +11,10 @@ const settingsOfTarget = ({ request: { target }, plan }: Invocation): WithEditio
 export const cancelsAtFailure = (invocation: Invocation): boolean =>
   settingOf(settingsOfTarget(invocation), 'pendingCancellation') === 'cancel';
 
-/** An accepted run that is sent again has not ended, so the controller decides for that one. */
+/**
+ * Applies a deferred cancellation to a failure. An accepted run that will be resent has not ended yet, so
+ * that case is left to the controller.
+ */
 export function afterShield(invocation: Invocation, answer: InvocationAnswer): InvocationAnswer {
   const { failure } = answer;
   const isPending = invocation.externalEffects.shield?.isCancelled === true;

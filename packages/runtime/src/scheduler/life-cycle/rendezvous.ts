@@ -1,14 +1,17 @@
 /**
- * Makes runs that were started together overlap: each commits only when the others have done their work.
- * Without it, a run on a warm worker ends before the other has loaded its code.
+ * Makes runs that were started together overlap, by letting each commit only when the others have finished
+ * their work. Without this, a run on a warm worker would end before another run had loaded its code.
  */
 import type { InvocationId } from '@stormglass/core';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
 
-/** The others may wait for something that only this commit brings. */
+/** The wait is limited, because the other runs may themselves be waiting for this commit. */
 const WAIT_MS_MAX = 5_000;
-/** A run that the scheduler has not heard of may be on its way, or else was refused or replayed. */
+/**
+ * How long to wait for a run that has not reached the scheduler. It may be in transit, but it may also have
+ * been refused or answered from an earlier result.
+ */
 const ARRIVAL_MS_MAX = 500;
 const ABSENT_MAX = 1_000;
 
@@ -27,8 +30,8 @@ export class Rendezvous {
   readonly #absent = new RecentSet(ABSENT_MAX);
 
   /**
-   * @param isWorking whether the run is here, and has neither ended nor come to its commit
-   * @param isKnown whether it is here or has ended
+   * @param isWorking whether the run is on this scheduler and has neither ended nor reached its commit
+   * @param isKnown whether the run is on this scheduler or has ended
    */
   constructor(
     timers: Timers,
@@ -40,7 +43,7 @@ export class Rendezvous {
     this.#isKnown = isKnown;
   }
 
-  /** Calls `commit` once, when none of the others works. */
+  /** Calls `commit` once, as soon as none of the other runs is still working. */
   arrive(others: readonly InvocationId[], commit: () => void): void {
     const cancelWait = this.#timers.after(WAIT_MS_MAX, () => this.#release(waiting));
     const cancelArrival = this.#timers.after(ARRIVAL_MS_MAX, () => {

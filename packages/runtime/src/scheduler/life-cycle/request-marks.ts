@@ -1,6 +1,6 @@
 /**
- * Gives a segment's answer and its run's log the mark `repeated-request`: for the repeat guard's findings,
- * and for the requests without a key that an earlier attempt has abandoned
+ * Adds the `repeated-request` mark to a segment's answer and to the run's log. The mark reports the repeat
+ * guard's findings, and requests without an idempotency key that an earlier attempt abandoned
  * (docs/internals/runs.md#accounting).
  */
 import { localName, topNodeOf } from '@stormglass/core';
@@ -23,7 +23,7 @@ type Abandoned = Ended['abandoned'][number];
 
 const NO_FINDINGS: Findings = { mismatches: [], unaccounted: [], withdrawn: [] };
 
-/** The key whose conflict has restarted the run, if any. */
+/** The key whose conflict restarted the run, if any. */
 function conflictKeyOf({ contention, conflictKeys }: Invocation) {
   return contention.lost?.key ?? contention.sideBySideKey ?? conflictKeys.values().next().value;
 }
@@ -51,15 +51,15 @@ function abandonedText(invocation: Invocation, first: Abandoned, others: number)
   );
 }
 
-/** @param judged the repeat guard's mark for that host */
+/** @param judged the repeat guard's mark for the same host */
 function withAbandoned(
   invocation: Invocation,
   all: readonly Abandoned[],
   judged: MarkLine | undefined,
 ): MarkLine | undefined {
   const keyless = all.filter(({ isKeyed }) => isKeyed !== true);
-  // A keyed request counts only if the repeat guard has found it, and then its restart is the better
-  // explanation.
+  // A request with an idempotency key counts only if the repeat guard reported it. In that case the restart
+  // explains it better than the guard's own message.
   const [first, ...others] = keyless.length > 0 || judged?.line === undefined ? keyless : all;
   if (first === undefined) return judged;
   const { host } = first;
@@ -91,7 +91,7 @@ export function markedAnswer(
   { abandoned, findings = NO_FINDINGS }: Ended,
 ): { readonly answer: InvocationAnswer; readonly lines: readonly Warning[] } {
   const { mismatches, unaccounted, withdrawn } = findings;
-  // Only the controller knows whether a retry or a handler takes a failed run's requests on.
+  // Only the controller knows whether a retry or a failure handler will take over a failed run's requests.
   const [own, open] = answer.failure === undefined ? [unaccounted, []] : [[], unaccounted];
   const judged = marksOfFindings({ mismatches, unaccounted: own }, answer.checkpoint !== undefined);
   const byHost = new Map<string, MarkLine | undefined>(judged.map((one) => [one.mark.host, one]));

@@ -1,7 +1,8 @@
 /**
  * Evicts replaced and deleted function versions from the executors once no invocation uses them. An
- * invocation keeps its plan over all attempts, and a new one never gets a retired version, so the users only
- * get fewer. The functions that requests have brought go likewise, except for the last few.
+ * invocation keeps its plan across all attempts, and a new invocation never gets a retired version, so the
+ * number of users can only decrease. Functions supplied with a request are evicted in the same way, except
+ * for the most recent few.
  */
 import { type FunctionDefinition, functionVersionId, must, qualify } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -11,7 +12,7 @@ import type { Registries } from '../registry/registry.ts';
 import type { Invocation } from '../state/invocation.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
-/** Brought functions that stay loaded without a user, since a draft is often tried again. */
+/** How many unused request-supplied functions stay loaded, since a draft is often run again. */
 const IDLE_BROUGHT_MAX = 32;
 
 export interface RetiredVersionsOptions {
@@ -23,7 +24,10 @@ export interface RetiredVersionsOptions {
 
 const NONE: readonly FunctionDefinition[] = [];
 
-/** The drafts of a request, and the functions of its program, any of which it may come to invoke. */
+/**
+ * The functions supplied with a request: its drafts and the functions of its program. The run may invoke any
+ * of them.
+ */
 function broughtBy({ request }: Invocation): readonly FunctionDefinition[] {
   const { space, definitions, program } = request;
   if (definitions === undefined && program === undefined) return NONE;
@@ -35,7 +39,7 @@ export class RetiredVersions {
   readonly #options: RetiredVersionsOptions;
   /** By version id, with the number of invocations that still use the version. */
   readonly #used = new Map<string, { readonly definition: FunctionDefinition; users: number }>();
-  /** By version id; the one whose use began last comes last. */
+  /** Request-supplied functions by version id, least recently used first. */
   readonly #brought = new Map<string, { readonly definition: FunctionDefinition; users: number }>();
 
   constructor(options: RetiredVersionsOptions) {
@@ -50,7 +54,7 @@ export class RetiredVersions {
     else this.#evict(definition);
   }
 
-  /** Call once when an invocation is taken. */
+  /** Call once when the scheduler accepts an invocation. */
   onTaken(invocation: Invocation): void {
     for (const definition of broughtBy(invocation)) {
       const id = functionVersionId(definition);
@@ -84,7 +88,10 @@ export class RetiredVersions {
     }
   }
 
-  /** Tells every executor, because after a lost message the fleet does not know which ones hold a version. */
+  /**
+   * Notifies every executor, because after a lost message the fleet does not know which of them hold the
+   * version.
+   */
   #evict(definition: FunctionDefinition): void {
     const { ports, fleet, registries, history } = this.#options;
     const { space, name } = definition;

@@ -1,6 +1,6 @@
 /**
- * The scheduler's lines in a run's log: for calls that ran again one after another, for a
- * stream that holds others up, for a cancellation that waits, and for a list that was not read to its end.
+ * Builds the warnings that the scheduler adds to a run's log: for calls that were rerun sequentially, a
+ * stream that holds a lock for long, a deferred cancellation, and a key listing that was not read to the end.
  */
 import type { EmittedEvent } from '@stormglass/contract';
 import {
@@ -44,7 +44,10 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
 
 const PAGE_WARNINGS_MAX = 3;
 
-/** The warnings for an attempt's last session. After a checkpoint, a later segment may read the next page. */
+/**
+ * Warns about key listings whose next page was never read. There are no warnings at a checkpoint, because a
+ * later segment may still read the page.
+ */
 export function unreadPageWarnings(invocation: Invocation, session: Session): readonly Warning[] {
   if (session.receipts === undefined || invocation.attempt.results.checkpoint !== undefined)
     return [];

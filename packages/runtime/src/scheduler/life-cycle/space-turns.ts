@@ -1,12 +1,15 @@
 /**
- * Lets each limited space run one invocation at a time, in order of arrival. Invocations that follow each
- * other and all say `sharesTurn` have one turn together.
+ * Lets each limited space run one invocation at a time, in order of arrival. Consecutive invocations that all
+ * set `sharesTurn` run together.
  */
 import { MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
 import { INVOCATIONS_MAX } from '../../limits.ts';
 import type { Invocation } from '../state/invocation.ts';
 
-/** Queues of all spaces together leave the other half of the scheduler's capacity to those who run. */
+/**
+ * The queues of all spaces together may use half of the scheduler's capacity. The rest is left for running
+ * invocations.
+ */
 const QUEUED_MAX = INVOCATIONS_MAX / 2;
 
 const NOBODY: readonly Invocation[] = [];
@@ -16,7 +19,7 @@ interface Queue {
   readonly onEmpty: (() => void)[];
 }
 
-/** The invocations of a queue that have the turn. */
+/** The invocations at the front of a queue, which are allowed to run now. */
 function holdersOf(invocations: readonly Invocation[]): readonly Invocation[] {
   const end = invocations.findIndex(({ request }) => request.sharesTurn !== true);
   return end === -1 ? [...invocations] : invocations.slice(0, Math.max(end, 1));
@@ -35,13 +38,13 @@ export class SpaceTurns {
     return length > SPACE_LIMITS.waitingRuns || (length > 0 && this.#size >= QUEUED_MAX);
   }
 
-  /** Whether another invocation of its space has the turn. */
+  /** Whether the invocation is waiting behind another invocation of its space. */
   isQueued(invocation: Invocation): boolean {
     const invocations = this.invocationsOf(invocation.plan.space ?? MAIN_SPACE);
     return invocations.indexOf(invocation) >= holdersOf(invocations).length;
   }
 
-  /** @returns whether the invocation has the turn immediately */
+  /** @returns whether the invocation may run immediately */
   enter(invocation: Invocation): boolean {
     const { space = MAIN_SPACE, limits } = invocation.plan;
     if (!limits.isSerial) return true;
@@ -52,7 +55,7 @@ export class SpaceTurns {
     return !this.isQueued(invocation);
   }
 
-  /** @returns the invocations that get the turn now */
+  /** @returns the invocations that may start now */
   leave(invocation: Invocation): readonly Invocation[] {
     const { space = MAIN_SPACE } = invocation.plan;
     const queue = this.#queues.get(space);

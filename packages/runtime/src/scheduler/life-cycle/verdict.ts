@@ -36,9 +36,10 @@ const CHECKPOINT_TOO_LARGE: Failure = {
     `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
 };
 
-/** Why the session's updates cannot be committed, whatever storage holds. */
+/** Returns a verdict if the session's updates cannot be committed, regardless of what storage holds. */
 export function verdictOfUpdates({ attempt }: Invocation, session: Session): Verdict | undefined {
-  // Its update has read the session's own write, which others may have replaced since the flush.
+  // An update of a flushed key read the session's own write, which other runs may have replaced since the
+  // flush.
   const flushed = attempt.commits.firstFlushedOf(session.validated?.keys());
   if (flushed !== undefined) return { type: 'fail', failure: updatedAfterFlush(flushed) };
   const key = sideBySideKeyOf(session);
@@ -69,14 +70,14 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   return tooMany === undefined ? COMMIT : { type: 'fail', failure: tooMany };
 }
 
-/** The way in which an attempt with the verdict `commit` ends. */
+/** How an attempt with the verdict `commit` ends. */
 export type CommitWay =
   | { readonly type: 'commit' | 'dry-run' }
-  /** Its endpoint has answered with a refusal, and keeps no writes then. */
+  /** The run's endpoint responded with a 4xx status and is configured to drop the writes in that case. */
   | { readonly type: 'drop' }
-  /** It cannot restart, so it locks its keys first. */
+  /** The run cannot restart, so it locks its keys before committing. */
   | { readonly type: 'lock' }
-  /** It waits until the runs that were started with it have done their work. */
+  /** The run waits until the runs that were started with it have finished their work. */
   | { readonly type: 'together'; readonly others: readonly InvocationId[] };
 
 const AT_ONCE: CommitWay = { type: 'commit' };

@@ -17,7 +17,7 @@ interface BulkAttempt {
   isConfirmed: boolean;
 }
 
-/** Whether a bulk call runs on the worker, or has ended there a moment ago. */
+/** Whether a bulk call is running on the worker or has just ended there. */
 export const hasBulkWork = ({ bulkAttempts, bulkUntilUs }: WorkerState, nowUs: number): boolean =>
   bulkAttempts > 0 || nowUs < bulkUntilUs;
 
@@ -57,7 +57,7 @@ export class BulkCalls {
 
   /**
    * Small calls avoid workers with bulk work. A bulk call prefers the worker of the previous bulk call, which
-   * has its keys cached, unless that call still runs. `undefined` where no worker has bulk work.
+   * has its keys cached, unless that call is still running. Returns `undefined` if no worker has bulk work.
    */
   preferredWorkers(isBulk: boolean): ReadonlySet<WorkerId> | undefined {
     const free = this.#fleet.freeWorkers();
@@ -69,8 +69,9 @@ export class BulkCalls {
   }
 
   /**
-   * The free worker that bulk calls leave to small ones. There is none while several have no bulk work, or if
-   * no small call has ended lately. One of the same plan does not count, since this call may be small too.
+   * The free worker that bulk calls must leave for small calls. No worker is set aside if several have no
+   * bulk work, or if no small call has ended recently. A small call of the same plan does not count, since
+   * this call may be small too.
    */
   sparedWorker(plan: Plan): WorkerId | undefined {
     const nowUs = this.#clock.nowUs();
@@ -82,7 +83,7 @@ export class BulkCalls {
     return second !== undefined && !hasBulkWork(second, nowUs) ? undefined : first?.id;
   }
 
-  /** A large result has taken the same steps as a large value. */
+  /** Treats a large result as bulk work, because it costs the worker as much as a large value. */
   onResult(invocation: Invocation, worker: WorkerId, value: string | undefined): void {
     if ((value?.length ?? 0) >= BULK_BYTES_MIN) this.onReported(invocation, worker);
   }

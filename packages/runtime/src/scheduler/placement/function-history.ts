@@ -1,9 +1,9 @@
 /**
- * Remembers what the calls of each function version have done, to predict what the next one needs. A wrong
- * prediction costs a move, never a result.
+ * Remembers how the calls of each function version behaved, to predict what the next call needs. A wrong
+ * prediction costs a move but never affects a result.
  *
- * One long call makes all calls of its function suspect, and a quick one clears them. While long calls are
- * still running, it clears only those with other arguments.
+ * After one long call, all calls of that function are expected to be long, until a quick call clears the
+ * prediction. While long calls are still running, a quick call clears it only for calls with other arguments.
  */
 import { LONG_CALL_MS, LONG_FUNCTION_BELIEVED_MS } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -12,11 +12,11 @@ import type { Invocation } from '../state/invocation.ts';
 
 /** How long a prediction lasts if the call had computed for less than `LONG_CALL_MS`. */
 const TENTATIVE_MS = 1_000;
-/** A long call that runs is reported several times within this time. */
+/** A long call that is still running is reported several times within this interval. */
 const RUNNING_MS = 1_000;
 /** A trial may block the last free worker for a time slice, so a function gets one only this often. */
 const TRIAL_INTERVAL_MS = 1_000;
-/** Sets of arguments that are remembered for one function, and characters of each argument. */
+/** How many argument sets are remembered per function, and how many characters of each argument. */
 const SIGNATURES_MAX = 64;
 const ARGUMENT_LENGTH_MAX = 64;
 
@@ -28,18 +28,21 @@ interface Call {
 interface Prediction {
   untilUs: number;
   lastLongUs: number;
-  /** By signature, whether the last such call was long. Oldest first. */
+  /** For each argument signature, whether the last call with it was long. Oldest first. */
   readonly wasLong: Map<string, boolean>;
-  /** A call with another signature has been quick since the last new long one. */
+  /** Whether a call has been quick since the last time a new signature turned out to be long. */
   dependsOnArguments: boolean;
   /** The latest trial, unless it has succeeded. */
   trial: { readonly signature: string; readonly atUs: number } | undefined;
 }
 
-/** Memoised, because each waiting invocation is looked at whenever another one ends. */
+/** Memoized, because every waiting invocation is examined whenever another invocation ends. */
 const signatures = new WeakMap<Call['request'], string>();
 
-/** Tells the arguments of two invocations apart, unless they differ only late in a long value. */
+/**
+ * Returns a string that distinguishes invocations by their arguments. Long values are compared only by length
+ * and prefix.
+ */
 function signatureOf({ request }: Call): string {
   const known = signatures.get(request);
   if (known !== undefined) return known;
@@ -64,9 +67,9 @@ function remember({ wasLong }: Prediction, signature: string, isLong: boolean): 
 
 export class FunctionHistory {
   readonly #clock: Clock;
-  // All by version id.
+  // This set and the maps below are keyed by version id.
   readonly #succeeded = new Set<string>();
-  /** Until when, in microseconds since the cluster started, a cut-off could repeat an effect. */
+  /** Until when a cut-off could repeat an effect, in microseconds since the cluster started. */
   readonly #unslicedUntilUs = new Map<string, number>();
   readonly #predictions = new Map<string, Prediction>();
 
@@ -93,8 +96,9 @@ export class FunctionHistory {
   }
 
   /**
-   * Records that the version takes part in an attempt with effects, and gets no time slice until `untilUs`.
-   * @returns whether it could get one until now
+   * Records that the version takes part in an attempt with effects, and must not be time-sliced until
+   * `untilUs`.
+   * @returns whether it could be time-sliced before this call
    */
   withholdSlice(versionId: string, untilUs: number): boolean {
     const beforeUs = this.#unslicedUntilUs.get(versionId) ?? -Infinity;
@@ -103,8 +107,8 @@ export class FunctionHistory {
   }
 
   /**
-   * Records a success. One that has hardly computed ends the predictions that it contradicts.
-   * @param computedUs the longest that it may have blocked a thread; waiting does not count
+   * Records a successful call. If the call hardly computed, it clears the predictions that it contradicts.
+   * @param computedUs an upper bound on how long the call blocked a thread; waiting does not count
    */
   noteDone(call: Call, computedUs: number): void {
     const { versionIds } = call.plan;
@@ -140,7 +144,10 @@ export class FunctionHistory {
     return versionIds.some((id) => (this.#unslicedUntilUs.get(id) ?? -Infinity) > nowUs);
   }
 
-  /** @param isCautious whether new arguments stay suspect although other ones have been quick */
+  /**
+   * Whether the call is expected to be long.
+   * @param isCautious expect unseen arguments to be long even if other arguments have been quick
+   */
   isLong(call: Call, isCautious = false): boolean {
     if (this.#predictions.size === 0) return false;
     return this.#predictionsOf(call.plan).some(
@@ -157,7 +164,10 @@ export class FunctionHistory {
     );
   }
 
-  /** Whether a call that is expected to be long may run as a short one, because its arguments are new. */
+  /**
+   * Grants a trial if one is available. In a trial, a call that is expected to be long is placed like a short
+   * call, because its arguments are new.
+   */
   takeTrial(call: Call): boolean {
     const atUs = this.#clock.nowUs();
     const signature = signatureOf(call);

@@ -1,5 +1,6 @@
 /**
- * Gives each `each` node one executor on every further worker that is not busy, up to its `concurrency`.
+ * Spreads each `each` node over more workers. The node gets one executor on every other worker that is not
+ * busy, up to its `concurrency`.
  */
 import { type DagNode, FLOW_LIMITS, must, type Schedule, type WorkerId } from '@stormglass/core';
 import { shareIdOf } from '../../protocol/values/shares.ts';

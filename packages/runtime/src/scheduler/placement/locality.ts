@@ -31,18 +31,20 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
-  /** Workers to exclude, because they have as much of this DAG's work as they can do. */
+  /** Workers to exclude, because they already have as much work from this DAG as they can handle. */
   readonly paced?: Pick<ReadonlySet<WorkerId>, 'has' | 'size'> | undefined;
-  /** The candidates; by default the free executors of this machine. Those with a full window are left out. */
+  /**
+   * The candidates, by default this machine's free executors. Executors with a full send window are skipped.
+   */
   readonly among?: readonly ExecutorState[] | undefined;
 }
 
 /** With this many nodes an executor is full, and its cached keys no longer attract more. */
 const BUSY_LOAD = 4;
 /**
- * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is
- * warm before it goes to an idle executor, and a cold function goes to the worker that has the fewest,
- * counted in such steps.
+ * A worker has memory for a few hundred warm functions. Once it has this many, a call prefers a worker where
+ * its function is warm over an idle executor. A cold function goes to the worker with the fewest warm
+ * functions, counted in steps of this size.
  */
 const WARM_STEP = 32;
 
@@ -50,9 +52,8 @@ const WARM_STEP = 32;
  * Returns `undefined` if no executor is available (docs/internals/scheduling.md#scheduling).
  *
  * Executors are ranked by: preferred worker; not busy; most argument keys cached; memory ({@link WARM_STEP});
- * lowest load; known
- * utilisation; lowest load of the worker, whose executors share a thread; nearness to the upstream result;
- * warm isolate. The first of equals wins, so a repeated DAG lands on the same caches.
+ * lowest load; known utilisation; lowest load of the worker, whose executors share a thread; nearness to the
+ * upstream result; warm isolate. Ties go to the first candidate, so a repeated DAG lands on the same caches.
  *
  * An executor without load is never busy, because the scheduler's count is newer than any report.
  */
@@ -77,7 +78,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
       const candidate = must(candidates[at], 'a candidate');
       const isInherited = candidate.id === placed?.executor;
       const load = loads[at] ?? 0;
-      // The upstream function has returned when this one starts, so its place counts as free.
+      // The upstream function will have returned when this node starts, so it does not count as load.
       const ahead = isInherited ? Math.max(0, load - 1) : load;
       const utilisation = ahead === 0 ? 0 : utilisationOf(candidate, request.nowUs);
       const isFull = ahead >= BUSY_LOAD;
@@ -85,7 +86,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
       rank[1] = isFull || (utilisation ?? 0) > UTILISATION_MAX ? 0 : 1;
       rank[2] = isFull || keys.length === 0 ? 0 : cachedKeys(candidate, keys, fleet);
       const isWarm = candidate.warm.has(name);
-      // Later nodes follow the first, or spread out to run in parallel.
+      // This applies only to the first node. Later nodes follow it, or spread out to run in parallel.
       rank[3] = isWarm || schedule.size > 0 ? 0 : -Math.floor(candidate.warm.size / WARM_STEP);
       rank[4] = -ahead;
       rank[5] = utilisation === undefined ? 0 : 1;

@@ -1,16 +1,16 @@
 /**
- * Decides where an attempt runs, by one policy for all spaces
+ * Decides where an attempt runs, using one policy for all spaces
  * (docs/internals/adr/0022-one-isolation-policy.md):
  *
- * - An attempt shares workers, and its functions get a time slice.
- * - One that was cut off, or whose function is known to compute for long, gets workers of its own. It waits
- *   rather than take the last free one.
- * - One whose function is known to have effects gets no time slice, since a cut-off would repeat them.
+ * - By default, an attempt shares workers with others, and its functions are time-sliced.
+ * - An attempt that was cut off, or whose function is known to compute for a long time, gets its own workers.
+ *   It waits rather than take the last free worker.
+ * - An attempt whose function is known to have effects is not time-sliced, since a cut-off would repeat them.
  *
  * Nodes that need another machine's labels go to lent workers (`remote-nodes.ts`).
  *
- * Spaces differ only in their `RunLimits`. Where those let an attempt share workers without a time slice, it
- * gets none while it could delay nobody.
+ * Spaces differ only in their `RunLimits`. If the limits allow sharing workers without time slicing, an
+ * attempt is not time-sliced as long as it cannot delay other runs.
  */
 import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '@stormglass/core';
 import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
@@ -35,7 +35,7 @@ const PYTHON_THREAD_MS = 0.2;
 
 type Placed = Pick<Placement, 'schedule' | 'sliceMs'>;
 
-/** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
+/** Overrides the placement policy for one attempt. Returns `undefined` to wait until a worker joins. */
 export type PlaceAttempt = (invocation: InvocationId, attempt: number) => Placed | undefined;
 
 export interface PlacerOptions {
@@ -43,20 +43,20 @@ export interface PlacerOptions {
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
   readonly remote: RemoteNodes;
-  /** Without it, Python is placed like JavaScript. */
+  /** If absent, Python functions are placed like JavaScript functions. */
   readonly warm?: WarmWorkers | undefined;
   readonly place: PlaceAttempt | undefined;
-  /** The limit of the worker pool; 0 without a pool. */
+  /** The maximum size of the worker pool; 0 without a pool. */
   readonly workersMax: number;
   readonly inFlight: () => readonly Invocation[];
-  /** An executor of the worker has no placed nodes left. */
+  /** Called when an executor of the worker has no placed nodes left. */
   readonly onIdle: (worker: WorkerId) => void;
 }
 
 /** An attempt's expected behaviour, and the limits of its space. */
 interface Needs {
   readonly limits: RunLimits;
-  /** It gets workers of its own. */
+  /** Whether the attempt gets its own workers. */
   readonly isAlone: boolean;
   readonly hasEffects: boolean;
   readonly isBulk: boolean;
@@ -70,7 +70,7 @@ interface Taking {
   readonly placedUs: number;
 }
 
-/** Slices shrink with the load, so that those of all placed work add up to about this. */
+/** Time slices shrink as the load grows, so that the slices of all placed work add up to about this much. */
 const ROUND_MS = 200;
 
 export class Placer {
@@ -96,8 +96,9 @@ export class Placer {
   }
 
   /**
-   * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
-   * @param isWaiting whether the attempt has been refused before
+   * Chooses the attempt's executors and occupies them until {@link release}. Returns `undefined` if the
+   * attempt has to wait.
+   * @param isWaiting whether an earlier placement of this attempt failed
    */
   place(
     invocation: Invocation,
@@ -111,7 +112,7 @@ export class Placer {
     return placed && this.#take(invocation, placed, { needs, functionQueue, placedUs });
   }
 
-  /** Like {@link place}, on the executor of the attempt that this one follows in a convoy. */
+  /** Like {@link place}, but uses the executor of the attempt's predecessor in a convoy. */
   placeBehind(
     invocation: Invocation,
     { schedule, isAlone }: Placement,
@@ -171,24 +172,27 @@ export class Placer {
     return this.shares.rankOf(invocation, this.#options.history.isUntried(invocation.plan));
   }
 
-  /** A call that may be short can pass one that waits for workers of its own. */
+  /** A call that may be short can overtake a call that is waiting for its own workers. */
   mayOvertake(invocation: Invocation, first: Invocation): boolean {
     const { history } = this.#options;
     const isLong = invocation.isolation.wasCutOff || history.wasLong(invocation);
     return !isLong && this.wantsOwnWorkers(first);
   }
 
-  /** Whether a waiting invocation leaves the last free worker to others. */
+  /** Whether a waiting invocation needs its own workers, and so must leave the last free worker to others. */
   wantsOwnWorkers(invocation: Invocation): boolean {
     return invocation.isolation.wasCutOff || this.#options.history.isLong(invocation, true);
   }
 
-  /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
+  /**
+   * The limits that apply to placement. If the pool cannot have a second worker, there is nothing to ration,
+   * so the limits of `main` apply.
+   */
   limitsOf({ limits }: Plan): RunLimits {
     return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
   }
 
-  /** Asked first, so that a call for which there is no room uses up no trial. */
+  /** Checked before anything else, so that a call does not use up a trial when there is no room for it. */
   #mustWait(plan: Plan): boolean {
     if (this.#fleet.hasRoom || this.#options.place !== undefined) return false;
     return !plan.limits.isLimited && !this.remote.has(plan);
@@ -203,10 +207,11 @@ export class Placer {
     const mayBlock = plan.python !== 'all';
     const hasEffects = mayBlock && history.hasEffects(plan);
     const isLastWorker = this.#fleet.untaken === 1;
-    // Those that wait must not all begin at the same time, and nothing would cut off one without a time
-    // slice.
+    // Be cautious in two cases: waiting calls must not all start at the same time, and a call without a time
+    // slice could not be cut off on the last worker.
     const isSuspect = history.isLong(invocation, isWaiting || (isLastWorker && hasEffects));
-    // Rather than wait for a worker, a suspect call may show within a time slice that it is short.
+    // Instead of waiting for a worker, a call that is expected to be long may get one time slice to prove
+    // that it is short.
     const mayBeTried =
       isLastWorker &&
       !hasEffects &&
@@ -238,7 +243,7 @@ export class Placer {
         })
       : this.#onThisMachine(plan, request, needs);
     if (ofNodes === undefined) return undefined;
-    // An attempt with workers of its own must not take the one that stays free.
+    // Do not redirect an attempt with its own workers, or it might take the worker that must stay free.
     const warm = plan.python === 'none' || needs.isAlone ? undefined : this.#options.warm;
     const redirected = warm?.redirect(ofNodes, plan, request.secrets, ({ id }) =>
       this.#workersFor(plan, id),
@@ -250,7 +255,7 @@ export class Placer {
     };
   }
 
-  /** A limited space has only short lists, which are no reason to take further workers. */
+  /** Spreads lists over more workers. A limited space has only short lists, which do not justify that. */
   #withShares(
     schedule: Schedule,
     { plan, request }: Invocation,
@@ -280,11 +285,12 @@ export class Placer {
 
   #sharedWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     const fleet = this.#fleet;
-    // It may never end, and nothing would cut it off.
+    // An untried function might never return, and without a time slice nothing would cut it off.
     if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
     const refs = refsOf(request);
     const preferred = this.#preferred(needs);
-    // A bulk call waits beside the last free worker only while the pool is adding another.
+    // A bulk call leaves the last free worker unused, and waits, only while the pool is adding another
+    // worker.
     if (needs.isBulk && (fleet.untaken > 1 || (fleet.isTaken && this.mayGrow))) {
       const spared = this.bulk.sparedWorker(plan);
       return this.#byLocality(plan, refs, { preferred, spared, paced: needs.paced });
@@ -337,7 +343,7 @@ export class Placer {
     return workersMax > 0 && Math.max(this.#fleet.size, workersMax) > 1;
   }
 
-  /** Whether only one worker is free, and stays free for short calls. */
+  /** Whether only one worker is free and must be kept for short calls. */
   get #isLastWorkerKept(): boolean {
     return this.#fleet.untaken === 1 && this.#mayHaveTwoWorkers;
   }
@@ -366,10 +372,12 @@ export class Placer {
   }
 
   /**
-   * The worker to spare for short calls: the most loaded of those whose attempts cannot move, or else of
-   * those sure to stay free. Ties go to the last permanent worker, because DAGs land on the first in a quiet
-   * cluster and have their keys there; then to the worker with most warm functions, so that short calls do
-   * not start cold whenever a worker joins.
+   * Chooses the worker to keep free for short calls. It is the most loaded of the workers whose attempts
+   * cannot move, or else of the workers that are sure to stay free.
+   *
+   * Ties go to the last permanent worker, because in a quiet cluster DAGs land on the first worker and have
+   * their keys there. Among extra workers, ties go to the worker with the most warm functions, so that short
+   * calls do not start cold whenever a worker joins.
    */
   #sparedWorker(): WorkerId | undefined {
     const { fleet, history, inFlight, ports } = this.#options;
@@ -389,7 +397,10 @@ export class Placer {
       .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a) || warmthOf(b) - warmthOf(a))[0]?.id;
   }
 
-  /** The newest idle worker, since the oldest have the warm functions. A full pool gives the least loaded. */
+  /**
+   * Returns the newest idle worker, since the oldest workers have the warm functions. If the pool cannot
+   * grow, falls back to the least loaded worker.
+   */
   #idleWorker(): WorkerState | undefined {
     const fleet = this.#fleet;
     const least = fleet
@@ -399,7 +410,10 @@ export class Placer {
     return least && (fleet.isIdle(least.id) || !this.mayGrow) ? least : undefined;
   }
 
-  /** Returns whether a window is full now. Fixed placements heed no windows. */
+  /**
+   * Adds the attempt to its workers' send windows, and returns whether any of them is now full. Placements
+   * that override the policy ignore the windows.
+   */
   #addToWindows({ attempt }: Invocation, schedule: Schedule, workMs: number): boolean {
     if (this.#options.place !== undefined) return false;
     const workers = workersOf(schedule);

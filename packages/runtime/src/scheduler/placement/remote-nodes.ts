@@ -1,5 +1,6 @@
 /**
- * Places the nodes whose functions need labels that this machine lacks, on workers that others have lent.
+ * Places nodes whose functions need labels that this machine lacks. They run on workers lent by other
+ * machines.
  */
 import {
   calleeOf,
@@ -25,7 +26,7 @@ interface Group {
 
 interface Split {
   readonly groups: readonly Group[];
-  /** The plan whose `order` has only the nodes that run on this machine. */
+  /** A copy of the plan whose `order` has only the nodes that run on this machine. */
   readonly local: Plan;
 }
 
@@ -44,7 +45,7 @@ const NO_LOANS: LentWorkers = {
 
 const writtenLabels = (needs: Labels): Labels => needs.filter((label) => label !== PYTHON_LABEL);
 
-/** Such as `gpu,zone-a and Python`. */
+/** Formats labels for a message, such as `gpu,zone-a and Python`. */
 const inWords = (needs: Labels): string =>
   [writtenLabels(needs).join(','), needs.includes(PYTHON_LABEL) ? 'Python' : '']
     .filter((part) => part !== '')
@@ -55,7 +56,7 @@ export class RemoteNodes {
   readonly #borrowing: LentWorkers;
   readonly #splits = new WeakMap<Plan, Split>();
 
-  /** @param labels those of this machine */
+  /** @param labels this machine's labels */
   constructor(labels: Labels, borrowing = NO_LOANS) {
     this.#labels = labels;
     this.#borrowing = borrowing;
@@ -70,7 +71,7 @@ export class RemoteNodes {
     return plan.needs !== undefined && this.#splitOf(plan).groups.length > 0;
   }
 
-  /** The needs of the plan for which no lent worker is free. */
+  /** The label sets that the plan needs and for which no lent worker is free. */
   unmetNeeds(plan: Plan): readonly Labels[] {
     if (plan.needs === undefined) return [];
     const all = this.#splitOf(plan).groups.map(({ needs }) => needs);
@@ -86,7 +87,7 @@ export class RemoteNodes {
     return workers;
   }
 
-  /** The failure of a plan that a call on this worker invokes, if the worker lacks one of its labels. */
+  /** Returns a failure if a call on this worker invokes a plan that needs a label that the worker lacks. */
   refusalOn({ lender }: WorkerState, { definitions }: Plan): Failure | undefined {
     const labels = lender?.labels ?? this.#labels;
     const unfit = definitions
@@ -101,7 +102,7 @@ export class RemoteNodes {
     return { type: 'no-placement', detail, function: unfit.name };
   }
 
-  /** The failure of a plan with a function that no machine can run. */
+  /** Returns a failure if the plan has a function that no machine can run. */
   refusalOf(plan: Plan): Failure | undefined {
     if (plan.needs === undefined) return undefined;
     const { groups } = this.#splitOf(plan);

@@ -1,6 +1,6 @@
 /**
- * Bounds how much of the pool the limited spaces take together, and says who is served first. Each space
- * runs one invocation at a time, but there may be hundreds of spaces.
+ * Limits how much of the worker pool all limited spaces may take together, and decides which space is served
+ * first. Each space runs one invocation at a time, but there may be hundreds of spaces.
  */
 import type { Failure, SpaceId } from '@stormglass/core';
 import type { Attempt } from '../state/attempt.ts';
@@ -8,23 +8,23 @@ import type { Invocation } from '../state/invocation.ts';
 
 /** Workers that limited spaces cannot reserve: one for short calls, one for a long call of `main`. */
 const UNRESERVED_WORKERS = 2;
-/** Workers for all the spaces together whose last invocation ran out of time. */
+/** The total number of workers for "runaways": spaces whose last invocation timed out. */
 const RUNAWAY_WORKERS_MAX = 2;
 
 export class SpaceShares {
   readonly #workersMax: number;
   /** The invocations that have a worker of their own. */
   readonly #reserving = new Set<Invocation>();
-  /** The attempts that have asked for one. */
+  /** The attempts that have asked for their own worker. */
   readonly #asking = new WeakSet<Attempt>();
   readonly #runaways = new Set<SpaceId | undefined>();
 
-  /** @param workersMax the limit of the worker pool */
+  /** @param workersMax the maximum size of the worker pool */
   constructor(workersMax: number) {
     this.#workersMax = workersMax;
   }
 
-  /** Whether there is room for a worker of the attempt's own. */
+  /** Records that the attempt wants its own worker, and returns whether there is room for that. */
   askToReserve(invocation: Invocation): boolean {
     this.#asking.add(invocation.attempt);
     return this.#mayReserve(invocation);
@@ -43,7 +43,10 @@ export class SpaceShares {
     this.#reserving.delete(invocation);
   }
 
-  /** An invocation that is cancelled, or that ends while it waits, shows nothing about the space's code. */
+  /**
+   * Updates whether the space is a runaway. An invocation that is cancelled, or that ends while waiting, says
+   * nothing about the space's code and is ignored.
+   */
   onOutcome({ plan, attempt }: Invocation, failure: Failure | undefined): void {
     if (!plan.limits.isLimited) return;
     if (attempt.state.status === 'waiting' || failure?.type === 'cancelled') return;
@@ -65,7 +68,7 @@ export class SpaceShares {
 
   #mayReserve(invocation: Invocation): boolean {
     const isRunaway = this.#isRunaway(invocation);
-    // A runaway never takes the last of several reservations.
+    // If several reservations are allowed, a runaway never gets the last.
     const reservationsMax = this.#workersMax - UNRESERVED_WORKERS - (isRunaway ? 1 : 0);
     if (this.#reserving.size >= Math.max(1, reservationsMax)) return false;
     if (!isRunaway) return true;

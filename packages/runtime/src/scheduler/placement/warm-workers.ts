@@ -1,7 +1,8 @@
 /**
- * Knows on which workers a version of a Python function is warm. Starting one may take seconds, and a worker
- * can run any number of its calls concurrently. So a call goes to a warm worker, and the cold one that the
- * policy has chosen loads the function meanwhile (docs/internals/scheduling.md#scheduling).
+ * Tracks the workers on which each version of a Python function is warm. A cold start can take seconds, and a
+ * warm worker can run any number of the function's calls concurrently. So a call is redirected to a warm
+ * worker, while the cold worker that the policy chose loads the function
+ * (docs/internals/scheduling.md#scheduling).
  */
 import {
   type DagNode,
@@ -18,7 +19,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { definitionsIn, type Plan } from '../registry/plan.ts';
 import { type Fleet, hasRoom, type WorkerState } from '../workers/fleet.ts';
 
-/** A worker that has not become warm by then is asked again. */
+/** A worker that has not become warm within this time is asked again. */
 const ASK_AGAIN_US = 30_000_000;
 
 type Secrets = MessageOf<'executor.warm'>['secrets'];
@@ -29,7 +30,10 @@ interface Warmth {
   readonly warm: Set<string>;
   /** By version id, when the worker was asked to load it. */
   readonly askedUs: Map<string, number>;
-  /** The requests that the gateway may still wait for, and when each came. The worker answers it directly. */
+  /**
+   * The warm-up requests that the gateway may still be waiting for, with their arrival times. The worker
+   * replies to the gateway directly.
+   */
   readonly requesters: Map<Requester, number>;
 }
 
@@ -39,7 +43,7 @@ const pythonOf = (plan: Plan, node: DagNode): readonly FunctionDefinition[] =>
 export class WarmWorkers {
   readonly #ports: Ports;
   readonly #fleet: Fleet;
-  /** A worker that joins again is another object, and cold. */
+  /** Keyed by object, so a worker that rejoins starts out cold. */
   readonly #warmth = new WeakMap<WorkerState, Warmth>();
 
   constructor(ports: Ports, fleet: Fleet) {
@@ -98,8 +102,9 @@ export class WarmWorkers {
   }
 
   /**
-   * Answers in the place of a lost worker, before it leaves the fleet. Its loads count as made, so that a
-   * function whose load ends workers is tried ever more rarely.
+   * Replies to pending warm-up requests on behalf of a lost worker. Call before the worker leaves the fleet.
+   * The loads are reported as done, so that a function that crashes workers while loading is tried less and
+   * less often.
    */
   onLost(worker: WorkerId): void {
     const state = this.#fleet.worker(worker);
@@ -134,7 +139,10 @@ export class WarmWorkers {
     return places;
   }
 
-  /** The given workers that may share a list with its home. The cold ones load its function instead. */
+  /**
+   * Filters `workers` to those that may share a list with the node's home worker. Cold workers are asked to
+   * load the function instead.
+   */
   sharersOf(
     workers: readonly WorkerState[],
     { plan, node, home }: { readonly plan: Plan; readonly node: DagNode; readonly home: WorkerId },

@@ -1,25 +1,26 @@
 /**
- * The calls of one function or DAG that wait, and the rule for refusing more. The rule compares their number
- * with the number that have left lately, so it needs no estimate of the machine's capacity.
+ * Holds the waiting calls of one function or DAG, and decides when to refuse more. The rule compares the
+ * number of waiting calls with the number that have recently started, so it needs no estimate of the
+ * machine's capacity.
  */
 import { hasBegun, type Invocation } from '../state/invocation.ts';
 import { RecentCount } from './recent-count.ts';
 
-/** So many calls may wait, however slowly they leave. */
+/** This many calls may always wait, however slowly the queue drains. */
 const WAITING_MIN = 10;
-/** So many calls may come at the same time, however long they will take. */
+/** A burst of this many calls is always accepted, however long they will take. */
 const BURST_MIN = 250;
-/** The longest wait, in multiples of `QUEUE_MS`, for the calls that came before an overload was recognised. */
+/** The longest wait, in multiples of `QUEUE_MS`, for calls that arrived before an overload was detected. */
 const FIRST_WAIT_MAX = 4;
 /**
- * A function queue that stays full needs no new calls for this share of `QUEUE_MS`, if a call leaves it in
- * that time.
+ * A queue that stays full needs no new calls for this fraction of `QUEUE_MS`, provided that at least one call
+ * starts in that time.
  */
 const FULL_SHARE = 1 / 20;
 
 export class Backlog {
   readonly #queueMs: number;
-  /** When the first call had to wait. A backlog ends with its last call. */
+  /** When the first call had to wait. A backlog is discarded when its last call leaves. */
   readonly sinceMs: number;
   /** Restarted attempts and holders of locks have waited once already, so they go first. */
   readonly #restarted = new Set<Invocation>();
@@ -60,44 +61,47 @@ export class Backlog {
     this.#begun.add(nowMs);
   }
 
-  /** Counts calls that their sender has refused after {@link fullForMs}, since they too were offered. */
+  /**
+   * Counts calls that the sender refused itself during {@link fullForMs}, since they are part of the offered
+   * load.
+   */
   noteRefused(nowMs: number, count: number): void {
     this.#offered.add(nowMs, count);
   }
 
   /**
-   * Counts a new call. Returns whether it may wait.
-   * @param workMs the work of a call, if it mostly sleeps or fetches
+   * Counts a new call, and returns whether it may wait.
+   * @param workMs the work per call; given only if calls mostly sleep or fetch
    */
   offer(nowMs: number, workMs = Infinity): boolean {
     this.#offered.add(nowMs);
     const stood = (nowMs - this.sinceMs) / this.#queueMs;
-    // Such calls begin slowly until each has its instance, and quickly from then on.
+    // Calls that mostly wait start slowly until each has an instance, and quickly after that.
     if (stood < FIRST_WAIT_MAX && this.size * workMs < this.#queueMs) return true;
     const begun = this.#begun.at(nowMs);
     if (stood >= 1) return this.size < Math.max(WAITING_MIN, begun);
-    // Until then the calls may be a burst, which is over before it could be told from an overload.
+    // A young backlog may be just a burst, which ends before it can be distinguished from an overload.
     return stood < 1 / 2 || this.size < Math.max(BURST_MIN, (FIRST_WAIT_MAX * begun) / stood);
   }
 
   /**
-   * How long further calls may be refused without being offered, after one was refused. The calls that wait
-   * last twenty times as long.
+   * After a refusal, how long the sender may refuse further calls without offering them. The waiting calls
+   * keep the workers busy for twenty times as long.
    */
   fullForMs(nowMs: number): number | undefined {
     return this.#begun.at(nowMs) * FULL_SHARE >= 1 ? this.#queueMs * FULL_SHARE : undefined;
   }
 
   /**
-   * The newest calls, which were taken for a burst and would wait too long. There are none unless calls still
-   * come much faster than they leave, so a burst stays whole.
+   * The newest calls, if they were accepted as a burst but would now wait too long. The list is empty unless
+   * calls still arrive much faster than they start, so no call of a real burst is dropped.
    */
   excess(nowMs: number): readonly Invocation[] {
     const stood = (nowMs - this.sinceMs) / this.#queueMs;
     if (stood < FIRST_WAIT_MAX / 2) return [];
     const begun = this.#begun.at(nowMs);
     const kept = Math.max(WAITING_MIN, Math.ceil((begun * FIRST_WAIT_MAX) / 2));
-    // The offered calls are counted over half the span, so this is twice the rate.
+    // Offered calls are counted over half the time span of started calls, so this tests for twice the rate.
     const isOverload = this.#offered.at(nowMs) > Math.max(begun, WAITING_MIN / 2);
     return isOverload && this.#arrived.size > kept ? [...this.#arrived].slice(kept) : [];
   }

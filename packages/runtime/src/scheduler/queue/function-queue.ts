@@ -1,8 +1,10 @@
 /**
- * The run queue's knowledge of one function or DAG: its calls that wait, what a call costs, and how many it
- * may begin now. A worker's window bounds only the work that a call does without waiting. Two more bounds
- * cover what it causes later: requests to storage, and computing after a wait. A third covers Python, which
- * computes beside the worker's thread.
+ * The run queue's state for one function or DAG: its waiting calls, the cost of a call, and how many calls
+ * may start now.
+ *
+ * A worker's send window limits only the work that a call does before it first waits. Two more limits cover
+ * the load that comes later: requests to storage, and computing after a wait. A third covers Python, which
+ * computes outside the worker's thread.
  */
 import type { WorkerId } from '@stormglass/core';
 import { WINDOW_MS } from '../../limits.ts';
@@ -13,30 +15,39 @@ import { type Placement, workersOf } from '../state/placement.ts';
 import type { Backlog } from './backlog.ts';
 import { RecentCount } from './recent-count.ts';
 
-/** The expected work of a call until one has ended. */
+/** The assumed work per call, until the first call has ended. */
 const WORK_MS_UNKNOWN = 2;
 /** The cost of a call to its worker, outside the function. */
 const OVERHEAD_MS = 0.1;
-/** The expected work follows about this many calls. */
+/** The expected work is a moving average over about this many calls. */
 const WORK_CALLS = 4;
-/** So many calls may depend on storage concurrently, however slow it is. */
+/** This many calls may always depend on storage concurrently, however slow it is. */
 const IN_STORAGE_MIN = 32;
-/** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
+/**
+ * Above that minimum, the limit is the number of calls that storage finished in this time span. That also
+ * bounds how long they wait for storage.
+ */
 const STORAGE_WAIT_MS = 250;
-/** Less work cannot pile up for long, since the number of invocations is limited. */
+/**
+ * Calls with less work are not paced. They cannot pile up for long, since the number of invocations is
+ * limited.
+ */
 const PACED_MS_MIN = 3;
-/** The share of a worker that paced calls get. With all of it, a backlog there would never drain. */
+/** The fraction of a worker that paced calls get. At 100%, a backlog on the worker would never drain. */
 const PACED_SHARE = 0.9;
 /** How far calls that compute after a wait may run ahead of a worker's pace. */
 const PACE_LEAD_MS = 25;
 
-/** For each worker, so many calls with Python may compute concurrently, or as many as make this much work. */
+/**
+ * The limit on concurrently computing Python calls per worker: this many calls, or as many as add up to
+ * `IN_PYTHON_MS` of work if that is more.
+ */
 const IN_PYTHON_MIN = 2;
 const IN_PYTHON_MS = 10;
 
 const NO_WORKERS: ReadonlyMap<WorkerId, number> = new Map();
 
-/** Those who take turns at the workers. Of two, the one that has been given less work goes first. */
+/** The unit of fair queueing. The share that has been given less work goes first. */
 export interface Share {
   usedMs: number;
 }
@@ -46,12 +57,15 @@ export class FunctionQueue {
   readonly plan: Plan;
   readonly isAccepted: boolean;
   readonly share: Share;
-  /** Its invocations that have not been answered, waiting or not. */
+  /** The number of unanswered invocations, whether waiting or running. */
   inProgress = 0;
   /** Absent while no call waits. */
   backlog: Backlog | undefined;
   #workMs = WORK_MS_UNKNOWN;
-  /** How long a call has blocked its worker since the last result. It may only have opened its instance. */
+  /**
+   * The longest that a call has blocked its worker since the last result. It may just have been starting an
+   * instance.
+   */
   #computingMs = 0;
   #hasResult = false;
   /** Whether the last call waited for storage, and whether any has waited for something else. */
@@ -61,10 +75,13 @@ export class FunctionQueue {
   #inStorageCount = 0;
   readonly #stored = new RecentCount(STORAGE_WAIT_MS);
   #heldByStorageMs = Number.NEGATIVE_INFINITY;
-  /** The attempts with Python that have neither ended nor turned out to wait. */
+  /**
+   * The Python attempts that are presumably computing: they have neither ended nor reported that they are
+   * waiting.
+   */
   readonly #inPython = new Set<Attempt>();
   #pythonWaits = 0;
-  /** The work by which calls are paced; 0 if the last one did all its work without waiting. */
+  /** The work per call that is used for pacing. 0 if the last call did all its work without waiting. */
   #pacedMs = 0;
   readonly #pacedUntilMs = new Map<WorkerId, number>();
 
@@ -79,7 +96,7 @@ export class FunctionQueue {
     return Math.max(this.plan.limits.workMsMin, this.#workMs, this.#computingMs);
   }
 
-  /** Whether its calls are known to take less than a window, so that others lose little behind them. */
+  /** Whether calls are known to take less than a send window, so that they barely delay other calls. */
   get isShort(): boolean {
     return this.#hasResult && this.workMs < WINDOW_MS;
   }
@@ -93,7 +110,10 @@ export class FunctionQueue {
     return this.#pacedMs > 0;
   }
 
-  /** The workers that have been sent as much as they can compute by now, and until when. */
+  /**
+   * The workers that already have as much paced work as they can handle, each with the time when it can take
+   * more.
+   */
   paced(nowMs: number): ReadonlyMap<WorkerId, number> {
     if (this.#pacedUntilMs.size === 0) return NO_WORKERS;
     const dues = Array.from(
@@ -107,7 +127,8 @@ export class FunctionQueue {
   /** Counts a new call. Returns whether it may wait. */
   offer(nowMs: number, workers: number): boolean {
     if (this.backlog === undefined || this.isAccepted) return true;
-    // Calls that compute show it within moments, so until the first result they are taken to wait.
+    // Calls that compute are noticed almost immediately, so until the first result the others are assumed to
+    // be waiting.
     const isUnknown = !this.#hasResult && this.#computingMs < WINDOW_MS;
     const mayWait = (this.#waitsOutside || isUnknown) && !this.isHeldByStorage(nowMs);
     const workMs = Math.max(this.#hasResult ? this.#workMs : OVERHEAD_MS, this.#computingMs);
@@ -120,8 +141,8 @@ export class FunctionQueue {
   }
 
   /**
-   * Whether further calls would only share the CPU with those that compute. The pace alone would not do: it
-   * is unknown until the first result, and too quick on a busy machine.
+   * Whether more Python calls would only compete for the CPU with those already computing. Pacing alone is
+   * not enough: the pace is unknown until the first result, and too fast on a busy machine.
    */
   isHeldByPython(workers: number): boolean {
     // Until the first result, each call that turns out to wait lets one more through.
@@ -137,12 +158,15 @@ export class FunctionQueue {
     if (this.#inPython.delete(attempt)) this.#pythonWaits += 1;
   }
 
-  /** Whether storage is the limit. Each commit lifts the hold for a moment, so that alone does not tell. */
+  /**
+   * Whether storage is the bottleneck. `isHeldByStorage` alone would not show that, because each commit makes
+   * it false for a moment.
+   */
   isLimitedByStorage(nowMs: number): boolean {
     return this.isHeldByStorage(nowMs) || nowMs - this.#heldByStorageMs < STORAGE_WAIT_MS;
   }
 
-  /** A call has to wait because too many wait for the same locks. */
+  /** Records that a call has to wait because too many runs are queued for the same locks. */
   noteHeldByLocks(nowMs: number): void {
     this.#heldByStorageMs = nowMs;
   }
@@ -150,11 +174,12 @@ export class FunctionQueue {
   onBegun(attempt: Attempt, { schedule, sliceMs = Infinity, placedUs }: Placement): void {
     const nowMs = placedUs / 1_000;
     this.backlog?.noteBegun(nowMs);
-    // Calls that sleep or fetch may do so by the thousand, so they count only once they commit.
+    // Thousands of calls may be sleeping or fetching, so such calls count against the storage limit only once
+    // they commit.
     if (this.#usesStorage && !this.#waitsOutside) this.enterStorage(attempt);
     if (this.#pacedMs === 0) return;
     const workers = workersOf(schedule);
-    // No time slice ends a Python call.
+    // Python calls are not limited by time slices.
     const mostMs = this.plan.python === 'none' ? sliceMs : Infinity;
     for (const id of workers) {
       const fromMs = Math.max(this.#pacedUntilMs.get(id) ?? 0, nowMs);
@@ -162,7 +187,10 @@ export class FunctionQueue {
     }
   }
 
-  /** Each call that turns out to wait lets more of its kind through, since results may be long in coming. */
+  /**
+   * Lowers the work estimate each time a call turns out to wait. That lets more calls start, since the first
+   * result may take a long time.
+   */
   onSuspended(): void {
     this.#computingMs /= 2;
     if (!this.#hasResult) this.#workMs = Math.max(OVERHEAD_MS, this.#workMs / 2);
@@ -182,7 +210,7 @@ export class FunctionQueue {
     this.#hasResult = true;
     this.#usesStorage = time !== undefined && (commits || readingUs + storingUs > 0);
     this.#waitsOutside ||= outsideUs > 0;
-    // The lesser of the two, so that one long call does not slow the short ones after it.
+    // Use the smaller value, so that one long call does not slow down the short calls after it.
     const leastMs = Math.min(workMs, this.#workMs);
     // A Python call never holds its worker's thread, so no window bounds its work.
     const computesLater = this.plan.python !== 'none' || readingUs + storingUs + outsideUs > 0;
@@ -202,7 +230,7 @@ export class FunctionQueue {
     this.#inPython.delete(attempt);
   }
 
-  /** The attempt has turned out to wait for something other than storage, and so may those after it. */
+  /** Records that the attempt is waiting for something other than storage. Later attempts may do the same. */
   onWaitsOutside(attempt: Attempt): void {
     if (this.#leaveStorage(attempt)) this.#usesStorage = false;
   }

@@ -1,6 +1,6 @@
 /**
- * Counts the events of a sliding span of time, in constant space. It keeps the counts of two fixed periods,
- * and takes the events of the older one to be evenly spread.
+ * Counts events in a sliding time window, in constant space. It keeps the counts of two fixed periods, and
+ * assumes that the events of the older period were evenly spread.
  */
 export class RecentCount {
   readonly #spanMs: number;

@@ -1,8 +1,8 @@
 /**
- * The one place where invocations wait for a worker (docs/internals/adr/0030-one-run-queue.md). Each function
- * or DAG has a function queue for its calls, and another for its accepted invocations. The function queues
- * take turns by start-time fair queueing: the one that has been given the least work goes first. All limited
- * spaces have one share together.
+ * The only place where invocations wait for a worker (docs/internals/adr/0030-one-run-queue.md). Each
+ * function or DAG has one function queue for its direct calls and another for its accepted invocations. The
+ * queues are served by start-time fair queueing: the queue that has been given the least work goes first. All
+ * limited spaces together count as a single share.
  */
 import { SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -12,9 +12,14 @@ import type { Invocation } from '../state/invocation.ts';
 import { Backlog } from './backlog.ts';
 import { FunctionQueue, type Share } from './function-queue.ts';
 
-/** So many calls of a function queue are searched for a short one that could pass the long ones before it. */
+/**
+ * How many calls of a function queue are searched for a short call that could overtake the long calls ahead
+ * of it.
+ */
 const LOOKAHEAD_MAX = 64;
-/** A lost worker is no overload: for as long as its successor may take to start, more calls may wait. */
+/**
+ * Losing a worker is not an overload, so more calls may wait for as long as a replacement may take to start.
+ */
 const REPLACING_MS = 4_000;
 const WAITING_WHILE_REPLACING = 64;
 
@@ -26,9 +31,9 @@ export interface RunQueueOptions {
   readonly hasRoom: () => boolean;
   /** Orders the function queues of one share. The lower rank goes first. */
   readonly rankOf: (invocation: Invocation) => number;
-  /** Whether an invocation might find a worker although the first of its function queue has found none. */
+  /** Whether an invocation might find a worker although the first call in its queue did not. */
   readonly mayOvertake: (invocation: Invocation, first: Invocation) => boolean;
-  /** Tries to begin a waiting invocation. It has succeeded if the invocation has left the queue. */
+  /** Tries to begin a waiting invocation. On success, the invocation is no longer in the queue. */
   readonly begin: (invocation: Invocation) => void;
 }
 
@@ -57,11 +62,14 @@ export class RunQueue {
   /** The function queues in which calls wait. */
   readonly #waitingQueues = new Set<FunctionQueue>();
   readonly #spaces: Share = { usedMs: 0 };
-  /** The work that the share whose turn it was last had been given by then. */
+  /**
+   * The virtual time of fair queueing: the work that the most recently served share had been given before it
+   * was served.
+   */
   #virtualMs = 0;
   #size = 0;
   #workerLostMs = Number.NEGATIVE_INFINITY;
-  /** Beginning an attempt may end another, which asks for a further pass. */
+  /** Beginning an attempt can end another attempt, which requests another pass while a pass is running. */
   #isPassDue = false;
   #isInPass = false;
   #wake: { readonly atMs: number; readonly cancel: Cancel } | undefined;
@@ -95,7 +103,10 @@ export class RunQueue {
     return functionQueue;
   }
 
-  /** Every deployment renews all plans, which must not end an overload's refusals. */
+  /**
+   * Reuses a waiting queue for the same target. Every deployment replaces all plans, and that must not reset
+   * the overload protection.
+   */
   #open(plan: Plan, isAccepted: boolean): FunctionQueue {
     const isSame = (queue: FunctionQueue): boolean =>
       queue.isAccepted === isAccepted &&
@@ -122,7 +133,8 @@ export class RunQueue {
   }
 
   /**
-   * Call before a new call is placed, or it could take a turn that has come while the queue's timer is late.
+   * Runs an overdue wake-up. Call before placing a new call, which could otherwise jump the queue while the
+   * timer is late.
    */
   catchUp(): void {
     if (this.#wake !== undefined && this.#wake.atMs <= this.#nowMs) this.#onWake();
@@ -145,7 +157,7 @@ export class RunQueue {
     if (functionQueue.backlog === undefined) {
       functionQueue.backlog = new Backlog(this.#options.queueMs, this.#nowMs);
       this.#waitingQueues.add(functionQueue);
-      // A share saves nothing up while it is idle, and keeps little of an old debt.
+      // A share earns no credit while it is idle, and keeps at most one time slice of old debt.
       const { share } = functionQueue;
       share.usedMs = Math.min(Math.max(share.usedMs, this.#virtualMs), this.#virtualMs + SLICE_MS);
     }
@@ -211,8 +223,8 @@ export class RunQueue {
   }
 
   /**
-   * Makes a pass when the function queue's pace frees a worker.
-   * @param triedMs a time before the call found no worker, since its turn may have come meanwhile
+   * Schedules a pass for when the function queue's pacing next allows a worker to take a call.
+   * @param triedMs a time before the placement failed, since a worker may have become due in the meantime
    */
   #wakeFor(functionQueue: FunctionQueue, triedMs: number): void {
     const atMs = Math.min(...functionQueue.paced(triedMs).values());

@@ -46,7 +46,7 @@ export interface Plan {
   readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
   /** The definitions' ids, which are unique over all spaces. */
   readonly versionIds: readonly string[];
-  /** The artifacts of all functions of a limited space, which leave less room for its keys. */
+  /** The total artifact size of a limited space's functions, which reduces the room for its keys. */
   readonly artifactBytes: number;
   /** The nodes whose functions need labels, in topological order. Absent if there are none. */
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
@@ -54,22 +54,22 @@ export interface Plan {
   readonly python: 'none' | 'some' | 'all';
   /** Whether a run can be suspended. */
   readonly hasWaits: boolean;
-  /** The `each` nodes whose items run side by side, and cannot wait. */
+  /** The `each` nodes whose items run in parallel and contain no wait. */
   readonly lists: readonly DagNode[];
   /** The open ports of a DAG; `undefined` for a function. */
   readonly parameters: readonly Parameter[] | undefined;
-  /** By name, the callees of a run's `cloud.invoke`, which `versionIds` includes. */
+  /** The plans of the run's `cloud.invoke` callees, by name. `versionIds` includes their versions. */
   readonly invoked?: ReadonlyMap<string, Plan>;
-  /** With `invoked`: the plan that the run began with. */
+  /** The plan that the run began with. Set only together with `invoked`. */
   readonly registered?: Plan;
-  /** It is a DAG of `main`, and one of its functions has an objective. */
+  /** Whether the target is a DAG in `main` and one of its functions has an objective. */
   readonly hasTimedNodes: boolean;
-  /** The setting of the target. */
+  /** The target's `onMismatch` setting. */
   readonly onMismatch: MismatchRule;
   /** The timeout of an invocation that sets none. */
   readonly timeoutMs: number;
   readonly sinks: readonly NodeId[];
-  /** The DAG's `respondWith`, without the sub-DAGs whose own result may be data. */
+  /** The DAG's `respondWith`, without sub-DAGs whose own result may be plain data instead of a response. */
   readonly responders: readonly NodeId[] | undefined;
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
@@ -102,7 +102,7 @@ export class Plans {
     this.#registries = registries;
   }
 
-  /** The plan of a `cloud.invoke`: for the function of this name, or else the DAG. */
+  /** Returns the plan for a `cloud.invoke`. A function with this name takes precedence over a DAG. */
   ofCallee({ space, definitions, program: brought }: Source, name: string): Result<Plan> {
     const program = brought?.isOnlyForNodes === true ? undefined : brought;
     const registry = this.#lookupOf({ space, definitions });
@@ -113,7 +113,7 @@ export class Plans {
       return this.of({ space, definitions, target: { function: name } });
     if (program?.dags.some(isNamed) === true)
       return this.of({ space, program, target: { dag: name } });
-    // A DAG that the run has not kept is of today, and so are its functions.
+    // If the run did not keep a version of this DAG, the current DAG and its current functions are used.
     if (registry.dag(name) !== undefined)
       return this.of({ space, definitions, target: { dag: name } });
     const detail = `There is no function or DAG ${name}. Register it first.`;
@@ -272,7 +272,7 @@ function needsOf(
   return needs;
 }
 
-/** The plan of a run that has come to use a further function or DAG, through `cloud.invoke`. */
+/** Extends a run's plan with a function or DAG that the run calls through `cloud.invoke`. */
 export function withInvoked(plan: Plan, name: string, callee: Plan): Plan {
   if (plan.invoked?.get(name) === callee) return plan;
   return {
@@ -283,10 +283,10 @@ export function withInvoked(plan: Plan, name: string, callee: Plan): Plan {
   };
 }
 
-/** The function that the call at a path runs; `undefined` if the plan has none there. */
+/** The function that the call at `path` runs, or `undefined` if the plan has no function there. */
 export function definitionAt(plan: Plan, path: string): FunctionDefinition | undefined {
   let owner: Plan | undefined = plan;
-  /** The nodes among which the next part of the path is found; none after a function. */
+  /** The nodes in which to look up the next part of the path. `undefined` after a function. */
   let nodes: readonly DagNode[] | undefined = plan.dag.nodes;
   let name: FunctionName | undefined;
   for (const part of path.replaceAll(/\[\d+\]/gu, '').split('/')) {
@@ -314,7 +314,7 @@ function dagOfFunction(name: FunctionName, registry: RegistryLookup): Dag | unde
   const definition = registry.function(name);
   if (definition === undefined) return undefined;
   const nodes = [{ id: name, function: name }];
-  // A brought function has no version that users know.
+  // A function that was supplied with the request has only an internal version number, which is shown as 0.
   const version = Math.max(0, definition.version);
   return { name: `function:${name}`, version, nodes, edges: [] };
 }

@@ -1,7 +1,7 @@
 /**
- * Registers, replaces and deletes functions and DAGs. Each change is made durable, then applied to the
- * registry and sent to its subscribers, then answered, in order of arrival. In a cluster only the
- * controller's registrar takes changes; it answers when the other machines have applied them too.
+ * Registers, replaces and deletes functions and DAGs. Changes are processed in order of arrival. Each is made
+ * durable, then applied to the registry and sent to subscribers, and then answered. In a cluster, only the
+ * controller's registrar accepts changes, and it answers once the other machines have applied them too.
  */
 import {
   type Dag,
@@ -86,9 +86,12 @@ export class Registrar {
   #others: readonly Member[] = [];
   /** Defined on the controller, once it has loaded. */
   #followers: RegistryFollowers | undefined;
-  /** The last message of a controller, and the parts of its copy so far. */
+  /** The last message received from a controller, and the parts of its registry copy received so far. */
   #followed = { term: 0, request: 0, parts: new Registry() };
-  /** Its term is over. What it still writes names that term, so storage ignores it. */
+  /**
+   * Whether this machine's term as controller is over. Any remaining writes carry that term, so storage
+   * ignores them.
+   */
   #hasHandedOver = false;
   #isLoaded = false;
   #onLoaded: (() => void) | undefined;
@@ -99,7 +102,7 @@ export class Registrar {
     readonly storage: RegistryStore;
     readonly incarnation: number;
     readonly machine?: MachineId | undefined;
-    /** A function version has been replaced or deleted. */
+    /** Called when a function version has been replaced or deleted. */
     readonly onRetired: (definition: FunctionDefinition) => void;
   }) {
     this.#ports = options.ports;
@@ -113,8 +116,8 @@ export class Registrar {
   }
 
   /**
-   * Loads the stored definitions into the registry. Changes wait until then. In a cluster only the controller
-   * does so, and the others get theirs from it.
+   * Loads the stored definitions into the registry. Changes wait until then. In a cluster, only the
+   * controller loads from storage, and the other machines receive a copy from it.
    */
   load(onLoaded: () => void): void {
     if (this.#machine === undefined) {
@@ -148,7 +151,7 @@ export class Registrar {
     const last = this.#followed;
     if (this.#leads || term < last.term) return;
     if (term > last.term || request > last.request) {
-      // The copy of an earlier controller may have stayed incomplete.
+      // Discard any partial copy that an earlier controller left behind.
       const parts = term === last.term ? last.parts : new Registry();
       this.#followed = { term, request, parts: copy === 'end' ? new Registry() : parts };
       for (const change of changes) {
@@ -175,7 +178,7 @@ export class Registrar {
     this.#requests.close();
   }
 
-  /** Whether this machine is the controller of a cluster. It has at most one term. */
+  /** Whether this machine is the controller of a cluster. A registrar is controller for at most one term. */
   get #leads(): boolean {
     return this.#storage.controllerTerm !== undefined && !this.#hasHandedOver;
   }
@@ -271,7 +274,7 @@ export class Registrar {
     this.#storeFrom(0, message, changes);
   }
 
-  /** Checks each change against the registry as those before it would leave it. */
+  /** Checks each change against the registry as the preceding changes would leave it. */
   #changesOf({ space, change: first, more = [] }: Register): Change[] | Failure {
     const current = this.#registries.of(space);
     const registry = more.length === 0 ? current : current.copy();
@@ -314,7 +317,7 @@ export class Registrar {
       merge();
       return;
     }
-    // The write must win over one by an earlier scheduler whose clock was ahead.
+    // The write must win even over a write by an earlier scheduler whose clock was ahead.
     this.#storage.get(change.keyspace, key, (found) => {
       if (found !== 'absent')
         this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
@@ -322,7 +325,7 @@ export class Registrar {
     });
   }
 
-  /** Applies the stored changes in one turn, so that no run is planned between two of them. */
+  /** Applies all stored changes in one event-loop turn, so that no run is planned between two of them. */
   #finish(message: Register, stored: readonly Change[], failure: Failure | undefined): void {
     const { space } = message;
     for (const { applied, event, name } of stored) {
@@ -373,7 +376,8 @@ export class Registrar {
     registry: Registry,
     input: Extract<Register['change'], { type: 'put-function' }>['definition'],
   ): Change {
-    // A renamed function keeps its version, unless executors may know another by that name and version.
+    // A renamed function keeps its version, unless executors may have cached another function under that name
+    // and version.
     const version = Math.max(input.version, registry.nextFunctionVersion(input.name));
     const definition = { ...input, version };
     return {
@@ -419,7 +423,8 @@ export class Registrar {
     registry: Registry,
     input: Extract<Register['change'], { type: 'put-dag' }>['dag'],
   ): Change | Failure {
-    // A rename brings its version, and must work also for a DAG that a changed function has broken.
+    // A rename carries its own version. It skips validation, because it must work even for a DAG that a
+    // changed function has broken.
     const isRename = input.version > 0 && input.id !== undefined;
     const [problem] = isRename
       ? []
@@ -462,14 +467,20 @@ export class Registrar {
   }
 }
 
-/** A rename registers the new name before it deletes the old one, so a known id needs no room either. */
+/**
+ * Whether there is room for the definition. A rename registers the new name before deleting the old name, so
+ * a known id, like a known name, needs no extra room.
+ */
 function hasRoom(all: readonly Named[], { name, id }: Named, max: number): boolean {
   return (
     all.length < max || all.some((one) => one.name === name || (id !== undefined && one.id === id))
   );
 }
 
-/** The change as a limited space allows it: with capped time and memory, or refused. */
+/**
+ * Applies a limited space's limits to a change: caps its timeout and memory, or refuses it if the space is
+ * full.
+ */
 function withinLimits(registry: Registry, change: Register['change']): Result<Register['change']> {
   if (change.type === 'put-dag' && !hasRoom(registry.dags(), change.dag, SPACE_LIMITS.dags)) {
     return fail(spaceFull('dags'));

@@ -1,9 +1,9 @@
 /**
- * Sends the registry of `main` from the controller's scheduler to those of the other machines: first all of
- * it, then each change. Other spaces run on the controller alone.
+ * Replicates the registry of `main` from the controller's scheduler to the schedulers of the other machines:
+ * first a full copy, then each change. Other spaces run only on the controller.
  *
- * A follower has one message in flight at a time, which is repeated until it is answered. So it misses
- * nothing when a link breaks, and applies everything in order.
+ * Each follower has one message in flight at a time, which is resent until it is answered. So a follower
+ * misses nothing when a link breaks, and applies everything in order.
  */
 import type { MachineId } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX } from '../../limits.ts';
@@ -23,14 +23,14 @@ type Update = Pick<MessageOf<'scheduler.follow'>, 'changes' | 'copy' | 'lastVers
 
 interface Follower {
   readonly member: Member;
-  /** The first is in flight. */
+  /** The updates to send. The first is in flight. */
   readonly updates: Update[];
   request: number;
 }
 
-/** Short, because the first try can come before the scheduler of a machine that has just become ready. */
+/** Short, because the first try can arrive before the scheduler of a newly ready machine has started. */
 const RETRY_MS = 200;
-/** The size of a definition's record beside its code. */
+/** The approximate size of a definition's record, excluding its code. */
 const DEFINITION_BYTES = 500;
 
 const weightOf = (change: RegistryChange): number =>
@@ -69,9 +69,9 @@ export class RegistryFollowers {
   }
 
   /**
-   * A machine that joins is no follower yet, and so holds up no change however long it lacks a link. It
-   * serves only with a copy, and that has all earlier changes.
-   * @param others all machines but this one
+   * Updates the set of followers. A joining machine is not a follower yet, so it delays no change even if it
+   * stays unreachable. It serves only after receiving a full copy, which includes all earlier changes.
+   * @param others all machines except this machine
    */
   set(others: readonly Member[]): void {
     const members = others.filter(({ state }) => state !== 'joining');
@@ -94,7 +94,10 @@ export class RegistryFollowers {
     this.#wake();
   }
 
-  /** `then` runs when each machine has applied the changes, or has ended. Do not publish before that. */
+  /**
+   * Sends changes to all followers. `then` runs when each machine has applied them or has left. Do not
+   * publish again before that.
+   */
   publish(changes: RegistryChange[], then: () => void): void {
     for (const follower of this.#followers.values()) {
       if (follower.updates.push({ changes }) === 1) this.#send(follower);
@@ -102,7 +105,7 @@ export class RegistryFollowers {
     this.whenCopied(then);
   }
 
-  /** `then` runs when the machines that serve have all that was sent to them. */
+  /** `then` runs when all followers have acknowledged everything that was sent to them. */
   whenCopied(then: () => void): void {
     this.#waiter = then;
     this.#wake();

@@ -27,7 +27,10 @@ export class Registries {
     return this.#bySpace;
   }
 
-  /** The space's versions then start from scratch, so executors must have evicted the old ones. */
+  /**
+   * Drops an empty registry. The space's version numbers then start over, so executors must already have
+   * evicted the old versions.
+   */
   dropIfEmpty(space: SpaceId): void {
     const registry = this.of(space);
     if (registry.functions().length + registry.dags().length === 0) this.#bySpace.delete(space);
@@ -37,7 +40,10 @@ export class Registries {
 /** The part of a registry that plans are made from. */
 export type RegistryLookup = Pick<Registry, 'revision' | 'function' | 'dag' | 'functions'>;
 
-/** The registry as one request sees it: its own definitions hide those of the same names. */
+/**
+ * The registry as one request sees it: the request's own definitions hide registered definitions with the
+ * same names.
+ */
 export function withBrought(registry: Registry, brought: BroughtDefinitions): RegistryLookup {
   const functions = new Map(brought.functions.map((fn) => [fn.name, fn]));
   const dags = new Map(brought.dags.map((dag) => [dag.name, dag]));
@@ -47,7 +53,8 @@ export function withBrought(registry: Registry, brought: BroughtDefinitions): Re
     },
     function: (name) => {
       const [own, registered] = [functions.get(name), registry.function(name)];
-      // The registered one is loaded already, and counts towards its objective.
+      // If both are the same save, prefer the registered function. It is already loaded, and the call counts
+      // toward its objective.
       const isSameSave =
         own?.nonce !== undefined && own.nonce === registered?.nonce && own.id === registered.id;
       return own === undefined || isSameSave ? registered : own;
@@ -57,7 +64,10 @@ export function withBrought(registry: Registry, brought: BroughtDefinitions): Re
   };
 }
 
-/** A renamed DAG keeps its version, so that two may have had the same name and version. */
+/**
+ * Compares the id too, because a renamed DAG keeps its version, so two DAGs can have had the same name and
+ * version.
+ */
 const isSameDag = (a: Dag | undefined, b: Dag): boolean =>
   a?.version === b.version && a.id === b.id;
 
@@ -98,7 +108,7 @@ export class Registry {
     return (this.#lastVersions.get(`dag/${name}`) ?? 0) + 1;
   }
 
-  /** The changes that make this registry of an empty one. */
+  /** The changes that rebuild this registry from an empty registry. */
   asChanges(): RegistryChange[] {
     return [
       ...this.functions().map((definition) => ({ type: 'put-function', definition }) as const),
@@ -113,7 +123,7 @@ export class Registry {
     return copy;
   }
 
-  /** The changes that make `next` of this registry. */
+  /** The changes that turn this registry into `next`. */
   changesTo(next: Registry): RegistryChange[] {
     const isNew = (change: RegistryChange): boolean =>
       change.type === 'put-function'

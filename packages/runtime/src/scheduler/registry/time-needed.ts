@@ -1,5 +1,5 @@
 /**
- * The timeout of a run whose DAG and request set none.
+ * Computes the default timeout of a run, for when neither its DAG nor its request sets a timeout.
  */
 import {
   type Dag,
@@ -11,7 +11,7 @@ import {
 } from '@stormglass/core';
 import { INVOCATION_TIMEOUT_MS_DEFAULT, INVOCATION_TIMEOUT_MS_MAX } from '../../limits.ts';
 
-/** The time that a run gets beside that of its functions, so that a function's own timeout comes first. */
+/** Extra time on top of the functions' timeouts, so that a function's own timeout fires before the run's. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
 /** The time in which every call on the longest path can use all of its `timeoutMs` and retries. */
@@ -20,7 +20,7 @@ export function timeNeeded(dag: Dag, plan: DagPlan): number {
   return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
 }
 
-/** @param known the times of the sub-DAGs so far, since many nodes may run the same one */
+/** @param known memoizes the times of sub-DAGs, since many nodes may run the same sub-DAG */
 function longestPathMs(dag: Dag, plan: DagPlan, known: Map<Dag, number>): number {
   const edgesInto = Map.groupBy(dag.edges, ({ to }) => to);
   const endsMs = new Map<NodeId, number>();

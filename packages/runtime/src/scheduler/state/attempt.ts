@@ -17,32 +17,35 @@ import type { ProcessPauses } from './process-pauses.ts';
 
 export type AttemptState =
   /**
-   * The run waits for the locks of its keys: they are predicted, or the attempt before has lost its
-   * validation, or could not lock for a request.
+   * The run is waiting for the locks on its keys. Either the locks were predicted, or the previous attempt
+   * lost its validation or could not get the locks for a request.
    */
   | { readonly status: 'locking' }
-  /** For its space's turn, or for a worker. */
+  /** The attempt is waiting for its space's turn or for a worker. */
   | { readonly status: 'waiting' }
   /** A cache pins the keys that earlier attempts read in conflicting versions. */
   | { readonly status: 'pinning'; readonly placement: Placement }
   | { readonly status: 'running'; readonly placement: Placement }
-  /** All results have arrived, and their large sessions are merged over several turns. */
+  /** All results have arrived, and their large sessions are being merged over several event-loop turns. */
   | { readonly status: 'merging'; readonly placement: Placement }
   | { readonly status: 'committing'; readonly placement: Placement }
-  /** It holds no worker. The invocation's failure may still be on its way to the disk. */
+  /** The attempt holds no worker. The invocation's failure may not be durable yet. */
   | { readonly status: 'ended' };
 
 export interface Attempt {
   /** Counts from 1. */
   readonly number: number;
-  /** Why the attempt before this one ended, and the nodes that had reported by then. */
+  /** Why the previous attempt ended, and the nodes that had reported by then. */
   readonly restart: { readonly cause: string; readonly heardFrom: string[] } | undefined;
   readonly state: AttemptState;
   /** The node that reported this attempt's failure or requested its restart. */
   readonly stoppedBy: NodeId | undefined;
   /** The scheduler has allowed a flush or a message, which a move would repeat. */
   readonly hasEffects: boolean;
-  /** It was stopped before its early values were known to be durable, so nobody may get its results. */
+  /**
+   * The attempt was stopped before its early values were confirmed as durable, so its results must not be
+   * revealed.
+   */
   readonly isUnconfirmed: boolean;
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
@@ -50,8 +53,7 @@ export interface Attempt {
   /** The keys of `cloud.watch`, once the sinks' sessions are merged. */
   readonly watched: readonly string[] | undefined;
   /**
-   * The longest that one of its calls has been stalled by storage or for an instance, by the replies to
-   * probes.
+   * The longest that any of its calls has waited for storage or for an instance, according to probe replies.
    */
   readonly stalledUs: number;
   /** Absent until it is placed. */
@@ -107,7 +109,10 @@ export const placementInProgress = ({ state }: Attempt): Placement | undefined =
 export const isInProgress = (attempt: Attempt): boolean =>
   placementInProgress(attempt) !== undefined;
 
-/** A commit in progress may take effect, so neither a cancel nor the deadline changes the answer. */
+/**
+ * Whether the attempt is committing or has ended. A commit in flight may take effect, so neither a
+ * cancellation nor the deadline can change the answer any more.
+ */
 export const isDecided = ({ state }: Attempt): boolean =>
   state.status === 'committing' || state.status === 'ended';
 

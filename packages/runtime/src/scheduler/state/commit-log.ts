@@ -39,12 +39,12 @@ export class CommitLog {
   #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
   /** The keys of all flushes that were sent, however many. */
   #sentKeys: Set<Key> | undefined;
-  /** The runs whose notes a flush of any attempt has made durable. */
+  /** The started runs whose outbox entries a flush has made durable, in any attempt. */
   #started: Set<InvocationId> | undefined;
 
   /** The session that the latest successful `cloud.commit()` has committed. */
   committedSession: Session | undefined;
-  /** The number of the flush of the attempt's latest `cloud.commit()`, and whether it has succeeded. */
+  /** The flush number of the attempt's latest `cloud.commit()`, and whether it has succeeded. */
   #latestCommit: { readonly flush: number; readonly isDone: boolean } | undefined;
 
   forNextAttempt(): CommitLog {
@@ -65,7 +65,7 @@ export class CommitLog {
     return this.#ordinal > 0;
   }
 
-  /** Whether a flush has been sent to storage, whatever came of it. */
+  /** Whether a flush has been sent to storage, regardless of its outcome. */
   get hasFlushed(): boolean {
     return this.#flushes !== undefined;
   }
@@ -76,7 +76,7 @@ export class CommitLog {
     return this.#flushes?.values().every(isRefused) === false;
   }
 
-  /** The same for all attempts so far. */
+  /** Like {@link mayHaveWritten}, but for all attempts so far. */
   get anyMayHaveWritten(): boolean {
     return this.#hasEarlierWrites || this.mayHaveWritten;
   }
@@ -89,7 +89,7 @@ export class CommitLog {
     (this.#flushes ??= new Map()).set(keyOf(id), flush);
   }
 
-  /** The state of a `cloud.commit()`, of which the attempt has one in progress at a time. */
+  /** The status of a `cloud.commit()`. An attempt has at most one in progress at a time. */
   commitStatusOf(flush: number): 'new' | 'pending' | 'done' {
     const latest = this.#latestCommit;
     if (latest === undefined || flush > latest.flush) return 'new';
@@ -100,7 +100,10 @@ export class CommitLog {
     this.#latestCommit = { flush, isDone: false };
   }
 
-  /** The session forgets the committed writes, so no later notice to the caches has all that are durable. */
+  /**
+   * Records a successful `cloud.commit()`. The session forgets the committed writes, so later notices to the
+   * caches can no longer list all durable writes.
+   */
   endCommit(id: FlushId, session: Session): void {
     this.committedSession = session;
     this.#latestCommit = { flush: id.flush, isDone: true };
@@ -153,7 +156,10 @@ export class CommitLog {
     });
   }
 
-  /** The writes that flushes have made durable; `undefined` if a flush is pending or they are too many. */
+  /**
+   * The writes that flushes have made durable. `undefined` if a flush is pending or there are too many
+   * writes.
+   */
   durableWrites(): [Key, Capsule][] | undefined {
     const isPending = this.#flushes?.values().some(({ status }) => status === 'pending') === true;
     if (isPending || this.#flushed === 'many') return undefined;

@@ -6,25 +6,28 @@ import { type Key, lockOf, shownKeyOf } from '@stormglass/core';
 
 export interface LostValidations {
   /**
-   * It leaves out the losses before a request that have added a key, since those cannot continue for ever.
+   * The number of losses. A loss before a request is not counted if it added a key to lock, since such losses
+   * cannot repeat forever.
    */
   readonly count: number;
-  /** An attempt has ended before an unsafe request or its first chunk. */
+  /** Whether an attempt was stopped at the gate, before an unsafe request or its first chunk. */
   readonly hasHeldRequest: boolean;
-  /** The key of the last refusal. */
+  /** The key of the most recent conflict. */
   readonly key: Key;
   /** The keys and ranges that the run locks: all that it has validated or lost on. */
   readonly keys: ReadonlySet<Key>;
-  /** Other runs have lost on these keys, and nothing shows yet that this one needs them. */
+  /**
+   * The locks are only predicted: other runs have lost on these keys, but this run has not yet needed them.
+   */
   readonly isPredicted?: boolean;
 }
 
 export interface Contention {
   /** Absent until an attempt has lost its validation, or the run's locks are predicted. */
   readonly lost?: LostValidations;
-  /** A validated key that two calls of an attempt have put side by side. */
+  /** A validated key that two parallel calls of an attempt have both put. */
   readonly sideBySideKey?: Key;
-  /** An attempt with early values has had to restart, so the next ones wait for durable values. */
+  /** An attempt with early values had to restart, so later attempts wait for durable values. */
   readonly waitsForSaves?: true;
 }
 
@@ -43,10 +46,15 @@ export const afterEarlyRestart = (before: Contention): Contention => ({
   waitsForSaves: true,
 });
 
-/** The run needs its locks no more: it has committed their keys, or has given up a prediction. */
+/**
+ * Use when the run no longer needs its locks, because it has committed their keys or abandoned a prediction.
+ */
 export const withoutLocks = ({ lost: _lost, ...rest }: Contention): Contention => rest;
 
-/** @param validated the keys that the attempt has validated beside `key`, on which it has lost */
+/**
+ * Records a validation that was lost on `key`.
+ * @param validated the other keys that the attempt validated
+ */
 export function afterLoss(
   before: Contention,
   key: Key,

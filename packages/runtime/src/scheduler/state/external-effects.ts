@@ -1,5 +1,5 @@
 /**
- * The record of what has left a run and cannot be undone, and what follows from that
+ * Records a run's irreversible external effects, and derives what the run may still do
  * (docs/internals/runs.md#what-leaves-a-run).
  */
 import type { Failure, Key } from '@stormglass/core';
@@ -8,19 +8,19 @@ import { isPlatformFault } from '../../protocol/values/failure.ts';
 export interface ExternalEffects {
   /** An attempt has been allowed a flush, a commit, a message, a chunk or an unsafe request. */
   readonly hasEffects?: true;
-  /** The gateway has had a request of the run, and must hear of its end. */
+  /** The gateway has received a request from the run, and must be notified when the run ends. */
   readonly usesGateway?: true;
   /**
-   * The calls that have sent unsafe requests, by path, each with the last attempt in which it did. A list may
-   * have very many, so the records of one run share this map.
+   * The calls that have sent unsafe requests, by path, each with the last attempt in which it sent a request.
+   * A list can have very many calls, so this map is changed in place and shared by all of a run's records.
    */
   readonly senders?: Map<string, number>;
   /**
-   * By validated key, the calls whose write of it a request has followed, whichever call has sent that. Each
-   * has the last attempt in which one did, and the longest ago comes first.
+   * For each validated key, the calls whose write of that key preceded a request, regardless of which call
+   * sent the request. Each entry holds the last attempt in which that happened. Oldest first.
    */
   readonly writers?: Map<Key, Map<string, number>>;
-  /** One of those requests has had an idempotency key. */
+  /** At least one of the unsafe requests had an idempotency key. */
   readonly hasKeyedRequests?: true;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
@@ -79,24 +79,32 @@ export function afterExternalEffect(
   }
 }
 
-/** A new attempt finds the recorded responses to requests, but nothing like that for a chunk or a commit. */
+/**
+ * Whether the run can still restart. A new attempt can reuse the recorded responses to requests, but a chunk
+ * or a commit cannot be replayed.
+ */
 export const mayRestart = ({ hasResponded, commit }: ExternalEffects): boolean =>
   hasResponded === undefined && commit === undefined;
 
-/** Whether something has left that depends on the run's updates. It keeps their locks until they commit. */
+/**
+ * Whether an external effect depends on the run's updates. If so, the run keeps their locks until they
+ * commit.
+ */
 export const keepsLocks = (externalEffects: ExternalEffects): boolean =>
   externalEffects.senders !== undefined || !mayRestart(externalEffects);
 
 /**
- * The order in which a sequential attempt begins. Later attempts come first, since the keys may have changed
- * after an earlier one. The calls of one attempt keep the order in which they have sent.
+ * The order in which a sequential attempt starts its calls. Senders from later attempts come first, since the
+ * keys may have changed after an earlier attempt. Within an attempt, calls keep the order in which they sent
+ * their requests.
  */
 export const sendersInOrder = ({ senders }: ExternalEffects): string[] | undefined =>
   senders && [...senders].toSorted(([, a], [, b]) => b - a).map(([path]) => path);
 
 /**
- * The calls that `writer` would overtake. A request has followed their write of the key in an earlier
- * attempt, and none has yet in this one. They rank ahead of it as in {@link sendersInOrder}.
+ * Yields the calls that `writer` would overtake. Their write of the key preceded a request in an earlier
+ * attempt, but has not yet done so in this attempt. They rank ahead of `writer` in the order of
+ * {@link sendersInOrder}.
  */
 export function* overtakenWriters(
   { writers }: ExternalEffects,
@@ -114,7 +122,7 @@ export function* overtakenWriters(
   }
 }
 
-/** The failure of a run in place of a restart that it may not have. */
+/** The failure of a run that needs a restart but can no longer restart. */
 export const brokenBy = ({ commit }: ExternalEffects, cause: string): Failure => ({
   type: 'stream-broken',
   detail:
@@ -127,7 +135,10 @@ export const brokenBy = ({ commit }: ExternalEffects, cause: string): Failure =>
 export const isTransient = (failure: Failure): boolean =>
   isPlatformFault(failure) || failure.type === 'space-full';
 
-/** No failure may promise more than is true of the run: `overloaded` no effect, or any that it may be repeated. */
+/**
+ * Adjusts a failure so that it promises nothing false. `overloaded` promises that the run had no effect, and
+ * any transient failure promises that the request can safely be repeated.
+ */
 export function failureAfter(externalEffects: ExternalEffects, failure: Failure): Failure {
   if (externalEffects.commit !== undefined && isTransient(failure))
     return brokenBy(externalEffects, `It met the fault "${failure.type}".`);

@@ -29,7 +29,7 @@ export interface InvocationTerms {
   readonly timeoutMs: number;
 }
 
-/** The request, and what one attempt leaves to the next. */
+/** A request, with the state that carries over from one attempt to the next. */
 export interface Invocation extends InvocationTerms {
   readonly id: InvocationId;
   readonly request: MessageOf<'scheduler.invoke'>;
@@ -57,7 +57,7 @@ export const openInvocation = (
   terms: InvocationTerms,
   startedUs: number,
 ): Invocation => ({
-  // Not spread: V8 would copy the small object and then grow it field by field.
+  // Do not spread `terms`: V8 would copy the small object and then grow it field by field.
   plan: terms.plan,
   level: terms.level,
   timeoutMs: terms.timeoutMs,
@@ -91,7 +91,10 @@ export function lostWithRequests({
 export const mayHaveSent = ({ externalEffects, request }: Invocation): boolean =>
   externalEffects.senders !== undefined || request.hasResponses === true;
 
-/** `undefined` as long as neither the run nor one before it has made a keyed request. */
+/**
+ * The repeat guard's settings for this run. `undefined` until this run or a predecessor has made a keyed
+ * request.
+ */
 export function judgeTermsOf({
   request,
   externalEffects,
@@ -102,19 +105,19 @@ export function judgeTermsOf({
   return { onMismatch, earlier, tryNumber };
 }
 
-/** Whether the server will send the invocation again, so that this failure is not its end. */
+/** Whether the server will resend the invocation, in which case this failure does not end the run. */
 export const isSentAgain = ({ request }: Invocation, failure: Failure | undefined): boolean =>
   request.isAccepted === true && isPlatformFault(failure);
 
-/** Whether storage is spared the answer, because the run has written nothing and its request allows that. */
+/** Whether the answer need not be saved, because the run wrote nothing and its request allows that. */
 export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolean): boolean {
   if (request.recordsOnlyWrites !== true) return false;
   return hasFailed ? !attempt.commits.anyMayHaveWritten : !attempt.commits.hasCommitted;
 }
 
 /**
- * Whether the segment has reached a wait, and leaves nothing but its checkpoint. To run it again is then the
- * same as after a crash before its commit (docs/internals/runs.md#read-only-segments).
+ * Whether the segment has reached a wait and produced nothing except its checkpoint. Running it again is then
+ * equivalent to recovering from a crash before its commit (docs/internals/runs.md#read-only-segments).
  */
 export function isReadOnlySegment(invocation: Invocation, session: Session): boolean {
   const { attempt, externalEffects } = invocation;
@@ -124,12 +127,12 @@ export function isReadOnlySegment(invocation: Invocation, session: Session): boo
     !attempt.commits.hasCommitted &&
     externalEffects.hasEffects === undefined &&
     !mayHaveSent(invocation) &&
-    // The account of keyed requests may add concerns, which are saved ahead of the checkpoint.
+    // Checking keyed requests may flag the run as needing attention, which is saved ahead of the checkpoint.
     judgeTermsOf(invocation) === undefined
   );
 }
 
-/** The name under which the run holds locks. All tries of one request have the same. */
+/** The name under which the run holds locks. All tries of a request use the same name. */
 export const lockHolderOf = ({ id, request: { identity } }: Invocation): string =>
   identity === undefined ? id : `key\n${identity.key}`;
 

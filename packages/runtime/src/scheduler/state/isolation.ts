@@ -7,7 +7,7 @@ import { ATTEMPTS_MAX, CONFLICTS_MAX } from '../../limits.ts';
 export interface Isolation {
   /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
   readonly moves: number;
-  /** Attempts whose worker a function may have brought down. */
+  /** The number of attempts whose worker crashed, possibly because of a function. */
   readonly crashes: number;
   /** The latest attempt that was placed had a time slice. */
   readonly isSliced: boolean;
@@ -26,7 +26,9 @@ const UNSLICED: Isolation = {
 };
 const SLICED: Isolation = { ...UNSLICED, isSliced: true };
 
-/** @param earlierAttempts those of an accepted run's earlier tries, which the attempt limit does not count */
+/**
+ * @param earlierAttempts the attempts of an accepted run's earlier tries, which do not count toward the limit
+ */
 export const firstIsolation = (earlierAttempts = 0): Isolation =>
   earlierAttempts === 0 ? UNSLICED : { ...UNSLICED, moves: earlierAttempts };
 

@@ -13,9 +13,12 @@ export interface Placement {
   readonly isAlone: boolean;
   /** One of the functions has not yet succeeded in any invocation. */
   readonly isUntried: boolean;
-  /** The attempt has filled the window of a worker, which must say when it has reached it. */
+  /** The attempt filled a worker's send window, so the worker must report when it starts the attempt. */
   readonly reportsStart: boolean;
-  /** `Fleet.slicedStops` at the placement. The cancels of those attempts reach the workers before this one. */
+  /**
+   * The value of `Fleet.slicedStops` at placement. The cancellations counted so far reach the workers before
+   * this attempt does.
+   */
   readonly slicedStops: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The pauses of the server and the workers during one attempt, from its placement on. They put its deadline
- * off (docs/internals/scheduling.md#process-pauses).
+ * Measures the process pauses of the server and the workers since an attempt was placed. They extend the
+ * attempt's deadline (docs/internals/scheduling.md#process-pauses).
  */
 import type { Ports } from '../../ports/ports.ts';
 
@@ -18,12 +18,12 @@ export class ProcessPauses {
     return (this.#meter?.() ?? 0) - this.#beforeUs;
   }
 
-  /** Server and workers are usually paused together, which counts once. */
+  /** The server and the workers are usually paused together, so this takes the maximum instead of the sum. */
   totalUs(): number {
     return Math.max(this.ofServerUs(), this.#ofWorkersUs);
   }
 
-  /** An executor has this much more time left than the deadline allows so far. */
+  /** Records that an executor has `lagUs` more time left than the current deadline allows. */
   noteLag(lagUs: number): void {
     this.#ofWorkersUs = this.totalUs() + lagUs;
   }

@@ -1,5 +1,5 @@
 /**
- * The account of a run's time, and the deadlines that follow from it
+ * Tracks how a run's time was spent, and computes its deadlines
  * (docs/internals/scheduling.md#process-pauses).
  */
 import type { Plan } from '../registry/plan.ts';
@@ -10,11 +10,11 @@ export interface RunTime {
   readonly startedUs: number;
   /** The time that compactions and faults have cost the run, which its timeout does not count. */
   readonly pausedUs: number;
-  /** The time of lost attempts that its timeout does count, because a caller waits. */
+  /** The time of lost attempts that still counts against the timeout, because a caller is waiting. */
   readonly lostUs: number;
-  /** Attempts that were repeated because their timeout was the platform's. */
+  /** The number of attempts that were repeated because the platform caused their timeout. */
   readonly excuses: number;
-  /** How long its attempts have waited before they were placed, and since when the current one has. */
+  /** The total time that attempts have waited to be placed, and when the current attempt began to wait. */
   readonly waitedUs: number;
   readonly waitingSinceUs: number;
 }
@@ -37,27 +37,27 @@ export const firstTime = (startedUs: number): RunTime => ({
   waitingSinceUs: startedUs,
 });
 
-/** A run that was placed as it arrived keeps its record. */
+/** Adds the attempt's wait for placement. Returns the same object if the run was placed on arrival. */
 export const afterPlaced = (time: RunTime, placedUs: number): RunTime =>
   placedUs === time.waitingSinceUs
     ? time
     : { ...time, waitedUs: time.waitedUs + placedUs - time.waitingSinceUs };
 
-/** @param processPauseUs the pauses of the attempt before, if the run has just left that */
+/** @param processPauseUs the process pauses of the previous attempt, if that has just ended */
 export const afterQueued = (time: RunTime, nowUs: number, processPauseUs = 0): RunTime => ({
   ...time,
   pausedUs: time.pausedUs + processPauseUs,
   waitingSinceUs: nowUs,
 });
 
-/** A compaction has held the run since `sinceUs`. */
+/** Credits the run with the time that a compaction has held it, starting at `sinceUs`. */
 export const afterPause = (time: RunTime, sinceUs: number, nowUs: number): RunTime => ({
   ...time,
   pausedUs: time.pausedUs + nowUs - sinceUs,
   waitingSinceUs: Math.min(nowUs, time.waitingSinceUs + nowUs - sinceUs),
 });
 
-/** Books the time since the current attempt was placed, without its pauses. */
+/** Accounts for the time since the current attempt was placed, excluding process pauses. */
 export function afterRestart(run: Timed, rule: RestartRule, nowUs: number): RunTime {
   const { time, attempt, request } = run;
   if (rule.time === 'spent' || rule.time === 'paused') return time;
@@ -70,14 +70,20 @@ export function afterRestart(run: Timed, rule: RestartRule, nowUs: number): RunT
     : { ...time, lostUs: time.lostUs + ranUs };
 }
 
-/** The time of an accepted invocation stands still while it waits. */
+/**
+ * The deadline that follows from the request's timeout. For an accepted invocation, time in the queue does
+ * not count.
+ */
 export function requestedDeadlineUs({ request, attempt, time, timeoutMs }: Timed): number {
   const deadlineUs = time.startedUs + time.pausedUs + processPauseUsOf(attempt) + timeoutMs * 1_000;
   if (request.isAccepted !== true) return deadlineUs;
   return attempt.state.status === 'waiting' ? Infinity : deadlineUs + time.waitedUs;
 }
 
-/** The running time that a space allows counts from the placement of each attempt. */
+/**
+ * The effective deadline: the requested deadline, or the space's running time limit if that is earlier. The
+ * limit counts from the placement of each attempt.
+ */
 export function deadlineUsOf(run: Timed): number {
   const { state } = run.attempt;
   const requestedUs = requestedDeadlineUs(run);

@@ -1,8 +1,9 @@
 /**
- * Merges the large sessions of an attempt over several turns. Each is merged when it arrives and then
- * dropped, so that the sessions of many sinks do not pile up.
+ * Merges an attempt's large sessions over several event-loop turns. Each session is merged on arrival and
+ * then dropped, so that the sessions of many sinks do not pile up.
  *
- * A merge decides each key on its own, so merging the sessions a few keys at a time gives the same result.
+ * Keys are merged independently, so merging a few keys at a time gives the same result as merging them all
+ * together.
  */
 import {
   addDependency,
@@ -33,13 +34,13 @@ type ValueOf<Entries> = Entries extends ReadonlyMap<Key, infer Value> ? Value : 
 type Maps = { readonly [Name in Field]: Map<Key, ValueOf<Session[Name]>> };
 type Steps<Result = void> = Generator<undefined, Result>;
 
-/** The work of merging a part, apart from its entries. */
+/** The fixed overhead of merging one part, as a fraction of an event-loop turn's budget. */
 const PART_TURNS = 1 / 200;
 
 const perTurnOf = (field: Field): number =>
   field === 'writes' ? WRITES_PER_TURN_MAX : KEYS_PER_TURN_MAX;
 
-/** The work of merging a session, in turns. */
+/** The work of merging a session, in event-loop turns. */
 export const turnsToMerge = (session: Session): number =>
   FIELDS.reduce((turns, field) => turns + session[field].size / perTurnOf(field), 0);
 
@@ -83,8 +84,8 @@ export class SessionMerger {
   }
 
   /**
-   * Calls `then` in a later turn, with a session that is compacted for its commit and token. No session may
-   * be added afterwards.
+   * Calls `then` in a later event-loop turn, with the merged session compacted for its commit and token. No
+   * session may be added afterwards.
    */
   end(then: (merged: MergedSessions) => void): void {
     this.#onMerged = then;
@@ -124,10 +125,11 @@ export class SessionMerger {
   }
 
   *#mergeIn(session: Session): Steps {
-    // The one rule that relates different keys, which no part would show.
+    // This is the only rule that relates different keys, so it cannot be checked part by part.
     const crossed = crossedKeyOf({ ...this.#rest, ...this.#maps }, session);
     if (crossed !== undefined) this.#rest = { ...this.#rest, putSideBySide: crossed };
-    // Applied at the end: reads and requirements are checked against those of the other sessions only.
+    // Changes are applied at the end, so that this session's reads and requirements are checked only against
+    // the other sessions.
     const changes: { readonly apply: () => void; readonly turns: number }[] = [];
     for (const field of FIELDS) {
       for (const part of partsOf<unknown>(session[field], perTurnOf(field))) {
@@ -143,7 +145,9 @@ export class SessionMerger {
     this.#rest = this.#merge([this.#rest, withoutKeys(session)]).session;
   }
 
-  /** Yields once a turn's work is done, so that many small sessions share a turn. */
+  /**
+   * Yields only when an event-loop turn's budget is used up, so that many small sessions can share a turn.
+   */
   *#spend(turns: number): Steps {
     this.#spentTurns += turns;
     if (this.#spentTurns < 1) return;
@@ -155,7 +159,7 @@ export class SessionMerger {
   #mergePart(field: Field, part: ReadonlyMap<Key, unknown>): () => void {
     const own: Map<Key, unknown> = this.#maps[field];
     const known = { ...this.#rest, [field]: entriesAt(own, part.keys()) };
-    // A cut relates the reads of a key to its requirements.
+    // The causal cut check compares a key's reads with its requirements, so it needs both fields.
     if (field === 'reads')
       known.readRequirements = entriesAt(this.#maps.readRequirements, part.keys());
     if (field === 'readRequirements') known.reads = entriesAt(this.#maps.reads, part.keys());
@@ -184,7 +188,7 @@ export class SessionMerger {
   }
 }
 
-/** The entries in their order, in maps of at most `size`. Each map is made when it is asked for. */
+/** Splits the entries, in order, into maps of at most `size` entries. The maps are built lazily. */
 function* partsOf<Value>(
   entries: ReadonlyMap<Key, Value>,
   size: number,

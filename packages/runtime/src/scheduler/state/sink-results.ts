@@ -1,6 +1,6 @@
 /**
- * Collects the values and sessions that the nodes of one attempt report, and merges the sessions into the
- * one that is committed.
+ * Collects the values and sessions that an attempt's nodes report, and merges the sessions into a single
+ * session for the commit.
  */
 import {
   emptySession,
@@ -21,7 +21,7 @@ import { type Given, type GivenOutcomes, joinGiven, textOf } from '../../protoco
 import type { Pieces } from '../../turns/pieces.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 
-/** How sessions are merged, and where the turns for large ones come from. */
+/** The merge function, and the job queue that spreads large merges over event-loop turns. */
 export interface Merging {
   readonly mergeSessions: ProtocolStrategies['mergeSessions'];
   readonly pieces: Pieces;
@@ -43,9 +43,9 @@ export class SinkResults {
   readonly #sinkSessions: Session[] = [];
   /** Node → full session, for nodes whose triggers omit part of the session. */
   #fullSessions: Map<NodeId, Session> | undefined;
-  /** The work of merging the sessions so far, in turns. */
+  /** The work of merging the sessions received so far, in event-loop turns. */
   #mergeTurns = 0;
-  /** Present once that work exceeds a turn. It takes the keys of all further sessions. */
+  /** Created once that work exceeds one turn. It then receives the keys of all further sessions. */
   #merger: SessionMerger | undefined;
   #token: string | undefined;
 
@@ -67,12 +67,12 @@ export class SinkResults {
     return this.#withoutResult !== undefined && this.#sinks.length > 1;
   }
 
-  /** Once all sinks have reported: a failure whose handlers were all skipped. */
+  /** A failure whose handlers were all skipped, if any. Valid once all sinks have reported. */
   get unhandled(): Failure | undefined {
     return firstUnhandled(this.#caught);
   }
 
-  /** Whether {@link merge} takes several turns. */
+  /** Whether {@link merge} takes several event-loop turns. */
   get isLarge(): boolean {
     return this.#merger !== undefined;
   }
@@ -96,7 +96,10 @@ export class SinkResults {
     return ordered;
   }
 
-  /** Once all sinks have reported: what the next segment begins with; `undefined` if no wait is open. */
+  /**
+   * The outcomes with which the next segment begins, or `undefined` if no node is waiting. Valid once all
+   * sinks have reported.
+   */
   get checkpoint(): GivenOutcomes | undefined {
     const outcomes = this.#outcomes;
     if (outcomes?.values().some(({ status }) => status === 'waiting') !== true) return undefined;
@@ -106,7 +109,10 @@ export class SinkResults {
     return (this.#checkpoint ??= new Map<string, Given>([...outcomes, ...results]));
   }
 
-  /** The results of those of these nodes that have succeeded, in a run whose nodes report their outcomes. */
+  /**
+   * The results of the given nodes, omitting nodes that did not succeed. Requires a run whose nodes report
+   * their outcomes.
+   */
   valuesOf(nodes: readonly NodeId[]): Map<NodeId, string | undefined> {
     const returned = nodes.filter((node) => this.#outcomes?.get(node)?.status === 'returned');
     return new Map(
@@ -156,7 +162,7 @@ export class SinkResults {
     this.#merger.end(then);
   }
 
-  /** The callback of {@link merge} is not called any more. */
+  /** Cancels a merge in progress. The callback of {@link merge} will not be called. */
   cancelMerge(): void {
     this.#merger?.cancel();
   }

@@ -1,16 +1,19 @@
 /**
- * Borrows workers from the machines that have the labels which this one lacks, and gives them back
- * (docs/internals/scheduling.md#lent-workers).
+ * Borrows workers from machines that have labels that this machine lacks, and returns them when they are no
+ * longer needed (docs/internals/scheduling.md#lent-workers).
  */
 import { hasAllLabels, type Labels, type MachineId, type WorkerId } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import { type Fleet, isTaken, type Lender, type WorkerState } from './fleet.ts';
 
-/** Lent workers take this machine's numbers, of which the default `WORKERS_MAX` leaves five. */
+/**
+ * Borrowed workers use this machine's worker numbers, and the default `WORKERS_MAX` leaves five of those
+ * free.
+ */
 const BORROWED_MAX = 5;
 const IDLE_MS = 30_000;
-/** The pause before a machine that has lent nothing is asked again. */
+/** The delay before asking a machine again after it declined to lend a worker. */
 const RETRY_MS = 500;
 const EVALUATION_MS = 250;
 
@@ -18,7 +21,7 @@ const EVALUATION_MS = 250;
 export interface LoanControl {
   /** The other machines that are ready, the least busy first. */
   readonly lenders: () => readonly Lender[];
-  /** `over` is called in a later turn, when the worker has joined or the machine has lent none. */
+  /** `over` is called in a later event-loop turn, when the worker has joined or the machine has declined. */
   readonly borrow: (lender: Lender, over: (hasJoined: boolean) => void) => void;
   readonly giveBack: (worker: WorkerId) => void;
 }
@@ -27,11 +30,14 @@ interface BorrowingOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
   readonly control: LoanControl;
-  /** The needs of waiting invocations that this machine does not meet. */
+  /** The label sets that waiting invocations need and this machine lacks. */
   readonly wanted: () => readonly Labels[];
 }
 
-/** The scheduler is given this and not the class, which so stays out of the lessons' download. */
+/**
+ * The scheduler receives this factory instead of importing the class, which keeps the class out of the
+ * lessons' browser bundle.
+ */
 export type OpenBorrowing = (parts: Omit<BorrowingOptions, 'control'>) => Borrowing;
 
 export const borrowingBy =
@@ -57,7 +63,9 @@ export class Borrowing {
     return lenders.filter(({ labels }) => hasAllLabels(labels, needs));
   }
 
-  /** The unblocked lent workers with these labels; suspected ones only if there is no other. */
+  /**
+   * The unblocked lent workers with these labels. Suspected workers are included only if there are no others.
+   */
   freeWorkers(needs: Labels): readonly WorkerState[] {
     const free = this.#workersWith(needs).filter((worker) => !isTaken(worker));
     const trusted = free.filter(({ isSuspect }) => !isSuspect);
@@ -76,7 +84,7 @@ export class Borrowing {
     const unmet = wanted();
     const lent = fleet.lentWorkers();
     if (unmet.length === 0 && lent.length === 0) return;
-    // First, because giving a worker back may call this method again.
+    // Set the timer first, because returning a worker may call this method again.
     this.#cancelNext ??= ports.timers.after(EVALUATION_MS, () => {
       this.#cancelNext = undefined;
       this.evaluate();
@@ -109,7 +117,8 @@ export class Borrowing {
     const countOf = ({ id }: Lender): number => lent.filter((one) => one.lender?.id === id).length;
     const [lender] = this.lendersOf(needs)
       .filter((candidate) => ports.clock.nowUs() - refusedAtUs(candidate) >= RETRY_MS * 1_000)
-      // A machine that has died is a member for some seconds more, and must not be the only one asked.
+      // Prefer machines that have not declined recently. A dead machine remains a member for a few seconds,
+      // and must not be the only machine that is asked.
       .toSorted((a, b) => refusedAtUs(a) - refusedAtUs(b) || countOf(a) - countOf(b));
     if (lender === undefined) return;
     this.#asked.add(lender);
@@ -121,7 +130,10 @@ export class Borrowing {
     });
   }
 
-  /** Whether the worker has been idle for long, or its machine stops. */
+  /**
+   * Whether the worker should be returned, because it has been idle for a long time or its machine is
+   * stopping.
+   */
   #isDue(worker: WorkerState, control: LoanControl): boolean {
     const { fleet, ports } = this.#options;
     if (!control.lenders().some(({ id }) => id === worker.lender?.id)) return true;

@@ -27,7 +27,7 @@ export interface UtilisationReport {
 export interface ExecutorState {
   readonly id: ExecutorId;
   readonly worker: WorkerId;
-  /** Its worker's. */
+  /** The send window of the executor's worker. */
   readonly window: SendWindow;
   /** Nodes placed here whose invocations are not over. */
   load: number;
@@ -213,7 +213,7 @@ export class Fleet {
     if (state !== undefined) state.busyAtUs = atUs;
   }
 
-  /** Records which call blocks the worker's thread, if any. From then on, that keeps others away. */
+  /** Records which call, if any, is blocking the worker's thread. A blocked worker gets no new attempts. */
   noteComputing(worker: WorkerState, computing: ComputingCall | undefined): void {
     if ((worker.computing === undefined) !== (computing === undefined)) this.revision += 1;
     worker.computing = computing;
@@ -232,7 +232,10 @@ export class Fleet {
     if (state !== undefined) state.unsliced = Math.max(0, state.unsliced + attempts);
   }
 
-  /** A time-sliced attempt has been cancelled. Until its workers hear that, they may still cut it off. */
+  /**
+   * Records that a time-sliced attempt was cancelled. Its workers may still cut it off until they receive the
+   * cancellation.
+   */
   noteSlicedStop(workers: readonly WorkerId[], versionIds: readonly string[]): void {
     this.slicedStops += 1;
     for (const worker of workers) {
@@ -302,7 +305,7 @@ export class Fleet {
     return this.wasBusyAfter(executor, nowUs - BUSY_REPORT_TTL_MS * 1_000);
   }
 
-  /** Whether the executor's worker has reported since then that it runs user code. */
+  /** Whether the executor's worker has reported running user code since `sinceUs`. */
   wasBusyAfter(executor: ExecutorId, sinceUs: number): boolean {
     const worker = this.#executors.get(executor)?.worker;
     const state = worker === undefined ? undefined : this.#workers.get(worker);

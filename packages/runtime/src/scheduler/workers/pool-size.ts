@@ -1,19 +1,22 @@
 /**
- * The pool policy: a pure function from a snapshot to scaling actions with their reasons.
+ * The pool policy: a pure function from a snapshot to scaling actions and their reasons.
  *
- * A worker's functions share one thread, so each long call needs its own worker, and one more stays free.
- * Calls that wait or have only begun to compute get at most as many workers as there are cores. Calls that
- * block no worker run on the free one too, so it counts for them: a worker without a core would only be a
- * cold process. Short calls get one less, since they keep the server's own thread busy.
+ * A worker's functions share one thread, so each long call needs its own worker, and one more worker stays
+ * free. Calls that are waiting or have only just begun to compute get at most as many workers as there are
+ * cores.
  *
- * The policy adds workers immediately, removes them slowly, and removes only those that it added.
+ * Calls that block no worker can use the free worker too, so for them it counts toward that limit: a worker
+ * without a core would just be a cold process. Short calls get one worker fewer, since they also keep the
+ * server's own thread busy.
+ *
+ * The policy adds workers immediately, removes them slowly, and removes only workers that it added.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 
 /** A worker counts as blocked once a call has held its thread this long. */
 export const TAKEN_MS = 75;
-/** A call that computes for so long is likely to continue for longer than others can wait. */
+/** A call that has computed this long is likely to continue for longer than other calls can wait. */
 const LONG_MS = 250;
 /** Minimum time from any change of the pool to the next removal. */
 const RELEASE_INTERVAL_MS = 1_000;
@@ -39,9 +42,9 @@ export interface PoolSnapshot {
   readonly waiting: number;
   /** The calls in `waiting` that take less than a worker's window, and only wait for others to begin. */
   readonly waitingShort: number;
-  /** The calls in `waiting` that take longer but block no worker, and only wait for their pace. */
+  /** The calls in `waiting` that take longer but block no worker, and are delayed only by pacing. */
   readonly waitingPaced: number;
-  /** An invocation of a limited space waits for a worker, and none of the present ones will do. */
+  /** Whether an invocation of a limited space is waiting and none of the existing workers can take it. */
   readonly isIdleWanted?: boolean | undefined;
   readonly cores: number;
   /** The most workers that were needed lately. */
@@ -75,7 +78,7 @@ const neededFor = (snapshot: PoolSnapshot): number => {
 const countText = (count: number, singular: string, plural: string): string =>
   `${count} ${count === 1 ? singular : plural}`;
 
-/** `2 of 2 workers compute, 3 calls wait`. */
+/** Describes the load, such as `2 of 2 workers compute, 3 calls wait`. */
 const describe = ({ workers, waiting }: PoolSnapshot): string => {
   const computing = workers.filter(({ computingMs }) => computingMs > 0).length;
   const waits = waiting === 0 ? '' : `, ${countText(waiting, 'call waits', 'calls wait')}`;

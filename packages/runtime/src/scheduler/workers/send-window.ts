@@ -1,6 +1,6 @@
 /**
- * The work that a worker has been sent and has not begun. Like a link's send window it bounds what may be on
- * its way, so that calls wait in the scheduler, which can reorder or refuse them
+ * Tracks the work that has been sent to a worker but not started. Like the send window of a network link, it
+ * limits the work in flight. Calls then wait in the scheduler, which can reorder or refuse them
  * (docs/internals/adr/0030-one-run-queue.md).
  */
 import { WINDOW_MS } from '../../limits.ts';
@@ -26,12 +26,12 @@ export class SendWindow {
     this.#workMs += workMs;
   }
 
-  /** The worker has reached the attempt, and so to all that were sent before it. */
+  /** Records that the worker has started this attempt, and therefore all attempts sent before it. */
   acknowledge(attempt: Attempt): void {
     this.#drop(0, this.#indexOf(attempt) + 1);
   }
 
-  /** The attempt has ended, which says nothing about the others. */
+  /** Removes an attempt that has ended. That says nothing about the attempts sent before it. */
   remove(attempt: Attempt): void {
     const index = this.#indexOf(attempt);
     if (index !== -1) this.#drop(index, 1);

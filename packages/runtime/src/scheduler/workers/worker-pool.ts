@@ -30,7 +30,7 @@ export interface WorkerPoolOptions {
   readonly control: PoolControl;
   /** Invocations that wait for a worker. */
   readonly waiting: () => Pick<PoolSnapshot, 'waiting' | 'waitingShort' | 'waitingPaced'>;
-  /** Whether any invocation waits, also one that does not count in `waiting` yet. */
+  /** Whether any invocation is waiting, even if it does not count in `waiting` yet. */
   readonly hasQueue?: () => boolean;
   /** See {@link PoolSnapshot.isIdleWanted}. */
   readonly isIdleWanted?: () => boolean;
@@ -40,7 +40,10 @@ export interface WorkerPoolOptions {
 const takenSinceUs = ({ computing, reservation }: WorkerState) =>
   computing?.sinceUs ?? reservation?.sinceUs;
 
-/** The scheduler is given this and not the class, which so stays out of the lessons' download. */
+/**
+ * The scheduler receives this factory instead of importing the class, which keeps the class out of the
+ * lessons' browser bundle.
+ */
 export interface PoolOpener extends Pick<PoolControl, 'workersMax'> {
   readonly open: (parts: Omit<WorkerPoolOptions, 'control'>) => WorkerPool;
 }

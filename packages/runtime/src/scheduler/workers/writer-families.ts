@@ -12,7 +12,10 @@ interface Settling {
 export class WriterFamilies {
   /** Worker → family numbers in use. */
   readonly #taken = new Map<WorkerId, Set<number>>();
-  /** Families whose loss has not been reported, oldest first: a report may come after the next start. */
+  /**
+   * Families whose process has not been reported lost, oldest first. A loss report can arrive after the
+   * worker's next process has started.
+   */
   readonly #unreported = new Map<WorkerId, number[]>();
   #settling: Settling[] = [];
 
