@@ -1,7 +1,7 @@
 /**
- * The additions of this release that a machine of the last release would misread. Code that has to wait for
- * the end of a rolling upgrade asks {@link speaks} with a name of this table. After a release, delete the
- * rows: the compiler then lists their branches.
+ * Lists the protocol additions of this release that a machine running the previous release would misread.
+ * Code that must wait for the end of a rolling upgrade calls {@link speaks} with a name from this table.
+ * After a release, delete the rows, and the compiler will point out the branches that use them.
  */
 const ADDITIONS = {
   'definition-fields': {
@@ -19,11 +19,11 @@ const ADDITIONS = {
 export type Addition = keyof typeof ADDITIONS;
 
 /**
- * Whether every machine that is in the cluster, or may come back to it, knows the addition. It turns true
- * once, on each machine and worker at its own moment, so a receiver must not depend on it.
- *
- * @param clusterProtocol from `Ports.clusterProtocol`, or from the view of the machines; none without an
- * engine
+ * Whether every machine that is in the cluster, or may rejoin it, supports the addition. The result changes
+ * from false to true once, at a different moment on each machine and worker, so a receiver must not depend on
+ * it.
+ * @param clusterProtocol from `Ports.clusterProtocol` or the view of the machines; `undefined` on a single
+ * server
  */
 export const speaks = (name: Addition, clusterProtocol: number | undefined): boolean =>
   clusterProtocol === undefined || clusterProtocol >= ADDITIONS[name].protocol;

@@ -1,6 +1,6 @@
 /**
- * Messages about the replicas of a key (docs/internals/protocol.md#replicas). A `tenure` names one promotion
- * of the key, so that a late message of an earlier one changes nothing.
+ * Messages about the replicas of a key (docs/internals/protocol.md#replicas). A `tenure` identifies one
+ * period in which the key is replicated, so that late messages from an earlier period have no effect.
  */
 import * as z from 'zod';
 import { capsule, capsuleOrAbsent } from './values/capsule.ts';
@@ -13,9 +13,9 @@ const ofTenure = { ...envelope, tenure: z.string() };
 const storageReplicas = z.object({
   type: z.literal('storage.replicas'),
   ...envelope,
-  /** Fixes the number, the owner included. `null` leaves it to the policy. */
+  /** Sets a fixed number of copies, including the owner's. `null` leaves the number to the policy. */
   count: z.number().nullable().optional(),
-  /** With `count`, for simulations: the nodes to take first. */
+  /** For simulations: the nodes to choose first when `count` is set. */
   nodes: z.array(z.string()).optional(),
 });
 
@@ -25,7 +25,7 @@ const replicasResult = z.object({
   /** The owner's value. */
   found: capsuleOrAbsent,
   wasInMemory: z.boolean(),
-  /** The owner first. */
+  /** The nodes that hold the key, starting with the owner. */
   nodes: z.array(z.string()),
   count: z.number().optional(),
   why: z.string(),
@@ -36,24 +36,27 @@ const replicasResult = z.object({
 const storageReplicate = z.object({
   type: z.literal('storage.replicate'),
   ...ofTenure,
-  /** The owner first. */
+  /** The nodes that hold the key, starting with the owner. */
   nodes: z.array(z.string()),
 });
 
-/** A node asks the owner for the value. The reply has none if the tenure is over. */
+/** A node asks the owner for the key's value. The reply has no value if the tenure is over. */
 const storageAdopt = z.object({
   type: z.literal('storage.adopt'),
   ...ofTenure,
-  /** A replica lacks the base of a delta, so the owner collects first. */
+  /** The replica lacks the base of a delta, so the owner first collects the values of all replicas. */
   needsAll: z.boolean(),
 });
 
-/** The sender's value, or what it has gained since the last receipt. Answered when the join is durable. */
+/**
+ * Sends the sender's value, or the delta since the last acknowledged gossip. Answered when the joined value
+ * is durable.
+ */
 const storageGossip = z.object({
   type: z.literal('storage.gossip'),
   ...ofTenure,
   capsule,
-  /** The writes that the sender has taken since its last gossip to the owner. */
+  /** The number of writes that the sender has accepted since its last gossip to the owner. */
   taken: z.number(),
 });
 
@@ -61,7 +64,7 @@ const storageGossip = z.object({
 const storageCollect = z.object({
   type: z.literal('storage.collect'),
   ...ofTenure,
-  /** The replica takes no further write, and answers once it has kept its promises. */
+  /** Recalls the replica: it accepts no more writes, and replies once its prepared writes are resolved. */
   isRecall: z.boolean(),
 });
 
@@ -79,11 +82,14 @@ const replicaReply = z.object({
 const schedulerReplicas = z.object({
   type: z.literal('scheduler.replicas'),
   key: z.string(),
-  /** The owner first. */
+  /** The nodes that hold the key, starting with the owner. */
   nodes: z.array(z.string()),
 });
 
-/** A decision of the policy, which the scheduler of the owner's machine reports with its load. */
+/**
+ * A decision of the replication policy. The scheduler on the owner's machine emits it as an event, together
+ * with its load.
+ */
 const schedulerPlanned = z.object({
   type: z.literal('scheduler.replicas-planned'),
   key: z.string(),

@@ -1,21 +1,26 @@
 /**
- * Messages of the membership role. Beats and retries make up for a lost one.
+ * Messages sent by the membership role. Heartbeats and retries compensate for lost messages.
  */
 import * as z from 'zod';
 
-/** To the membership role of every other machine, which then beats immediately. */
+/** Sent to the membership role of every other machine, which then sends its heartbeat immediately. */
 const machineChanged = z.object({ type: z.literal('machine.changed'), epoch: z.number() });
 
 /**
- * To the roles of the same machine: these nodes have a new holder, or the link to their holder is back. The
- * roles send their pending requests again, and the scheduler passes the message on to its workers' roles.
+ * Reports that requests to these storage nodes should be resent. The cause depends on the recipient:
  *
- * To the membership role of another machine: these nodes have dropped its messages, and can receive again.
- * To a storage node of another machine: their replies have gone to its last holder.
+ * - A role on the same machine: the nodes have a new holder, or the link to their holder is back. The
+ *   scheduler forwards the message to its workers' roles.
+ * - The membership role of another machine: the nodes dropped that machine's messages, and can now receive
+ *   again.
+ * - A storage node on another machine: the nodes' replies went to the recipient's previous holder.
  */
 const storageMoved = z.object({ type: z.literal('storage.moved'), nodes: z.array(z.string()) });
 
-/** To the membership role of every other machine: the sender commits, and its `wallMs` shows this. */
+/**
+ * Sent to the membership role of every other machine when the sender commits, with the sender's current
+ * `wallMs`.
+ */
 const machineTime = z.object({ type: z.literal('machine.time'), wallMs: z.number() });
 
 export const fromMembership = [machineChanged, storageMoved, machineTime] as const;

@@ -57,11 +57,14 @@ const writeResult = z.object({
   /** The versions after the join, in the order of the request. */
   versions: z.array(z.tuple([z.string(), vectorClock])),
   failure: z.union([conflict, failure]).optional(),
-  /** For a lock with `readsEarly`: the values that are newer than `versions`, and not durable yet. */
+  /** For a lock request with `readsEarly`: the values that are newer than `versions` and not yet durable. */
   early: earlyValues.optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
-  /** A part needs the owners of its commit's keys. In the answer to a commit: it went to them. */
+  /**
+   * In the reply to one part of a commit: the commit must go to the keys' owners instead of replicas. In the
+   * reply to the commit itself: it was rerouted to the owners.
+   */
   isElsewhere: z.boolean().optional(),
   term,
 });
@@ -91,7 +94,7 @@ const indexesResult = z.object({
   type: z.literal('storage.indexes-result'),
   request: z.number(),
   from: z.string(),
-  /** The node's durable list. */
+  /** The list of indexes that the node has saved. */
   list: indexList,
   /** The ids of the indexes that the node has not built yet. */
   building: z.array(z.string()),
@@ -102,7 +105,7 @@ const answersForgotten = z.object({
   type: z.literal('storage.answers-forgotten'),
   request: z.number(),
   from: z.string(),
-  /** For the request of the next page; absent after the last. */
+  /** The cursor for requesting the next page. Absent after the last page. */
   after: z.string().optional(),
   failure: failure.optional(),
 });
@@ -111,18 +114,26 @@ const usageResult = z.object({
   type: z.literal('storage.usage-result'),
   request: z.number(),
   from: z.string(),
-  /** The durable keys with a value, by space. The bytes of `main` are those of the node's whole store. */
+  /**
+   * The number and size of durable keys that have a value, by space. For `main`, `bytes` covers the node's
+   * whole store.
+   */
   usage: z.map(z.string(), z.object({ keys: z.number(), bytes: z.number() })),
-  /** About the whole node. Absent from an older machine. */
+  /** Figures for the whole node. Absent if the sender runs an older release. */
   totals: z
     .object({
       term: z.number(),
       tombstones: z.number(),
       memoryBytes: z.number(),
-      /** The large answers in the fuller of the two budgets of `main`, and its limit. */
+      /**
+       * The usage and limit of `main`'s budget for large answers. Of the two such budgets, the fuller is
+       * reported.
+       */
       answerBytes: z.number().optional(),
       answerBytesMax: z.number().optional(),
-      /** The age that the last answer which they have dropped would have now. */
+      /**
+       * How long answers are effectively kept: the current age of the last answer dropped for lack of room.
+       */
       answersKeptMs: z.number().optional(),
     })
     .optional(),

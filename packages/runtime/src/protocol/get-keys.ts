@@ -1,5 +1,6 @@
 /**
- * The keys of a `storage.get` and of its reply. The first key has fields of its own.
+ * Lists the keys of a `storage.get` and the answers in its reply. Both messages keep the first key in
+ * separate fields.
  */
 import type { Key } from '@stormglass/core';
 import type { KeyAnswer } from './from-storage.ts';

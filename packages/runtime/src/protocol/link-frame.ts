@@ -75,7 +75,9 @@ const linkReady = z.object({
   token: z.string(),
 });
 
-/** The first frame of a worker that opened a link to another; nothing else is accepted before it. */
+/**
+ * The first frame from a worker that has opened a link to another worker. Nothing else is accepted before it.
+ */
 const linkHello = z.object({
   type: z.literal('hello'),
   protocol: z.number(),
@@ -97,7 +99,7 @@ const linkWelcome = z.object({
   omitsPreviews: z.boolean().optional(),
   /** A number that is part of the worker's writer ids. */
   family: z.number(),
-  /** Part of the worker's writer ids, too. */
+  /** Another part of the worker's writer ids. */
   era: z.string().optional(),
   /** Signs the placeholders of secrets. It cannot decrypt their values. */
   placeholderKey: z.string().optional(),
@@ -105,11 +107,11 @@ const linkWelcome = z.object({
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */
   startedAtNs: z.string().regex(/^\d{1,20}$/u),
-  /** Only with an engine. `nowUs` then follows `clockSetting` too, and `startedAtNs` is ignored. */
+  /** Set only in a cluster. `nowUs` then also follows `clockSetting`, and `startedAtNs` is ignored. */
   machine: z.string().optional(),
   /** If absent, the worker reads the system time. */
   clockSetting: clockSetting.optional(),
-  /** For `Ports.clusterProtocol`. A `ping` tells when it rises. */
+  /** The initial value of `Ports.clusterProtocol`. Later increases arrive with a `ping`. */
   clusterProtocol: z.number().optional(),
   peers: z.array(peer),
 });
@@ -129,16 +131,22 @@ const linkMessage = z.object({
   causes,
 });
 
-/** The numbers of written values (link/written-values.ts) up to `last` that the server may still send. */
+/** Lists which value numbers (link/written-values.ts), up to `last`, the server may still refer to. */
 const numbersInUse = z.object({ last: z.number(), kept: z.array(z.number()) }).optional();
 
-/** A message whose large values are shortened. The map goes by the position of a value in the message. */
+/**
+ * A message in which large values are replaced by numbers. Maps with numeric keys are keyed by the value's
+ * position in the message.
+ */
 const wireMessage = linkMessage.extend({
   /** The numbers of interned dependency sets (link/dependency-interning.ts). A known set is sent empty. */
   dependencyNumbers: z.map(z.number(), z.number()).optional(),
-  /** From a worker: by key, the numbers under which it keeps the large values of the session's writes. */
+  /**
+   * Sent by a worker: for each key, the number under which the worker keeps the large value that the session
+   * wrote.
+   */
   writeNumbers: z.map(z.string(), z.number()).optional(),
-  /** To that worker: the numbers of such values, which are sent empty. */
+  /** Sent back to that worker: the numbers of such values. The values themselves are sent empty. */
   valueNumbers: z.map(z.number(), z.number()).optional(),
   numbersInUse,
 });
@@ -183,7 +191,7 @@ const linkSessionPart = z.object({
 });
 export type SessionPart = z.infer<typeof linkSessionPart>;
 
-/** Follows a frame that could not be sent. The receiver discards its parts, and all that was interned. */
+/** Follows a frame that could not be sent. The receiver discards that frame's parts and all interned data. */
 const linkReset = z.object({ type: z.literal('reset') });
 
 /** Events of a worker, in the order it emitted them. May come after messages that they caused. */
@@ -201,7 +209,7 @@ const linkEvents = z.object({
 const linkEventsAck = z.object({
   type: z.literal('events-ack'),
   length: z.number(),
-  /** The joint log lags behind this machine, so the worker thins its traces. */
+  /** The cluster's event log is lagging behind this machine, so the worker should emit fewer trace events. */
   isLogBehind: z.boolean().optional(),
 });
 
@@ -220,10 +228,10 @@ const linkPong = z.object({
 /** Asks the worker to cancel its calls and exit. */
 const linkStop = z.object({ type: z.literal('stop') });
 
-/** The first frame of a lender, in place of its process's `ready`. */
+/** The first frame from a machine that lends a worker. It replaces the process's `ready`. */
 const linkLent = z.object({ type: z.literal('lent'), pid: z.number(), isJailed: z.boolean() });
 
-/** The last frame of a lender: how the process has ended. */
+/** The last frame from a machine that lends a worker. It says how the process ended. */
 const linkExit = z.object({
   type: z.literal('exit'),
   code: z.number().nullable(),
@@ -231,7 +239,7 @@ const linkExit = z.object({
   exitReport: z.string().optional(),
 });
 
-/** The frames that travel as they are. */
+/** The frames that are sent without any transformation. */
 const plainFrames = [
   linkReady,
   linkHello,
@@ -248,7 +256,7 @@ const plainFrames = [
   linkExit,
 ] as const;
 
-/** A frame on its way, between the two halves of link/link-codec.ts. */
+/** A frame in its wire form, between the encoder and the decoder of link/link-codec.ts. */
 export const wireFrame = z.discriminatedUnion('type', [
   ...plainFrames,
   wireMessage,

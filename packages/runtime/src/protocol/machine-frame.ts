@@ -21,8 +21,8 @@ export const machineHello = z.object({
   /** The version of the roles' messages. */
   protocol: z.number(),
   /**
-   * A probe ends with its answer: it proves that the dialled address leads to `to`. `worker` is a tunnel that
-   * asks for a lent worker and then carries its link.
+   * A `probe` connection ends after the answer, which proves that the dialled address leads to `to`. `worker`
+   * is a tunnel that requests a lent worker and then carries that worker's link.
    */
   purpose: z.enum(['link', 'probe', 'tunnel', 'worker']),
   from: machine,
@@ -30,7 +30,10 @@ export const machineHello = z.object({
 });
 export type MachineHello = z.infer<typeof machineHello>;
 
-/** The version to announce: the oldest that has the purpose, since older machines refuse a newer one. */
+/**
+ * The version to announce for a purpose. It is the oldest version that supports the purpose, since older
+ * machines refuse newer versions.
+ */
 export const linkVersionFor = (purpose: MachineHello['purpose']): number =>
   purpose === 'worker' ? MACHINE_LINK_VERSION : MACHINE_LINK_VERSION_MIN;
 
@@ -56,7 +59,10 @@ const peerFrame = z.discriminatedUnion('type', [
 ]);
 export type PeerFrame = z.infer<typeof peerFrame>;
 
-/** Goes ahead of messages, and names the place of their causes in the sender's feed to the joint log. */
+/**
+ * Sent ahead of messages. It gives the position, in the sender's feed to the cluster's event log, of the
+ * events that caused them.
+ */
 const markFrame = z.object({ type: z.literal('mark'), number: z.number() });
 
 /** The frames that only links between machines have. */
@@ -64,7 +70,10 @@ export const ownMachineFrame = z.discriminatedUnion('type', [...peerFrame.option
 
 export type MachineFrame = LinkFrameOf<'message' | 'ping'> | z.infer<typeof ownMachineFrame>;
 
-/** The bodies with which a machine feeds the joint log. `lines` has one event or mark to a line. */
+/**
+ * The request bodies with which a machine feeds the cluster's event log. `lines` has one event or mark per
+ * line.
+ */
 export const logSummary = z.object({ lines: z.string() });
 export const logBatch = logSummary.extend({ number: z.number(), replaced: z.array(keyedCapsule) });
 /** A key, with the state that a merge has replaced. */

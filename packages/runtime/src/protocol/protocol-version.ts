@@ -1,9 +1,9 @@
 /**
- * The version of everything that the processes of a cluster exchange: link frames, the role messages
- * inside them, and thread reports. The public contract and the records on disk have their own versions.
+ * The version of everything that the processes of a cluster exchange: link frames, the role messages inside
+ * them, and thread reports. The public contract and the records on disk have their own versions.
  *
- * A release speaks every version from that of the last release on. What an older machine would misread has a
- * row in `additions.ts`. After a release, raise both numbers.
+ * A release supports every version since the previous release's. Anything that an older machine would misread
+ * has a row in `additions.ts`. After a release, raise both numbers.
  */
 export const PROTOCOL_VERSION = 29;
 

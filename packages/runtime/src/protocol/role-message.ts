@@ -1,6 +1,6 @@
 /**
- * The one union of messages between roles. Inside a process they pass as plain objects; at a
- * process border they are parsed by this schema.
+ * The union of all messages between roles. Within a process they are passed as plain objects. Between
+ * processes they are parsed with this schema.
  */
 import * as z from 'zod';
 import { betweenReplicas } from './between-replicas.ts';

@@ -16,7 +16,7 @@ const mergeOperand: z.ZodType<MergeOperand> = unionOfKinds({
   max: z.object({ kind: z.literal('max'), max: z.number() }),
 } satisfies SchemasOfKinds<MergeOperand>);
 
-/** The access is one of `cloud.update` or `cloud.putIfAbsent`. */
+/** The access comes from `cloud.update` or `cloud.putIfAbsent`, and so is validated at the commit. */
 const isValidated = z.boolean().optional();
 
 export const writeOperation = z.discriminatedUnion('type', [
@@ -24,7 +24,10 @@ export const writeOperation = z.discriminatedUnion('type', [
     type: z.literal('put'),
     value: z.string(),
     ttlMs: z.number().optional(),
-    /** The expiry that an update keeps, in milliseconds since 1970. Never beside `ttlMs`. */
+    /**
+     * The existing expiry time that an update preserves, in milliseconds since 1970. Never set together with
+     * `ttlMs`.
+     */
     expiresAtMs: z.number().optional(),
     isValidated,
   }),
@@ -59,7 +62,10 @@ const cacheGet = z.object({
   together: z.number().optional(),
   /** For the `cache.read` event: the function asked with `cloud.siblings`. */
   allSiblings: z.boolean().optional(),
-  /** The keys are a query's rows, and are fetched first, unless the session has to repeat its read. */
+  /**
+   * The keys are a query's rows. They are fetched from storage first, unless the session must repeat an
+   * earlier read.
+   */
   isOfQuery: z.boolean().optional(),
   isValidated,
 });
@@ -86,7 +92,10 @@ const cacheWriteRequest = z.object({
   write: writeOperation,
 });
 
-/** The attempt continues without these writes. `kept` is the version of the session's write that stays. */
+/**
+ * Drops these writes from an attempt that continues. `kept` is the version of the session's write that
+ * remains.
+ */
 const cacheDrop = z.object({
   type: z.literal('cache.drop'),
   invocation: z.string(),
@@ -103,7 +112,10 @@ const cacheCommitted = z.object({
   trace: z.boolean(),
 });
 
-/** A put of this key will follow: fetch it unless it is held. May be answered with `cache.other-kind`. */
+/**
+ * Announces a put of this key, so that the cache fetches it if it is not cached. May be answered with
+ * `cache.other-kind`.
+ */
 const cachePrefetch = z.object({
   type: z.literal('cache.prefetch'),
   from: z.string(),
@@ -124,9 +136,9 @@ const cacheList = z.object({
   request: z.number(),
   from: z.string(),
   space: z.string(),
-  /** Only keys that contain this in any case; given in lower case. */
+  /** Lists only keys that contain this string, ignoring case. Must be in lower case. */
   contains: z.string(),
-  /** Only keys that sort after this one. */
+  /** Lists only keys that sort after this key. */
   after: z.string().optional(),
   limit: z.number(),
 });
@@ -168,7 +180,9 @@ const cacheFetched = z.object({
 /** Pushed by storage: the joined state of a key that this cache subscribed to. */
 const cacheUpdateMessage = z.object({
   type: z.literal('cache.update'),
-  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  /**
+   * Sent between machines: the generation that the sender's latest compaction started, if there has been one.
+   */
   generation: z.number().optional(),
   from: z.string(),
   key: z.string(),
@@ -178,7 +192,9 @@ const cacheUpdateMessage = z.object({
 /** A push of several keys that became durable together. The cache considers them as a group. */
 const cacheUpdates = z.object({
   type: z.literal('cache.updates'),
-  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  /**
+   * Sent between machines: the generation that the sender's latest compaction started, if there has been one.
+   */
   generation: z.number().optional(),
   from: z.string(),
   writes: keyedWrites,
@@ -192,7 +208,7 @@ const cacheFinish = z.object({
   /** The attempt is over: release its pins and writer slots. False after a flush. */
   final: z.boolean(),
   committed: keyedWrites,
-  /** More than `committed` may be durable: the writers of this attempt are not used again. */
+  /** Writes other than `committed` may be durable too, so this attempt's writer ids must not be reused. */
   isUncertain: z.boolean(),
   trace: z.boolean(),
 });
@@ -204,8 +220,8 @@ const cacheRenew = z.object({
 });
 
 /**
- * A storage node has begun a term and knows none of this cache's keys. The cache reports them under the given
- * registration, and then answers with `storage.present`.
+ * Asks the cache to register again, because a storage node has begun a new term and knows none of the cache's
+ * keys. The cache reports its keys under the given registration, and then answers with `storage.present`.
  */
 const cacheRollCall = z.object({
   type: z.literal('cache.roll-call'),

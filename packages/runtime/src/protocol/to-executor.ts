@@ -26,8 +26,9 @@ import { sentList } from './values/family-keys.ts';
 import { notSent } from './values/hold.ts';
 
 /**
- * A literal as JSON text, or the key that it is read from. With `change`, the JSON text of an object, the
- * parameter gets that object with the key's `value`, if it has one.
+ * An argument: either a literal as JSON text, or the key to read it from. `change` is the JSON text of an
+ * object. If it is set, the parameter receives that object, with the key's value added as `value` if the key
+ * has one.
  */
 export const argument = z.union([
   z.object({ value: z.string() }),
@@ -45,7 +46,7 @@ export type ArgumentMap = z.infer<typeof argumentMap>;
  */
 const executorStart = z.object({
   type: z.literal('executor.start'),
-  /** The cluster start, for session tokens. If absent, the scheduler makes the token. */
+  /** The cluster's start counter, for session tokens. If absent, the scheduler encodes the token. */
   clusterStart: z.number().optional(),
   /** Absent for `main`. */
   space: z.string().optional(),
@@ -72,22 +73,28 @@ const executorStart = z.object({
    * restarts on a dedicated worker. If absent, only the function's timeout applies.
    */
   sliceMs: z.number().optional(),
-  /** The calls run one after another, because an earlier attempt put a validated key side by side. */
+  /** Run the calls sequentially, because parallel calls of an earlier attempt put the same validated key. */
   isSequential: z.boolean().optional(),
   /**
    * With `isSequential`: the paths of the calls that have sent unsafe requests. They run first, in this
    * order.
    */
   senders: z.array(z.string()).readonly().optional(),
-  /** The values that have come with the run's locks, and are not durable yet. */
+  /** The values that arrived with the run's locks and are not yet durable. */
   early: earlyValues.optional(),
-  /** Another attempt may follow this one, and gets its values of these keys. */
+  /** Another attempt may follow this attempt in a convoy, and will receive its values of these keys. */
   convoyKeys: z.array(z.string()).optional(),
-  /** The attempt begins when this one has ended, and takes its early values from it. */
+  /**
+   * The preceding attempt in a convoy. This attempt begins when that attempt has ended, and takes its early
+   * values from it.
+   */
   predecessor: z.string().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
-  /** The attempt has Python, so the scheduler takes it to compute until it hears that a call waits. */
+  /**
+   * The attempt includes Python. The scheduler assumes that it is computing until the executor reports that a
+   * call is waiting.
+   */
   reportsWait: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
   arrivedUs: z.number().optional(),
@@ -96,13 +103,16 @@ const executorStart = z.object({
   secrets: readableSecrets.optional(),
   /** As in `scheduler.invoke`. */
   secretsStamp: z.string().optional(),
-  /** An earlier attempt has made all these calls, so they count only as attempts of their functions. */
+  /**
+   * An earlier attempt already made all these calls, so usage statistics count them as attempts but not as
+   * calls.
+   */
   repeatsCalls: z.literal(true).optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
   /** As in `scheduler.invoke`. */
   isDryRun: z.boolean().optional(),
-  /** The run has a `hold`, by which it sends no unsafe request, or at most one. */
+  /** The run has a `hold`, so it sends no unsafe request (`all`) or at most one (`all-but-one`). */
   holds: z.enum(['all', 'all-but-one']).optional(),
   keepsResults: z.boolean().optional(),
   isTokenBinding: z.boolean().optional(),
@@ -111,13 +121,16 @@ const executorStart = z.object({
   family: z.string().optional(),
   /** An earlier attempt of the run may have sent an unsafe request. */
   hasSent: z.literal(true).optional(),
-  /** A list may begin with moved items, since the gateway judges each of their requests. */
+  /**
+   * A list may start even if its items have changed position, since the repeat guard checks each of their
+   * requests.
+   */
   mayMoveItems: z.literal(true).optional(),
-  /** The run keeps a log of its requests, so a call that has made an unsafe one tells its result. */
+  /** The run keeps a request log, so a call that has made an unsafe request must report its result. */
   tellsResults: z.literal(true).optional(),
-  /** Holds for the DAG's only sink. */
+  /** Applies to the DAG's only sink. */
   stream: streamMode.optional(),
-  /** Only beside `stream`: a response of 400 to 499 is rolled back, so it must not leave before the end. */
+  /** Only with `stream`: a 4xx response rolls the run back, so it must not be sent before the run ends. */
   rollsBack4xx: z.literal(true).optional(),
   /** As in `scheduler.invoke`. */
   isOfEndpoint: z.literal(true).optional(),
@@ -130,8 +143,8 @@ const executorStart = z.object({
 });
 
 /**
- * An upstream node has ended. May arrive before `executor.start`, and more than once. Its session may leave
- * out what nothing downstream can need: see `scheduler.session`.
+ * Reports that an upstream node has ended. May arrive before `executor.start`, and more than once. The
+ * session may omit what no downstream node can need; see `scheduler.session`.
  */
 const executorTrigger = z.object({
   type: z.literal('executor.trigger'),
@@ -146,18 +159,21 @@ const executorTrigger = z.object({
    * absent, all are taken and carry `value`.
    */
   taken: z.array(z.object({ edge: z.number(), value: z.string().optional() })).optional(),
-  /** The upstream node waits, or comes after one that does, so its edges are not decided in this segment. */
+  /**
+   * The upstream node is waiting, or is downstream of a waiting node, so its edges are not decided in this
+   * segment.
+   */
   isPending: z.boolean().optional(),
-  /** With `given` in the start: the part of the checkpoint that the upstream nodes make. */
+  /** If `executor.start` had `given`: the upstream nodes' part of the checkpoint. */
   outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
-  /** The nested calls that the trace can still take, if it has some. */
+  /** How many more nested calls the trace can take, if it already has any. */
   traceRoom: z.number().optional(),
   session,
   time: pathTime.optional(),
-  /** With `arrivedUs` in the start: when the upstream node ended. */
+  /** If `executor.start` had `arrivedUs`: when the upstream node ended. */
   sentUs: z.number().optional(),
-  /** Only one successor of a node gets them, so that each counts once. */
+  /** Only one successor of a node receives the times, so that each is counted once. */
   nodeTimes: nodeTimes.optional(),
 });
 
@@ -174,11 +190,14 @@ const executorShare = z.object({
   from: z.string(),
   share: z.number(),
   shares: z.number(),
-  /** JSON texts. */
+  /** The items, each as JSON text. */
   items: z.array(z.string()),
-  /** The digests of the whole list, if its items may send keys that follow positions. */
+  /**
+   * The digests of the whole list. Present if its items may send idempotency keys that depend on their
+   * position.
+   */
   digests: z.string().optional(),
-  /** How many of them run side by side. */
+  /** How many of the items run in parallel. */
   chains: z.number(),
   /** The node's arguments, in the order of its parameters. The list is left out. */
   sources: z.array(
@@ -189,7 +208,7 @@ const executorShare = z.object({
       change: z.string().optional(),
     }),
   ),
-  /** The nested calls that it may add to the trace. */
+  /** How many nested calls the share may add to the trace. */
   traceRoom: z.number(),
   session,
 });
@@ -198,17 +217,17 @@ const executorShareEnded = z.object({
   type: z.literal('executor.share-ended'),
   ...ofList,
   share: z.number(),
-  /** JSON texts. Empty if an item of the list has failed. */
+  /** The items' results, each as JSON text. Empty if an item of the list has failed. */
   results: z.array(z.string()),
   /** The share's first failing item, by its index in the list. */
   failed: z.object({ index: z.number(), failure, isCatchable: z.boolean() }).optional(),
-  /** The room that it has left, and the calls for which there was none. */
+  /** The share's unused trace budget, and the number of calls that were omitted from the trace. */
   traceRoom: z.number(),
   omittedCalls: z.number(),
   session,
 });
 
-/** A hint that the item at `index` has failed, so that later ones are not needed. */
+/** A hint that the item at `index` has failed, so later items need not run. */
 const executorShareLimit = z.object({
   type: z.literal('executor.share-limit'),
   ...ofList,
@@ -222,10 +241,10 @@ const executorResolved = z.object({
   outcome: z.union([
     z.object({ failure }),
     z.object({
-      /** The invoked DAG and those inside it. Absent for a function. */
+      /** The invoked DAG and its sub-DAGs. Absent for a function. */
       subDags: z.map(z.string(), subDag).optional(),
       versions: z.map(z.string(), z.number()),
-      /** Those that this executor has not been sent before. */
+      /** The definitions that this executor has not been sent before. */
       definitions: z.array(functionDefinition),
     }),
   ]),
@@ -346,40 +365,50 @@ const executorFetched = z.object({
   type: z.literal('executor.fetched'),
   request: z.number(),
   outcome: fetchOutcome,
-  /** Counts the requests of the run, from 1. Absent if this one was refused before it was counted. */
+  /**
+   * The request's number within the run, from 1. Absent if the request was refused before it was numbered.
+   */
   ordinal: z.number().optional(),
-  /** An earlier attempt has sent the request. */
+  /** The outcome is replayed from an earlier attempt, which sent the request. */
   isReplayed: z.boolean(),
-  /** For the call's session, if the outcome answers a keyed request, or looks one up. */
+  /**
+   * Receipts for the call's session, if the outcome answers a keyed request or a lookup of such a request.
+   */
   receipts: z.array(z.string()).optional(),
   /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
   interrupted: z.array(interruptedRequest).optional(),
   notSent: notSent.optional(),
-  /** Only in a run with a `hold`: the key of an unsafe request. */
+  /** Only in a run with a `hold`: identifies the unsafe request, for use as `send` in a later dry run. */
   sendAs: z.string().optional(),
-  /** With `held`: the request does not fit an earlier one, so the run ends with this. */
+  /**
+   * Only with `notSent: 'held'`: the request conflicts with an earlier request, so the run ends with this
+   * failure.
+   */
   failure: failure.optional(),
 });
 
-/** A fetch that does not fit an earlier request has not left so far, or continues after all. */
+/**
+ * Reports that a fetch is being held back because it conflicts with an earlier request, or that it has been
+ * released.
+ */
 const executorKeptBack = z.object({
   type: z.literal('executor.kept-back'),
   request: z.number(),
   isKeptBack: z.boolean(),
 });
 
-/** For the last `WAIT_STALL_MS`, a fetch has waited for the save of its intent or response. */
+/** Reports that a fetch has spent the last `WAIT_STALL_MS` waiting for its intent or response to be saved. */
 const executorSaving = z.object({ type: z.literal('executor.saving'), request: z.number() });
 
 /** The gateway's answer to the `scheduler.outbound` of a chunk. */
 const executorStreamed = z.object({
   type: z.literal('executor.streamed'),
   request: z.number(),
-  /** False once the caller has hung up. */
+  /** False once the caller has disconnected. */
   isOpen: z.boolean(),
 });
 
-/** The run has the lock that a `scheduler.outbound` has asked for. */
+/** Reports that the run holds the lock that a `scheduler.outbound` requested. */
 const executorLocked = z.object({
   type: z.literal('executor.locked'),
   request: z.number(),
@@ -404,21 +433,23 @@ const executorLinked = z.object({
   ]),
 });
 
-/** The gateway's answer to the `scheduler.outbound` of a list that ends. */
+/** The gateway's answer when a list that is ending requests its earlier results with `scheduler.outbound`. */
 const executorPartsLoaded = z.object({
   type: z.literal('executor.parts-loaded'),
   request: z.number(),
   outcome: loadedParts,
 });
 
-/** The keys of a list that the run's attempts have sent, if any. */
+/** The idempotency keys that the items of a list have sent in the run's attempts, if any. */
 const executorSentList = z.object({
   type: z.literal('executor.sent-list'),
   request: z.number(),
   list: sentList.optional(),
 });
 
-/** The server has what a call has told it, as durably as it has the run. */
+/**
+ * Acknowledges that the server has recorded what a call reported, as durably as it records the run itself.
+ */
 const executorNoted = z.object({ type: z.literal('executor.noted'), request: z.number() });
 
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
@@ -434,14 +465,14 @@ const executorEvict = z.object({
   versionIds: z.array(z.string()),
 });
 
-/** Has the worker load a Python function without a call. */
+/** Makes the worker load a Python function without calling it. */
 const executorWarm = z.object({
   type: z.literal('executor.warm'),
   definition: functionDefinition,
   secrets: readableSecrets.optional(),
-  /** The worker loads so many instances, and keeps them while it has the memory. */
+  /** The worker loads this many instances, and keeps them as long as it has enough memory. */
   keeps: z.number().optional(),
-  /** Gets `warmed`. */
+  /** The requester, which receives the `warmed` reply. */
   asker: z.object({ request: z.number(), from: z.string() }).optional(),
 });
 

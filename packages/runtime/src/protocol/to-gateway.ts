@@ -48,7 +48,10 @@ const runFound = z.object({
   isRunning: z.boolean(),
 });
 
-/** Answers `scheduler.warm`. Without `hasLoaded` the function was warm, or is none for this machine. */
+/**
+ * Answers `scheduler.warm`. If `hasLoaded` is false, the function was already warm or cannot run on this
+ * machine.
+ */
 const warmed = z.object({
   type: z.literal('warmed'),
   request: z.number(),
@@ -67,22 +70,25 @@ const invoked = z.object({
   type: z.literal('invoked'),
   request: z.number(),
   ...invocationAnswer.shape,
-  /** Only with an engine: the invocation has sent no commit. */
+  /** Only in a cluster: the invocation has sent no commit. */
   isReadOnly: z.boolean().optional(),
-  /** Only with `recordsOnlyWrites`: the invocation has written nothing, so storage lacks its answer. */
+  /** Only with `recordsOnlyWrites`: the invocation wrote nothing, so its answer was not saved in storage. */
   isUnrecorded: z.boolean().optional(),
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
   nodeTimes: nodeTimes.optional(),
-  /** With a failure or a checkpoint: the request's log after this segment. No stored answer has it. */
-  requestLog: z.string().optional(),
-  /** The keys that a successful run has passed to `cloud.watch`. No stored answer has them. */
-  watched: z.array(z.string()).readonly().optional(),
   /**
-   * The place that had no room, if the failure is `overloaded`. With 0 attempts the request became no run.
+   * With a failure or a checkpoint: the run's request log after this segment. It is not part of a stored
+   * answer.
    */
+  requestLog: z.string().optional(),
+  /** The keys that a successful run passed to `cloud.watch`. They are not part of a stored answer. */
+  watched: z.array(z.string()).readonly().optional(),
+  /** Which limit was hit, if the failure is `overloaded`. With 0 attempts, the request never became a run. */
   refusal: z.enum(['queue', 'limit', 'instances']).optional(),
-  /** For so long, the sender may give further calls of this target the same refusal without asking. */
+  /**
+   * For this long, the sender may refuse further calls of this target itself, without asking the scheduler.
+   */
   fullForMs: z.number().optional(),
 });
 
@@ -125,24 +131,30 @@ const outbound = z.object({
   trace: z.boolean(),
   ask: outboundAsk,
   /**
-   * With an unsafe request that needs an intent: the nodes of its DAG whose calls may have led up to it.
+   * For an unsafe request that needs an intent: the nodes of the DAG whose calls may have led up to the
+   * request.
    */
   before: z.array(z.string()).readonly().optional(),
   /** The hold of the run. */
   hold: hold.optional(),
-  /** With a fetch, once the run or one before it has made a keyed request. */
+  /**
+   * The repeat guard's settings. Sent with each fetch once the run or a predecessor has made a keyed request.
+   */
   judge: judgeTerms.optional(),
 });
 
-/** An invocation for which the scheduler has sent `outbound` has ended. */
+/** Reports the end of an invocation for which the scheduler has sent `outbound`. */
 const outboundEnd = z.object({
   type: z.literal('outbound-end'),
   invocation: z.string(),
-  /** With `attempt`: the run has failed, and its retry has to know which keys it has `sent`. */
+  /** With `attempt`: asks for `sent`, because the run failed and a retry must know which keys it sent. */
   wantsSent: z.literal(true).optional(),
-  /** With `attempt`: the run keeps a log of its `requests`. */
+  /** With `attempt`: asks for `requests`, because the run keeps a request log. */
   wantsRequests: z.literal(true).optional(),
-  /** With `attempt`: the segment has keyed requests to account for, and has ended so. */
+  /**
+   * With `attempt`: asks the repeat guard to account for the segment's keyed requests, given how the segment
+   * ended.
+   */
   judged: z
     .object({
       terms: judgeTerms,
@@ -150,23 +162,26 @@ const outboundEnd = z.object({
       isDryRun: z.boolean(),
     })
     .optional(),
-  /** It was cancelled or has timed out, so its requests in flight end too. */
+  /** The invocation was cancelled or timed out, so its requests in flight are aborted too. */
   isCutShort: z.boolean(),
-  /** The server will send it again, so a request that has not left yet is dropped. */
+  /** The server will resend the invocation, so requests that have not been sent yet are dropped. */
   isPaused: z.boolean().optional(),
-  /** Its last attempt. Asks for `scheduler.outbound-ended`. */
+  /** The invocation's last attempt. If set, the gateway replies with `scheduler.outbound-ended`. */
   attempt: z.number().optional(),
   /** Absent for `main`. */
   space: z.string().optional(),
 });
 
-/** From a storage node: the keys have changed or were dropped. Without keys it only answers a renewal. */
+/**
+ * From a storage node: these keys have changed or are no longer watched. A notice without keys only answers a
+ * renewal.
+ */
 const watchNotice = z.object({
   type: z.literal('watch-notice'),
   from: z.string(),
-  /** Differs whenever the node has forgotten the gateway's keys. */
+  /** Changes whenever the node has forgotten which keys the gateway watches. */
   lease: z.number(),
-  /** Counts the lease's notices with keys, so that a lost one shows. */
+  /** Counts the notices with keys under this lease, so that the gateway can detect a lost notice. */
   serial: z.number(),
   keys: z.array(z.string()).readonly(),
 });

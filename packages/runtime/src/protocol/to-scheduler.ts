@@ -27,13 +27,13 @@ const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string(
 /** A sink finished. */
 const schedulerSink = z.object({
   type: z.literal('scheduler.sink'),
-  /** The finished token of a read-only attempt. `session` then omits its keys. */
+  /** The already encoded session token of a read-only attempt. `session` then omits its keys. */
   sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
   /** The sink was skipped, is pending, or has failed and taken an error edge. */
   hasNoResult: z.boolean().optional(),
-  /** As in a trigger. The sink's own entry lacks `value`. */
+  /** As in `executor.trigger`. The sink's own entry omits `value`. */
   outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
   session,
@@ -95,11 +95,13 @@ const schedulerFlush = z.object({
   /** Counts the flushes of this function. Idempotent by (invocation, attempt, node, flush). */
   flush: z.number(),
   session,
-  /** The call's response has begun, or follows this flush. The attempt is then the last. */
+  /** The call's response has begun or will follow this flush, so the run can no longer restart. */
   isForResponse: z.boolean().optional(),
-  /** `cloud.commit()`: the session is whole, and is validated. Only its success is answered. */
+  /**
+   * The flush is a `cloud.commit()`: the session is complete and gets validated. Only a success is answered.
+   */
   isCommit: z.boolean().optional(),
-  /** For the event of that commit: the line of its call. */
+  /** The source line of the `cloud.commit()` call, for its event. */
   line: z.number().optional(),
 });
 
@@ -128,8 +130,8 @@ const schedulerOutbound = z.object({
   /** Attempts whose uncommitted writes the call has read. */
   commitsAfter: z.array(z.string()).optional(),
   /**
-   * With an unsafe request or a chunk of a call whose commit is validated. It has only what this executor has
-   * not told yet.
+   * The state that an unsafe request or a chunk depends on, if the call's commit is validated. It contains
+   * only what this executor has not reported yet.
    */
   basis: z
     .object({
@@ -137,7 +139,7 @@ const schedulerOutbound = z.object({
       validated: dependencies,
       /** The versions of the session's own writes of such keys. */
       written: dependencies,
-      /** By key of `written`, the path of the call that has made the write. */
+      /** For each key in `written`, the path of the call that wrote it. */
       writtenBy: z.map(z.string(), z.string()).optional(),
       putSideBySide: z.string().optional(),
     })
@@ -148,7 +150,9 @@ const schedulerOutbound = z.object({
 const schedulerOutboundEnded = z.object({
   type: z.literal('scheduler.outbound-ended'),
   invocation: z.string(),
-  /** The unsafe requests that only earlier attempts have made. A keyed one only names a finding's cause. */
+  /**
+   * The unsafe requests that only earlier attempts made. A keyed request is listed only to explain a finding.
+   */
   abandoned: z.array(
     unsafeRequest.extend({
       wasInterrupted: z.boolean().optional(),
@@ -158,7 +162,7 @@ const schedulerOutboundEnded = z.object({
   ),
   sent: sentKeys.optional(),
   requests: segmentRequests.optional(),
-  /** These two if the end was `judged`. The text is for a retry. */
+  /** These two fields are set if `outbound-end` had `judged`. `keyedRequests` is kept for a retry. */
   findings: findings.optional(),
   keyedRequests: z.string().optional(),
 });
@@ -170,7 +174,10 @@ const schedulerOutboundRefused = z.object({
   failure,
 });
 
-/** A call of the attempt has taken the response to a request that another call has then made again. */
+/**
+ * One call of the attempt reused the response to a request that another call then made again. The attempt
+ * must restart.
+ */
 const schedulerOutboundTaken = z.object({
   type: z.literal('scheduler.outbound-taken'),
   invocation: z.string(),
@@ -185,7 +192,7 @@ const schedulerBlocked = z.object({
   behind: lockWaiters,
 });
 
-/** Asks about the run of a provisional answer. Answered with `run-found`. */
+/** Asks whether the run that saved a provisional answer is still in progress. Answered with `run-found`. */
 const schedulerFindRun = z.object({
   type: z.literal('scheduler.find-run'),
   request: z.number(),
@@ -204,7 +211,9 @@ const schedulerWarm = z.object({
   secrets: readableSecrets.optional(),
 });
 
-/** A worker has its first loaded instance of a Python function, or has lost its last. */
+/**
+ * Reports that a worker has loaded its first instance of a Python function, or has lost its last instance.
+ */
 const schedulerWarmth = z.object({
   type: z.literal('scheduler.warmth'),
   worker: z.string(),
@@ -234,8 +243,8 @@ const schedulerCheckStart = z.object({
 });
 
 /**
- * A nested call or start of a limited space is about to begin. Answered with `executor.call-counted`, unless
- * it is one too many, which fails the run. May arrive more than once.
+ * A nested call or a start in a limited space is about to begin. Answered with `executor.call-counted`,
+ * unless it exceeds the limit, which fails the run. May arrive more than once.
  */
 const schedulerCountCall = z.object({
   type: z.literal('scheduler.count-call'),
@@ -253,13 +262,16 @@ const schedulerTimedOut = z.object({
   request: z.number(),
   from: z.string(),
   ...ofAttempt,
-  /** The running time that it has had. */
+  /** The running time that the call or sub-DAG has had. */
   spanUs: z.number(),
-  /** Its long waits for storage, or for a thread that another call has blocked. */
+  /** The time spent in long waits for storage, or for a thread that another call was blocking. */
   stalledUs: z.number(),
-  /** The pause of its worker that the host could not leave out of its time. */
+  /** The part of the worker's process pauses that the host could not exclude from the call's time. */
   cutShortUs: z.number(),
-  /** The worker's pauses during the attempt. Absent if the call cannot have waited for the server. */
+  /**
+   * The worker's process pauses during the attempt. Absent if the call cannot have been waiting for the
+   * server.
+   */
   workerStillUs: z.number().optional(),
 });
 
@@ -287,7 +299,7 @@ const schedulerProgress = z.object({
   finished: z.number(),
   /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
   stalledUs: z.number().optional(),
-  /** One of them sleeps, or waits for a response or a message. */
+  /** One of those calls is sleeping, or waiting for a response or a message. */
   waitsOutside: z.boolean().optional(),
   /** The time until the run's deadline, by the executor's running time. */
   leftUs: z.number().optional(),
@@ -328,7 +340,10 @@ export const workerStatusMessage = z.object({
   failedCall: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })
     .optional(),
-  /** A function may have brought the worker down: it ended by itself, or while a call held its thread. */
+  /**
+   * A function may have brought the worker down: the process exited on its own, or ended while a call held
+   * its thread.
+   */
   isCrash: z.boolean().optional(),
 });
 
@@ -341,8 +356,8 @@ const schedulerRegister = z.object({
   space: z.string().optional(),
   change: registryChange,
   /**
-   * Further changes, which runs see together with the first. If one does not fit, none is made. If storage
-   * refuses one, those before it stay.
+   * Further changes, which become visible to runs together with the first. If any change is invalid, none is
+   * made. If storage refuses a change, the changes before it remain.
    */
   more: z.array(registryChange).optional(),
 });
@@ -355,7 +370,9 @@ const schedulerSubscribe = z.object({
   type: z.literal('scheduler.subscribe'),
   request: z.number(),
   from: z.string(),
-  /** The sender has subscribed already, and only waits for the loading and the changes in progress. */
+  /**
+   * The sender is already subscribed, and only wants to wait until loading and pending changes have finished.
+   */
   isAgain: z.boolean().optional(),
 });
 
@@ -372,14 +389,16 @@ const schedulerFollow = z.object({
   changes: z.array(registryChange),
   /** The changes belong to a copy of the whole registry, which takes effect with its `end`. */
   copy: z.enum(['part', 'end']).optional(),
-  /** With the end of a copy: the last version under each name, also of deleted definitions. */
+  /** With the end of a copy: the last version under each name, including deleted definitions. */
   lastVersions: z.map(z.string(), z.number()).optional(),
 });
 
 const schedulerFollowed = z.object({
   type: z.literal('scheduler.followed'),
   request: z.number(),
-  /** After a copy: the follower's, since the controller may have joined after a delete. */
+  /**
+   * After a copy: the follower's last versions. The controller may not know them if it joined after a delete.
+   */
   lastVersions: z.map(z.string(), z.number()).optional(),
 });
 
@@ -413,34 +432,52 @@ const invokeOptions = {
   definitions: broughtDefinitions.optional(),
   /** The run's writes are neither flushed nor committed. */
   isDryRun: z.boolean().optional(),
-  /** Only beside `isDryRun`: the run sends no unsafe request, and no message to another run. */
+  /** Only with `isDryRun`: the run sends no unsafe request, and no message to another run. */
   hold: hold.optional(),
-  /** Events have far more of the arguments and results of the DAG's own nodes. */
+  /** Events include much more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
-  /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */
+  /**
+   * The definition versions that the run began with. They take precedence over `definitions`, although
+   * `cloud.invoke` can still find callees there.
+   */
   program: broughtDefinitions
     .extend({
-      /** The run has fixed no versions, so `cloud.invoke` gets the newest of these too. */
+      /**
+       * The run has not pinned its versions, so `cloud.invoke` uses the newest versions even of these
+       * definitions.
+       */
       isOnlyForNodes: z.boolean().optional(),
     })
     .optional(),
-  /** A DAG that waits needs it, if only as an empty map, unless the run is dry. */
+  /**
+   * The outcomes that the segment begins with. Required, even if empty, for a DAG with waits, except in a dry
+   * run.
+   */
   given: givenOutcomes.optional(),
-  /** The nodes whose results are the run's, in place of the sinks. */
+  /** The nodes whose results become the run's results, instead of the sinks. */
   only: z.array(z.string()).readonly().optional(),
-  /** `sessionToken` binds reads at every level. */
+  /** `sessionToken` constrains reads at every consistency level. */
   isTokenBinding: z.boolean().optional(),
-  /** In place of the run's id in the keys of its calls: a retry's first run, or the source of stable keys. */
+  /**
+   * Replaces the run's id in its calls' idempotency keys. It is the original run of a retry, or the source of
+   * stable keys.
+   */
   firstRun: z.string().optional(),
-  /** `cloud.invocation.startedAt`, in milliseconds since 1970. Without it, as in the Lab, each attempt's start. */
+  /**
+   * `cloud.invocation.startedAt`, in milliseconds since 1970. If absent, as in the Lab, each attempt uses its
+   * own start time.
+   */
   nominalStartMs: z.number().optional(),
   /** For a retry: the `FamilyKeys` of the runs before it, as JSON text. */
   family: z.string().optional(),
-  /** Set if the run's handler takes `requests`: the log of those before this segment. */
+  /**
+   * The log of the requests made before this segment. Set if the run's failure handler has the port
+   * `requests`.
+   */
   requestLog: z.string().optional(),
-  /** The keyed requests that the segments and runs before this one have left to it, as JSON text. */
+  /** The keyed requests inherited from earlier segments and runs, as JSON text. */
   keyedRequests: z.string().optional(),
-  /** In place of the target's setting. */
+  /** Overrides the target's setting. */
   onMismatch: z.enum(mismatchRules).optional(),
 };
 
@@ -456,13 +493,21 @@ const schedulerInvoke = z.object({
   arguments: argumentMap,
   /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
   identity: requestIdentity.optional(),
-  /** A run that writes nothing gets no idempotency record. Its caller decides on one. */
+  /** A run that writes nothing gets no idempotency record. Its caller decides whether to save one. */
   recordsOnlyWrites: z.boolean().optional(),
-  /** The run retries a request to an endpoint under that request's key. Only a success uses the key up. */
+  /**
+   * The run retries an endpoint request under that request's idempotency key. Only a success uses up the key.
+   */
   sharesKey: z.boolean().optional(),
-  /** The sender saves the checkpoint, so a read-only segment that reaches one gets no idempotency record. */
+  /**
+   * The sender saves checkpoints itself, so a read-only segment that ends at a checkpoint gets no idempotency
+   * record.
+   */
   savesCheckpoint: z.boolean().optional(),
-  /** The numbers of attempts continue after these, since workers ignore an attempt that has ended. */
+  /**
+   * Attempt numbers continue after these earlier attempts, since workers ignore messages for an attempt that
+   * has ended.
+   */
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */
   hasResponses: z.boolean().optional(),
@@ -474,23 +519,31 @@ const schedulerInvoke = z.object({
    * No caller waits for the run. The queue never refuses it, and its timeout does not count its wait there.
    */
   isAccepted: z.boolean().optional(),
-  /** So many calls of this target has the sender refused by itself, after `fullForMs`, since its last one. */
+  /**
+   * How many calls of this target the sender has refused itself, because of `fullForMs`, since it last sent a
+   * call.
+   */
   refusedBefore: z.number().optional(),
-  /** In a limited space, the run overlaps with its neighbours in the queue that say so too. */
+  /** In a limited space, the run may overlap with adjacent queued runs that also set this flag. */
   sharesTurn: z.boolean().optional(),
-  /** The runs that have started together with this one. It commits only when they have done their work. */
+  /**
+   * The runs that were started together with this run. It commits only when they have finished their work.
+   */
   startedWith: z.array(z.string()).readonly().optional(),
   secrets: readableSecrets.optional(),
-  /** The state of the space's secrets as the run began. The run finds only signatures made with it. */
+  /**
+   * Identifies the state of the space's secrets when the run began. The run uses only cached signatures with
+   * the same stamp.
+   */
   secretsStamp: z.string().optional(),
-  /** Set if the result becomes the response of an HTTP endpoint: what a status of 500 or above does. */
+  /** What a status of 500 or above does. Set if the result becomes the response of an HTTP endpoint. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),
-  /** Likewise for a status of 400 to 499, after which the run succeeds either way. */
+  /** Likewise for a status of 400 to 499. The run succeeds with either setting. */
   on4xx: z.enum(['roll-back', 'warn']).optional(),
-  /** An HTTP endpoint has started the run, so a text among its values may be from a query or a form. */
+  /** An HTTP endpoint started the run, so string arguments may come from a query string or a form. */
   isOfEndpoint: z.boolean().optional(),
   stream: streamMode.optional(),
-  /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
+  /** The `depth` of the outbox entry that started the run. Such a run's session reads fresh values. */
   depth: z.number().optional(),
   /** The id of the key trigger that has started the run. */
   watch: z.string().optional(),
@@ -500,12 +553,12 @@ const schedulerInvoke = z.object({
 const schedulerCancel = z.object({
   type: z.literal('scheduler.cancel'),
   invocation: z.string(),
-  /** The caller has hung up. That ends the invocation only if no attempt of it has begun. */
+  /** The caller has disconnected. That ends the invocation only if none of its attempts has begun. */
   isAbandoned: z.boolean().optional(),
 });
 
 /**
- * Cancels every invocation of a space but `main`; answered with `space-idle` when all have ended. The
+ * Cancels every invocation of a space other than `main`. Answered with `space-idle` when all have ended. The
  * scheduler then drops its state for the space, including the registry if that is empty.
  */
 const schedulerCancelSpace = z.object({

@@ -37,7 +37,10 @@ const storageGet = z.object({
   /** Further keys of the same owner. */
   moreKeys: z.array(z.string()).optional(),
   subscribe: z.boolean(),
-  /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
+  /**
+   * Asks for the recipient's own copy, whether it is the owner or a replica, without collecting from other
+   * replicas.
+   */
   isAny: z.boolean().optional(),
   /** Asks for a `watch-notice` at each key's next change. */
   isWatch: z.boolean().optional(),
@@ -81,36 +84,48 @@ const writeCondition = z.object({
   ifNoneMatch: entityTags.optional(),
   /** A delete of a counter, set, map or maximum must cover every merge so far. */
   ifAllSeen: z.boolean().optional(),
-  /** The commit's holder, as in `storage.lock`. No other may have locked the key, or validated its write. */
+  /**
+   * The commit's lock holder, as in `storage.lock`. No other holder may have locked the key or validated a
+   * write to it.
+   */
   validatedBy: z.string().optional(),
   /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
   ifVersion: vectorClock.optional(),
-  /** With `validatedBy`: the run cannot restart, so no lock of a range refuses it. */
+  /** With `validatedBy`: the run cannot restart, so range locks do not cause its commit to be refused. */
   isFinal: z.boolean().optional(),
-  /** With `validatedBy`: something has left the run that depends on its locks, so they outlast the save. */
+  /**
+   * With `validatedBy`: an external effect depends on the run's locks, so they are held until the commit is
+   * durable.
+   */
   keepsLocks: z.boolean().optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
 
 const conditions = z.map(z.string(), writeCondition).optional();
 
-/** For writes to a limited space: the room that its functions' artifacts take, which another node stores. */
+/** For writes to a limited space: the size of its functions' artifacts, which are stored on another node. */
 const artifactBytes = z.number().optional();
 
-/** The `depth` of the note that has led to the writing run. Absent for any other run. */
+/** The `depth` of the outbox entry that started the writing run. Absent for other runs. */
 const depth = z.number().optional();
 
 /** The id of the key trigger that has started the writing run. */
 const ownWatch = z.string().optional();
 
-/** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
+/**
+ * The term of the sending storage node. The recipient ignores messages from a term older than the newest it
+ * knows.
+ */
 export const term = z.number().optional();
-/** The newest term of the recipient that the sender knows. A later one ignores the message. */
+/**
+ * The recipient's newest term, as far as the sender knows. A recipient in a later term ignores the message.
+ */
 const ownerTerm = z.number().optional();
 
 /**
- * Set in all parts of a commit that names replicas. Such a commit never waits for a recall, which may be
- * waiting for one of its promises: it is answered with `isElsewhere`.
+ * Set in all parts of a commit that uses replicas. Such a part never waits for a replica to be recalled,
+ * because the recall may itself be waiting for the commit's prepared writes. It is answered with
+ * `isElsewhere` instead.
  */
 const route = z.enum(['replica', 'beside-replica']).optional();
 export type Route = z.infer<typeof route>;
@@ -121,7 +136,9 @@ export type Route = z.infer<typeof route>;
  */
 const storageMerge = z.object({
   type: z.literal('storage.merge'),
-  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  /**
+   * Sent between machines: the generation that the sender's latest compaction started, if there has been one.
+   */
   generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
@@ -137,7 +154,10 @@ const storageMerge = z.object({
   route,
   term,
   trace: z.boolean(),
-  /** In a controller's change of the registry: its term. Ignored once a later term has scanned. */
+  /**
+   * For a registry change: the controller's term. The write is ignored once a later controller has scanned
+   * the registry.
+   */
   controllerTerm: z.number().optional(),
 });
 
@@ -156,12 +176,14 @@ const kindOffer = z.object({
 export type KindOffer = z.infer<typeof kindOffer>;
 
 /**
- * First phase of a recorded commit: the owner promises that the keys will accept these writes. Answered
+ * The first phase of a two-phase commit: the owner promises that the keys will accept these writes. Answered
  * with `storage.write-result`. Idempotent by `commit`.
  */
 const storagePrepare = z.object({
   type: z.literal('storage.prepare'),
-  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  /**
+   * Sent between machines: the generation that the sender's latest compaction started, if there has been one.
+   */
   generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
@@ -170,7 +192,7 @@ const storagePrepare = z.object({
   route,
   term,
   ownerTerm,
-  /** An earlier term of the recipient has made this promise, so it cannot be refused. */
+  /** The recipient already prepared these writes in an earlier term, so it must not refuse them. */
   isRestored: z.boolean().optional(),
 });
 
@@ -184,7 +206,7 @@ const storageValidate = z.object({
   from: z.string(),
   /** By key, or by the name of this node's part of a range. */
   reads: dependencies,
-  /** The commit whose own promises do not count. */
+  /** The commit being validated. Its own prepared writes do not count as conflicts. */
   commit: z.string().optional(),
   term,
 });
@@ -200,27 +222,28 @@ const storageLock = z.object({
   /** The holder: the request's idempotency key, so that its tries share their locks, or else the run's id. */
   invocation: z.string(),
   keys: z.array(z.string()),
-  /**
-   * The run takes no place in a queue, and is answered with a conflict instead.
-   */
+  /** Do not queue. If a lock is taken, the reply is a conflict. */
   ifFree: z.boolean().optional(),
-  /** The run takes values that are not durable yet, so the answer need not wait for their save. */
+  /** The run accepts values that are not yet durable, so the reply need not wait for them to be saved. */
   readsEarly: z.literal(true).optional(),
   /**
-   * In the renewals of a run that waits: itself, and those that it is known to wait for. The request that
-   * waits is then answered with `scheduler.blocked`.
+   * Sent with a waiting run's renewals: the run itself, followed by the runs that it is known to wait for.
+   * The pending lock request is then answered with `scheduler.blocked`.
    */
   waiters: lockWaiters.optional(),
 });
 
-/** Ends the `storage.lock` with this number. Not answered: if the message is lost, the locks lapse. */
+/**
+ * Releases or cancels the `storage.lock` with this number. Not answered: if the message is lost, the locks
+ * expire.
+ */
 const storageUnlock = z.object({
   type: z.literal('storage.unlock'),
   lock: z.number(),
   from: z.string(),
 });
 
-/** Ends the promises of an aborted commit. Answered with `storage.write-result`. */
+/** Discards the prepared writes of an aborted commit. Answered with `storage.write-result`. */
 const storageRelease = z.object({
   type: z.literal('storage.release'),
   request: z.number(),
@@ -230,8 +253,8 @@ const storageRelease = z.object({
 });
 
 /**
- * The sender has begun a term (docs/internals/machines.md#take-over). Answered with `storage.reopened` once
- * the sender has again made the promises that the recipient's commits count on.
+ * Announces that the sender has begun a new term (docs/internals/machines.md#take-over). Answered with
+ * `storage.reopened` once the sender has restored the prepared writes that the recipient's commits depend on.
  */
 const storageReopen = z.object({
   type: z.literal('storage.reopen'),
@@ -283,7 +306,9 @@ const storageRecall = z.object({
  */
 const storageCommit = z.object({
   type: z.literal('storage.commit'),
-  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  /**
+   * Sent between machines: the generation that the sender's latest compaction started, if there has been one.
+   */
   generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
@@ -297,7 +322,7 @@ const storageCommit = z.object({
   reads: dependencies.optional(),
   artifactBytes,
   idempotentResult: idempotentResult.optional(),
-  /** Saved in the batch that decides the commit. */
+  /** Outbox entries, which are saved in the batch that decides the commit. */
   starts: z.array(commitNote).optional(),
   depth,
   watch: ownWatch,
@@ -307,7 +332,7 @@ const storageCommit = z.object({
    * is committed or in progress at the recipient.
    */
   follows: z.array(z.string()).optional(),
-  /** By key, the replica that is to take the write in place of the owner. */
+  /** For each key, the replica that should take the write instead of the owner. */
   replicas: z.map(z.string(), z.string()).optional(),
   ownerTerm,
 });
@@ -325,9 +350,15 @@ const storageScan = z.object({
   limit: z.number(),
   /** Asks for `names` in place of `entries`. */
   isNamesOnly: z.boolean().optional(),
-  /** With `isNamesOnly`, for user keys: their epochs may be 0, so no value has to be read. */
+  /**
+   * With `isNamesOnly`, for user keys: the reply may give 0 as each key's epoch, so that no value has to be
+   * read.
+   */
   omitsEpochs: z.boolean().optional(),
-  /** Asks for `found` in place of `entries`. `prefix` then only names the space, and a prefix of all its keys. */
+  /**
+   * Asks for `found` instead of `entries`. `prefix` then only identifies the space and a prefix common to all
+   * scanned keys.
+   */
   positions: positionScan.optional(),
   /** For user keys: the recipient also answers for these nodes, in the same page. */
   moreNodes: z.array(z.string()).optional(),
@@ -336,8 +367,8 @@ const storageScan = z.object({
 });
 
 /**
- * Asks for the indexes of a space. The recipient first takes `list`, if that is newer than its own. Answered
- * with `storage.indexes-result`.
+ * Asks for the indexes of a space. The recipient first adopts `list`, if that is newer than its own list.
+ * Answered with `storage.indexes-result`.
  */
 const storageIndexes = z.object({
   type: z.literal('storage.indexes'),
@@ -347,7 +378,10 @@ const storageIndexes = z.object({
   list: indexList.optional(),
 });
 
-/** Takes the values out of a page of the answers of these runs. Answered with `storage.answers-forgotten`. */
+/**
+ * Erases the values from these runs' stored answers, one page per request. Answered with
+ * `storage.answers-forgotten`.
+ */
 const storageForgetAnswers = z.object({
   type: z.literal('storage.forget-answers'),
   request: z.number(),
@@ -374,8 +408,8 @@ const storageDiscardAnswer = z.object({
 });
 
 /**
- * The controller has saved the outcome of an accepted run, so its answer may go for lack of room. Not
- * answered: if the message is lost, the answer stays until it expires.
+ * The controller has saved the outcome of an accepted run, so storage may drop the run's answer when it needs
+ * room. Not answered: if the message is lost, the answer stays until it expires.
  */
 const storageReleaseAnswer = z.object({
   type: z.literal('storage.release-answer'),
@@ -383,7 +417,7 @@ const storageReleaseAnswer = z.object({
   invocation: z.string(),
 });
 
-/** Requests the recipient's share of these spaces. Answered with `storage.usage-result`. */
+/** Asks how much of these spaces' data the recipient stores. Answered with `storage.usage-result`. */
 const storageUsage = z.object({
   type: z.literal('storage.usage'),
   request: z.number(),
@@ -409,7 +443,7 @@ const storageStable = z.object({
   stable: dependencies,
 });
 
-/** Relays mail between executors that may not reach each other directly. */
+/** Relays direct messages between executors that may not be able to reach each other. */
 const storageRelay = z.object({
   type: z.literal('storage.relay'),
   to: z.string(),

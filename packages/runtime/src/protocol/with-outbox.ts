@@ -9,8 +9,8 @@ import { watch } from '../schemas/notes.ts';
 const envelope = { request: z.number(), from: z.string() };
 
 /**
- * Asks for the notes behind the cursor; without one, for all. Answered with `storage.notes-result` once
- * there are any, or the cursor has moved.
+ * Asks for the outbox entries after the cursor, or for all entries if there is no cursor. Answered with
+ * `storage.notes-result` once there are any, or once the cursor has moved.
  */
 const notes = z.object({
   type: z.literal('storage.notes'),
@@ -25,7 +25,7 @@ const notesResult = z.object({
   cursor: noteCursor,
 });
 
-/** Removes notes, except those that a newer one has replaced. Answered with `storage.notes-removed`. */
+/** Removes outbox entries, unless a newer entry has replaced them. Answered with `storage.notes-removed`. */
 const removeNotes = z.object({
   type: z.literal('storage.remove-notes'),
   ...envelope,
@@ -53,7 +53,7 @@ const startFound = z.object({
   isStored: z.boolean(),
 });
 
-/** Asks where the notes that have committed so far end. Answered with `storage.notes-end`. */
+/** Asks for the cursor at the end of the entries committed so far. Answered with `storage.notes-end`. */
 const findNotesEnd = z.object({ type: z.literal('storage.find-notes-end'), ...envelope });
 
 const notesEnd = z.object({
@@ -68,7 +68,7 @@ const setWatches = z.object({
   ...envelope,
   space: z.string(),
   watches: z.array(watch),
-  /** The revision that the recipient must have, so that a late copy changes nothing. */
+  /** The revision that the recipient must have, so that a late duplicate of this message changes nothing. */
   revision: z.number(),
 });
 
@@ -76,7 +76,10 @@ const watchResult = z.object({
   type: z.literal('storage.watch-result'),
   ...envelope,
   revision: z.number(),
-  /** The watches are durable, and none of their keys has replicas. False if the revision was another. */
+  /**
+   * True once the watches are durable and none of their keys has replicas. False if the revision did not
+   * match.
+   */
   isSet: z.boolean(),
   failure: failure.optional(),
 });

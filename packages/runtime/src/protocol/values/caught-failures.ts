@@ -1,12 +1,12 @@
 /**
- * The failures that have taken an error edge. They travel with the triggers to the sinks, since only the
- * scheduler hears from every branch whether a handler has run.
+ * The failures that have taken an error edge. They travel with the edge triggers to the sinks, because only
+ * the scheduler learns from every branch whether a handler has run.
  */
 import * as z from 'zod';
 import type { Failure, NodeId } from '@stormglass/core';
 import { failure } from './failure.ts';
 
-/** By the node that has failed. A failure is `handled` once a node behind one of its taken edges runs. */
+/** Keyed by the failed node. A failure is `handled` once a node runs at the end of one of its taken edges. */
 export type CaughtFailures = ReadonlyMap<NodeId, Failure | 'handled'>;
 
 export const caughtFailures: z.ZodType<CaughtFailures> = z.map(

@@ -1,5 +1,6 @@
 /**
- * The refusal of a validated commit. It passes through storage as a failure, and ends at the scheduler.
+ * The failure with which storage refuses a validated commit. The scheduler handles it and does not pass it
+ * on.
  */
 import * as z from 'zod';
 import type { Failure } from '@stormglass/core';
@@ -12,7 +13,7 @@ export const conflict = z.object({
   because: z.enum(['changed', 'prepared', 'locked']),
   /** The key's durable version. */
   found: vectorClock,
-  /** For a conflict about a range: its lock at each node. */
+  /** For a conflict on a range: the name of the range's lock on each storage node. */
   rangeLocks: z.array(z.string()).optional(),
 });
 export type Conflict = z.infer<typeof conflict>;

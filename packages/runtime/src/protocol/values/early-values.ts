@@ -29,8 +29,9 @@ export const earlyValues: z.ZodType<EarlyValues> = z.map(
 );
 
 /**
- * Whether the values may be read early. A write of another kind than a register is not its whole value, and
- * one without a dot may share its version with another write.
+ * Whether the values may be read early. Only registers qualify, because a write to another lattice is not the
+ * key's whole value. Each write also needs a dot, since without one it could have the same version as another
+ * write.
  */
 export function mayBeReadEarly(values: EarlyValues): boolean {
   let bytes = 0;

@@ -1,5 +1,5 @@
 /**
- * Message schema of a failure, and which failures pass.
+ * The message schema of a failure, and the classification of platform faults.
  */
 import type * as z from 'zod';
 import { thrownError } from '@stormglass/contract';
@@ -17,19 +17,19 @@ const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
   'damaged-record',
 ]);
 
-/** Whether the failure is the platform's, and neither the function's nor its caller's. */
+/** Whether the platform caused the failure, rather than the function or its caller. */
 export const isPlatformFault = (candidate: Pick<Failure, 'type' | 'limit'> | undefined): boolean =>
   candidate !== undefined &&
   (faultsOfThePlatform.has(candidate.type) ||
     (candidate.type === 'space-full' && candidate.limit === 'runs'));
 
-/** The refusal of a message that got no receipt. */
+/** The failure for a direct message that was never acknowledged. */
 export const unansweredMail = (to: string): Failure => ({
   type: 'unavailable',
   detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
   recipient: to,
 });
 
-/** Storage's failures have the same type. */
+/** Storage failures are `unavailable` too, so `recipient` tells the two apart. */
 export const isUnansweredMail = ({ type, recipient }: Failure): boolean =>
   type === 'unavailable' && recipient !== undefined;

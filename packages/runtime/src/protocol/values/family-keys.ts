@@ -1,6 +1,7 @@
 /**
- * The memory of a run and its retries, by which no key goes to another item or node
- * (docs/internals/runs.md#the-keys-of-a-family). It passes from a failed run to its retry as JSON text.
+ * Records which idempotency keys a run and its retries have sent, so that no key is reused for another item
+ * or node (docs/internals/runs.md#the-keys-of-a-family). A failed run passes the record to its retry as JSON
+ * text.
  */
 import { joinSentLists, type SentList } from '@stormglass/core';
 import * as z from 'zod';
@@ -11,19 +12,19 @@ export const sentList = z.object({
   sent: z.array(z.number()).readonly(),
 });
 
-/** An item whose key leaves with a request. `list` is a digest of its list's key path. */
+/** A list item whose idempotency key is sent with a request. `list` is a digest of the list's key path. */
 export const sentItem = z.object({
   list: z.string(),
   index: z.number(),
   eachKey: z.string().optional(),
-  /** Absent if an earlier request has had them. */
+  /** The digests of the list's items. Absent if an earlier request already carried them. */
   digests: z.string().optional(),
 });
 export type SentItem = z.infer<typeof sentItem>;
 
 /**
- * The keys that the attempts of one segment have sent: lists by their digest, and nodes with an unsafe
- * request.
+ * The idempotency keys that a segment's attempts have sent: the lists, by digest, and the nodes that made an
+ * unsafe request.
  */
 export const sentKeys = z.object({
   lists: z.array(z.tuple([z.string(), sentList])),
@@ -34,17 +35,19 @@ export type SentKeys = z.infer<typeof sentKeys>;
 const actedNode = z.object({
   kind: z.enum(['function', 'dag']),
   name: z.string(),
-  /** The function, or all those of the sub-DAG. */
+  /** The node's function, or all functions of its sub-DAG. */
   functions: z.array(z.string()),
 });
 export type ActedNode = z.infer<typeof actedNode>;
 
 const familyKeys = sentKeys.extend({
-  /** By path, the nodes that have committed or sent in the runs before the last. */
+  /** The nodes that committed or sent a request in runs before the last run, by path. */
   acted: z.array(z.tuple([z.string(), actedNode])),
-  /** From each renamed node to the path that its keys are made from. */
+  /** Maps each renamed node to the path from which its idempotency keys are derived. */
   keyNames: z.array(z.tuple([z.string(), z.string()])),
-  /** The `renamed` of each retry and move, oldest first. A wait also answers to its former paths. */
+  /**
+   * The `renamed` of each retry and move, oldest first. A wait can still be addressed by its former paths.
+   */
   renames: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),
 });
 export type FamilyKeys = z.infer<typeof familyKeys>;

@@ -7,9 +7,9 @@ export const functionUse = z.object({
   /** Absent for `main`. */
   space: z.string().optional(),
   name: z.string(),
-  /** The calls that returned or failed, without repeats after a conflict and the retries of a node. */
+  /** The calls that returned or failed, excluding repeats after a conflict and retries of a node. */
   calls: z.number(),
-  /** How often the code began, for any reason. */
+  /** How often the function was started, for any reason. */
   attempts: z.number(),
   computingUs: z.number(),
   /** Waiting for reads and writes of keys. */

@@ -1,13 +1,14 @@
 /**
- * The outcomes that a segment begins with, by path: a call whose path is given is not made. A checkpoint is
- * the same map, with the outcomes that are still needed and the waits that are open.
+ * The outcomes with which a segment begins, by call path. A call whose outcome is given is not run. A
+ * checkpoint is a map of the same kind, holding the outcomes that are still needed and the waits that are
+ * still open.
  */
 import { answerResultOf } from '@stormglass/core';
 import * as z from 'zod';
 import { outcomeWith } from '../../schemas/outcomes.ts';
 import { failure } from './failure.ts';
 
-/** A call that is in progress at a checkpoint has its state under its path, followed by one of these. */
+/** A call that is in progress at a checkpoint stores its state under its path plus one of these suffixes. */
 export const STATE = {
   retry: ':retry',
   round: ':round',
@@ -25,7 +26,7 @@ export type Waiting = Extract<Given, { status: 'waiting' }>;
 export type GivenOutcomes = ReadonlyMap<string, Given>;
 export const givenOutcomes: z.ZodType<GivenOutcomes> = z.map(z.string(), given);
 
-/** If a path has two entries, the one that still has its value counts. */
+/** Merges two maps. If both have an entry for a path, an entry that still has its value wins. */
 export function joinGiven(
   a: GivenOutcomes | undefined,
   b: GivenOutcomes | undefined,
@@ -43,7 +44,10 @@ export function textOf(outcome: Given | undefined): string | undefined {
   return outcome?.status === 'returned' ? outcome.value : undefined;
 }
 
-/** The characters of all paths, values, questions and failures. The outline of a list is not the user's. */
+/**
+ * The total length of all paths, values, questions and failures. A list's outline is not user data, so it is
+ * not counted.
+ */
 export function lengthOfGiven(outcomes: GivenOutcomes): number {
   let length = 0;
   for (const [path, outcome] of outcomes) {
@@ -55,11 +59,11 @@ export function lengthOfGiven(outcomes: GivenOutcomes): number {
   return length;
 }
 
-/** `undefined` if the text of `keptGiven` lacks the outcomes. */
+/** Parses the output of `keptGiven`. `undefined` if the outcomes were not kept. */
 export const parseKeptGiven = (text: string): GivenOutcomes | undefined =>
   text === '' ? undefined : new Map(z.array(z.tuple([z.string(), given])).parse(JSON.parse(text)));
 
-/** The outcome of a wait that ends with this value, or else times out. */
+/** The outcome of a wait that ends with `value`, or that times out if `value` is `undefined`. */
 export function endOfWait(
   { answer, question }: Pick<Waiting, 'answer' | 'question'>,
   value: string | undefined,

@@ -1,5 +1,5 @@
 /**
- * The terms of a dry run that sends an unsafe request only if told to
+ * The settings of a dry run that holds back unsafe requests unless it is told to send one
  * (docs/reference/effects.md#trying-never-acts).
  */
 import * as z from 'zod';
@@ -14,13 +14,19 @@ export const hold = z.object({
       outcome: fetchOutcome,
     }),
   ),
-  /** By the digest of an unsafe request: what an earlier run got each time that it sent it. */
+  /**
+   * For each unsafe request's digest, the outcomes that an earlier run received each time it sent that
+   * request.
+   */
   recorded: z.map(z.string(), z.array(fetchOutcome)),
-  /** The key of the one request that may leave, or `next:PATH` for that call's first without an answer. */
+  /**
+   * The key of the only request that may be sent, or `next:PATH` for that call's first request that has no
+   * mock or recording.
+   */
   send: z.string().optional(),
 });
 export type Hold = z.infer<typeof hold>;
 
-/** The stand-in for a service's answer. `held`: there is none, so the call stops. */
+/** What replaced the service's response. `held` means that nothing did, so the call stops. */
 export const notSent = z.enum(['mocked', 'recorded', 'held']);
 export type NotSent = z.infer<typeof notSent>;

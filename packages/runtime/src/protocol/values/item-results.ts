@@ -1,8 +1,9 @@
 /**
- * The items of a list that earlier segments have finished. A checkpoint has two entries for them, however
- * many they are: which ones they are, and their results as one text. Once a checkpoint is large, the
- * controller moves that text into *parts* in its store. So a segment carries only the newest results, and
- * the list asks for the others when it ends.
+ * Tracks the items of a list that earlier segments have finished. However many there are, a checkpoint has
+ * just two entries for them: their indexes, and all their results as one string.
+ *
+ * When a checkpoint gets large, the controller moves that string into *parts* in its own store. A segment
+ * then carries only the newest results, and the list fetches the rest when it ends.
  */
 import type { Failure } from '@stormglass/core';
 import * as z from 'zod';
@@ -10,9 +11,9 @@ import { failure } from './failure.ts';
 import { type GivenOutcomes, lengthOfGiven, STATE, textOf } from './given.ts';
 
 const doneItems = z.object({
-  /** Each from its first index to the one after its last, in order. */
+  /** Half-open index ranges, in ascending order. */
   ranges: z.array(z.tuple([z.number(), z.number()])),
-  /** The characters of all their results. */
+  /** The total length of all their results. */
   length: z.number(),
   parts: z.array(z.string()),
 });
@@ -29,9 +30,9 @@ export const PARTS_UNAVAILABLE: Failure = {
   detail: 'The results of the earlier items of a list cannot be read now.',
 };
 
-/** ASCII's separators of records and of units: JSON text has neither. */
+/** The ASCII record and unit separators, which never occur in JSON text. */
 const [RECORD, UNIT] = ['\u001E', '\u001F'];
-/** Up to this length a checkpoint stays whole, since the history keeps such a one for a retry of its run. */
+/** A checkpoint up to this length is not split, so that the history can keep it for a retry of the run. */
 const WHOLE_LENGTH_MAX = 256 * 1024;
 const PART_LENGTH_MIN = 16 * 1024;
 
@@ -51,11 +52,14 @@ export function begunIn(given: GivenOutcomes, list: string): number[] {
   return [...new Set([...done, ...open])];
 }
 
-/** The first index from this one on whose item is not done. */
+/** The first index at or after `index` whose item is not done. */
 export const nextUndone = (done: DoneItems | undefined, index: number): number =>
   done?.ranges.find(([from, to]) => from <= index && index < to)?.[1] ?? index;
 
-/** The list's entries in the next checkpoint. @param results those of this segment, by index */
+/**
+ * Builds the list's entries for the next checkpoint.
+ * @param results the results of this segment, by index
+ */
 export function withDoneItems(
   given: GivenOutcomes | undefined,
   list: string,
@@ -88,8 +92,8 @@ export const resultsIn = (text: string): (readonly [number, string])[] =>
     .map((record) => [Number.parseInt(record, 10), record.slice(record.indexOf(UNIT) + 1)]);
 
 /**
- * By path, the results of the calls that these outcomes tell of, with those of items that have not left for
- * a part. A mock has made no call.
+ * Yields the result of each call in these outcomes, by path. That includes list items whose results have not
+ * been moved to a part. Mocked outcomes are skipped, since no call was made.
  */
 export function* resultsOfCalls(
   given: GivenOutcomes,
@@ -120,7 +124,7 @@ export const partsOf = (given: GivenOutcomes | undefined): readonly string[] =>
   listsIn(given).flatMap((list) => doneItemsOf(given, list)?.parts ?? []);
 
 /**
- * Takes long texts of results out of a large checkpoint.
+ * Moves long result strings out of a large checkpoint and into parts.
  * @param segment makes the names of the new parts unique within their run
  */
 export function spillResults(
@@ -146,7 +150,10 @@ export function spillResults(
   return { parts, left };
 }
 
-/** The field `given` of a failed run's `invocation.finished`. Parts do not outlast their run. */
+/**
+ * The field `given` of a failed run's `invocation.finished`. It is empty if the checkpoint is too large or
+ * needs parts, since parts are deleted with their run.
+ */
 export function keptGiven(outcomes: GivenOutcomes | undefined): { given?: string } {
   if (outcomes === undefined || outcomes.size === 0) return {};
   const isWhole = lengthOfGiven(outcomes) <= WHOLE_LENGTH_MAX && partsOf(outcomes).length === 0;

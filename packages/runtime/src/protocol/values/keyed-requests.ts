@@ -8,24 +8,25 @@ import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { givenOutcomes } from './given.ts';
 import { fetchOutcome } from './outbound.ts';
 
-/** A request as a person sees it. The texts are cut like previews. */
+/** A request as it is shown to users. The strings are truncated like previews. */
 const shownRequest = z.object({
-  /** The name of its call, which has `~n` after each part that is in its nth retry. */
+  /** The name of the request's call. Each part of the name that is in its nth retry is followed by `~n`. */
   call: z.string(),
   method: z.string(),
   url: z.string(),
   idempotencyKey: z.string(),
-  /** Only with `"onMismatch": "stop"`, and only text. */
+  /** Kept only with `"onMismatch": "stop"`, and only if the body is text. */
   body: z.string().optional(),
 });
 export type ShownRequest = z.infer<typeof shownRequest>;
 
 /**
- * The ways in which a request does not fit an earlier one.
- * - `moved`: it has that one's content, and another key.
- * - `reused-key`: it has that one's key, and another content.
- * - `after-doubt`: it repeats, under another key, one of the same attempt whose outcome is unknown.
- * - `unknown`: not all earlier ones were kept.
+ * The ways in which a request can conflict with an earlier request.
+ *
+ * - `moved`: it has the same content but a different key.
+ * - `reused-key`: it has the same key but different content.
+ * - `after-doubt`: it repeats, under a different key, a request of the same attempt whose outcome is unknown.
+ * - `unknown`: not all earlier requests were kept, so a conflict cannot be ruled out.
  */
 export const mismatchKind = z.enum(['moved', 'reused-key', 'after-doubt', 'unknown']);
 export type MismatchKind = z.infer<typeof mismatchKind>;
@@ -34,29 +35,29 @@ export const keyedRequest = shownRequest.extend({
   host: z.string(),
   /** The digest of method, URL and body, without the text of any `cloud.invocation.key`. */
   digest: z.string(),
-  /** The digest with those texts, if it has any. */
+  /** The digest including those keys. Present only if the URL or body contains any. */
   exactDigest: z.string().optional(),
   /** A digest of its host and its key. */
   key: z.string(),
-  /** The key contains a `cloud.invocation.key`, so it names a place in the run. */
+  /** The key contains a `cloud.invocation.key`, so it identifies a position in the run. */
   hasCallKey: z.boolean(),
-  /** The setting of its function. */
+  /** The `idempotencyKeys` setting of the calling function. */
   idempotencyKeys: z.enum(keyOrigins).optional(),
-  /** A digest of the URL of the last safe request to its host before it. */
+  /** A digest of the URL of the last safe request to the same host before this request. */
   question: z.string().optional(),
-  /** The path of the outermost call around it that has a `retry`. */
+  /** The path of the outermost enclosing call that has a `retry`. */
   retriedIn: z.string().optional(),
-  /** Its run is one that stops at a mismatch, so another call may get its 2xx response. */
+  /** The run stops at a mismatch, so a 2xx response is kept for another call to reuse. */
   keepsResponse: z.boolean().optional(),
-  /** It has left although it did not fit. `of` is the id of the earlier request. */
+  /** Set if the request was sent despite a mismatch. `of` is the id of the earlier request. */
   mismatch: z.object({ kind: mismatchKind, of: z.string().optional() }).optional(),
 });
 export type KeyedRequest = z.infer<typeof keyedRequest>;
 
-/** The ways in which a call has an earlier request: it has made that again, or has only got its response. */
+/** How a call used an earlier request: it repeated the request, or only reused its response (`lent`). */
 const holding = z.enum(['repeated', 'lent']);
 
-/** The record of an attempt that has dealt with an earlier request without sending it. */
+/** Records that an attempt used an earlier request without sending it. */
 export const requestClaim = z.object({
   attempt: z.string(),
   /** The id of the request. */
@@ -64,84 +65,96 @@ export const requestClaim = z.object({
   call: z.string(),
   retriedIn: z.string().optional(),
   /**
-   * `asked`: the service was asked again what had led up to the request. `next-try` names no request: `call`
-   * has begun, so those of its earlier tries are open.
+   * `asked`: the lookup that preceded the request was sent again. `next-try` refers to no request. It means
+   * that `call` has begun, so the requests of its earlier tries are open again.
    */
   how: z.enum([...holding.options, 'asked', 'next-try']),
   /**
-   * The `key` of the request that has received the response, if that is another key of a call, or with
-   * `lent`.
+   * The `key` of the request that received the response. Set with `lent`, or if that key is a different call
+   * key.
    */
   lentTo: z.string().optional(),
-  /** The call's own key as a person sees it, if that is another, and may stand for another thing. */
+  /**
+   * The call's own idempotency key, as shown to users. Set if it differs from the earlier request's key and
+   * may identify a different operation.
+   */
   otherKey: z.string().optional(),
 });
 export type RequestClaim = z.infer<typeof requestClaim>;
 
 const keptRequest = keyedRequest.extend({
   /**
-   * Over all its sendings. `refused`: the delivery `not-sent` or `rejected`. `unknown`: that, or `failed`.
+   * The combined outcome of all times the request was sent. `refused` covers the deliveries `not-sent` and
+   * `rejected`, and `unknown` covers `unknown` and `failed`.
    */
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
   response: fetchOutcome.optional(),
   /**
-   * Its last call has not learnt that outcome: it has ended before the response, or has received an error.
+   * The request's last call did not learn the outcome, because it ended before the response or received an
+   * error.
    */
   isUnheard: z.boolean().optional(),
-  /** It was refused, and its attempt has sent another under its key. */
+  /** The request was rejected, and the same attempt then sent corrected content under its key. */
   isMended: z.boolean().optional(),
   wasAsked: z.boolean().optional(),
-  /** With the outcome `unknown`: the service has since `rejected` it for good, or has only answered 503. */
+  /**
+   * With the outcome `unknown`: the service has since rejected the request for good, or has only ever
+   * answered 503.
+   */
   denial: z.enum(['rejected', 'unavailable']).optional(),
-  /** It needs no action. If absent, as up to 1.2.0, that holds of the `committed` ones. */
+  /**
+   * The request needs no action. Records up to 1.2.0 lack this field, and it is then true for `committed`
+   * requests.
+   */
   isAccountedFor: z.boolean().optional(),
-  /** A checkpoint has given its run an entry for it. */
+  /** A checkpoint has already reported the request, which gave its run an entry in *To do*. */
   isTold: z.boolean().optional(),
-  /** Set if a call that a checkpoint has committed has it. `call` then names that call. */
+  /** Set if a checkpoint has committed a call that used the request. `call` then names that call. */
   committed: holding.optional(),
   lentTo: z.string().optional(),
 });
 export type KeptRequest = z.infer<typeof keptRequest>;
 
 /**
- * A reason for the mark `repeated-request`: a mismatch, or one of these.
- * - `reused-response`: a call with `otherKey` has received its response, and its function has not said that
- *   it may.
- * - `open`: an earlier attempt, try or run has sent it, and the last has not.
- * - `uncommitted`: the service has acted, and no call that knew of that was committed.
- * - `unanswered`: the service may have acted, and no committed call knows.
+ * A reason for the `repeated-request` mark. It is a kind of mismatch, or one of these:
+ *
+ * - `reused-response`: a call with `otherKey` received the request's response, and its function has not
+ *   declared that to be allowed.
+ * - `open`: an earlier attempt, try or run sent the request, and the last did not.
+ * - `uncommitted`: the service acted, but no call that knew this was committed.
+ * - `unanswered`: the service may have acted, and no committed call knows whether it did.
  */
 const requestFinding = z.object({
   kind: z.enum([...mismatchKind.options, 'reused-response', 'open', 'uncommitted', 'unanswered']),
   node: z.string(),
   method: z.string(),
   host: z.string(),
-  /** The next three are absent in the texts of 1.2.0. `key` is the one that a person sees. */
+  /** The next three fields are absent in data from 1.2.0. `key` is the idempotency key as shown to users. */
   id: z.string().optional(),
   key: z.string().optional(),
   hasCallKey: z.boolean().optional(),
   otherKey: z.string().optional(),
-  /** An earlier segment has told of it. */
+  /** An earlier segment has already reported the finding. */
   isTold: z.boolean().optional(),
 });
 export type RequestFinding = z.infer<typeof requestFinding>;
 
-/** Each kind puts a run into *To do*, so a released edition can get no further one. */
+/** Each kind puts a run into *To do*, so no kind may be added for an edition that has been released. */
 export const findingKinds = requestFinding.shape.kind.options;
 
-/** The repeat guard's account of a segment's end. */
+/** The repeat guard's findings at the end of a segment. */
 export const findings = z.object({
-  /** Nothing that follows can clear these. */
+  /** Findings that no later segment can clear. */
   mismatches: z.array(requestFinding),
-  /** The requests that need attention, and whose calls cannot come again. */
+  /** The requests that need attention and whose calls cannot run again. */
   unaccounted: z.array(requestFinding),
-  /** The ids of requests that a checkpoint has told of, and that are accounted for now. */
+  /** The ids of requests that a checkpoint reported and that are now accounted for. */
   withdrawn: z.array(z.string()),
 });
 export type Findings = z.infer<typeof findings>;
 
-/** The findings about one host, as the run's entry in *To do* tells them. */
+/** The findings about one host, as shown in the run's entry in *To do*. */
 export const requestMark = z.object({
   host: z.string(),
   node: z.string(),
@@ -153,12 +166,12 @@ export const requestMark = z.object({
 });
 export type RequestMark = z.infer<typeof requestMark>;
 
-/** The end of a segment: the attempt that has given its answer, and what that says. */
+/** Describes how a segment ended: which attempt produced its answer, and what the answer says. */
 export const segmentEnd = z.object({
   attempt: z.string(),
   checkpoint: givenOutcomes.optional(),
   hasFailed: z.boolean(),
-  /** Those that the attempt has committed. Absent in a stored answer of 1.2.0. */
+  /** The receipts that the attempt committed. Absent in an answer stored by 1.2.0. */
   receipts: z.array(z.string()).optional(),
 });
 export type SegmentEnd = z.infer<typeof segmentEnd>;
@@ -173,15 +186,18 @@ export type StoppedRequest = z.infer<typeof stoppedRequest>;
 
 const keptKeyedRequests = z.object({
   requests: z.array(keptRequest).default([]),
-  /** The findings of committed segments. The run, or its retry, tells them again at its end. */
+  /** The findings of committed segments. The run, or its retry, reports them again at its end. */
   findings: z.array(requestFinding).optional(),
-  /** Likewise, those of the kind `reused-response`, which 1.2.0 could not read in `findings`. */
+  /**
+   * Likewise for findings of the kind `reused-response`. They are separate because 1.2.0 could not read them
+   * in `findings`.
+   */
   reuses: z.array(requestFinding).optional(),
-  /** The ids of the last committed requests with an own key, whose repeats need no action. */
+  /** The ids of the most recent committed requests with a user-chosen key. Repeating them needs no action. */
   accounted: z.array(z.string()).optional(),
   /** Some requests are missing. */
   isIncomplete: z.boolean().optional(),
-  /** The dry runs whose requests it has already. */
+  /** The dry runs whose requests have already been added. */
   dryRuns: z.array(z.string()).optional(),
   /** The request at which the run has stopped. */
   stopped: stoppedRequest.optional(),
@@ -194,7 +210,7 @@ export const UNKNOWN_KEYED_REQUESTS = '{"isIncomplete":true}';
 export const parseKeyedRequests = (text: string | undefined): KeptKeyedRequests =>
   keptKeyedRequests.parse(JSON.parse(text ?? NO_KEYED_REQUESTS));
 
-/** Drops the largest responses, until so many characters are gone. */
+/** Drops the largest responses until `excess` characters have been saved. */
 function withFewerResponses(all: KeptRequest[], excess: number): KeptRequest[] {
   const dropped = new Set<KeptRequest>();
   const sized = all.flatMap((request) =>
@@ -211,7 +227,9 @@ function withFewerResponses(all: KeptRequest[], excess: number): KeptRequest[] {
   return all.map((one) => (dropped.has(one) ? { ...one, response: undefined } : one));
 }
 
-/** The steps by which a text gets shorter. Each loses more than the one before. */
+/**
+ * The steps for shortening the serialized requests. Each step loses more information than the step before.
+ */
 const SHORTER: readonly ((all: KeptRequest[], excess: number) => KeptRequest[])[] = [
   (all) => all,
   (all) => all.map((one) => ({ ...one, body: undefined })),
@@ -232,7 +250,10 @@ export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
   return JSON.stringify({ ...kept, requests: undefined, isIncomplete: true });
 }
 
-/** One text for two accounts of the same end. A request that both have counts once when it is read. */
+/**
+ * Merges two records of the same segment end. A request that appears in both counts once when the result is
+ * read.
+ */
 export function joinKeyedRequests(earlier: string, later: string): string {
   const [first, last] = [parseKeyedRequests(earlier), parseKeyedRequests(later)];
   return textOfKeyedRequests({
@@ -242,7 +263,7 @@ export function joinKeyedRequests(earlier: string, later: string): string {
   });
 }
 
-/** A failed run's text with the requests of a dry run that has sent with its keys. */
+/** Adds the requests of a dry run to the record of the failed run whose idempotency keys it used. */
 export function withDryRunRequests(text: string | undefined, dryRun: string, own: string): string {
   const kept = parseKeyedRequests(text);
   const { dryRuns = [] } = kept;
@@ -253,9 +274,8 @@ export function withDryRunRequests(text: string | undefined, dryRun: string, own
 }
 
 /**
- * The text for the history. A response that would have to be changed goes, since a retry must not continue
- * with it.
- *
+ * Masks the record for the history. A response that masking would change is dropped instead, since a retry
+ * must not continue with an altered response.
  * @param hasBodies whether the run's bodies may be recorded
  */
 export function maskKeyedRequests(
@@ -300,16 +320,19 @@ export function maskKeyedRequests(
   });
 }
 
-/** The terms on which the gateway judges the requests of one try of a segment. */
+/** The inputs with which the repeat guard checks the requests of one try of a segment. */
 export const judgeTerms = z.object({
   onMismatch: z.enum(mismatchRules),
-  /** The requests of the segments and runs before it. */
+  /** The requests of earlier segments and runs. */
   earlier: z.string().optional(),
   tryNumber: z.number().optional(),
 });
 export type JudgeTerms = z.infer<typeof judgeTerms>;
 
-/** Names an attempt among all of its segment. After a crash, their numbers count from 1 again. */
+/**
+ * Identifies an attempt within its segment. The try number is needed because attempt numbers start at 1 again
+ * after a crash.
+ */
 export const attemptTagOf = (tryNumber: number | undefined, attempt: number): string =>
   `${tryNumber ?? 0}/${attempt}`;
 

@@ -1,9 +1,10 @@
 /**
- * A path of runs of which each waits for a lock of the next (docs/internals/runs.md#what-leaves-a-run).
+ * A wait-for path: a list of runs, each waiting for a lock that the next run holds
+ * (docs/internals/runs.md#what-leaves-a-run).
  */
 import * as z from 'zod';
 
-/** `mayYield`: the run can give its locks back and ask again. */
+/** `mayYield`: the run can release its locks and request them again. */
 export const lockWaiters = z
   .array(z.object({ holder: z.string(), mayYield: z.boolean() }))
   .readonly();

@@ -9,7 +9,7 @@ export const nodeTimes = z.array(
     function: z.string(),
     /** The time from the end of its last upstream node, or the run's arrival, to its own end. */
     elapsedUs: z.number(),
-    /** The parts of this node's time alone. */
+    /** The breakdown of this node's own time. */
     path: pathTime,
   }),
 );

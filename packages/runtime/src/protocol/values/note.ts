@@ -1,5 +1,5 @@
 /**
- * Message schemas of notes, each of which asks for one run or signals one.
+ * Message schemas of outbox entries ("notes"). Each entry asks to start a run or sends a signal to a run.
  */
 import * as z from 'zod';
 import { changeNote, signalNote, startNote } from '../../schemas/notes.ts';
@@ -19,12 +19,12 @@ export const noteName = z.discriminatedUnion('kind', [
 ]);
 export type NoteName = z.infer<typeof noteName>;
 
-/** How far a reader has come in a node's outbox. Only that node interprets it. */
+/** A reader's position in a storage node's outbox. Only that node interprets it. */
 export const noteCursor = z.object({
   term: z.number(),
   /** Counts the notes that the node has made ready in this term. */
   position: z.number(),
-  /** Set while the reader goes through the store: the last store key that it has had. */
+  /** Set while the reader is scanning the store: the last store key that it has received. */
   after: z.string().optional(),
 });
 export type NoteCursor = z.infer<typeof noteCursor>;

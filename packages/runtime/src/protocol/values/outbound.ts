@@ -28,7 +28,7 @@ const fetchRequest = z.object({
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
-/** Read it with `deliveryOf`, since mocks and earlier records lack it. */
+/** Read this field with `deliveryOf`, since mocks and older records lack it. */
 const delivery = z.enum(deliveries).optional();
 
 const fetchResponse = z.object({
@@ -66,7 +66,10 @@ export const hmacOutcome = z.discriminatedUnion('type', [
     type: z.literal('hmac'),
     /** In base64 if the request's options say so. */
     hex: z.string(),
-    /** The state of the space's secrets with which it was signed. Without it, no worker remembers it. */
+    /**
+     * The state of the space's secrets with which the signature was made. If absent, workers do not cache the
+     * signature.
+     */
     secretsStamp: z.string().optional(),
   }),
   outboundError,
@@ -87,19 +90,25 @@ export const readableSecrets = z.map(z.string(), z.string());
 export type ReadableSecrets = z.infer<typeof readableSecrets>;
 
 /**
- * How an HTTP endpoint takes a call's response. `live`: in chunks. `whole`: as the result, in the format of a
- * stream. `early`: whole, and perhaps before the call's end. `committed`: whole, and before the call's end
- * only after `cloud.commit()`.
+ * How an HTTP endpoint receives a call's response.
+ *
+ * - `live`: in chunks.
+ * - `whole`: as the result, in the format of a stream.
+ * - `early`: whole, possibly before the call ends.
+ * - `committed`: whole, and before the call ends only after a `cloud.commit()`.
  */
 export const streamMode = z.enum(['live', 'whole', 'early', 'committed', 'head']);
 
-/** Whether chunks leave as they come. `head` is `live` for a `HEAD` request, which begins no generator. */
+/**
+ * Whether chunks are sent as they are produced. `head` is `live` for a `HEAD` request, which does not start a
+ * generator.
+ */
 export const isLive = (mode: z.infer<typeof streamMode> | undefined): boolean =>
   mode === 'live' || mode === 'head';
 
 const sentChunk = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('event'), value: z.string() }),
-  /** The first has the `{statusCode, headers}` of its response. */
+  /** The first chunk carries the response's `{statusCode, headers}`. */
   z.object({ kind: z.literal('bytes'), base64: z.string(), response: z.string().optional() }),
   z.object({ kind: z.literal('response'), response: z.string() }),
 ]);
@@ -107,72 +116,79 @@ export type SentChunk = z.infer<typeof sentChunk>;
 
 /** The idempotency key of an unsafe request, and the call that sends it. */
 const requestKey = z.object({
-  /** The value of its header, or else each `cloud.invocation.key` that the request has anywhere. */
+  /**
+   * The value of the idempotency header or, without that header, each `cloud.invocation.key` found anywhere
+   * in the request.
+   */
   text: z.string(),
   hasCallKey: z.boolean(),
   /** Each `cloud.invocation.key` in the URL or the body, as it is spelled there. */
   inContent: z.array(z.string()),
   /** The setting of the call's function. */
   idempotencyKeys: z.enum(keyOrigins).optional(),
-  /** These two as in `CallId`, where `call` is the `name`. */
+  /** These two fields are as in `CallId`, where `call` is called `name`. */
   call: z.string(),
   retriedIn: z.string().optional(),
 });
 export type RequestKey = z.infer<typeof requestKey>;
 
 export const outboundAsk = z.discriminatedUnion('type', [
-  /** With `streams`, the answer may be a head that says `isStreamed`. */
+  /** With `streams`, the reply may be only the head of the response, marked `isStreamed`. */
   z.object({
     type: z.literal('fetch'),
     fetch: fetchRequest,
     timeoutMs: z.number(),
     streams: z.literal(true).optional(),
-    /** Not only events and JSON lines stream. */
+    /** Stream any content type, not only server-sent events and JSON lines. */
     streamsAnyType: z.literal(true).optional(),
-    /** The items whose key it sends, the innermost first. */
+    /** The list items whose idempotency key the request carries, innermost first. */
     items: z.array(sentItem).optional(),
     key: requestKey.optional(),
   }),
-  /** Before a list begins again: which of its keys the run has sent. */
+  /** Asks which of a list's idempotency keys the run has already sent, before the list starts again. */
   z.object({ type: z.literal('sent-list'), list: z.string() }),
   /**
-   * Asks about the streamed body of the fetch with the number `fetch`, and is answered like that. `part`: its
-   * next bytes. `whole`: the whole response. `end`: the outcome without the body, once the host has sent all.
+   * Reads the streamed body of the fetch numbered `fetch`, and is answered like a fetch. `part` asks for the
+   * next bytes, and `whole` for the whole response. `end` asks for the outcome without the body, once the
+   * host has sent everything.
    */
   z.object({ type: z.literal('read'), fetch: z.number(), what: z.enum(['part', 'whole', 'end']) }),
-  /** For the caller of an endpoint. Answered when there is room for the next. */
+  /** A chunk for the endpoint's caller. Answered when there is room for the next chunk. */
   z.object({ type: z.literal('chunk'), chunk: sentChunk }),
   /**
    * A run that cannot restart is about to update the key. The scheduler answers with `executor.locked` when
    * the run has its lock.
    */
   z.object({ type: z.literal('lock'), key: z.string() }),
-  /** The node has a shield, and begins when `executor.noted` has answered. May arrive more than once. */
+  /** A shielded node is about to begin, and waits for `executor.noted`. May arrive more than once. */
   z.object({ type: z.literal('shield') }),
-  /** The call has made an unsafe request, and ends with this JSON text when `executor.noted` has answered. */
+  /** A call that made an unsafe request is returning this JSON text, and waits for `executor.noted`. */
   z.object({ type: z.literal('returned'), value: z.string() }),
   /**
-   * A `retry` begins the call of this name when `executor.noted` has answered. The attempt has made a keyed
-   * request. May arrive more than once.
+   * A `retry` is about to begin the named call, and waits for `executor.noted`. Sent only if the attempt has
+   * made a keyed request. May arrive more than once.
    */
   z.object({ type: z.literal('next-try'), call: z.string() }),
-  /** Answered when that caller has hung up. */
+  /** Answered when the endpoint's caller has disconnected. */
   z.object({ type: z.literal('hang-up') }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
   z.object({
     type: z.literal('abort'),
-    /** Its call has been stopped. A request that has left continues, for the next attempt. */
+    /**
+     * The call has been stopped, so abort only if the request has not been sent. A sent request continues,
+     * for the next attempt.
+     */
     ifUnsent: z.literal(true).optional(),
   }),
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),
   /** For `cloud.resumeUrl`. */
   z.object({ type: z.literal('link'), path: z.string() }),
-  /** For a list that ends: the parts with the results of its earlier items. */
+  /** Loads the parts that hold the results of a list's earlier items, when the list ends. */
   z.object({ type: z.literal('parts'), parts: z.array(z.string()) }),
 ]);
 export type OutboundAsk = z.infer<typeof outboundAsk>;
 
-/** By the rules of HTTP such a request changes nothing, so it is no effect. */
+/** By the rules of HTTP a safe request changes nothing, so it does not count as an effect. */
 export const isSafeRequest = ({ method }: Pick<FetchRequest, 'method'>): boolean =>
   method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 
@@ -180,7 +196,7 @@ export const isSafeRequest = ({ method }: Pick<FetchRequest, 'method'>): boolean
 export const unsafeRequest = z.object({ node: z.string(), method: z.string(), host: z.string() });
 export type UnsafeRequest = z.infer<typeof unsafeRequest>;
 
-/** An unsafe request that a fault has left without an outcome. The texts are cut like previews. */
+/** An unsafe request whose outcome is unknown because of a fault. The strings are truncated like previews. */
 export const interruptedRequest = z.object({
   ordinal: z.number(),
   method: z.string(),
@@ -193,8 +209,8 @@ const CONNECTION_HEADER =
   /^(?:host|connection|keep-alive|content-length|transfer-encoding|te|trailer|upgrade|expect)$/u;
 
 /**
- * Whether the header belongs to the connection, so that a function's own is not sent. Another `Host` would
- * reach another site at the same address.
+ * Whether the header is controlled by the connection, so that a value set by a function is not sent. A
+ * different `Host`, for example, would reach another site at the same address.
  * @param name in lower case
  */
 export const isConnectionHeader = (name: string): boolean => CONNECTION_HEADER.test(name);
@@ -205,7 +221,7 @@ export const previewOf = (text: string): string => copyOfText(text.slice(0, PREV
 export const idempotencyHeaderOf = ({ headers: sent }: FetchRequest): string =>
   sent.find(([name]) => isIdempotencyHeader(name))?.[1] ?? '';
 
-/** The parts of a request that a trace tells. The key is empty if it has none. */
+/** The parts of a request that appear in a trace. `idempotencyKey` is empty if the request has none. */
 export const tracedPartsOf = (request: FetchRequest) => ({
   method: request.method,
   url: previewOf(request.url),
@@ -214,7 +230,7 @@ export const tracedPartsOf = (request: FetchRequest) => ({
 
 const HOST_LENGTH_MAX = 260;
 
-/** A URL may be a secret's placeholder as a whole, and then stands for its host. */
+/** The host of a URL. If the whole URL is a secret's placeholder, the placeholder is used as the host. */
 export const hostOfUrl = (url: string): string =>
   copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
 

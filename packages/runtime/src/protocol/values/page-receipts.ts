@@ -1,6 +1,6 @@
 /**
- * The receipts by which a run notices a full page of `cloud.list` that it never continues. They travel in the
- * session, because another call, on another worker, may read the next page.
+ * Receipts that detect when a run gets a full page from `cloud.list` and never reads the next page. They
+ * travel in the session, because a different call on another worker may read that page.
  */
 import type { Session } from '@stormglass/core';
 

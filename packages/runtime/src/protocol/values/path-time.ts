@@ -1,16 +1,22 @@
 /**
- * The time of a run up to a node, in microseconds. It travels with triggers and results, so it is a tuple.
+ * A breakdown of a run's time up to a node, in microseconds. It is a tuple to keep edge triggers and results
+ * small.
  */
 import * as z from 'zod';
 
-/** All but `workUs` are of the slowest path to the node. What they leave of its time was waiting. */
+/**
+ * All entries except `workUs` describe the slowest path to the node. The rest of that path's time was spent
+ * waiting.
+ */
 export type PathTime = readonly [
   computingUs: number,
   readingUs: number,
   storingUs: number,
   /** Sleeping, and waiting for a response or a message. */
   outsideUs: number,
-  /** The computing of all paths. Only one successor of a node gets it, so that it counts once. */
+  /**
+   * The computing time of all paths. Only one successor of a node receives it, so that it is counted once.
+   */
   workUs: number,
   /** The function that has computed longest, and for how long. */
   heaviest: string,

@@ -11,11 +11,11 @@ const keyIndex = z.object({
   readsBrackets: z.literal(true).optional(),
 });
 
-/** `id` tells an index from an earlier one of the same name. */
+/** `id` distinguishes an index from an earlier index with the same name. */
 const declaredIndex = keyIndex.extend({ name: z.string(), id: z.string() });
 export type DeclaredIndex = z.infer<typeof declaredIndex>;
 
-/** All indexes of a space. Of two lists, the one with the greater revision counts. */
+/** All indexes of a space. The list with the higher revision wins. */
 export const indexList = z.object({
   revision: z.number(),
   indexes: z.array(declaredIndex).readonly(),
@@ -23,11 +23,11 @@ export const indexList = z.object({
 export type IndexList = z.infer<typeof indexList>;
 
 export const positionScan = z.object({
-  /** A count has no positions in its answer. */
+  /** The reply to a count contains no positions. */
   method: z.enum(['query', 'count']),
   /** The query's options, as JSON. */
   options: z.string(),
-  /** The most that one node finds. */
+  /** The maximum number of positions that one node returns. */
   share: z.number(),
   /** Local names of keys that a count leaves out. */
   except: z.array(z.string()).readonly().optional(),

@@ -1,6 +1,6 @@
 /**
- * Turns the repeat guard's findings into lines of a run's log, and into its entries for *To do*: one for each
- * host. A scheduler does that, or the controller in its place.
+ * Turns the repeat guard's findings into lines in a run's log and entries in *To do*, one entry per host.
+ * Either a scheduler does this, or the controller on its behalf.
  */
 import { tagOfText, topNodeOf } from '@stormglass/core';
 import { MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
@@ -11,12 +11,13 @@ export const OWN_KEY = "Make the idempotency key from an id of your own, such as
 const KEYLESS = ' keyless';
 
 /**
- * The id of the case for a segment's abandoned requests without a key, which the repeat guard does not know.
+ * The case id for a segment's abandoned requests without an idempotency key, which the repeat guard does not
+ * track.
  */
 export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
-/** The wording of 1.3.0, which must not follow later changes of the messages. */
+/** The wording used by 1.3.0. Do not update it when the messages change. */
 const ABANDONED_OPENINGS = [
   'An earlier attempt, try or run has sent',
   'An abandoned attempt',
@@ -25,8 +26,8 @@ const ABANDONED_OPENINGS = [
 const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
 
 /**
- * Whether a run has this mark because it has repeated or abandoned a request, and not only because no
- * committed call has an answer. A mark that 1.3.0 has stored lacks `isAbandoned`, so its message decides.
+ * Whether a run has this mark because it repeated or abandoned a request, and not only because no committed
+ * call received an answer. Marks stored by 1.3.0 lack `isAbandoned`, so it is inferred from their message.
  */
 export const isMarkOfRepeat = ({
   message,
@@ -39,7 +40,7 @@ export const isMarkOfRepeat = ({
 const CHECK = "Check the service's records.";
 const SAME_CONTENT = 'Keep the time and random values out of the key, the URL and the body.';
 
-/** The last remedy of each mark. */
+/** The remedy that ends each mark's message. */
 export const harmlessRemedy = (host: string): string =>
   `If requests to this host change nothing that matters, say "stormglass host add ${host} --harmless".`;
 
@@ -47,9 +48,9 @@ const HANDLER_REMEDY =
   'If the onFailure handler undoes such requests, give it the port "requests". The run then gets no entry.';
 
 /**
- * The marks for the open requests of a failed run, with the remedy that fits its end. If a handler has
- * started, the marks exist only because it lacks the port `requests`, and a harmless host would hide real
- * repeats too.
+ * Adapts the remedy in a failed run's marks to how the run ended. If a failure handler has started, the marks
+ * exist only because it lacks the port `requests`. Declaring the host harmless would then hide real repeats
+ * too.
  */
 export const withRemedyOfEnd = (
   marks: readonly RequestMark[],
@@ -100,12 +101,12 @@ export interface MarkLine {
     readonly level: 'warn';
     readonly node: string;
     readonly text: string;
-    /** Gives the trace the mark, which nothing can withdraw from there. */
+    /** Marks the trace as well. A mark in the trace cannot be withdrawn. */
     readonly repeatedRequest?: { readonly host: string; readonly key?: string | undefined };
   };
 }
 
-/** The sentences about `first`, and about the others of its kind. */
+/** The message about `first`, including a count of other findings of the same kind. */
 function textOf(first: RequestFinding, all: readonly RequestFinding[]): string {
   const { size } = new Set(all.filter(({ kind }) => kind === first.kind).map(({ node }) => node));
   const more = size === 1 ? '' : ` and ${size - 1} more`;
@@ -113,7 +114,7 @@ function textOf(first: RequestFinding, all: readonly RequestFinding[]): string {
 }
 
 function markOf(host: string, first: RequestFinding, all: readonly RequestFinding[]): RequestMark {
-  // A request that was not sent leaves no trace in the service's records, so it is always named.
+  // Always mention a request that was not sent, because it leaves no trace in the service's records.
   const unsent = all.find(({ kind }) => kind === 'reused-response' && kind !== first.kind);
   const texts = [first, unsent ?? []].flat().map((one) => textOf(one, all));
   return {
@@ -126,8 +127,8 @@ function markOf(host: string, first: RequestFinding, all: readonly RequestFindin
 }
 
 /**
- * @param continues a later segment may still account for a request, so the log warns of that once, and the
- * trace gets no mark for it yet
+ * @param continues whether the run continues. A later segment may then still account for a request, so the
+ * log warns about it only once and the trace is not marked yet
  */
 export function marksOfFindings(
   { mismatches, unaccounted }: Pick<Findings, 'mismatches' | 'unaccounted'>,

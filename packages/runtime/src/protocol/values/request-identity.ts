@@ -32,29 +32,39 @@ export const invocationAnswer = z.object({
   /** The run has not ended: it is suspended, and `results` is empty. */
   checkpoint: givenOutcomes.optional(),
   /**
-   * With the failure of an accepted run that has sent an unsafe request: the validations that it has lost.
+   * For a failed accepted run that has sent an unsafe request: the number of validations that it has lost.
    */
   lostValidations: z.number().optional(),
-  /** The accepted or failed run of an endpoint has committed nothing, and nothing has left it. */
+  /** An endpoint's accepted or failed run has committed nothing and had no external effect. */
   isVoid: z.boolean().optional(),
-  /** The record of this answer counts only for its own run, so another request with the key still runs. */
+  /**
+   * The stored answer applies only to its own run, so another request with the same idempotency key still
+   * runs.
+   */
   leavesKeyFree: z.boolean().optional(),
-  /** In a fact: the dropped answer was a result with a status below 400. */
+  /**
+   * Set when only a summary of the answer is kept (see `factOf`): the answer was a result with a status below
+   * 400.
+   */
   wasSuccess: z.boolean().optional(),
   /**
-   * The try number of the request. With `attempts` it names the attempt whose keyed requests are committed.
+   * The request's try number. Together with `attempts`, it identifies the attempt whose keyed requests are
+   * committed.
    */
   tryNumber: z.number().optional(),
   /** With keyed requests: the receipts that the segment has committed. */
   receipts: z.array(z.string()).optional(),
-  /** The run's entries for *To do*, and the cases that the segment takes out of earlier ones. */
+  /** The run's entries for *To do*, and the cases that this segment withdraws from earlier entries. */
   marks: z.array(requestMark).optional(),
   withdrawn: z.array(z.string()).optional(),
-  /** With a failure: the entries that the run gets if neither a retry nor a handler takes its requests on. */
+  /**
+   * With a failure: the entries that the run gets unless a retry or a failure handler takes over its
+   * requests.
+   */
   openMarks: z.array(requestMark).optional(),
-  /** The first of `marks`, as 1.2.0 tells and reads it. */
+  /** The first of `marks`, in the form that 1.2.0 writes and reads. */
   repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
-  /** Set once the run has called `cloud.commit()`, so that it must never run again. */
+  /** Set once the run has called `cloud.commit()`, after which it must never run again. */
   commit: z
     .object({
       /** The same in all answers of one try. */
@@ -62,8 +72,8 @@ export const invocationAnswer = z.object({
       /** Counts those answers. */
       number: z.number(),
       /**
-       * The answer is provisional: the run continues, on this machine, or on a single server if it is empty.
-       * The answer stands if that is lost.
+       * Marks the answer as provisional, and names the machine on which the run continues (empty on a single
+       * server). The answer becomes final if that machine is lost.
        */
       runsOn: z.string().optional(),
     })
@@ -75,7 +85,10 @@ export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 export const idempotentResult = z.object({
   identity: requestIdentity,
   answer: invocationAnswer,
-  /** In a commit: the controller may have to recall the answer, so it stays whole until it is released. */
+  /**
+   * In a commit: the controller may need to look the answer up, so storage keeps it in full until it is
+   * released.
+   */
   isAwaited: z.literal(true).optional(),
 });
 export type IdempotentResult = z.infer<typeof idempotentResult>;

@@ -1,6 +1,7 @@
 /**
- * The unsafe requests of a run and of those that it retries, for the port `requests` of its handler
- * (docs/internals/runs.md#families-and-handlers). The log passes from segment to segment as JSON text.
+ * A log of the unsafe requests made by a run and by the runs that it retries. It feeds the `requests` port of
+ * the run's failure handler (docs/internals/runs.md#families-and-handlers), and passes from segment to
+ * segment as JSON text.
  */
 import type { RequestEffect } from '@stormglass/contract';
 import {
@@ -26,7 +27,7 @@ const loggedRequest = z.object({
   delivery: z.enum(deliveries).optional(),
 });
 
-/** The unsafe requests of one segment over all its attempts, and by path what their calls have returned. */
+/** The unsafe requests of one segment across all its attempts, and the results of their calls by path. */
 export const segmentRequests = z.object({
   requests: z.array(loggedRequest),
   results: z.array(z.tuple([z.string(), z.string()])),
@@ -40,7 +41,7 @@ type Logged = z.infer<typeof requestLog>['requests'][number];
 
 export const EMPTY_REQUEST_LOG = JSON.stringify({ requests: [], results: [] });
 
-/** An event has no longer log. */
+/** The maximum length of a log that an event may carry. */
 const KEPT_LENGTH_MAX = 1024 * 1024;
 
 interface SegmentEnd {
@@ -49,7 +50,7 @@ interface SegmentEnd {
   readonly isCommitted: boolean;
 }
 
-/** The log after a further segment. */
+/** Appends a segment's requests to the log. */
 export function withSegmentRequests(
   log: string | undefined,
   own: SegmentRequests | undefined,
@@ -75,7 +76,10 @@ export function withSegmentRequests(
 export const keptRequestLog = (log: string | undefined): { requestLog?: string } =>
   log === undefined ? {} : { requestLog: log.length <= KEPT_LENGTH_MAX ? log : '' };
 
-/** Without a trace, only `cloud.invocation.key` and a key of two runs are known to be constant. */
+/**
+ * Classifies the idempotency key of these requests. Without a trace, a key is known to be constant only if it
+ * is a `cloud.invocation.key` or if two runs have both sent it.
+ */
 function keyKindOf(
   sent: readonly Logged[],
   firstRun: InvocationId,

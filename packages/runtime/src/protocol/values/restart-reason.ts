@@ -6,7 +6,7 @@ import type { MergedSessions } from '@stormglass/core';
 import { dependencies } from './capsule.ts';
 
 export const restartReason = z.object({
-  /** One sentence for people. */
+  /** A human-readable sentence. */
   cause: z.string(),
   /** Keys read in conflicting versions. One version of each is pinned before the next attempt. */
   conflicts: z.array(z.string()),
@@ -29,11 +29,14 @@ export const lostReason = (cause: string): RestartReason => ({
   minimumVersions: new Map(),
 });
 
-/** The attempts of an accepted invocation that is sent again, and the fault that ended the last one. */
+/**
+ * For an accepted invocation that is resent: the number of attempts so far, and the fault that ended the last
+ * attempt.
+ */
 export const earlierAttempts = z.object({
   attempts: z.number(),
   cause: z.string(),
-  /** As in an answer. */
+  /** As in `invocationAnswer`. */
   lostValidations: z.number().optional(),
 });
 export type EarlierAttempts = z.infer<typeof earlierAttempts>;

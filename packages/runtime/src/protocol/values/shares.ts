@@ -1,10 +1,11 @@
 /**
- * The further places of an `each` node. A schedule has them beside the nodes, as `reserve#1` and so on, so
- * that an attempt starts, probes, cancels and releases their executors like all others.
+ * Handles the additional placements ("shares") of an `each` node. A schedule lists them next to the nodes, as
+ * `reserve#1` and so on, so that an attempt starts, probes, cancels and releases their executors like any
+ * others.
  */
 import type { ExecutorId, NodeId, Schedule } from '@stormglass/core';
 
-/** @param share from 1; share 0 is at the node's own place */
+/** @param share counts from 1; share 0 runs on the node's own executor */
 export const shareIdOf = (node: NodeId, share: number): string => `${node}#${share}`;
 
 export const isShareId = (id: string): boolean => id.includes('#');

@@ -25,7 +25,7 @@ export type SubDags = ReadonlyMap<DagName, SubDag>;
 
 type PlainNode = FunctionNode & { readonly each?: undefined; readonly repeat?: undefined };
 
-/** Whether the node calls its function itself, and not in nested calls. */
+/** Whether the node calls its function directly, rather than through nested calls. */
 export const isOneFunction = (node: DagNode): node is PlainNode =>
   node.function !== undefined && node.each === undefined && node.repeat === undefined;
 
