@@ -48,13 +48,13 @@ export interface GatewayOptions {
   readonly incarnation: number;
   /** The writer id of the gateway's own writes. Only earlier incarnations of `machine` may have used it. */
   readonly writer: WriterId;
-  /** Absent without an engine. */
+  /** Absent on a single server. */
   readonly machine?: MachineId | undefined;
-  /** The machine that holds a storage node. Absent without an engine. */
+  /** Returns the machine that holds a storage node. Absent on a single server. */
   readonly machineOf?: ((node: StorageId) => MachineId | undefined) | undefined;
 }
 
-/** A space's keys on one storage node. The bytes of `main` are those of the node's whole store. */
+/** A space's usage on one storage node. For `main`, `bytes` covers the node's whole store. */
 export interface NodeUsage {
   readonly id: StorageId;
   readonly keys: number;
@@ -66,7 +66,7 @@ export interface KeyHolders extends Pick<
   MessageOf<'storage.replicas-result'>,
   'why' | 'count' | 'wasInMemory'
 > {
-  /** The owner first, each with its durable value. */
+  /** The nodes that hold the key, starting with the owner, each with its durable value. */
   readonly holders: readonly { readonly node: StorageId; readonly value: Capsule }[];
 }
 
@@ -97,12 +97,12 @@ const PEEK_TIMEOUT_MS = 250;
 const LIST_TIMEOUT_MS = 2_000;
 
 const PROVISIONAL_POLL_MS = 250;
-/** Together as long as the members wait for a heartbeat. */
+/** These polls add up to the time that cluster members wait for a heartbeat. */
 const SILENT_POLLS_MAX = 16;
 
 export type CacheQuery = Pick<MessageOf<'cache.list'>, 'contains' | 'after' | 'limit'>;
 
-/** Hears of each invocation when it is sent to the scheduler. */
+/** Called for each invocation when it is sent to the scheduler. */
 export type CallObserver = (
   request: MessageOf<'scheduler.invoke'>,
   answer: Promise<MessageOf<'invoked'>>,
@@ -123,7 +123,8 @@ export class ClusterCalls {
   observer: CallObserver | undefined;
   #unanswered = 0;
   /**
-   * By target of `main`, the calls that were refused in the scheduler's place and that it has not heard of.
+   * For each target in `main`, the number of calls refused on the scheduler's behalf and not yet reported to
+   * it.
    */
   readonly #refused = new Map<string, number>();
   #watched: WatchedKeys | undefined;
@@ -215,7 +216,10 @@ export class ClusterCalls {
     this.#refused.set(key, (this.#refused.get(key) ?? 0) + 1);
   }
 
-  /** Only a call that joins the line of the refused ones brings their count. */
+  /**
+   * Attaches the count of refused calls, but only to a call that goes to the same function queue as they
+   * would have.
+   */
   #withRefused(message: MessageOf<'scheduler.invoke'>): MessageOf<'scheduler.invoke'> {
     const { space, target, isAccepted, definitions } = message;
     if (space !== undefined || isAccepted === true || definitions !== undefined) return message;
@@ -230,7 +234,8 @@ export class ClusterCalls {
     this.invoking.set(message.invocation, message);
     const { identity } = message;
     const answered = this.request('invoked', SCHEDULER, message);
-    // Another try has called `cloud.commit()` first, and its outcome is this one's.
+    // A provisional answer means that another try called `cloud.commit()` first. Wait for that try's outcome
+    // and use it.
     const invoked =
       identity === undefined
         ? answered
@@ -259,8 +264,8 @@ export class ClusterCalls {
   }
 
   /**
-   * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
-   * @param holder asks for what this node has, without the writes that it has not heard of
+   * Reads from storage, including tombstones. Rejects with a {@link StoreRefusal} if the record is damaged.
+   * @param holder reads this node's own copy, which may lack writes that other replicas have accepted
    */
   async get(key: Key, holder?: StorageId, isWatch?: true): Promise<Capsule | undefined> {
     const to = holder === undefined ? this.#ownerOf(key) : storageAddress(holder);
@@ -277,7 +282,7 @@ export class ClusterCalls {
     return reply.found === 'absent' ? undefined : reply.found;
   }
 
-  /** Like {@link get}, for a reader who does not write. */
+  /** Like {@link get}, but hides expired values. For callers that will not write the key. */
   async read(key: Key, holder?: StorageId): Promise<Capsule | undefined> {
     return hideExpired(await this.get(key, holder), this.#ports.clock);
   }
@@ -346,7 +351,10 @@ export class ClusterCalls {
     });
   }
 
-  /** Answers that cover all storage nodes. For user keys, each other machine is asked once. */
+  /**
+   * Scans all the given storage nodes. For user keys, each other machine gets a single request for all its
+   * nodes.
+   */
   scan(
     keyspace: Keyspace,
     range: KeyRange & Pick<MessageOf<'storage.scan'>, 'isNamesOnly' | 'omitsEpochs' | 'positions'>,
@@ -379,7 +387,10 @@ export class ClusterCalls {
     return this.#requestWithRetry('storage.indexes-result', storageAddress(node), message);
   }
 
-  /** Resolves when no storage node has a value of these runs in an answer, or with the reason why not. */
+  /**
+   * Erases the values from these runs' stored answers on every storage node. Resolves with a failure if a
+   * node could not do so.
+   */
   async forgetAnswers(runs: readonly InvocationId[]): Promise<Failure | undefined> {
     const forgetAt = async (node: StorageId): Promise<Failure | undefined> => {
       for (let after: string | undefined; ;) {
@@ -416,7 +427,7 @@ export class ClusterCalls {
       ...this.envelope(),
       invocation: answer.invocation,
       attempt: answer.attempts,
-      // A scheduler counts from 1.
+      // Schedulers number their commits from 1, so 0 cannot collide with them.
       ordinal: 0,
       writes: [],
       idempotentResult,
@@ -433,7 +444,10 @@ export class ClusterCalls {
     this.#ports.transport.send(this.#ownerOf(key), message);
   }
 
-  /** Asks each storage node once, and resolves with a lookup of the nodes' shares of one of the spaces. */
+  /**
+   * Asks each storage node once. Resolves with a function that returns the per-node usage of any of the
+   * spaces.
+   */
   async usage(spaces: readonly SpaceId[]): Promise<(space: SpaceId) => NodeUsage[]> {
     const replies = await Promise.all(
       this.ring.nodes.map(async (id) => {
@@ -480,8 +494,8 @@ export class ClusterCalls {
   }
 
   /**
-   * The record of an idempotency key. While its answer is provisional and its run continues, this waits. If
-   * that run is lost, this makes the answer final, so that the run can commit nothing more.
+   * Looks up the record of an idempotency key. If its answer is provisional and its run is still in progress,
+   * this waits. If that run is lost, this makes the answer final, so that the run can commit nothing more.
    */
   async recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     for (;;) {
@@ -499,7 +513,7 @@ export class ClusterCalls {
     }
   }
 
-  /** A worker that dies or takes too long gives no answer, which counts as having loaded. */
+  /** Loads a Python function. If the worker dies or takes too long to reply, the load is reported as done. */
   warm(
     fields: Pick<MessageOf<'scheduler.warm'>, 'name' | 'keeps' | 'secrets'>,
   ): Promise<WarmOutcome> {

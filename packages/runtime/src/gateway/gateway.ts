@@ -49,7 +49,10 @@ export class Gateway extends SpaceGateway implements Role {
     this.notes = new NoteCalls(options);
   }
 
-  /** The same calls for another space. A space needs no creating: it exists while it holds something. */
+  /**
+   * Returns the same API for another space. Spaces need not be created: a space exists as long as it holds
+   * something.
+   */
   in(space: SpaceId): SpaceGateway {
     assert(isSpaceId(space), `Not a space: ${space}`);
     return space === MAIN_SPACE ? this : new SpaceGateway(this.#calls, space);
@@ -70,7 +73,9 @@ export class Gateway extends SpaceGateway implements Role {
     return this.#calls.invoking.get(invocation);
   }
 
-  /** The space of an invocation that is in progress on this machine. Any other counts as one of `main`. */
+  /**
+   * The space of an invocation that is in progress on this machine. Returns `main` for any other invocation.
+   */
   spaceOfRun(invocation: InvocationId): SpaceId {
     return this.#calls.invoking.get(invocation)?.space ?? MAIN_SPACE;
   }
@@ -80,17 +85,20 @@ export class Gateway extends SpaceGateway implements Role {
     return this.#calls.storageWaitMs();
   }
 
-  /** The one observer of the invocations of all spaces. */
+  /** Sets the observer for the invocations of all spaces. There can be only one observer. */
   observeCalls(observer: CallObserver): void {
     this.#calls.observer = observer;
   }
 
-  /** Counts a call of `main` that was refused after `fullForMs`. The target's next call tells the scheduler. */
+  /**
+   * Counts a call in `main` that was refused because of `fullForMs`. The target's next call reports the count
+   * to the scheduler.
+   */
   countRefused(target: MessageOf<'scheduler.invoke'>['target']): void {
     this.#calls.countRefused(target);
   }
 
-  /** Holds the puts and deletes of all spaces. Resolves when those in flight are answered. */
+  /** Holds back new puts and deletes in all spaces. Resolves when the writes in flight are answered. */
   pauseWrites(): Promise<void> {
     return this.#calls.keys.pause();
   }
@@ -121,7 +129,7 @@ export class Gateway extends SpaceGateway implements Role {
   }
 
   /**
-   * Has this machine load a Python function of `main`, if it can run it.
+   * Makes this machine load a Python function of `main`, if it can run the function.
    * @param keeps how many instances stay loaded from then on
    */
   warm(name: string, keeps: number | undefined, secrets: MessageOf<'scheduler.warm'>['secrets']) {
@@ -157,7 +165,7 @@ export class Gateway extends SpaceGateway implements Role {
     return (space) => this.usageWith(space, sharesOf(space));
   }
 
-  /** The usage of a space of which the storage nodes have these shares. */
+  /** Computes a space's usage from its usage on each storage node. */
   usageWith(space: SpaceId, shares: readonly Pick<NodeUsage, 'keys' | 'bytes'>[]): SpaceUsage {
     const registry = this.#calls.registry.viewOf(space);
     return {

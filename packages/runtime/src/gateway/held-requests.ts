@@ -1,5 +1,6 @@
 /**
- * Decides each request of a dry run that holds: it gets a mock or a recorded response, is held, or leaves.
+ * Decides what happens to each request of a dry run with a hold: it gets a mock or a recorded response, is
+ * held back, or is sent.
  */
 import { nodePathOf } from '@stormglass/core';
 import type { Hold, NotSent } from '../protocol/values/hold.ts';
@@ -29,8 +30,8 @@ const HELD: FetchOutcome = {
 const inTurn = <T>(all: readonly T[], earlier: number): T | undefined => all[earlier] ?? all.at(-1);
 
 /**
- * `undefined` if the request is to be sent.
- * @param hasSent an unsafe request of the run has left, or may have
+ * Returns a substitute for the response, or `undefined` if the request should be sent.
+ * @param hasSent whether the run has already sent an unsafe request, or may have
  */
 export function answerInPlace(
   { mocks, recorded, send }: Hold,

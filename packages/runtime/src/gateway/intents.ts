@@ -1,6 +1,6 @@
 /**
- * The unsafe requests that a run has sent, and the safe ones that have led up to each. If a fault leaves an
- * unsafe request without an outcome, the responses to those safe ones may no longer be true
+ * Tracks the unsafe requests that a run has sent, and the safe requests that led up to each. If a fault
+ * leaves an unsafe request without an outcome, the responses to those safe requests may be out of date
  * (docs/internals/runs.md#what-leaves-a-run).
  */
 import { outerPathsOf, topNodeOf } from '@stormglass/core';
@@ -11,7 +11,7 @@ export interface Sent extends Intent, UnsafeRequest {
   readonly ordinal: number;
 }
 
-/** The path of the list's item that a call belongs to, or else its node. */
+/** The path of the list item that a call belongs to, or of its node if it is not in a list. */
 function itemOf(path: string): string {
   const [node = path, below = path] = outerPathsOf(path).toReversed();
   return below.startsWith(`${node}[`) ? below : node;
@@ -29,11 +29,14 @@ export class Intents {
   readonly #interrupted = new Set<Sent>();
   /** By node and item, the keys of the safe requests that have been answered and are not settled. */
   readonly #open = new Map<string, Map<string, Set<string>>>();
-  /** Safe requests that an answered unsafe request depends on. A new attempt must get the same responses. */
+  /**
+   * The safe requests that an answered unsafe request depends on. A new attempt must get the same responses
+   * to them.
+   */
   readonly #settled = new Set<string>();
   readonly #askedAgain = new Set<string>();
 
-  /** A call has received the response to a safe request. */
+  /** Records that a call has received the response to a safe request. */
   noteSafe(path: string, key: string): void {
     if (this.#settled.has(key)) return;
     const items = this.#open.get(topNodeOf(path)) ?? new Map<string, Set<string>>();
@@ -42,9 +45,9 @@ export class Intents {
   }
 
   /**
-   * The safe requests that lead up to an unsafe one of the call at `path`, back to the last that was
-   * answered.
-   * @param before the nodes before the call
+   * The safe requests that lead up to an unsafe request by the call at `path`, going back to the last unsafe
+   * request that was answered.
+   * @param before the nodes upstream of the call
    */
   leadingTo(path: string, before: readonly string[]): string[] {
     const own = this.#open.get(topNodeOf(path))?.get(itemOf(path));
@@ -71,7 +74,7 @@ export class Intents {
     return sent.after;
   }
 
-  /** A new attempt makes its safe requests again, or others. */
+  /** Forgets the open safe requests, since a new attempt makes its own, which may be different. */
   beginAttempt(): void {
     this.#open.clear();
     for (const key of this.#askedAgain) this.#settled.delete(key);
@@ -93,7 +96,7 @@ export class Intents {
     return [...this.#interrupted].filter(({ ordinal }) => !this.isObsolete(ordinal));
   }
 
-  /** Whether the run has asked its service again after this request, and has then sent none in its place. */
+  /** Whether the run repeated its lookups after this request, and then sent no replacement for it. */
   isObsolete(ordinal: number): boolean {
     const sent = this.#sent.get(ordinal);
     if (sent?.after.some((key) => this.#askedAgain.has(key)) !== true) return false;

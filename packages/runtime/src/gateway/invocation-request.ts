@@ -3,16 +3,18 @@
  */
 import type { MessageOf } from '../protocol/role-message.ts';
 
-/** Its keys and its idempotency key are local to the space. */
+/** Keys and the idempotency key are given by their names within the space. */
 export type InvocationRequest = Readonly<
   Omit<MessageOf<'scheduler.invoke'>, 'type' | 'request' | 'from' | 'space' | 'refusedBefore'>
 >;
 
-/** A name that tells a function from a DAG of the same name: `functions/f` or `dags/f`. */
+/** A name that distinguishes a function from a DAG with the same name: `functions/f` or `dags/f`. */
 export const pathOfTarget = (target: InvocationRequest['target']): string =>
   'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
 
-/** The fields that go from the caller to the scheduler as they are. All others are set on the way. */
+/**
+ * The fields that pass unchanged from the caller to the scheduler. All other fields are set along the way.
+ */
 export type RunOptions = Omit<
   InvocationRequest,
   | 'invocation'
@@ -32,7 +34,7 @@ export type RunOptions = Omit<
   | 'shield'
 >;
 
-/** The options of a request that has further fields. A new option does not compile until it is here. */
+/** Picks the run options out of a larger request. A new option does not compile until it is added here. */
 export const runOptionsOf = (request: RunOptions): RunOptions =>
   ({
     arguments: request.arguments,

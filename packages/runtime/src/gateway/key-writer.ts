@@ -57,12 +57,12 @@ import { hideExpired } from '../time/hide-expired.ts';
 export interface KeyWrite {
   readonly key: Key;
   readonly value: EncodedValue | null;
-  /** Gives a key that has no value this lattice, in place of a register with `value`. */
+  /** Creates a key that has no value as this lattice, instead of as a register holding `value`. */
   readonly operand?: MergeOperand | undefined;
   /** The level of a register's write; by default `lww`. */
   readonly level?: ConsistencyLevel | undefined;
   readonly precondition?: Precondition | undefined;
-  /** Lets a register's value expire, so long after the write or at a given time. */
+  /** Makes a register's value expire, either this long after the write or at a given time. */
   readonly ttlMs?: number | undefined;
   readonly expiresAtMs?: number | undefined;
 }
@@ -80,9 +80,9 @@ type Unaddressed<Type extends 'storage.merge' | 'storage.commit'> = Omit<
 >;
 
 export interface KeyWriterOptions {
-  /** Only earlier incarnations of `machine` may have used it. */
+  /** The writer id. Only earlier incarnations of `machine` may have used it before. */
   readonly writer: WriterId;
-  /** Absent without an engine. */
+  /** Absent on a single server. */
   readonly machine?: MachineId | undefined;
   readonly incarnation: number;
   readonly clock: Clock;
@@ -102,7 +102,7 @@ export class KeyWriter {
   readonly #unanswered = new UnansweredWrites();
   readonly #locks = new Limiter(Infinity);
   readonly #stamper: WriteStamper;
-  /** Unlike the writer id, no other gateway has had it. */
+  /** A name that, unlike the writer id, no other gateway has ever had. */
   readonly #name: string;
   /** Defined while new writes wait. */
   #pause: PromiseWithResolvers<void> | undefined;
@@ -119,7 +119,7 @@ export class KeyWriter {
     this.#lastCounter = machine === undefined ? 0 : incarnation * COUNTS_PER_INCARNATION;
   }
 
-  /** Holds new writes until {@link resume}. Resolves when those in flight are answered. */
+  /** Holds back new writes until {@link resume}. Resolves when the writes in flight are answered. */
   async pause(): Promise<void> {
     this.#pause ??= Promise.withResolvers();
     await Promise.allSettled(this.#open);
@@ -163,8 +163,8 @@ export class KeyWriter {
           return succeed(
             writtenOf(committed.value, key, committed.value.invocation !== invocation),
           );
-        // The same request may have been committed through another machine since the look-up, and this one
-        // refused because of that very write.
+        // The same request may have been committed through another machine since the lookup, and that write
+        // may be the reason why this write was refused.
         const isAnswered = machine !== undefined && (await recall(identity.key)) !== undefined;
         return isAnswered ? this.writeOnce(identity, write).then(succeed) : committed;
       },
@@ -308,7 +308,10 @@ export class KeyWriter {
     return fail(this.#options.machine === undefined ? failure : failureOfRepeatedWrite(failure));
   }
 
-  /** An earlier incarnation, or the same id in an earlier era, may have counted past this one's first dot. */
+  /**
+   * Returns the next counter. An earlier incarnation, or the same writer id in an earlier era, may already
+   * have counted past this incarnation's first counter.
+   */
   #count(held: Capsule | undefined): number {
     const { writer, machine } = this.#options;
     if (machine !== undefined) {
@@ -334,7 +337,10 @@ function firstMerge(
   return fail({ type: 'lattice-mismatch', key, detail });
 }
 
-/** An earlier try may have been applied, and then replaced by the write that failed this one's condition. */
+/**
+ * The failure for a conditional write that was resent. An earlier try may have been applied, and then
+ * replaced by the write that made this try's condition fail.
+ */
 const unknownOutcome = (key: Key): Failure => ({
   type: 'unavailable',
   key,
@@ -349,7 +355,9 @@ const ETAG_RESULT = '';
 const conditionsOf = ({ key, precondition }: KeyWrite) =>
   precondition && { conditions: new Map([[key, precondition]]) };
 
-/** Fails if only the fact is left of the answer. */
+/**
+ * Decodes the recorded answer of a write. Fails if storage has dropped the answer and kept only its summary.
+ */
 function writtenOf(
   { results, failure }: InvocationAnswer,
   key: Key,

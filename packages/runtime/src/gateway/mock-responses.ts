@@ -1,18 +1,18 @@
 /**
- * Answers to `fetch` that come from no service: which fit a request, and what the function gets.
+ * Mock responses to `fetch`: which mocks match a request, and what the function receives.
  */
 import type { MockResponse } from '@stormglass/contract';
 import type { FetchOutcome } from '../protocol/values/outbound.ts';
 
 type Pattern = Pick<MockResponse, 'url' | 'method' | 'node'>;
 
-/** `fetch` writes a bare host with a slash, and a person may not. */
+/** `fetch` adds a trailing slash to a bare host, which the user's pattern may omit. */
 const fits = (pattern: string, url: string): boolean =>
   pattern.endsWith('*')
     ? url.startsWith(pattern.slice(0, -1))
     : url === pattern || url === `${pattern}/`;
 
-/** The mocks that fit the request. Those with its whole URL hide those with a `*`. */
+/** The mocks that match the request. Exact URL matches take precedence over patterns with a `*`. */
 export function mocksFor<Mock extends Pattern>(
   mocks: readonly Mock[],
   { node, method, url }: Readonly<Record<keyof Pattern, string>>,

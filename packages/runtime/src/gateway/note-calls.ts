@@ -1,6 +1,6 @@
 /**
- * The gateway's requests to the outboxes of the storage nodes, for all spaces. They are apart from its other
- * requests, because waiting for a note is no sign of slow storage.
+ * The gateway's requests to the storage nodes' outboxes, for all spaces. They are tracked separately from its
+ * other requests, because a long wait for an outbox entry does not mean that storage is slow.
  */
 import { type Failure, MAIN_SPACE, qualify, type SpaceId, type StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
@@ -59,8 +59,8 @@ export class NoteCalls {
   }
 
   /**
-   * Resolves when the node has notes behind the cursor, or a further cursor. A note may come again until it
-   * is removed. Call when the notes before the cursor have been taken.
+   * Resolves when the node has entries after the cursor, or a newer cursor. An entry may be delivered again
+   * until it is removed. Call only when the entries before the cursor have been processed.
    */
   take(node: StorageId, cursor: NoteCursor | undefined): Promise<NotePage> {
     this.#taken.set(node, cursor);
@@ -71,7 +71,7 @@ export class NoteCalls {
     );
   }
 
-  /** Resolves when the caller of {@link take} has taken every note that has committed so far. */
+  /** Resolves when the caller of {@link take} has processed every entry committed so far. */
   async whenTaken(): Promise<void> {
     const whenTakenAt = async (node: StorageId): Promise<void> => {
       const message = { type: 'storage.find-notes-end', ...this.#envelope() } as const;
@@ -81,7 +81,7 @@ export class NoteCalls {
     await Promise.all(this.nodes.map(whenTakenAt));
   }
 
-  /** Resolves when the removal is durable, or with its refusal. */
+  /** Resolves when the removal is durable, or with a failure if storage refuses it. */
   async remove(node: StorageId, notes: readonly NoteName[]): Promise<Failure | undefined> {
     const message = { type: 'storage.remove-notes', ...this.#envelope() } as const;
     const names = notes.map(nameOf);
@@ -98,8 +98,8 @@ export class NoteCalls {
   }
 
   /**
-   * Resolves when every later change under these prefixes leaves a note, or with a node's refusal. Calls for
-   * one space must not overlap.
+   * Resolves once every later change under these prefixes will create an outbox entry, or with a failure if a
+   * node refuses. Calls for the same space must not overlap.
    */
   async watch(space: SpaceId, watches: readonly Watch[]): Promise<Failure | undefined> {
     const nodes =
@@ -108,7 +108,7 @@ export class NoteCalls {
     return failures.find((failure) => failure !== undefined);
   }
 
-  /** Returns false for a message that is none of its replies. */
+  /** Returns false if the message is not a reply to an outbox request. */
   receive(message: RoleMessage): boolean {
     if (message.type === 'storage.moved') this.#requests.resend(message.nodes);
     const isReply =

@@ -1,6 +1,6 @@
 /**
- * Answers the `fetch`, `cloud.hmac` and `cloud.resumeUrl` of the functions that run on this machine. The
- * scheduler passes each on, so only attempts that are in progress get here.
+ * Handles `fetch`, `cloud.hmac` and `cloud.resumeUrl` for the functions that run on this machine. Each
+ * request comes through the scheduler, so only requests from attempts in progress arrive here.
  */
 import { fullestOf, type Usage } from '@stormglass/contract';
 import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
@@ -29,7 +29,7 @@ export class OutboundRequests {
     this.#ports = ports;
   }
 
-  /** The recorded responses of the run that has the most. */
+  /** The size of the recorded responses of the run that has recorded the most. */
   get recorded(): Usage {
     const limit = RECORDED_BYTES_MAX;
     const all = this.#runs.entries().map(([of, run]) => ({ used: run.recordedBytes, limit, of }));
@@ -61,7 +61,10 @@ export class OutboundRequests {
     return () => void this.#listeners.delete(invocation);
   }
 
-  /** Call before the call begins. The returned function ends this, and gives what was retained. */
+  /**
+   * Retains a synchronous call's request records. Call before the call begins. The returned function stops
+   * retaining and returns the records.
+   */
   retain(call: InvocationId): () => Readonly<Pick<RetainedCall, 'records' | 'hasStreamed'>> {
     const retained = new RetainedCall();
     this.#retained.set(call, retained);
@@ -73,7 +76,7 @@ export class OutboundRequests {
 
   onOutbound(asked: MessageOf<'outbound'>): void {
     const { ask, request, space = MAIN_SPACE } = asked;
-    // The scheduler answers the question for a lock itself.
+    // The scheduler answers lock requests itself.
     if (this.#isClosed || ask.type === 'lock') return;
     const service = this.#service;
     const answer = (message: RoleMessage): void => {
@@ -134,7 +137,7 @@ export class OutboundRequests {
 
   onEnd(end: MessageOf<'outbound-end'>): void {
     const { invocation, attempt, space } = end;
-    // An accepted run may have records of an earlier try, though this one has asked for nothing.
+    // An accepted run may have records from an earlier try, even if this try has made no request.
     const run =
       attempt === undefined || this.#service === undefined
         ? this.#runs.get(invocation)
@@ -143,7 +146,7 @@ export class OutboundRequests {
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
     const results = Promise.all([
-      // First, since it makes the repeat guard, which knows which of the abandoned requests are keyed.
+      // This comes first because it creates the repeat guard, which knows which abandoned requests are keyed.
       end.judged && run?.judgeEnd(end.judged, attempt),
       run?.abandonedBy(attempt) ?? [],
       run?.sent(),
@@ -162,8 +165,8 @@ export class OutboundRequests {
   }
 
   /**
-   * From now on no request is answered or recorded. Call it before the sender closes: a run that is resumed
-   * at the next start must not have failed for that.
+   * Stops answering and recording requests. Call before closing the sender, so that a run that resumes after
+   * the next start has not failed because of the shutdown.
    */
   close(): void {
     this.#isClosed = true;
@@ -181,7 +184,7 @@ export class OutboundRequests {
     return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
   }
 
-  /** The call may time out before the save ends, so it hears of the wait while that lasts. */
+  /** Reports the wait to the call periodically, because the call may time out before the save ends. */
   #tellOfSave(saved: Promise<unknown>, requester: () => Requester | undefined): void {
     const { timers, transport } = this.#ports;
     const tell = (): void => {

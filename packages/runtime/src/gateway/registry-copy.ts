@@ -1,6 +1,7 @@
 /**
- * The gateway's copy of its scheduler's registry. The scheduler sends each change in the turn in which it
- * applies it, and before it answers the change, so whoever has that answer finds the change here.
+ * The gateway's copy of its scheduler's registry. The scheduler sends each change in the event-loop turn in
+ * which it applies the change, and before it replies. So a caller that has received the reply will find the
+ * change here.
  */
 import type { Dag, DagName, FunctionDefinition, FunctionName, SpaceId } from '@stormglass/core';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';

@@ -1,15 +1,16 @@
 /**
- * The requests of a synchronous call that an equal request may turn into an accepted run. No keeper saves
- * those of a call, so they stay here, for the run that continues after the call's timeout.
+ * Retains the request records of a synchronous call that a duplicate request may turn into an accepted run.
+ * Records of synchronous calls are not saved, so they are kept here for the run that continues after the
+ * call's timeout.
  */
 import type { ResponseKeeper, ResponseRecord } from '../ports/fetch-service.ts';
 
 export class RetainedCall {
   readonly records: ResponseRecord[] = [];
-  /** A part of its response has left, so it cannot run again. */
+  /** Part of the call's response has been sent, so the call cannot run again. */
   hasStreamed = false;
 
-  /** The keeper, with a copy of each record for this call. */
+  /** Wraps the keeper so that this object also receives a copy of each record. */
   tap(keeper: ResponseKeeper): ResponseKeeper {
     return {
       load: (invocation) => keeper.load(invocation),

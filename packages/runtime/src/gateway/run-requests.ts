@@ -1,10 +1,11 @@
 /**
- * The requests of one run, with their recorded responses: a new attempt does not send again, unless the
- * outcome of a request is unknown.
+ * Sends the requests of one run and records their responses. A new attempt does not resend a request unless
+ * its outcome is unknown.
  *
- * A request is known by its node, its content, and the number of equal ones that the node has made before
- * in its attempt. Its position among all requests would not do, since concurrent ones change their order.
- * The content of an unsafe request lacks its headers, where libraries put random keys, dates and signatures.
+ * A request is identified by its node, its content, and the number of equal requests that the node has
+ * already made in the attempt. Its position among all requests would not work, since concurrent requests can
+ * change order. The content of an unsafe request excludes its headers, where libraries put random keys, dates
+ * and signatures.
  */
 import { deliveryOf, type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
@@ -59,14 +60,14 @@ interface Entry {
   readonly opened?: Promise<OpenResponse> | undefined;
   /** A call has taken a part of the streamed body. */
   isRead?: true;
-  /** It waits for its intent to be saved. */
+  /** The request is waiting for its intent to be saved. */
   isHeld?: boolean;
   hasOutcome?: true;
-  /** It has not been sent, or a fault has cut its stream. So nothing is recorded or answered. */
+  /** The request was not sent, or a fault cut its stream, so nothing is recorded or answered. */
   isDropped?: true;
   /** The call of a keyed request has ended before the outcome came. */
   isUnheard?: true;
-  /** The outcome is recorded as it came. */
+  /** The outcome was recorded in full. */
   readonly isWhole?: boolean;
   readonly unsafe: UnsafeRequest | undefined;
 }
@@ -76,14 +77,21 @@ interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
-  /** An intent cannot be saved, so the run cannot continue for now. */
+  /** Called when an intent cannot be saved, so the run cannot continue for now. */
   readonly onRefused: (failure: Failure) => void;
-  /** Keeps telling `requester` that it waits for a save. A new attempt may take its place meanwhile. */
+  /**
+   * Periodically notifies `requester` that it is waiting for a save. A new attempt may become the requester
+   * in the meantime.
+   */
   readonly tellOfSave: (saved: Promise<unknown>, requester: () => Requester | undefined) => void;
   readonly timers: Timers;
-  /** Tells a call that its request has not left so far, since it does not fit, or that it continues. */
+  /**
+   * Notifies a call that its request is being held back because of a conflict, or that it has been released.
+   */
   readonly tellKeptBack: (requester: Requester, isKeptBack: boolean) => void;
-  /** The attempt has to restart, since one of its calls has reused the response to another. */
+  /**
+   * Called when the attempt must restart because one of its calls reused the response to a different request.
+   */
   readonly onWrongReuse: (attempt: number) => void;
 }
 
@@ -95,7 +103,10 @@ function sizeOf(outcome: FetchOutcome): number {
   return Math.max(outcome.bytes, RECORD_OVERHEAD_BYTES + outcome.url.length + head);
 }
 
-/** A new attempt's outcome if the response is missing; `undefined` if it may send the request again. */
+/**
+ * The outcome that a new attempt gets if the response was not recorded. `undefined` if it may send the
+ * request again.
+ */
 const inPlaceOfResponse = (
   request: FetchRequest,
   why: string,
@@ -119,7 +130,7 @@ const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
 const isResponseBelow500 = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' && outcome.status < 500;
 
-/** Takes apart what `#keyOf` has joined. */
+/** The inverse of `#keyOf`. */
 function partsOfKey(key: string): { readonly earlier: number; readonly digest: string } {
   const [count, , ...digest] = key.split(' ');
   return { earlier: Number(count) - 1, digest: digest.join(' ') };
@@ -138,20 +149,20 @@ export class RunRequests {
   /** The key of each unanswered fetch, by its executor and its number there. */
   readonly #unanswered = new Map<string, string>();
   readonly #streamed = new StreamedBodies();
-  /** By key, who has made the request in the last attempt that did. */
+  /** For each key, the requester in the latest attempt that made the request. */
   readonly #requesters = new Map<string, Requester>();
-  /** Some of the loaded records may have been saved with the headers of an unsafe request. */
+  /** Whether any responses were loaded. Their digests may include the headers of an unsafe request. */
   #hasLoaded = false;
   readonly #intents = new Intents();
   readonly #sent = new SentLists();
   readonly #requests = new SentRequests();
   #savedShield: Promise<boolean> | undefined;
-  /** The records from before, until the repeat guard has them. */
+  /** The loaded records, kept until they are passed to the repeat guard. */
   #saved: readonly ResponseRecord[] = [];
-  /** Only a run with keyed requests has one. */
+  /** Created only for a run with keyed requests. */
   #judge: RepeatGuard | undefined;
   #lookups = new PrecedingLookups();
-  /** The fetches that wait for the repeat guard, like `#unanswered`. */
+  /** The fetches that the repeat guard is holding back, keyed like `#unanswered`. */
   readonly #keptBack = new Set<string>();
   /** By call, the last attempt that has been notified of its interrupted requests. */
   readonly #notifiedIn = new Map<string, number>();
@@ -176,11 +187,13 @@ export class RunRequests {
   }
 
   /**
-   * Resolves with `undefined` if the run is cut short: a call that has missed its cancel must not continue.
+   * Resolves with `undefined` if the run is cut short, so that a call that missed its cancellation does not
+   * continue.
    */
   async fetch(asked: Asked, fetch: Fetch): Promise<Answer | undefined> {
     await this.#loaded;
-    // The keeper may have given up on the records.
+    // The run may have been cut short while the records were loading, and the keeper may then have given up
+    // on them.
     if (this.#isCutShort) return undefined;
     if (asked.attempt > this.#attempt) this.#beginAttempt(asked.attempt);
     const digests = this.#digestsOf(fetch.fetch);
@@ -266,7 +279,10 @@ export class RunRequests {
     return judge.describe({ request, key, host, lookup, digestOf });
   }
 
-  /** A dry run names a request by its key in `#entries`, which so must not depend on the run. */
+  /**
+   * A dry run identifies a request by its key in `#entries`, so with a hold that key must not depend on the
+   * run.
+   */
   #placeOf(asked: Asked, keyed: KeyedRequest | undefined): Place {
     const { attempt, node, hold } = asked;
     if (keyed === undefined || hold !== undefined || this.#judge === undefined) return asked;
@@ -303,7 +319,7 @@ export class RunRequests {
     return this.#judge?.decideReplay(known.ordinal, keyed ?? { call: node }, attempt);
   }
 
-  /** The answer to a request that does not leave, and has no outcome of its own. */
+  /** Answers a request that is not sent and has no recorded outcome of its own. */
   async #answerUnsent(
     asked: Asked,
     key: string,
@@ -327,7 +343,10 @@ export class RunRequests {
     return { outcome: decision.response, isReplayed: false, notSent: 'recorded', receipts };
   }
 
-  /** Like `#saveFirst`. The controller tells by these records which requests a checkpoint has committed. */
+  /**
+   * Like `#saveFirst`, for claims. The controller uses them to determine which requests a checkpoint has
+   * committed.
+   */
   #saveClaims(
     key: string,
     claims: readonly (RequestClaim | undefined)[] = [],
@@ -341,7 +360,7 @@ export class RunRequests {
     return saving;
   }
 
-  /** The marks that the segment's end gives its run, and the keyed requests that a retry has to know. */
+  /** Computes the findings at the end of a segment, and the keyed requests that a retry needs to know. */
   async judgeEnd(
     { terms, isDryRun, ...end }: NonNullable<MessageOf<'outbound-end'>['judged']>,
     attempt: number,
@@ -365,7 +384,10 @@ export class RunRequests {
   readonly #isHarmless = (host: string): boolean =>
     this.#options.service.isHarmless?.(this.#options.space, host) === true;
 
-  /** Nothing is recorded for a new attempt, which comes to the same answer. */
+  /**
+   * Answers a dry run's request without sending it. Nothing is recorded, since a new attempt would get the
+   * same answer.
+   */
   #answerInPlace({ hold, node }: Asked, { fetch }: Fetch, key: string): Answer | undefined {
     if (hold === undefined) return undefined;
     const { keeper, invocation, trace } = this.#options;
@@ -402,7 +424,7 @@ export class RunRequests {
     return (this.#savedShield ??= this.#saveFirst(record) ?? Promise.resolve(true));
   }
 
-  /** Resolves with whether the call, which is a further try of a node, may begin. */
+  /** Resolves with whether the call, which is a later try of a node, may begin. */
   async noteNextTry(call: string, attempt: number): Promise<boolean> {
     await this.#loaded;
     const claim = this.#judge?.onNextTry(call, attempt);
@@ -438,7 +460,10 @@ export class RunRequests {
     }
   }
 
-  /** Forgets a request that has not left. The call's next try takes its place among the equal ones. */
+  /**
+   * Forgets a request that has not been sent. The call's next try takes over its position among equal
+   * requests.
+   */
   #withdraw(attempt: number, key: string): void {
     const entry = this.#entries.get(key);
     if (entry === undefined) return;
@@ -453,7 +478,10 @@ export class RunRequests {
     this.#counts.set(equals, (this.#counts.get(equals) ?? 1) - 1);
   }
 
-  /** Requests that the function has not awaited continue, unless the run was cut short or has read a part. */
+  /**
+   * Ends the run's requests. Requests that the function did not await continue, unless the run was cut short
+   * or part of the response has been read.
+   */
   end({
     isCutShort,
     isPaused = false,
@@ -471,8 +499,8 @@ export class RunRequests {
   }
 
   /**
-   * The unsafe requests that may have been repeated: those of earlier attempts that the last has not
-   * received.
+   * The unsafe requests that may have been repeated: those that earlier attempts sent, and whose response the
+   * last attempt did not receive.
    */
   async abandonedBy(attempt: number): Promise<MessageOf<'scheduler.outbound-ended'>['abandoned']> {
     await this.#loaded;
@@ -495,7 +523,10 @@ export class RunRequests {
     return [...interrupted, ...abandoned].filter(({ host }) => !this.#isHarmless(host));
   }
 
-  /** The parts of a stream that an earlier attempt has read are gone, so its outcome is unknown. */
+  /**
+   * Drops streamed responses that an earlier attempt has partly read. Those parts are gone, so the outcome
+   * counts as unknown.
+   */
   #beginAttempt(attempt: number): void {
     this.#attempt = attempt;
     for (const [key, entry] of this.#entries) {
@@ -510,7 +541,10 @@ export class RunRequests {
     this.#judge?.lookAgain();
   }
 
-  /** Call for an unsafe request whose outcome is unknown. A response that came after it stays. */
+  /**
+   * Discards the recorded lookups that led up to an unsafe request whose outcome is unknown. Responses
+   * recorded after that request are kept.
+   */
   #forgetBefore(ordinal: number): void {
     for (const key of this.#intents.noteInterrupted(ordinal)) {
       const entry = this.#entries.get(key);
@@ -519,7 +553,7 @@ export class RunRequests {
     }
   }
 
-  /** The call's interrupted requests, once in each attempt. */
+  /** Returns the call's interrupted requests, at most once per attempt. */
   #unreportedTo({ attempt, node }: Asked): InterruptedRequest[] | undefined {
     const interrupted = this.#intents.interruptedOf(node);
     if (interrupted.length === 0 || this.#notifiedIn.get(node) === attempt) return undefined;
@@ -527,7 +561,9 @@ export class RunRequests {
     return interrupted;
   }
 
-  /** The digests under which the request may have been recorded. A new one gets the first. */
+  /**
+   * The digests under which the request may have been recorded. A new request is recorded under the first.
+   */
   #digestsOf(request: FetchRequest): readonly string[] {
     const { service } = this.#options;
     if (isSafeRequest(request)) return [service.digest(request)];
@@ -574,7 +610,7 @@ export class RunRequests {
       this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome), unsafe });
       this.#hasLoaded = true;
       this.#bytes += sizeOf(outcome);
-      // The history may have lost it with the last server.
+      // Archive the response again, since the history may have lost it when the previous server stopped.
       if (trace) keeper?.archive(invocation, ordinal, outcome, unsafe && partsOfKey(key).digest);
     }
     for (const { ordinal } of records.filter(({ intent }) => intent !== undefined)) {
@@ -670,7 +706,10 @@ export class RunRequests {
     return entry;
   }
 
-  /** The repeat guard may reuse only a response that is recorded, and so within the run's budget. */
+  /**
+   * The repeat guard may reuse only responses that were recorded in full, which keeps them within the run's
+   * budget.
+   */
   #noteKeyedOutcome(key: string, entry: Entry, received: FetchOutcome): void {
     const isKept = received.type === 'error' || this.#entries.get(key)?.isWhole === true;
     const outcome = isKept ? received : ({ ...received, isStreamed: true } as const);
@@ -678,7 +717,7 @@ export class RunRequests {
     this.#judge?.lookAgain();
   }
 
-  /** Resolves with whether the request may leave. `undefined` if nothing has to be saved first. */
+  /** Resolves with whether the request may be sent. `undefined` if nothing has to be saved first. */
   #saveIntent(
     {
       key,
@@ -719,7 +758,8 @@ export class RunRequests {
   #saveFirst(record: ResponseRecord, forget?: () => void): Promise<boolean> | undefined {
     const { keeper, invocation, onRefused } = this.#options;
     return keeper?.saveIntent(invocation, record).then((refusal) => {
-      // A request that the function has not awaited may leave after the run's end, unless a retry follows.
+      // A request that the function did not await may be sent after the run has ended, unless a retry can
+      // follow.
       if (refusal === undefined || (refusal === ENDED_BEFORE_INTENT && this.#isFinal)) return true;
       forget?.();
       if (!this.#hasEnded) onRefused(refusal);
@@ -749,7 +789,8 @@ export class RunRequests {
     const kept = fits ? received : missing;
     const saved = bytes <= SAVED_RESPONSE_BYTES_MAX ? kept : missing;
     this.#requests.note([{ key, ordinal, outcome: received }]);
-    // Until then a new attempt waits like the first, so that no function acts on what a crash would forget.
+    // Until the save ends, a new attempt waits just like the first, so that no function acts on a response
+    // that a crash would lose.
     if (saved !== undefined) {
       const saving = keeper?.save(invocation, { ...record, outcome: saved });
       this.#tellOfSave(key, saving);

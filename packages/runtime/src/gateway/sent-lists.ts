@@ -1,6 +1,6 @@
 /**
- * The nodes of one run that have made unsafe requests, and the lists whose items have sent their keys with
- * those, over all its attempts.
+ * Tracks, across all attempts of a run, which nodes have made unsafe requests and which list items have sent
+ * their idempotency keys with those requests.
  */
 import { joinSentLists, nodePathOf, type SentList } from '@stormglass/core';
 import type { SentItem, SentKeys } from '../protocol/values/family-keys.ts';
@@ -9,7 +9,7 @@ import type { ResponseRecord } from '../ports/fetch-service.ts';
 interface Known {
   readonly eachKey: string | undefined;
   digests: string;
-  /** An intent has these digests. */
+  /** Whether an intent already contains these digests. */
   isSaved: boolean;
   readonly sent: Set<number>;
 }
@@ -46,13 +46,16 @@ export class SentLists {
     }
   }
 
-  /** Takes the records of a run from before a restart, in any order. */
+  /** Loads a run's records from before a restart, in any order. */
   noteSaved(records: readonly ResponseRecord[]): void {
     for (const { unsafe, intent } of records.toSorted((a, b) => a.ordinal - b.ordinal))
       if (unsafe !== undefined) this.note(unsafe.node, intent?.items);
   }
 
-  /** The items for the intent of a request that has been noted. Only the first has the digests of a list. */
+  /**
+   * Prepares the items for the intent of a request that was passed to {@link note}. Only the first intent for
+   * a list includes its digests.
+   */
   toSave(items: readonly SentItem[]): SentItem[] {
     return items.map((item) => {
       const known = this.#lists.get(item.list);

@@ -1,6 +1,6 @@
 /**
- * The unsafe requests of one segment with their outcomes, as its records tell them. The gateway has the
- * records of every run, and the controller those of an accepted one.
+ * Reconstructs a segment's unsafe requests and their outcomes from its records. The gateway has the records
+ * of every run, and the controller has the records of accepted runs.
  */
 import type { ResponseRecord } from '../ports/fetch-service.ts';
 import type { SegmentRequests } from '../protocol/values/request-log.ts';
@@ -9,7 +9,10 @@ export class SentRequests {
   readonly #byOrdinal = new Map<number, SegmentRequests['requests'][number]>();
   readonly #results = new Map<string, string>();
 
-  /** Takes records in any order, but no response before the call with its intent. */
+  /**
+   * Accepts records in any order, except that a response must not be passed in an earlier call than its
+   * intent.
+   */
   note(records: readonly ResponseRecord[]): void {
     for (const { ordinal, unsafe, intent, returned } of records) {
       if (returned !== undefined) this.#results.set(returned.node, returned.value);

@@ -101,7 +101,9 @@ export class SpaceGateway {
     });
   }
 
-  /** Leaves the lock to its holder, which may be on another machine. */
+  /**
+   * Like {@link invoke}, but does not release the idempotency lock, whose holder may be on another machine.
+   */
   invokeUnlocked(invocation: InvocationRequest): Promise<MessageOf<'invoked'>> {
     const { identity, store } = invocation;
     const { request, from } = this.#calls.envelope();
@@ -118,8 +120,8 @@ export class SpaceGateway {
   }
 
   /**
-   * The record of an idempotency key. Rejects with a {@link StoreRefusal} if that is damaged.
-   * @param invocation its own record is found even when that has expired
+   * Looks up the record of an idempotency key. Rejects with a {@link StoreRefusal} if the record is damaged.
+   * @param invocation this invocation's own record is found even if it has expired
    */
   recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     return this.#calls.recall(this.#qualify(key), invocation);
@@ -147,7 +149,7 @@ export class SpaceGateway {
     return this.#calls.recordAnswer({ identity: this.#qualifyIdentity(identity), answer });
   }
 
-  /** The caller has hung up. The invocation is dropped unless it has begun. */
+  /** Call when the caller has disconnected. The invocation is dropped unless it has begun. */
   abandon(invocation: InvocationId): void {
     this.#calls.abandon(invocation);
   }
@@ -157,7 +159,9 @@ export class SpaceGateway {
     this.#calls.discardAnswer(this.#qualify(key));
   }
 
-  /** Lets storage drop the answer of an accepted run for lack of room. The run's outcome must be saved. */
+  /**
+   * Lets storage drop an accepted run's answer when it needs room. The run's outcome must already be saved.
+   */
   releaseAnswer(key: string, invocation: InvocationId): void {
     this.#calls.releaseAnswer(this.#qualify(key), invocation);
   }
@@ -251,7 +255,7 @@ export class SpaceGateway {
 
   /**
    * Answers a query or a count. Each row is read from storage, as by {@link get}.
-   * @param textOf makes a value's text, which may take long for a large set or map
+   * @param textOf encodes a value, which may take a long time for a large set or map
    */
   async query(
     method: QueryMethod,

@@ -1,6 +1,6 @@
 /**
- * Declares, lists and deletes the indexes of one space. The space's first storage node takes a change, so of
- * two changes to one list only one counts, and the other is made again.
+ * Declares, lists and deletes the indexes of one space. Every change goes to the space's first storage node.
+ * If two changes are based on the same list, only one is accepted there, and the other is retried.
  */
 import {
   compareTexts,
@@ -27,7 +27,7 @@ export interface IndexState extends NamedIndex {
 
 type Answer = MessageOf<'storage.indexes-result'>;
 
-/** The next indexes of a list, or `undefined` if it needs no change. */
+/** Computes the new indexes for a list, or `undefined` if the list needs no change. */
 type Decide = (list: IndexList) => Result<readonly DeclaredIndex[] | undefined>;
 
 const newestOf = (answers: readonly Answer[]): IndexList =>
@@ -36,7 +36,7 @@ const newestOf = (answers: readonly Answer[]): IndexList =>
     indexes: [],
   });
 
-/** Why these indexes cannot be added to those that a space has. Otherwise, the ones that it lacks. */
+/** Returns the wanted indexes that the space lacks, or a failure if they cannot be added. */
 export function indexesToAdd(
   space: SpaceId,
   present: readonly NamedIndex[],
@@ -67,7 +67,7 @@ export class SpaceIndexes {
     this.#space = space;
   }
 
-  /** By name. An index is ready once every node has built it. */
+  /** Lists the indexes, sorted by name. An index is ready once every node has built it. */
   async list(): Promise<readonly IndexState[]> {
     const answers = await this.#askAll();
     const isReady = (id: string): boolean =>
@@ -86,7 +86,7 @@ export class SpaceIndexes {
       .toSorted((a, b) => compareTexts(a.name, b.name));
   }
 
-  /** Adds all of them or none. Resolves with those that are new, which storage then builds. */
+  /** Adds all the indexes or none. Resolves with the new indexes, which storage then builds. */
   async create(wanted: readonly NamedIndex[]): Promise<Result<readonly NamedIndex[]>> {
     let created: readonly NamedIndex[] = [];
     const changed = await this.#change(({ revision, indexes }) => {
@@ -130,7 +130,10 @@ export class SpaceIndexes {
     }
   }
 
-  /** Brings the nodes that are behind up to date, so that a change is everywhere when it is answered. */
+  /**
+   * Asks all nodes, and updates any that are behind, so that a change has reached every node by the time it
+   * is answered.
+   */
   async #askAll(): Promise<readonly Answer[]> {
     const nodes = nodesOfSpace(this.#calls.ring, this.#space);
     const answers = await Promise.all(nodes.map((node) => this.#ask(node)));

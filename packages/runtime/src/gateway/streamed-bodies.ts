@@ -10,7 +10,7 @@ interface StreamedBody {
   readonly open: OpenResponse;
   /** Resolves when the response has ended, and is recorded. */
   readonly outcome: Promise<FetchOutcome>;
-  /** Call before a part is taken, which no other attempt can then get. */
+  /** Call before taking a part of the body. No other attempt can get that part afterwards. */
   readonly onRead: () => void;
 }
 
@@ -26,7 +26,7 @@ const withoutBody = (outcome: FetchOutcome): FetchOutcome =>
 export class StreamedBodies {
   /** By the executor and the number of its fetch. */
   readonly #bodies = new Map<string, StreamedBody>();
-  /** The sizes of those that have arrived whole, oldest first. */
+  /** The sizes of the bodies that have fully arrived, oldest first. */
   readonly #ended = new Map<string, number>();
   #endedBytes = 0;
 

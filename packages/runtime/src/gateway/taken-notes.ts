@@ -1,5 +1,6 @@
 /**
- * How far the reader of the outboxes has come at each storage node, and who waits for it to come further.
+ * Tracks the outbox reader's position at each storage node, and the callers that are waiting for it to
+ * advance.
  */
 import type { StorageId } from '@stormglass/core';
 import type { NoteCursor } from '../protocol/values/note.ts';
@@ -10,7 +11,10 @@ interface Waiter {
   readonly resolve: () => void;
 }
 
-/** In a later term the reader has gone through the whole store. With `after` it is still doing so. */
+/**
+ * Whether `cursor` has reached `end`. A cursor from a later term has, because the reader has then scanned the
+ * whole store. If `after` is set, that scan is still in progress.
+ */
 const covers = (cursor: NoteCursor | undefined, end: NoteCursor): boolean =>
   cursor !== undefined &&
   cursor.after === undefined &&

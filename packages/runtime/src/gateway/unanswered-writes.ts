@@ -27,7 +27,10 @@ interface KeyWrites {
 export class UnansweredWrites {
   readonly #byKey = new Map<Key, KeyWrites>();
 
-  /** A failure in the reply means that the write took no effect, not even as part of a later write. */
+  /**
+   * Sends a write. A failure in the reply means that the write had no effect, not even as part of a later
+   * write.
+   */
   async send(
     key: Key,
     capsule: Capsule,

@@ -1,7 +1,7 @@
 /**
- * Follows keys for the watches of this machine (docs/internals/protocol.md#watches). Storage only says that a
- * key has changed. The key is then read from its owner, one read at a time, so the states come in order
- * without any comparison of versions. No value is kept.
+ * Follows keys for the watches on this machine (docs/internals/protocol.md#watches). Storage only reports
+ * that a key has changed. The key is then read from its owner, one read at a time, so the states arrive in
+ * order without comparing versions. No values are kept.
  */
 import {
   type Capsule,
@@ -22,18 +22,18 @@ import { Pieces } from '../turns/pieces.ts';
 
 /** A committed state of a key. All listeners get the same object. */
 export interface KeyState {
-  /** Without its space. */
+  /** The key's name within its space. */
   readonly key: Key;
   /** Absent if the key has no value. */
   readonly value: EncodedValue | undefined;
-  /** As storage has served it. Absent for a key that was never written. */
+  /** The capsule as storage returned it. Absent for a key that was never written. */
   readonly capsule: Capsule | undefined;
 }
 
 /** Neither method is called before `watch` has returned. */
 export interface WatchListener {
   readonly onState: (state: KeyState) => void;
-  /** Storage cannot serve one of the keys. The listener should end its watch. */
+  /** Called when storage cannot serve one of the keys. The listener should end its watch. */
   readonly onFailure: () => void;
 }
 
@@ -46,7 +46,7 @@ interface WatchedKeysOptions {
 
 interface WatchedKey {
   readonly key: Key;
-  /** The listeners that have had the state of `tag`. */
+  /** The listeners that have received the state identified by `tag`. */
   readonly current: Set<WatchListener>;
   /** The listeners without a state, each with the number of the first read that is new enough for it. */
   readonly joining: Map<WatchListener, number>;
@@ -62,13 +62,13 @@ interface WatchedKey {
 /** The watched keys of one storage node, and its last notice. */
 interface Owner {
   readonly keys: Map<Key, WatchedKey>;
-  /** No longer watched. They are reported until a notice names them. */
+  /** Keys that are no longer watched. They are included in each renewal until a notice confirms them. */
   readonly dropped: Set<Key>;
   lease: number | undefined;
   serial: number;
 }
 
-/** The keys that one renewal drops. */
+/** The maximum number of keys that one renewal drops. */
 const DROPPED_MAX = 10_000;
 
 export class WatchedKeys {
@@ -113,7 +113,7 @@ export class WatchedKeys {
     }
   }
 
-  /** The nodes have a new holder or a new link, so notices may have been lost. */
+  /** Call when the nodes have a new holder or a new link, since notices may have been lost. */
   onMoved(nodes: readonly StorageId[]): void {
     for (const [node, owner] of this.#owners) if (nodes.includes(node)) this.#renew(node, owner);
   }
@@ -203,7 +203,10 @@ export class WatchedKeys {
     this.#pause(entry, state.value?.length ?? 0);
   }
 
-  /** Bounds the work for a busy key: its changes during the pause become one state. */
+  /**
+   * Pauses between reads to limit the work for a busy key. All changes during the pause are delivered as one
+   * state.
+   */
   #pause(entry: WatchedKey, length: number): void {
     if (!isWatched(entry)) return;
     const { minMs, charactersPerMs, listenersPerMs } = WATCH_PAUSE;
@@ -220,7 +223,7 @@ export class WatchedKeys {
     this.#cancelRenewal ??= this.#options.ports.timers.after(WATCH_RENEW_MS, () => {
       this.#cancelRenewal = undefined;
       for (const [node, owner] of this.#owners) {
-        // If the last renewal is lost, the lease ends by itself.
+        // If this last renewal is lost, the lease simply expires.
         if (owner.keys.size === 0) this.#owners.delete(node);
         this.#renew(node, owner);
       }

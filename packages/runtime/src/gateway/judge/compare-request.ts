@@ -23,16 +23,16 @@ import { isInDoubt } from './request-state.ts';
 
 /** The earlier requests that have something in common with the new one, as one attempt sees them. */
 export interface Related {
-  /** The one with the same content and the same key. */
+  /** The earlier request with the same content and the same key. */
   readonly same: EarlierRequest | undefined;
   readonly withContent: readonly EarlierRequest[];
   readonly withKey: readonly EarlierRequest[];
   readonly statusOf: (one: EarlierRequest) => RequestStatus;
-  /** The `key` of the request that has reused its response. */
+  /** The `key` of the request that reused an earlier request's response. */
   readonly reusedByKey: (one: EarlierRequest) => string | undefined;
-  /** Whether an attempt has shown that the run makes this very request again. */
+  /** Whether an earlier attempt has shown that the run will make this exact request again. */
   readonly isExpectedAgain: (one: EarlierRequest) => boolean;
-  /** Whether it is open because a node's `retry` has replaced its call in this attempt. */
+  /** Whether the request is open because a node's `retry` has replaced its call in this attempt. */
   readonly isOfEarlierTry: (one: EarlierRequest) => boolean;
   /** Some requests of the failed run were not kept. */
   readonly isIncomplete: boolean;
@@ -44,25 +44,35 @@ export interface Mismatch {
 }
 
 export type Comparison =
-  /** It may be sent. A `mismatch` marks the run, unless the attempt later makes the earlier request too. */
+  /**
+   * The request may be sent. A `mismatch` marks the run, unless the attempt later makes the earlier request
+   * too.
+   */
   | { readonly type: 'allowed'; readonly mismatch?: Mismatch | undefined }
-  /** It must not be sent, unless the run says `"onMismatch": "send"`. */
+  /** The request must not be sent, unless the run has `"onMismatch": "send"`. */
   | {
       readonly type: 'conflict';
       readonly mismatch: Mismatch;
       /** The earlier request's response, if the call can continue with that. */
       readonly response?: FetchOutcome | undefined;
-      /** Takes the place of `mismatch` if the request is sent, since nothing later can clear this one. */
+      /**
+       * Replaces `mismatch` if the request is sent anyway, because nothing later can clear this kind of
+       * mismatch.
+       */
       readonly afterDoubt?: Mismatch | undefined;
     }
-  /** Another call of this attempt has reused the response to this very request, so they are two things. */
+  /**
+   * Another call of this attempt reused the response to this exact request, so the two are separate
+   * operations after all.
+   */
   | { readonly type: 'wrong-reuse'; readonly earlier: EarlierRequest };
 
 const ALLOWED: Comparison = { type: 'allowed' };
 
 /**
- * The response under a reused key may belong to the other request with that key. The response to a request
- * with its key in the URL or the body may name that key. Neither can serve another call.
+ * Returns the earlier response if another call may reuse it. There are two cases where it may not. A response
+ * under a reused key may belong to the other request with that key, and the response to a request with its
+ * key in the URL or body may mention that key.
  */
 const reusableResponse = (
   request: KeyedRequest,
@@ -73,21 +83,27 @@ const reusableResponse = (
     : earlier.response;
 
 /**
- * A package draws a key for each try. After an error such a repeat is sent, or no `retry` could ever help.
+ * Whether the request failed in an earlier try of its node. A package generates a new key for each try, so
+ * the repeat must be sent, or a `retry` could never help.
  */
 const hasFailedItsTry = (earlier: EarlierRequest, related: Related): boolean =>
   !earlier.hasCallKey &&
   earlier.state.effect.delivery !== 'acted' &&
   related.isOfEarlierTry(earlier);
 
-/** Two keys that the author has chosen stand for two things, even if their requests are equal. */
+/**
+ * Two different keys chosen by the author identify two different operations, even if the requests are equal.
+ */
 const mayBeSameThing = (
   request: KeyedRequest,
   earlier: EarlierRequest,
   related: Related,
 ): boolean => earlier !== related.same && (request.idempotencyKeys !== 'own' || earlier.hasCallKey);
 
-/** The request repeats, under another key, one of this attempt on which the service may have acted. */
+/**
+ * Checks whether the request repeats, under another key, a request of this attempt on which the service may
+ * have acted.
+ */
 function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch | undefined {
   const doubted = related.withContent.findLast(
     (earlier) =>
@@ -98,7 +114,7 @@ function asRepeatAfterDoubt(request: KeyedRequest, related: Related): Mismatch |
   return doubted && { kind: 'after-doubt', earlier: doubted };
 }
 
-/** The request has the content of an open one, and another key. */
+/** Checks whether the request has the content of an open request but a different key. */
 function asMoved(request: KeyedRequest, related: Related): Comparison | undefined {
   const open = related.withContent.filter(
     (earlier) =>
@@ -109,14 +125,15 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
       !related.isExpectedAgain(earlier),
   );
   const candidates = open.filter((one) => reusableResponse(request, one) !== undefined);
-  // An earlier attempt reused the wrong response. Take the last candidate this time. If that is wrong too,
-  // all others are ruled out by then, so two restarts suffice.
+  // An earlier attempt reused the wrong response, so take the last candidate this time. If that is wrong too,
+  // all other candidates are ruled out by then, so two restarts are enough.
   if (related.withContent.some(related.isExpectedAgain)) candidates.reverse();
   const path = pathOfCallName(request.call);
   const match =
-    // A request with this key and content has reused a response already, and this is its repeat.
+    // If a request with this key and content has already reused a response, this is its repeat and gets the
+    // same response.
     related.withContent.find((other) => related.reusedByKey(other) === request.key) ??
-    // Equal items whose keys a package draws each get their own response.
+    // Prefer the same call, so that equal items with package-generated keys each get their own response.
     candidates.find(({ call }) => pathOfCallName(call) === path) ??
     candidates[0] ??
     open[0];
@@ -130,9 +147,10 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
 }
 
 /**
- * The request has the key of one of `others`, and another content. A key of the user's own stands for one
- * thing, whose content may have been corrected, so that request is sent. But if the earlier content has come
- * under another key meanwhile, the key depends on a position, whatever it is made of.
+ * Checks whether the request has the key of a request in `others` but different content. A user-chosen key
+ * identifies one operation, whose content may have been corrected, so such a request is sent. But if the
+ * earlier content has since appeared under another key, the key must depend on a position, whatever it is
+ * made of.
  */
 function asReusedKey(
   request: KeyedRequest,
@@ -150,14 +168,14 @@ function asReusedKey(
   };
 }
 
-/** The request has the key and the content of `same`, on which the service may have acted. */
+/** Handles a request with the same key and content as `same`, on which the service may have acted. */
 function asRepeat(request: KeyedRequest, same: EarlierRequest, related: Related): Comparison {
   const status = related.statusOf(same);
   if (status === 'response-reused') return { type: 'wrong-reuse', earlier: same };
-  // No restart can take that reuse back, and the service would take this request for a repeat.
+  // A restart cannot undo a committed reuse, and the service would treat this request as a repeat.
   if (status === 'reuse-committed')
     return { type: 'conflict', mismatch: { kind: 'reused-key', earlier: same } };
-  // A service that has taken it for another request before will do so again.
+  // If the service mistook the request for another request before, it will do so again.
   const { kind, of } = same.mismatch ?? {};
   const shadowing = kind === 'reused-key' ? related.withKey.filter(({ id }) => id === of) : [];
   return asReusedKey(request, shadowing, related) ?? ALLOWED;
@@ -176,7 +194,8 @@ const allowedAnyway = (comparison: Comparison): Comparison =>
 
 export function compareRequest(request: KeyedRequest, related: Related): Comparison {
   const { same, withKey } = related;
-  // The call has corrected this request after a rejection. It may send it again, to be rejected again.
+  // The call corrected this request after a rejection. It may send the original again, which will be rejected
+  // again.
   const isRejectedAgain = same?.isCorrected === true && same.state.effect.delivery !== 'acted';
   if (same !== undefined && same.state.effect.delivery !== 'rejected' && !isRejectedAgain)
     return asRepeat(request, same, related);
@@ -185,7 +204,7 @@ export function compareRequest(request: KeyedRequest, related: Related): Compari
   const moved = asMoved(request, related);
   if (isRejectedAgain) return allowedAnyway(moved ?? reused ?? asNew(request, related));
   // This request was rejected before under this key, so it is a repeat of itself. Send it, even if an equal
-  // one has another key.
+  // request has another key.
   if (same !== undefined && moved !== undefined) return reused ?? allowedAnyway(moved);
   return moved ?? reused ?? asNew(request, related);
 }

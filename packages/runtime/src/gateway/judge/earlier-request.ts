@@ -1,6 +1,6 @@
 /**
- * The repeat guard's record of a keyed request that the run has sent, and its conversion from and to the
- * stored form, whose fields keep the names of the release that added them.
+ * The repeat guard's record of a keyed request that the run has sent, and its conversion to and from the
+ * stored form. The stored fields keep the names that they had in the release that added them.
  */
 import { tagOfText } from '@stormglass/core';
 import type {
@@ -39,14 +39,16 @@ export interface EarlierRequest extends Omit<KeptRequest, OfState | Renamed> {
   readonly id: string;
   state: RequestState;
   /**
-   * The ordinal of its last sending among the segment's requests; 0 if only an earlier segment has sent it.
+   * The ordinal under which the request was last sent in this segment. 0 if only an earlier segment sent it.
    */
   lastOrdinal: number;
-  /** A digest of the URL of the last safe request to its host before it. */
+  /** A digest of the URL of the last safe request to the same host before this request. */
   readonly lookup: string | undefined;
   /** It was rejected, and the same try then sent other content under its key. */
   isCorrected: boolean | undefined;
-  /** The run has sent its `lookup` again, and so has asked the service what became of it. */
+  /**
+   * The run has sent the request's `lookup` again, and so has asked the service what became of the request.
+   */
   wasLookedUpAgain: boolean | undefined;
   /** Set if a checkpoint has committed a call that used it. `call` then names that call. */
   readonly committedUse: Use | undefined;
@@ -62,11 +64,14 @@ type StoredUse = Extract<RequestClaim['how'], 'repeated' | 'lent'>;
 export const useOfStored = (how: StoredUse): Use => (how === 'lent' ? 'response-reused' : how);
 export const storedUseOf = (use: Use): StoredUse => (use === 'response-reused' ? 'lent' : use);
 
-/** Records and receipts call the delivery `rejected` by an earlier name. */
+/** Records and receipts use the older name `refused` for the delivery `rejected`. */
 const storedOutcomeOf = ({ delivery }: Effect): KeptRequest['outcome'] =>
   delivery === 'rejected' ? 'refused' : delivery;
 
-/** It names the effect, since an error that a call has committed does not account for a later success. */
+/**
+ * The receipt includes the effect, because a committed error must not account for a later success of the same
+ * request.
+ */
 export const receiptOfEffect = (id: string, effect: Effect): string =>
   `${id} ${storedOutcomeOf(effect)}`;
 

@@ -1,6 +1,7 @@
 /**
- * The keyed requests of one segment and of those before it, and which of them each attempt has used. All
- * follows from the segment's records, so the controller of an accepted run agrees with its gateway.
+ * Tracks the keyed requests of a segment and of earlier segments, and which of them each attempt has used.
+ * The whole state can be rebuilt from the segment's records, so the controller of an accepted run reaches the
+ * same conclusions as its gateway.
  */
 import { must } from '@stormglass/core';
 import type { ResponseRecord } from '../../ports/fetch-service.ts';
@@ -36,18 +37,18 @@ import {
   wasReported,
 } from './request-state.ts';
 
-/** A call of an attempt has used a request. */
+/** Records that a call of an attempt has used a request. */
 interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn' | 'otherKey'> {
   readonly use: Use;
-  /** The `key` of the call's own request, if that is another. */
+  /** The `key` of the call's own request, if it differs from the used request's key. */
   readonly reusedByKey: string | undefined;
 }
 
-/** A request that has left, or is about to. */
+/** One transmission of a request, which has been sent or is about to be. */
 interface Sending {
   readonly entry: EarlierRequest;
   readonly keepsResponse: boolean;
-  /** The request's effect without this sending; `undefined` if it is the first. */
+  /** The request's effect before this transmission. `undefined` for the first transmission. */
   readonly before: Effect | undefined;
 }
 
@@ -83,7 +84,7 @@ export class KeyedRequests {
   readonly #sendings = new Map<number, Sending>();
   readonly #tries = new Map<string, LaterTries>();
 
-  /** @param earlier the text that the segment or the run before has left */
+  /** @param earlier the serialized requests inherited from the previous segment or run */
   constructor(earlier: string | undefined) {
     this.inherited = parseKeyedRequests(earlier);
     for (const kept of this.inherited.requests) {
@@ -93,7 +94,7 @@ export class KeyedRequests {
     }
   }
 
-  /** Takes saved records, in any order. The outcome of an intent without a response stays unknown. */
+  /** Loads saved records, in any order. The outcome of an intent without a response stays unknown. */
   noteSaved(records: readonly ResponseRecord[]): void {
     const inOrder = records.toSorted((a, b) => a.ordinal - b.ordinal);
     const answers = new Map(
@@ -127,7 +128,7 @@ export class KeyedRequests {
     return sending;
   }
 
-  /** @param hasCallEnded its call has ended before the outcome came */
+  /** @param hasCallEnded whether the request's call ended before the outcome arrived */
   noteOutcome(ordinal: number, outcome: FetchOutcome, hasCallEnded = false): void {
     const sending = this.#sendings.get(ordinal);
     if (sending === undefined) return;
@@ -138,7 +139,7 @@ export class KeyedRequests {
     if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
   }
 
-  /** Its call has ended. Returns whether that was without a response. */
+  /** Records that the request's call has ended. Returns whether the response was still outstanding. */
   noteCallEnded(ordinal: number): boolean {
     const entry = this.#sendings.get(ordinal)?.entry;
     if (entry === undefined || !isInFlight(entry.state)) return false;
@@ -146,7 +147,7 @@ export class KeyedRequests {
     return true;
   }
 
-  /** @returns whether that is news */
+  /** @returns whether the claim added any new information */
   noteClaim({ of, how, lentTo, ...claim }: RequestClaim): boolean {
     if (how === 'next-try') {
       this.noteCall(claim.attempt, claim.call);
@@ -174,7 +175,10 @@ export class KeyedRequests {
     return true;
   }
 
-  /** A try that has a rejected request and another with its key has corrected the first. */
+  /**
+   * If a try has both a rejected request and another request with the same key, it has corrected the rejected
+   * request.
+   */
   #noteCorrected({ key }: EarlierRequest, attempt: string): void {
     const ofAttempt = (this.#byKey.get(key) ?? []).filter(
       (one) => this.claimOn(one, attempt) !== undefined,
@@ -183,7 +187,7 @@ export class KeyedRequests {
       if (earlier.state.effect.delivery === 'rejected') earlier.isCorrected = true;
   }
 
-  /** The attempt has come to this call, which may be a later try of another. */
+  /** Records that the attempt has reached this call, which may be a later try of an earlier call. */
   noteCall(attempt: string, call: string): void {
     const tries = this.#tries.get(attempt) ?? new LaterTries();
     this.#tries.set(attempt, tries);
@@ -199,8 +203,8 @@ export class KeyedRequests {
   }
 
   /**
-   * The request that this lookup has led up to. There is none if the service may have acted on several such,
-   * or if the lookup has since led up to an unrelated one, whatever became of that.
+   * The single request that this lookup preceded. Returns `undefined` if the service may have acted on
+   * several such requests, or if the lookup later preceded an unrelated request, whatever its outcome.
    */
   onlyOneAfter(lookup: string): EarlierRequest | undefined {
     const all = this.#byLookup.get(lookup) ?? [];
@@ -215,7 +219,7 @@ export class KeyedRequests {
     return hasMovedOn ? undefined : first;
   }
 
-  /** The highest `lastOrdinal` below `before` among the requests that this lookup has led up to. */
+  /** The highest `lastOrdinal` below `before` among the requests that this lookup preceded. */
   lastSendingAfter(lookup: string, before: number): number | undefined {
     let last: number | undefined;
     for (const { lastOrdinal } of this.#byLookup.get(lookup) ?? [])
@@ -231,7 +235,7 @@ export class KeyedRequests {
     return this.#sendings.get(ordinal)?.entry;
   }
 
-  /** The open requests that this lookup has led up to. */
+  /** The open requests that this lookup preceded. */
   openAfter(lookup: string, attempt: string): EarlierRequest[] {
     const all = this.#byLookup.get(lookup) ?? [];
     return all.filter((one) => this.statusOf(one, attempt) === 'open');
@@ -261,7 +265,7 @@ export class KeyedRequests {
     return entry.committedUse === 'response-reused' ? 'reuse-committed' : 'repeated';
   }
 
-  /** The text of a dry run: only what it has sent itself. */
+  /** Serializes the requests of a dry run, which include only those that it sent itself. */
   textOfSent(more: Pick<KeptKeyedRequests, 'stopped'>): string {
     const sent = new Set(this.#sendings.values().map(({ entry }) => entry));
     return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
@@ -297,7 +301,7 @@ export class KeyedRequests {
     return this.#tries.get(attempt)?.hasReplaced(call) === true;
   }
 
-  /** Whether only a node's `retry` in this attempt has opened the request. */
+  /** Whether the request is open only because a node's `retry` replaced its call in this attempt. */
   #isOfEarlierTry({ id }: EarlierRequest, attempt: string): boolean {
     const entry = this.#entries.get(id);
     if (entry === undefined || this.statusOf(entry, attempt) !== 'open') return false;

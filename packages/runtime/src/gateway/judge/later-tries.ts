@@ -1,9 +1,9 @@
 /**
- * Tells whether a node's `retry` has replaced a call within one attempt. It reads the names of the calls that
- * it is shown, which have `~n` after each part that is in its nth retry.
+ * Determines whether a node's `retry` has replaced a call within one attempt. It works from call names, in
+ * which each part that is in its nth retry is followed by `~n`.
  */
 
-/** For each part of the name: the name up to it, and its retry. */
+/** For each part of a call name: the name up to that part, and the part's retry number. */
 function triesIn(name: string): [string, number][] {
   let outer = '';
   return name.split(/(?=[/[])/u).map((part) => {

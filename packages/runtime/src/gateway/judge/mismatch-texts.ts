@@ -1,5 +1,6 @@
 /**
- * The failure of a run that stops at a request which does not fit, with both requests and the remedy.
+ * Builds the failure of a run that stops at a conflicting request. The message shows both requests and a
+ * remedy.
  */
 import { type Failure, pathOfCallName } from '@stormglass/core';
 import type {
@@ -58,7 +59,7 @@ function causeOf({ kind, request, earlier }: StoppedRequest): string {
   return `${sent} with the same content and the key ${earlier.idempotencyKey}, and has received ${answer}. The service may act twice.`;
 }
 
-/** It leaves out the bodies, which an endpoint may keep out of the history. */
+/** The message omits the bodies, because an endpoint may be configured to keep them out of the history. */
 export function failureOfStopped(stopped: StoppedRequest): Failure {
   const { call, method, url, idempotencyKey } = stopped.request;
   return {

@@ -1,11 +1,11 @@
 /**
- * The last safe request of one attempt to each host, by call and overall. A run that asks the same again in
- * place of repeating an unsafe request has asked its service first.
+ * Tracks an attempt's last safe request to each host, per call and overall. If a run repeats that lookup
+ * instead of repeating an unsafe request, it has checked with the service first.
  */
 import { hostOfUrl } from '../../protocol/values/outbound.ts';
 
 export class PrecedingLookups {
-  /** They are sorted only if a keyed request follows. */
+  /** New lookups. They are indexed by host only if a keyed request follows. */
   #unsorted: (readonly [node: string, url: string])[] = [];
   readonly #last = new Map<string, string>();
 
@@ -13,7 +13,7 @@ export class PrecedingLookups {
     this.#unsorted.push([node, url]);
   }
 
-  /** The URL that the call at `node` has asked for last, or else any call. */
+  /** The last URL on this host that the call at `node` requested, or else that any call requested. */
   before(node: string, host: string): string | undefined {
     for (const [requester, url] of this.#unsorted)
       this.#last.set(`${requester} ${hostOfUrl(url)}`, url).set(` ${hostOfUrl(url)}`, url);

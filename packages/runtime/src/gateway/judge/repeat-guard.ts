@@ -62,7 +62,7 @@ export type Decision =
   /** The attempt has reused a response for the wrong request. */
   | { readonly type: 'restart' };
 
-/** The request of a call that gets an earlier outcome. It has only the first field if it has no key. */
+/** The request of a call that receives an earlier outcome. Without an idempotency key, only `call` is set. */
 type Claimant = Pick<KeyedRequest, 'call'> & Partial<KeyedRequest>;
 
 interface ToDescribe {
@@ -84,7 +84,7 @@ export class RepeatGuard {
   readonly requests: KeyedRequests;
   readonly #terms: JudgeTerms;
   readonly #timers: Timers;
-  /** The requests that an attempt has made again before it restarted for a wrong reuse. */
+  /** The requests that an attempt had repeated before it restarted because of a wrong reuse. */
   readonly #expectedAgain = new Set<string>();
   readonly #waiting = new Set<() => void>();
   #stopped: { readonly attempt: number; readonly request: StoppedRequest } | undefined;
@@ -125,8 +125,8 @@ export class RepeatGuard {
   }
 
   /**
-   * `undefined` unless the run would stop at this request as things stand. Calls that run side by side send
-   * in any order, so the request that it collides with may be about to come, or to be answered. The promise
+   * Lets a request wait if it would currently stop the run, and otherwise returns `undefined`. Parallel calls
+   * send in any order, so the conflicting request may be about to be repeated or answered. The promise
    * resolves when that has happened, or after `MISMATCH_WAIT_MS`.
    */
   whenSettled(
@@ -160,12 +160,15 @@ export class RepeatGuard {
     return this.#conflictOf(request, attempt) !== undefined;
   }
 
-  /** Call after a request has left, been answered or been given up. */
+  /** Rechecks the waiting requests. Call after a request has been sent, answered or abandoned. */
   lookAgain(): void {
     for (const look of this.#waiting) look();
   }
 
-  /** For a request without a recorded outcome. One that is to be sent must be noted in the same turn. */
+  /**
+   * Decides about a request that has no recorded outcome. If it is to be sent, the caller must record that in
+   * the same event-loop turn.
+   */
   decide(request: KeyedRequest, attempt: number): Decision {
     const comparison = this.#compare(request, attempt);
     if (comparison.type === 'wrong-reuse') return this.#restartFor(comparison.earlier, attempt);
@@ -190,16 +193,20 @@ export class RepeatGuard {
   }
 
   /**
-   * The name under which the call at `path` finds its recorded responses. An item with an `eachKey` takes its
-   * key to another position, so its path may stand for another item in a new attempt. A run with `"send"`
-   * goes by the path all the same, and is marked. A key that the author has chosen is part of the name.
+   * The name under which the call at `path` looks up its recorded responses. An item with an `eachKey` keeps
+   * its key when it changes position, so its path may refer to another item in a new attempt. With `"stop"`,
+   * the name is therefore the call key. With `"send"`, the path is used anyway, and the run is marked. A key
+   * chosen by the author is part of the name.
    */
   placeOf(path: string, { hasCallKey, key, idempotencyKeys }: KeyedRequest): string {
     if (hasCallKey) return this.#terms.onMismatch === 'stop' ? `=${key}` : path;
     return idempotencyKeys === 'own' ? `${path}=${key}` : path;
   }
 
-  /** For a call that repeats its own request, which had this ordinal. A drawn key does not matter. */
+  /**
+   * Decides about a call that repeats its own request, which had this ordinal. A package-generated key may
+   * differ.
+   */
   decideReplay(ordinal: number, by: Claimant, attempt: number): Decision {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
@@ -211,7 +218,7 @@ export class RepeatGuard {
     return { type: 'replay', claim: this.#claim(own, by, attempt, 'repeated', reusedByKey) };
   }
 
-  /** A safe request has been sent, and answered. */
+  /** Call when a safe request has been sent and answered. */
   onLookup(url: string, attempt: number): RequestClaim[] {
     const tag = this.tagOf(attempt);
     return this.requests
@@ -220,14 +227,17 @@ export class RepeatGuard {
       .filter((claim) => this.requests.noteClaim(claim));
   }
 
-  /** The receipt for a call that has looked this URL up, by the safe request with this ordinal. */
+  /** The receipt for a call that looked up this URL with the safe request numbered `ordinal`. */
   receiptOfLookup(url: string, ordinal: number): string | undefined {
     const lookup = tagOfText(url);
     const upTo = this.requests.lastSendingAfter(lookup, ordinal);
     return upTo === undefined ? undefined : receiptOfLookup(lookup, upTo);
   }
 
-  /** A try may make no keyed request, by which the repeat guard would learn of it. */
+  /**
+   * Records that a node's next try has begun. The try may make no keyed request, so the repeat guard would
+   * not otherwise learn of it.
+   */
   onNextTry(call: string, attempt: number): RequestClaim {
     const claim = { attempt: this.tagOf(attempt), of: '', call, how: 'next-try' } as const;
     this.requests.noteClaim(claim);
@@ -258,7 +268,10 @@ export class RepeatGuard {
     });
   }
 
-  /** Also expects the equal requests that have come so far, or each would cost a restart of its own. */
+  /**
+   * Restarts after a wrong reuse. The equal requests repeated so far are marked as expected too, or each
+   * would cost another restart.
+   */
   #restartFor(reused: EarlierRequest, attempt: number): Decision {
     const { withContent, statusOf } = this.requests.relatedTo(reused, this.tagOf(attempt));
     this.#expectedAgain.add(reused.id);
@@ -268,7 +281,7 @@ export class RepeatGuard {
     return { type: 'restart' };
   }
 
-  /** `undefined` if the records say so already. */
+  /** Records a claim, and returns it for saving. `undefined` if the same claim is already recorded. */
   #claim(
     earlier: EarlierRequest,
     by: Claimant,

@@ -1,9 +1,10 @@
 /**
- * Accounts for the keyed requests at the end of a segment (docs/internals/runs.md#accounting). It only tells,
- * and changes nothing that is sent.
+ * Accounts for the keyed requests at the end of a segment (docs/internals/runs.md#accounting). It only
+ * reports, and never changes what is sent.
  *
- * The rule: a keyed request is accounted for if a committed call has received its answer. Any other on which
- * the service may have acted needs attention. `request-account.test.ts` has a short script for each case.
+ * The rule: a keyed request is accounted for if a committed call has received its answer. Any other request
+ * on which the service may have acted needs attention. `request-account.test.ts` has a short script for each
+ * case.
  */
 import { pathOfCallName } from '@stormglass/core';
 import { ACCOUNTED_KEPT_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
@@ -39,7 +40,7 @@ const findingOf = (kind: RequestFinding['kind'], request: EarlierRequest): Reque
   hasCallKey: request.hasCallKey,
 });
 
-/** A mark for a request that is not accounted for has the request's own id, by which it is withdrawn. */
+/** A finding for an unaccounted request uses the request's own id, so that it can be withdrawn later. */
 const openFindingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
   ...findingOf(kind, request),
   id: request.id,
@@ -85,7 +86,7 @@ export class RequestAccount {
 
   findings(): Findings {
     const { all, inherited } = this.#requests;
-    // A retry is another run, so each segment tells the mismatches of committed ones again.
+    // A retry is a different run, so each segment reports the mismatches of committed segments again.
     const earlier = [...(inherited.findings ?? []), ...(inherited.reuses ?? [])];
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
@@ -101,7 +102,7 @@ export class RequestAccount {
     };
   }
 
-  /** The text for the next segment, or for a retry. */
+  /** Serializes the requests for the next segment, or for a retry. */
   textAfter(more: Pick<KeptKeyedRequests, 'stopped'> = {}): string {
     const { all, inherited } = this.#requests;
     const { findings = [], reuses = [] } = inherited;
@@ -122,7 +123,10 @@ export class RequestAccount {
     });
   }
 
-  /** Another call can have the key of a committed one only if its author has chosen that. */
+  /**
+   * The ids of accounted requests to remember. Only keys chosen by the author matter, since no other key can
+   * appear again in another call.
+   */
   #accountedIds(): string[] | undefined {
     const added = this.#requests.all.filter(
       (request) =>
@@ -150,7 +154,7 @@ export class RequestAccount {
     return denialOf(effect) !== 'unavailable' || !this.#hasMet(request);
   }
 
-  /** Whether a call of the attempt has met the request's outcome, or one that a checkpoint has passed. */
+  /** Whether the request's outcome has reached a call of this attempt, or a call from before a checkpoint. */
   #hasMet(request: EarlierRequest): boolean {
     const claims = this.#requests.claimsIn(request, this.#end.attempt);
     return claims.length > 0 || request.committedUse !== undefined || isAccountedFor(request.state);
@@ -158,15 +162,19 @@ export class RequestAccount {
 
   #hasCommittedAnswer(request: EarlierRequest): boolean {
     if (isAccountedFor(request.state) || this.#accountedBefore.has(request.id)) return true;
-    // A stored answer of 1.2.0 has no receipts, so there every call of a committed attempt counts.
+    // An answer stored by 1.2.0 has no receipts, so every call of a committed attempt counts.
     if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(request);
-    // A full disk may have kept a response from the records.
+    // Accept a receipt for `acted` too, since a full disk may have prevented the response from being
+    // recorded.
     return [request.state.effect, effectOf('acted')].some((effect) =>
       this.#receipts?.has(receiptOfEffect(request.id, effect)),
     );
   }
 
-  /** Whether a committed call has asked the service again, and the run has sent nothing in its place. */
+  /**
+   * Whether a committed call has repeated the request's lookup, and the run has sent no replacement for the
+   * request.
+   */
   #wasLookedUp(request: EarlierRequest): boolean {
     const wasOpen = request.wasLookedUpAgain === true && this.#isOpen(request);
     const isCommitted =
@@ -196,7 +204,9 @@ export class RequestAccount {
     return request.state.effect.delivery === 'acted' ? 'uncommitted' : 'unanswered';
   }
 
-  /** Whether the request's call lies ahead of the checkpoint, or inside a `retry` that is not over. */
+  /**
+   * Whether the request's call can still run after the checkpoint, or is inside a `retry` that is not over.
+   */
   #mayComeAgain(request: EarlierRequest): boolean {
     const calls = this.#calls;
     if (calls === undefined || wasReported(request.state)) return false;
@@ -206,8 +216,9 @@ export class RequestAccount {
   }
 
   /**
-   * A request that is accounted for stays only while a later one could be taken for it: its response was
-   * reused, its outcome is in doubt, or a `retry` around it can still make its call again.
+   * The requests to keep at a checkpoint. An accounted request is kept only while a later request could be
+   * mistaken for it: its response was reused, its outcome is in doubt, or an enclosing `retry` can still make
+   * its call again.
    */
   #leftAt(calls: UnfinishedCalls): KeptRequest[] {
     const { attempt } = this.#end;
@@ -239,9 +250,9 @@ export class RequestAccount {
     return [...left, ...doubted.values()];
   }
 
-  /** The fields by which the next segment continues with the account. */
+  /** The fields that carry a request's accounting state over to the next segment. */
   #accountOf(request: EarlierRequest, needsPerson: boolean): Partial<EarlierRequest> {
-    // The request that has taken its place is not kept, so a later lookup must not count.
+    // The request that replaced this request is not kept, so a later lookup must not count for this request.
     const isReplaced = this.#isOpen(request)
       ? this.#isPlaceTaken(request)
       : !this.#hasOwnLookup(request);
@@ -256,8 +267,8 @@ export class RequestAccount {
   }
 
   /**
-   * The responses that a call has received for a request with another key, though nobody has said that it
-   * may.
+   * Finds responses that a call received for a request with another key, without its function having allowed
+   * that.
    */
   #reuses(): RequestFinding[] {
     return this.#requests.all.flatMap((request) => {
@@ -291,7 +302,7 @@ export class RequestAccount {
     if (other === undefined) return false;
     if (kind === 'after-doubt')
       return isInDoubt(afterFlight(other.state)) && this.#mayHaveActed(other);
-    // A committed call has reused the response to this very request.
+    // `other === request` means that a committed call reused the response to this exact request.
     return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }
 }

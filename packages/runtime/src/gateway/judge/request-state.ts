@@ -30,8 +30,8 @@ import type { FetchOutcome } from '../../protocol/values/outbound.ts';
 import { isFinalRejection } from './receipts.ts';
 
 /**
- * The deliveries of core that differ for a repeat. `rejected` includes `not-sent`, since the service has not
- * acted in either case. `unknown` includes `failed`, since it may have.
+ * The deliveries from core that matter for a repeat. `rejected` includes `not-sent`, since the service did
+ * not act in either case. `unknown` includes `failed`, since the service may have acted.
  */
 export type KnownDelivery = Extract<Delivery, 'rejected' | 'unknown' | 'acted'>;
 
@@ -46,10 +46,12 @@ export type Effect =
 
 /**
  * Whether the request's call knows its effect.
- * - `awaited`: it is in flight, and a call waits for the response.
- * - `abandoned`: it is in flight, and a call has ended without learning its effect.
- * - `received`: its last call has received the outcome.
- * - `missed`: its last call ended first, or received an error for a repeat of a request that did more.
+ *
+ * - `awaited`: the request is in flight, and a call is waiting for the response.
+ * - `abandoned`: the request is in flight, and a call has ended without learning its effect.
+ * - `received`: the last call received the outcome.
+ * - `missed`: the last call ended first, or received an error for a repeat although an earlier transmission
+ *   had a greater effect.
  */
 export type Reply = 'awaited' | 'abandoned' | 'received' | 'missed';
 
@@ -109,7 +111,7 @@ export function accountOf(facts: {
   return facts.isAccountedFor ? 'accounted' : 'unaccounted';
 }
 
-/** The request leaves, for the first time or as a repeat. */
+/** The state after the request is sent, for the first time or as a repeat. */
 export function afterSending(state: RequestState): RequestState {
   const hasActed = state.effect.delivery === 'acted';
   return {
@@ -123,16 +125,17 @@ export function afterSending(state: RequestState): RequestState {
   };
 }
 
-/** No outcome will arrive any more, as for an intent that a crash has left without a response. */
+/** The state once no outcome can arrive any more, as when a crash has left an intent without a response. */
 export const afterFlight = (state: RequestState): RequestState => ({
   ...state,
   reply: isMissed(state) ? 'missed' : 'received',
 });
 
 /**
- * The outcome of one sending arrives. It never undoes what an earlier sending may have done.
- * @param before the effect before that sending; `undefined` if it was the first
- * @param hasCallEnded its call has ended before the outcome came
+ * The state after the outcome of one transmission arrives. It never undoes what an earlier transmission may
+ * have done.
+ * @param before the effect before this transmission; `undefined` if it was the first
+ * @param hasCallEnded whether the call ended before the outcome arrived
  */
 export function afterOutcome(
   state: RequestState,
@@ -149,9 +152,9 @@ export function afterOutcome(
     state.effect.delivery !== 'acted' || delivery === 'acted',
     'an effect of acted never changes',
   );
-  // A rejection that is already known has answered a later sending.
+  // Keep a final rejection that is already known. It was the response to a later transmission.
   const denial = denialOf(state.effect) === 'rejected' ? 'rejected' : denialAfter(before, outcome);
-  // The call knows only this outcome, and may wrongly conclude that an earlier sending did nothing.
+  // The call sees only this outcome, and may wrongly conclude that an earlier transmission did nothing.
   const isUnknownToCall = delivery !== own || (hasCallEnded && own !== 'rejected');
   return {
     ...state,

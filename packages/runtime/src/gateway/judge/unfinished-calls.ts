@@ -1,5 +1,5 @@
 /**
- * Tells from a checkpoint which calls the run can still make.
+ * Determines from a checkpoint which calls the run can still make.
  */
 import { outerPathsOf } from '@stormglass/core';
 import { type GivenOutcomes, STATE, textOf } from '../../protocol/values/given.ts';
@@ -23,7 +23,7 @@ export class UnfinishedCalls {
     return this.#inProgress.has(path);
   }
 
-  /** Whether the call at this path has ended, or one around it. */
+  /** Whether the call at this path, or a call that encloses it, has ended. */
   isPassed(path: string): boolean {
     return [path, ...outerPathsOf(path)].some((one) => this.#hasEnded(one));
   }
