@@ -1,6 +1,7 @@
 /**
- * Runs one call of a function from a session: resolves its arguments, serves its requests, and gives its
- * outcome with the session after it. It tells the scheduler nothing but the need for a restart.
+ * Runs one call of a function, starting from a session. It resolves the arguments, serves the call's
+ * requests, and returns the outcome with the resulting session. It reports no results to the scheduler, but
+ * may ask it for a restart.
  */
 import {
   callAddress,
@@ -79,7 +80,7 @@ interface CallRunnerOptions {
   readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
-  /** Tells the server a result for the log of the run's requests. */
+  /** Reports a call's result to the server, for the run's request log. */
   readonly onReturned: (call: Call, value: EncodedValue | undefined, then: () => void) => void;
   readonly timeOuts: Timeouts;
   readonly strategies: ProtocolStrategies;
@@ -91,7 +92,7 @@ export interface CallSpec {
   /** In the order of the definition's parameters. */
   readonly sources: readonly ArgumentSource[];
   readonly timer: CallTimer;
-  /** Replaces the definition's. */
+  /** Overrides the definition's timeout. */
   readonly timeoutMs?: number | undefined;
   /** Whether the attempt may continue after a failure of the call. */
   readonly mayDrop: boolean;
@@ -104,8 +105,9 @@ export interface CallSpec {
 }
 
 /**
- * Takes the result of a call, and gives the call that follows from the same session, in the same entry. The
- * end of the last call is then reported in place of the first's. `undefined` leaves the result untaken.
+ * Takes the result of a call and returns the next call, which runs from the same session within the same
+ * entry into the isolate. The end of the last call is then reported instead of the first call's. Returning
+ * `undefined` leaves the result untaken.
  */
 export type TakeNext = (
   value: EncodedValue | undefined,
@@ -123,14 +125,14 @@ interface Run {
   call: Call | undefined;
   /** The arguments of a call that is not traced, in case it fails. */
   untraced: CallInput['values'] | undefined;
-  /** The function runs no more, or will not begin. */
+  /** The function is no longer running, or will not begin. */
   isOver: boolean;
   cancelSettling: Cancel | undefined;
   /** When the function began, in running time. */
   beganUs: number;
   /** The function has waited for the answer to a request other than a sleep. */
   hasWaited: boolean;
-  /** Set while its timeout awaits the scheduler. */
+  /** Set while the call's timeout is waiting for the scheduler's confirmation. */
   abortTimeOut: Abort | undefined;
 }
 
@@ -139,7 +141,7 @@ interface CallInput {
   readonly decoded?: DecodedValues | undefined;
 }
 
-/** The failures of a request that has not left, and that has no answer. */
+/** The failures of a request that was not sent and has no substitute response. */
 const UNSENT: ReadonlySet<Failure['type']> = new Set(['request-held', 'retry-does-not-fit']);
 
 export class CallRunner {
@@ -161,7 +163,7 @@ export class CallRunner {
     return this.#utilisation.share();
   }
 
-  /** Whether the function's calls can share an entry. */
+  /** Whether several calls of the function can run within one entry into the isolate. */
   returnsAtOnce(definition: FunctionDefinition): boolean {
     return this.#options.host.returnsAtOnce?.(definition) === true;
   }
@@ -174,8 +176,9 @@ export class CallRunner {
   }
 
   /**
-   * `then` runs once, possibly before this returns; but not if the attempt is cancelled before the function
-   * begins. With `mayDrop`, the session of a failure that can be caught lacks the call's writes.
+   * Runs the call. `then` runs once, possibly before this returns, unless the attempt is cancelled before the
+   * function begins. With `mayDrop`, the session after a catchable failure does not contain the call's
+   * writes.
    */
   run(local: LocalAttempt, spec: CallSpec, session: Session, then: (end: CallEnd) => void): Abort {
     const before = spec.mayDrop ? droppable(session) : session;
@@ -197,8 +200,8 @@ export class CallRunner {
   }
 
   /**
-   * The session `before` with what was read and flushed until `after`, which follows from
-   * `droppable(before)`. All calls between the two must have ended.
+   * Drops the writes made between two sessions, but keeps what was read and flushed. `after` must derive from
+   * `droppable(before)`, and all calls between the two must have ended.
    */
   drop(before: Session, after: Session): Session {
     const kept = this.#options.strategies.withoutWritesSince(before, after);
@@ -226,7 +229,7 @@ export class CallRunner {
     });
   }
 
-  /** Ends a call with a failure that nothing may catch, such as one of its callees'. */
+  /** Ends a call with a failure that nothing may catch, such as an uncatchable failure of a callee. */
   failRun(call: Call, failure: Failure): void {
     this.#options.host.cancel(call.id);
     const outcome = { status: 'failed', failure } as const;
@@ -257,7 +260,10 @@ export class CallRunner {
     this.#settle(run, call, () => this.#end(call, CANCELLED, STOPPED));
   }
 
-  /** Waits for the answers to the call's requests. None comes if the cache has ended the attempt. */
+  /**
+   * Waits for the answers to the call's requests. The wait is limited, because no answer comes if the cache
+   * has ended the attempt.
+   */
   #settle(run: Run, call: Call, then: () => void): void {
     this.#cloud.settle(call, then);
     if (!this.#runs.has(call)) return;
@@ -311,7 +317,7 @@ export class CallRunner {
   #endUncalled(run: Run, outcome: CallOutcome, session: Session): void {
     const isAborted = run.isOver;
     run.isOver = true;
-    // The run may continue, and then its end does not name this failure.
+    // Trace the failure here. The run may continue, and its final event would then not mention this failure.
     if (outcome.status === 'failed' && session.lasting !== undefined && !isAborted) {
       const { ports, worker, executor } = this.#options;
       const { local, spec } = run;
@@ -410,7 +416,8 @@ export class CallRunner {
         log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => {
           run.isOver = true;
-          // A message that the function has not awaited is still sent, unless the next attempt will send it.
+          // A message that the function did not await is still sent, unless the attempt restarts and will
+          // send it then.
           if (outcome.status === 'cut-off' || isLost(outcome)) this.#onFinished(run, call, outcome);
           else effects.afterHeld(call, () => this.#onFinished(run, call, outcome));
         },
@@ -418,7 +425,9 @@ export class CallRunner {
     );
   }
 
-  /** Passes the record of a call on to the next. The call has made no request, so only its names change. */
+  /**
+   * Reuses a call's object for the next call. The call has made no request, so only its identifiers change.
+   */
   #handOver(
     run: Run,
     call: Call,
@@ -444,7 +453,7 @@ export class CallRunner {
     return { id, arguments: values, leftMs: Math.max(1, (deadlineUs - run.beganUs) / 1_000) };
   }
 
-  /** Most requests are answered immediately, and those read no clock. */
+  /** Most requests are answered synchronously, and then the clock is not read at all. */
   #onRequest(
     run: Run,
     call: Call,
@@ -461,7 +470,7 @@ export class CallRunner {
         isAnswered = true;
         if (isAwaited) call.timer.end(waitOf(request));
         if (call.onSettled !== undefined) return;
-        // A `catch` or an error edge would take it for the service's answer.
+        // Fail the whole run, since a `catch` or an error edge would mistake this for the service's response.
         if (answer.status === 'refused' && UNSENT.has(answer.failure.type))
           this.failRun(call, this.#failed(run, answer.failure).failure);
         else reply(answer);
@@ -470,7 +479,7 @@ export class CallRunner {
     );
     if (isHangUp(request)) return;
     run.hasWaited ||= !isAnswered && request.type !== 'sleep';
-    // A callee brings its own times.
+    // A callee reports its own times.
     isAwaited = !isAnswered && request.type !== 'invoke';
     if (isAwaited) call.timer.begin(waitOf(request));
   }
@@ -512,7 +521,7 @@ export class CallRunner {
     const { ports, timeOuts } = this.#options;
     const { onEnd, beganUs } = run;
     const spanUs = runningUs(ports) - beganUs;
-    // An outer limit has ended the call, and the calls before it may have lost the time.
+    // If an outer deadline ended the call, the time may have been lost in earlier calls.
     const beforeUs = local.start.timeoutMs * 1_000 - (local.deadlineUs - beganUs);
     const isLate =
       spanUs + DEADLINE_SLACK_US < definition.timeoutMs * 1_000 &&
@@ -546,7 +555,7 @@ export class CallRunner {
     });
   }
 
-  /** A timeout is not the function's if storage has stalled the call for most of its time. */
+  /** Turns a timeout into `unavailable` if storage stalled the call for most of its time. */
   #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
     if (failure.type !== 'timeout') return failure;
     const stalledUs = timer.functionStalledUs();
@@ -560,7 +569,8 @@ export class CallRunner {
   #onReturned(run: Run, call: Call, outcome: Extract<Outcome, { status: 'returned' }>): void {
     const { store } = run.spec;
     if (!this.#runs.has(call)) return;
-    // The dropping of an outer call must know of every flush, also of one that was not awaited.
+    // If an outer call may be dropped, it must know about every flush, so wait even for flushes that were not
+    // awaited.
     const end = (): void =>
       call.session.lasting === undefined
         ? this.#end(call, outcome, outcome)
@@ -584,7 +594,7 @@ export class CallRunner {
     }
     // A flush that is in progress may still take effect, and a late reply may hold a pin or a writer slot.
     this.#settle(run, call, () => {
-      // A request that has asked for a restart gets no reply, so the failure may be only its timeout.
+      // A request that triggered a restart gets no reply, so this failure may just be the resulting timeout.
       if (call.local.hasReported) this.#end(call, traced, STOPPED);
       else if (!run.spec.mayDrop) this.#end(call, traced, outcome);
       else if (this.#runs.has(call)) {
@@ -622,7 +632,7 @@ export class CallRunner {
 
   #close(call: Call, traced: TracedOutcome, isDropped: boolean): void {
     const { ports, effects, messenger, outbound } = this.#options;
-    // The next attempt of a cancelled call takes its requests over.
+    // A cancelled call's requests are not traced here, because the next attempt takes them over.
     const type = traced.status === 'failed' ? traced.failure.type : undefined;
     if (traced.status !== 'cancelled')
       outbound.traceUnanswered(call, type === 'timeout' || type === 'unavailable');
@@ -660,7 +670,10 @@ export class CallRunner {
   }
 }
 
-/** The function threw nothing: another call broke the shared isolate, so the attempt may run again. */
+/**
+ * Whether the call failed without throwing, because another call broke the shared isolate. The attempt may
+ * then run again.
+ */
 const isLost = (outcome: Outcome): boolean =>
   outcome.status === 'failed' &&
   outcome.failure.type === 'unavailable' &&

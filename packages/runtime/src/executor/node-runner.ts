@@ -1,6 +1,6 @@
 /**
- * Takes one node from its triggers to its outcome: merges the incoming sessions, decides whether the node
- * runs, has it called, and sends the session along every edge, and from a sink to the scheduler.
+ * Takes one node from its edge triggers to its outcome. It merges the incoming sessions, decides whether the
+ * node runs, and runs it. It then sends the session along every edge, or from a sink to the scheduler.
  */
 import {
   calleeOf,
@@ -77,7 +77,7 @@ interface ReadyNode {
   readonly triggers: Triggers | undefined;
 }
 
-/** The end of a node as its successors get it: it has returned, has failed, was skipped or is pending. */
+/** How a node ended, as its successors see it: it returned, failed, was skipped or is pending. */
 interface NodeEnd extends Times {
   readonly outcome: NodeOutcome | Extract<CallOutcome, { status: 'pending' }>;
   readonly session: Session;
@@ -157,7 +157,7 @@ export class NodeRunner {
     const { clock } = this.#options.ports;
     const { given, arrivedUs } = local.start;
     const timer = new CallTimer(clock, triggers.values(), arrivedUs);
-    // A pending handler counts as one that runs: a later segment meets the failure again.
+    // A pending handler counts as running, since a later segment will see the failure again.
     const readyIf = (runs: boolean): ReadyNode => {
       return { local, node, timer, caught: caughtBy(triggers, runs), triggers: given && triggers };
     };
@@ -283,12 +283,18 @@ export class NodeRunner {
     if (local.nodesLeft === 0) this.#options.onAttemptDone(local);
   }
 
-  /** Without this, each parallel loop of a limited space would get its turn before the cancel is read. */
+  /**
+   * Stops the attempt's other calls in a limited space. Otherwise each parallel loop would get to run before
+   * the cancellation is read.
+   */
   #stopOthers(local: LocalAttempt): void {
     if (!local.isCancelled && runLimitsOf(local.space).isLimited) this.#calls.cancelAll(local);
   }
 
-  /** A sink with error edges does both. Its times go to the scheduler alone, so that they count once. */
+  /**
+   * Reports to the scheduler or triggers the successors. A sink with error edges does both, and its times
+   * then go only to the scheduler, so that they are counted once.
+   */
   #passOn({ local, node, triggers }: ReadyNode, end: NodeEnd): void {
     const outcomes = triggers && outcomesAfter(local, node, end.outcome, triggers);
     const session = this.#options.strategies.sessionOfTrigger(end.session);
@@ -329,8 +335,8 @@ export class NodeRunner {
   }
 
   /**
-   * Triggers the successors. One on another worker gets only the part of the session that it can need; the
-   * scheduler then gets the whole session, for the commit.
+   * Triggers the successors. A successor on another worker gets only the part of the session that it may
+   * need. In that case the scheduler gets the whole session, for the commit.
    */
   #triggerNext(
     local: LocalAttempt,
@@ -432,8 +438,8 @@ export class NodeRunner {
 }
 
 /**
- * The part of the checkpoint that a node passes on. One that has ended drops the values that it got; they
- * reach the scheduler all the same if another successor is pending.
+ * The part of the checkpoint that a node passes on. A node that has ended drops the values that it received.
+ * They still reach the scheduler if another successor is pending.
  */
 function outcomesAfter(
   local: LocalAttempt,
@@ -453,7 +459,10 @@ function outcomesAfter(
   return after.set(node, givenOf(outcome, !local.outgoing(node).isSink));
 }
 
-/** The failures that the triggers bring. A node that runs handles those whose edges to it are taken. */
+/**
+ * The failures that arrive with the triggers. A node that runs handles the failures whose edges to it were
+ * taken.
+ */
 function caughtBy(triggers: Triggers, runs: boolean): CaughtFailures | undefined {
   let all: CaughtFailures | undefined;
   for (const { from, taken = [], caught } of triggers.values()) {
@@ -501,7 +510,8 @@ const sessionFor = (
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   whole: Session,
 ): Session => {
-  // A function without `cloud` can still send a request, and the gate must see the updates that it follows.
+  // Send the whole session if it has updates. Even a function without `cloud` can send a request, and the
+  // gate must see the updates that precede it.
   if (whole.causalContext.size === 0 || whole.writtenBy !== undefined) return whole;
   const keys = local.keysReadAfter(from, to);
   return keys === undefined ? whole : sessionForKeys(whole, keys, from);

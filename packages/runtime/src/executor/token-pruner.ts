@@ -22,13 +22,19 @@ import { chunksOf } from '../turns/pieces.ts';
 
 /** A context up to this size is not worth a round trip. */
 const SMALL_CONTEXT = 32;
-/** Keys that are asked about together. The next batch follows the replies, so others are served between. */
+/**
+ * How many keys are queried together. The next batch waits for the replies, so other requests are served in
+ * between.
+ */
 const BATCH_KEYS_MAX = 10_000;
-/** A batch ends with the replies that have come by then. */
+/** After this long, a batch ends with the replies that have arrived. */
 const TIMEOUT_MS = 250;
-/** Quick calls of one session have many versions that cannot be stable yet, so asking pauses. */
+/**
+ * How long pruning pauses after an unproductive batch. Rapid calls in one session have many versions that
+ * cannot be stable yet.
+ */
 const PAUSE_MS = 100;
-/** Asking stops and pauses unless at least this share of a batch was stable. */
+/** Pruning stops and pauses unless at least this fraction of a batch was stable. */
 const STABLE_SHARE_MIN = 1 / 2;
 
 interface TokenPrunerOptions {

@@ -6,11 +6,14 @@ import type { FunctionDefinition } from '@stormglass/core';
 import type { FunctionUse } from '../protocol/values/function-use.ts';
 import type { Call } from './attempt/local-attempt.ts';
 
-/** Bounds the memory of an executor that nobody asks, as in the test kit. */
+/** Bounds the memory of an executor whose usage is never collected, as in the test kit. */
 const METERED_DEFINITIONS_MAX = 10_000;
 
 export class UseMeter {
-  /** By definition, which spares each call the building of a name. The server adds up the versions. */
+  /**
+   * Keyed by definition, which saves building a name for each call. The server adds up the versions of a
+   * function.
+   */
   #uses = new Map<FunctionDefinition, FunctionUse>();
 
   /**
@@ -29,7 +32,7 @@ export class UseMeter {
       this.#uses.set(definition, use);
     }
     use.attempts += 1;
-    // A call's name differs from its path if it is a retry, or lies in one.
+    // A call's name differs from its path if the call is a retry or is nested in a retry.
     if (isComplete && local.start.repeatsCalls !== true && name === path) use.calls += 1;
     timer.addOwnTimesTo(use);
   }

@@ -41,7 +41,10 @@ export function withDefaults(
   return new Map([...defaults, ...(given ?? [])]);
 }
 
-/** In the order of the parameters. An unbound one gets `undefined`, and so its function's default. */
+/**
+ * Returns a source for each parameter, in order. An unbound parameter gets `undefined`, so the function's
+ * default applies.
+ */
 export const argumentSources = (
   parameters: readonly Parameter[],
   fromEdges: ReadonlyMap<string, EncodedValue | undefined>,
@@ -54,7 +57,7 @@ export const argumentSources = (
     return 'ref' in argument ? { parameter, ...argument } : { parameter, value: argument.value };
   });
 
-/** The parameter's value, from that of the key which it refers to. */
+/** Computes a parameter's value from the value of the key that it refers to. */
 export function referredValue(
   { change }: { readonly change?: string | undefined },
   read: EncodedValue | undefined,

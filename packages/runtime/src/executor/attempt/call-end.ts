@@ -23,12 +23,18 @@ export interface CallEnd {
   readonly session: Session;
 }
 
-/** Stops a call, unless it has ended. Its session then has all that it has read, written and flushed. */
+/**
+ * Stops a call, unless it has already ended. Its session then contains everything that it has read, written
+ * and flushed.
+ */
 export type Abort = () => void;
 
 export const STOPPED: CallOutcome = { status: 'stopped' };
 
-/** These concern the platform, the run or a commit. A handler would take them for the function's. */
+/**
+ * These failures concern the platform, the run or a commit. They cannot be caught, since a handler would
+ * mistake them for failures of the function.
+ */
 const UNCAUGHT: ReadonlySet<ProblemType> = new Set([
   'unavailable',
   'overloaded',

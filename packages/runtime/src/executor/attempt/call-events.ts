@@ -25,13 +25,13 @@ import type { Trigger } from './trigger-inbox.ts';
 
 /** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
 const WRITES_SHOWN_MAX = 64;
-/** Characters of an argument or a result in the events of a run with `keepsResults`. */
+/** The maximum length of an argument or a result in the events of a run with `keepsResults`. */
 const KEPT_LENGTH_MAX = 256 * 1024;
 
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
 
-/** The call of a function, or one that consists of nested calls. */
+/** A function call, or a composite call that consists of nested calls. */
 export interface TracedCall extends Origin, Pick<Call, 'retry' | 'startedUs' | 'session'> {
   readonly definition: {
     readonly name: string;
@@ -85,7 +85,7 @@ export function emitSkipped({ events }: Ports, origin: Origin, reason: SkipReaso
   });
 }
 
-/** @param isDropped the attempt may continue, but without the call's writes */
+/** @param isDropped whether the call's writes are dropped, so that the attempt can continue without them */
 export function emitFinished(
   { events, clock }: Ports,
   call: TracedCall,
@@ -141,7 +141,10 @@ const describeOutcome = (
   }
 };
 
-/** A cut preview is a copy, because a slice would keep the whole value alive until its event is sent. */
+/**
+ * Truncates a value for an event. The result is a copy, because a slice would keep the whole value in memory
+ * until the event is sent.
+ */
 function preview(text: EncodedValue, { local, path }: Origin): string {
   if (text.length <= PREVIEW_LENGTH_MAX) return text;
   // A trace may have a thousand nested calls, so only the DAG's own nodes keep more.

@@ -1,6 +1,6 @@
 /**
- * The executor's side of `cloud.invocation.key`: the path that a key is made from, and the items whose keys a
- * request takes along.
+ * The executor's side of `cloud.invocation.key`: the path from which a key is derived, and the list items
+ * whose keys a request carries.
  */
 import { type CallId, keyPathOf, type NodeMoves, type SentList, tagOfText } from '@stormglass/core';
 import { parseFamilyKeys, type SentItem } from '../../protocol/values/family-keys.ts';
@@ -15,7 +15,7 @@ interface Inherited {
 
 const inheritedByStart = new WeakMap<Start, Inherited>();
 
-/** The keys that the runs before a retry have left to it. */
+/** The idempotency keys that a retry inherits from earlier runs. */
 export function inheritedBy(start: Start): Inherited | undefined {
   if (start.family === undefined) return undefined;
   const known = inheritedByStart.get(start);
@@ -26,19 +26,22 @@ export function inheritedBy(start: Start): Inherited | undefined {
   return inherited;
 }
 
-/** `undefined` if the key is made from the call's own path, as nearly all are. */
+/**
+ * The path from which the call's key is derived. `undefined` in the usual case that this is the call's own
+ * path.
+ */
 export function otherKeyPathOf(start: Start, call: CallId): string | undefined {
   const path = keyPathOf(call, inheritedBy(start)?.keyNames);
   return path === call.path ? undefined : path;
 }
 
-/** Names a list in all attempts and retries. */
+/** An id for a list that is the same in all attempts and retries. */
 export const listTagOf = (start: Start, list: CallId): string =>
   tagOfText(otherKeyPathOf(start, list) ?? list.path);
 
 /**
- * The items around a call whose key an unsafe request has in its text: the call has read its key, or an outer
- * call of the item has handed one down.
+ * The enclosing list items whose key an unsafe request contains. Either the call read its key itself, or an
+ * outer call of the item passed a key down.
  */
 export function sentItemsOf(
   start: Start,
@@ -66,8 +69,9 @@ export function sentItemsOf(
 const warnedLists = new WeakSet<object>();
 
 /**
- * For a call that has read its key, and sends an unsafe request without its text or an idempotency header.
- * That may have a hash of the key. Each list warns once, and only in a retry.
+ * The warning for a call that has read its key, but sends an unsafe request that contains neither the key nor
+ * an idempotency header. The request may contain a hash of the key. Each list warns once, and only in a
+ * retry.
  */
 export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): string | undefined {
   if (firstRun === undefined) return undefined;

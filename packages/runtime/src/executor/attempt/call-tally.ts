@@ -1,5 +1,5 @@
 /**
- * Chooses the nested calls that a trace has, and counts the others for `events.omitted`.
+ * Decides which nested calls are traced, and counts the others for `events.omitted`.
  */
 
 /** The number of nested calls that the trace can still take. */
@@ -7,7 +7,7 @@ export interface TraceRoom {
   left: number;
 }
 
-/** The count of one node of the run's own DAG. Several may share their room. */
+/** Counts the nested calls of one node of the run's own DAG. Several tallies may share a trace budget. */
 export class CallTally {
   readonly room: TraceRoom;
   omitted = 0;

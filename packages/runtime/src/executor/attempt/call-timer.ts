@@ -29,7 +29,7 @@ export const waitOf = ({ type }: CloudRequest): Wait => WAITS[type] ?? 'outside'
 const NO_PATH: PathTime = [0, 0, 0, 0, 0, '', 0];
 
 export class CallTimer {
-  /** The host adds to it. */
+  /** The call's computing time, which the function host adds to. */
   computedMs = 0;
   readonly #clock: Clock;
   readonly #before: PathTime | undefined;
@@ -37,7 +37,9 @@ export class CallTimer {
   /** When the node could have begun; `undefined` unless the run's nodes are timed. */
   readonly #readyUs: number | undefined;
   readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
-  /** The parts of the times that belong to nested calls, or that {@link addOwnTimesTo} has given away. */
+  /**
+   * The parts of the times that belong to nested calls, or that {@link addOwnTimesTo} has already reported.
+   */
   #countedComputingMs = 0;
   #countedStorageUs = 0;
   #countedOutsideUs = 0;
@@ -46,7 +48,7 @@ export class CallTimer {
   #longestStallUs = 0;
   /** The longest stall since the function began. */
   #ownStallUs = 0;
-  /** The sum of the stalls since then. */
+  /** The sum of all stalls since the function began. */
   #ownStallsUs = 0;
   #savingUntilUs = -Infinity;
   #instanceWaitUs = 0;
@@ -68,19 +70,20 @@ export class CallTimer {
     return this.#awaitedOutside > 0;
   }
 
-  /** The times that the triggers have brought, which a skipped node passes on. */
+  /** The times received with the edge triggers, which a skipped node passes on. */
   get timesBefore(): Pick<Trigger, 'time' | 'nodeTimes'> {
     return { time: this.#before, nodeTimes: this.#nodesBefore };
   }
 
-  /** A retry's timeout is not excused by the stalls of the calls before it. */
+  /** Call before a retry, so that stalls of earlier tries do not excuse its timeout. */
   forgetStalls(): void {
     this.#longestStallUs = 0;
   }
 
   /**
    * Adds the times of a nested call that has ended.
-   * @param width how many ran side by side, whose waits count once
+   * @param width how many nested calls ran in parallel; their waits overlap, so each is divided by this
+   * number
    */
   absorb(inner: CallTimer, width: number): void {
     this.computedMs += inner.computedMs;
@@ -95,7 +98,7 @@ export class CallTimer {
   }
 
   /**
-   * Adds the times of the function itself since the last such call. A wait that has not ended counts up to
+   * Adds the function's own times since this method was last called. A wait that has not ended counts up to
    * now, since a call that times out never gets its answer.
    */
   addOwnTimesTo(use: FunctionUse): void {
@@ -127,7 +130,7 @@ export class CallTimer {
     if (wait === 'outside') this.#awaitedOutside += 1;
   }
 
-  /** Waits that overlap count once: each moment goes to the one that ends next. */
+  /** Ends a wait. Overlapping waits count once: each moment is attributed to the wait that ends next. */
   end(wait: Wait): void {
     const nowUs = this.#clock.nowUs();
     this.#waitedUs[wait] += nowUs - this.#sinceUs;
@@ -140,8 +143,9 @@ export class CallTimer {
   }
 
   /**
-   * A request has spent the last {@link WAIT_STALL_MS} on a save, which the call cannot tell from a slow
-   * service. Time that is already counted, for another request or for storage, counts once.
+   * Records that a request has spent the last {@link WAIT_STALL_MS} waiting for a save, which the call itself
+   * cannot distinguish from a slow service. Time already counted for another request or for storage is not
+   * counted again.
    */
   noteSaving(): void {
     const nowUs = this.#clock.nowUs();
@@ -151,27 +155,33 @@ export class CallTimer {
   }
 
   /**
-   * The longest that the call has done nothing but wait for storage. Waits do not add up, or a loop of slow
-   * flushes would be excused each time, and an accepted run of it would never end.
+   * The longest time that the call did nothing but wait for storage. Separate waits are not summed. Otherwise
+   * a loop of slow flushes would always be excused, and an accepted run with such a loop would never end.
    */
   stalledUs(): number {
     const stalledUs = Math.max(this.#longestStallUs, this.#stallUntil(this.#clock.nowUs()));
     return Math.max(0, stalledUs - this.computedMs * 1_000);
   }
 
-  /** The function begins, and with it its timeout. */
+  /** Call when the function begins, which is also when its timeout starts. */
   beginFunction(): void {
     this.#ownStallUs = 0;
     this.#ownStallsUs = 0;
   }
 
-  /** Like {@link stalledUs}, without the reading of arguments, which uses none of the function's time. */
+  /**
+   * Like {@link stalledUs}, but excludes reading the arguments, which does not count against the function's
+   * timeout.
+   */
   functionStalledUs(): number {
     const stalledUs = Math.max(this.#ownStallUs, this.#stallUntil(this.#clock.nowUs()));
     return Math.max(0, stalledUs - this.computedMs * 1_000);
   }
 
-  /** All long waits for storage since the function began, also those of nested calls that have ended. */
+  /**
+   * The sum of all long waits for storage since the function began, including those of nested calls that have
+   * ended.
+   */
   stallsUs(): number {
     return this.#ownStallsUs + this.#stallUntil(this.#clock.nowUs());
   }
@@ -182,19 +192,21 @@ export class CallTimer {
     return isForStorage && waitUs >= WAIT_STALL_MS * 1_000 ? waitUs : 0;
   }
 
-  /** The path up to the end of this call; `undefined` with a host that measures nothing. */
+  /** The path's times up to the end of this call. `undefined` if the host measures nothing. */
   path(name: string): PathTime | undefined {
     return this.computedMs === 0 ? undefined : this.#after(this.#before ?? NO_PATH, name);
   }
 
-  /** Those that the triggers have brought, and this call's if its function has an objective. */
+  /**
+   * The node times received with the edge triggers, plus this call's time if its function has an objective.
+   */
   nodeTimes({
     name,
     objective,
   }: Pick<FunctionDefinition, 'name' | 'objective'>): NodeTimes | undefined {
     if (this.#readyUs === undefined || objective === undefined) return this.#nodesBefore;
     const path = this.#after(NO_PATH, name);
-    // `#readyUs` may be by another machine's clock.
+    // `#readyUs` may come from another machine's clock.
     const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
     return [...(this.#nodesBefore ?? []), { function: name, elapsedUs, path }];
   }

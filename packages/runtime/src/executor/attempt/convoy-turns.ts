@@ -1,7 +1,7 @@
 /**
- * Runs the attempts of a convoy one after another, each with the values that the one before has left
- * (docs/internals/commits.md#convoys). Nothing here has to be right for safety: the scheduler learns which
- * versions an attempt has received, and storage validates those.
+ * Runs the attempts of a convoy one after another, each with the values that its predecessor left
+ * (docs/internals/commits.md#convoys). Safety does not depend on this class: the scheduler learns which
+ * versions an attempt received, and storage validates them.
  */
 import {
   type AttemptId,
@@ -15,7 +15,10 @@ import type { Cancel, Timers } from '../../ports/timers.ts';
 import { type EarlyValues, mayBeReadEarly } from '../../protocol/values/early-values.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 
-/** A successor may still be on its way when its predecessor ends. So many ends are kept for that. */
+/**
+ * A successor may still be in transit when its predecessor ends, so the values of this many ended attempts
+ * are kept.
+ */
 const ENDS_KEPT_MAX = 64;
 
 type Begin = (values: EarlyValues | undefined) => void;
@@ -23,16 +26,19 @@ type Begin = (values: EarlyValues | undefined) => void;
 interface Waiting {
   readonly attempt: AttemptId;
   readonly begin: Begin;
-  /** Ends a wait that has lasted too long altogether. */
+  /** Cancels the timer that limits the total wait. */
   readonly cancelTimeout: Cancel;
-  /** Ends the wait if the predecessor's own turn lasts too long. Absent while the predecessor waits too. */
+  /**
+   * Cancels the timer that limits how long the predecessor may run. Absent while the predecessor is waiting
+   * too.
+   */
   cancelTurnTimeout?: Cancel;
 }
 
 export class ConvoyTurns {
   readonly #timers: Timers;
   readonly #isInProgress: (attempt: AttemptId) => boolean;
-  /** Both by the predecessor. */
+  /** Both maps are keyed by the predecessor. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting>();
   readonly #left = new InFlightMap<AttemptId, EarlyValues>();
   /** The attempts that wait for a predecessor. */
@@ -50,8 +56,8 @@ export class ConvoyTurns {
   }
 
   /**
-   * Calls `begin` when the predecessor has ended, or immediately if that is not in progress here. Either
-   * attempt may not need the convoy's keys, so after a long wait the attempt begins without values.
+   * Calls `begin` when the predecessor has ended, or immediately if it is not in progress here. Either
+   * attempt might not need the convoy's keys, so after a long wait the attempt begins without values.
    */
   after(predecessor: AttemptId, attempt: AttemptId, begin: Begin): void {
     if (!this.#isInProgress(predecessor)) {
@@ -72,7 +78,7 @@ export class ConvoyTurns {
     const next = this.#takeSuccessor(id);
     if (next !== undefined) {
       this.#limitTurn(next.attempt);
-      // The result leaves first, and other calls get their turn.
+      // Wait until the end of this event-loop turn, so that the result is sent first and other calls can run.
       this.#timers.atTurnEnd(() => {
         if (!this.#isClosed) next.begin(early);
       });
@@ -92,7 +98,10 @@ export class ConvoyTurns {
     return next;
   }
 
-  /** Convoys have only short calls, so a long turn is a call that does something else, such as a refusal. */
+  /**
+   * Limits how long an attempt may delay its successor. Convoys contain only short calls, so a slow call is
+   * doing something unusual, such as refusing its request.
+   */
   #limitTurn(attempt: AttemptId): void {
     const next = this.#waiting.get(attempt);
     if (next === undefined) return;
@@ -101,7 +110,10 @@ export class ConvoyTurns {
     );
   }
 
-  /** Begins all attempts behind this one, without values. In turn, each of them could take as long again. */
+  /**
+   * Begins all attempts behind this attempt, without values. If they kept running one after another, each
+   * could be just as slow.
+   */
   #dissolve(attempt: AttemptId): void {
     const released: Waiting[] = [];
     for (let next = this.#takeSuccessor(attempt); next; next = this.#takeSuccessor(next.attempt))
@@ -115,7 +127,10 @@ function cancelTimeouts({ cancelTimeout, cancelTurnTimeout }: Waiting): void {
   cancelTurnTimeout?.();
 }
 
-/** The early values of the attempt's successor, when its only node has returned with this session. */
+/**
+ * The early values for the attempt's successor, given the session with which the attempt's only node
+ * returned.
+ */
 export function valuesLeftBy(
   { start, early }: LocalAttempt,
   session: Session,

@@ -20,7 +20,7 @@ export class FlushedWrites {
     this.#unflushed.add(key);
   }
 
-  /** Notes the writes of a callee, from its session before and after. */
+  /** Records the writes of a callee by comparing its session before and after the call. */
   noteChanges(before: Session, after: Session): void {
     if (after.writes === before.writes) return;
     for (const [key, capsule] of after.writes)
@@ -40,7 +40,10 @@ export class FlushedWrites {
     return { ...session, writes, starts };
   }
 
-  /** The part of a flush that is sent. Otherwise each item of a list would repeat the flushes before it. */
+  /**
+   * Removes writes that another call has already flushed. Otherwise each item of a list would repeat all
+   * earlier flushes.
+   */
   toSend(flush: Session): Session {
     const writes = flush.writes.entries().filter(([key, one]) => this.#durable.get(key) !== one);
     return { ...flush, writes: new Map(writes) };

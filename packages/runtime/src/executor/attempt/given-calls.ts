@@ -15,7 +15,7 @@ export const returned = (value: string | undefined): Given => ({ status: 'return
 const markOf = ({ isTimedOut }: { readonly isTimedOut?: true | undefined }) =>
   isTimedOut && { isTimedOut };
 
-/** The outcome of a call that is given, and so is not made. A skipped node has none. */
+/** Converts a given outcome, which replaces running the call. Returns `undefined` for a skipped node. */
 export function outcomeOfGiven(path: string, given: Given | undefined): CallOutcome | undefined {
   switch (given?.status) {
     case 'returned':
@@ -32,7 +32,7 @@ export function outcomeOfGiven(path: string, given: Given | undefined): CallOutc
 export const isNew = (given: Given | undefined): boolean =>
   given !== undefined && 'isNew' in given && given.isNew === true;
 
-/** The outcome that an earlier segment has left for a call. No event tells of it again. */
+/** The outcome that an earlier segment recorded for a call. No event is emitted for it again. */
 export function recalled(all: GivenOutcomes | undefined, path: string): CallOutcome | undefined {
   const given = all?.get(path);
   return isNew(given) ? undefined : outcomeOfGiven(path, given);

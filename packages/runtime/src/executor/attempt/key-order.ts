@@ -1,8 +1,8 @@
 /**
- * Keeps a call's accesses to one key in the order in which the function asked for them, awaited or not.
- *
- * A request carries the call's session as it is when sent. Sent before an earlier write of the key is
- * answered, it would neither read nor replace that write. Accesses to other keys do not wait.
+ * Keeps a call's accesses to each key in the order in which the function requested them, whether or not it
+ * awaited them. A request carries the call's session as of the time it is sent. If it were sent before an
+ * earlier write of the key was answered, it would neither see nor replace that write. Accesses to other keys
+ * do not wait.
  */
 import type { Key } from '@stormglass/core';
 import type { Pieces } from '../../turns/pieces.ts';
@@ -10,9 +10,9 @@ import { StepQueue } from '../../turns/step-queue.ts';
 
 interface Access {
   readonly keys: readonly Key[];
-  /** Calls `end` when later accesses to the keys may begin. `reply` runs before those that wait. */
+  /** Calls `end` when later accesses to the keys may begin. `reply` runs before the waiting accesses do. */
   readonly begin: (end: (reply?: () => void) => void) => void;
-  /** How many of its keys an earlier access still has. */
+  /** How many of its keys are still in use by an earlier access. */
   keysAwaited: number;
   /** The next access of each key. */
   readonly followers: Access[];
@@ -22,7 +22,10 @@ export class KeyOrder {
   /** By key, the last access, until it has ended. */
   readonly #last = new Map<Key, Access>();
   readonly #ready: StepQueue;
-  /** A flush or a list that waits for the accesses before it, and all that the call has asked for since. */
+  /**
+   * Queues a flush or a list that is waiting for earlier accesses, and everything that the call has requested
+   * since.
+   */
   readonly #behindFlush: StepQueue;
   #onAllEnded: (() => void) | undefined;
   #isClosed = false;

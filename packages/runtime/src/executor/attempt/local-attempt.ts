@@ -64,18 +64,18 @@ import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
-/** Where a nested call stands. */
+/** The position of a nested call among its enclosing calls. */
 export interface Nesting {
-  /** The sub-DAGs and invokes around it. */
+  /** The number of enclosing sub-DAGs and invokes. */
   readonly depth: number;
-  /** The functions that wait for it in `cloud.invoke`. */
+  /** The number of functions that are waiting for the call in `cloud.invoke`. */
   readonly callers: number;
-  /** When the first of the sub-DAGs around it times out, in microseconds since the cluster started. */
+  /** The earliest deadline of the enclosing sub-DAGs, in microseconds since the cluster started. */
   readonly deadlineUs: number;
-  /** If not, it has events only if it fails. */
+  /** An untraced call emits events only if it fails. */
   readonly isTraced: boolean;
   readonly tally: CallTally;
-  /** The sub-DAG that it stands in, and what the paths of that one's nodes begin with. */
+  /** The sub-DAG that contains the call: its nodes, and the prefix of their paths. */
   readonly scope?: { readonly prefix: string; readonly nodes: readonly DagNode[] } | undefined;
 }
 
@@ -104,26 +104,31 @@ export interface Streaming {
   readonly hasSent: boolean;
   /** The size of the body so far. Absent before the first chunk. */
   readonly bytes: number | undefined;
-  /** Asks the gateway to tell of a hang-up, unless it has been asked. */
+  /** Asks the gateway to report when the caller disconnects. Does nothing if it has already been asked. */
   readonly listen: () => void;
   readonly onChunk: (chunk: Chunk, reply: (reply: CloudReply) => void) => void;
   /** The call's result: `{streamedBytes}`, or a generator's unsent values as `{streamedEvents}`. */
   readonly resultOf: (returned: EncodedValue | undefined) => EncodedValue | undefined;
 }
 
-/** Has the scheduler commit the session. `then` runs only on success, since a refusal ends the attempt. */
+/**
+ * Asks the scheduler to commit the session. `then` runs only on success, since a refusal ends the attempt.
+ */
 export type SendCommit = (session: Session, then: () => void) => void;
 
 /** The `cloud.commit()` of one call. */
 export interface Committing {
-  /** Whether one has succeeded, and the call has asked for no change since. */
+  /** Whether a commit has succeeded and the call has requested no change since. */
   readonly isAllCommitted: boolean;
   readonly commit: (reply: (reply: CloudReply) => void, send: SendCommit) => void;
   /** Call before the call's session gets a request. */
   readonly onRequest: (request: CloudRequest) => void;
 }
 
-/** A function of the attempt that runs on this executor. Items that share an entry pass one record on. */
+/**
+ * A function call of the attempt that runs on this executor. List items that run within one entry into the
+ * isolate reuse the same object.
+ */
 export interface Call extends CallId {
   readonly local: LocalAttempt;
   readonly worker: WorkerId;
@@ -137,7 +142,7 @@ export interface Call extends CallId {
   session: Session;
   /** `undefined` for a node of the run's own DAG. */
   readonly nesting: Nesting | undefined;
-  /** Made at the first `cloud.invoke`, start or signal. */
+  /** Created at the first `cloud.invoke`, start or signal. */
   callings: Callings | undefined;
   /** `undefined` if the call is not traced. */
   traceBudget: TraceBudget | undefined;
@@ -145,27 +150,35 @@ export interface Call extends CallId {
   readGroup: number;
   /** Writes that the cache has not answered yet. */
   writesWaiting: number;
-  /** Made at the first write. */
+  /** Created at the first write. */
   keyOrder: KeyOrder | undefined;
-  /** Made at the first list. One runs at a time, since each keeps all storage nodes busy. */
+  /**
+   * Created at the first `cloud.list`. Only one list runs at a time, since each keeps all storage nodes busy.
+   */
   lists?: StepQueue;
-  /** Made at the first update. By key, the version of the session's own write when the update read it. */
+  /**
+   * Created at the first update. For each key, the version of the session's own write when the update read
+   * it.
+   */
   updates?: Map<Key, VectorClock>;
-  /** By key, when the value that its last update has read expires, in milliseconds since 1970. */
+  /** For each key, the expiry time of the value that its last update read, in milliseconds since 1970. */
   expiries?: Map<Key, number>;
-  /** Its log has the warning that an update has dropped an expiry. */
+  /** The call has already logged the warning that an update dropped an expiry. */
   hasDroppedExpiry?: true;
-  /** Made at the first chunk. */
+  /** Created at the first chunk. */
   stream?: Streaming;
-  /** It has made an unsafe request. */
+  /** The call has made an unsafe request. */
   hasSent?: true;
-  /** The receipts of its requests and pages. They join its session when it returns, or commits. */
+  /**
+   * The receipts for the call's requests and key listings. They are added to its session when it returns or
+   * commits.
+   */
   receipts?: string[];
-  /** Made once a lock or a commit may hold the call's later requests back. */
+  /** Created once a lock or a commit may hold back the call's later requests. */
   inTurn?: StepQueue;
-  /** Made at the first `cloud.commit()`. */
+  /** Created at the first `cloud.commit()`. */
   commits?: Committing;
-  /** Made at the first flush. */
+  /** Created at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /**
    * Puts and deletes that the cache could not answer immediately. At `WAITED_PUTS_MAX` they get a pipeline.
@@ -180,11 +193,11 @@ export interface Call extends CallId {
   unanswered: number;
   /** Set when the function has ended and the call waits for those answers. */
   onSettled: (() => void) | undefined;
-  /** Set while a `cloud.commit()` waits for them. */
+  /** Set while a `cloud.commit()` is waiting for those answers. */
   onAnswered?: (() => void) | undefined;
 }
 
-/** Counts a request of the call as unanswered until `take` has had its answer. */
+/** Counts a request of the call as unanswered until `take` has received the answer. */
 export function awaited<Answer>(
   call: Call,
   take: (answer: Answer) => void,
@@ -217,7 +230,10 @@ const FOREIGN_TOKEN: Failure = {
 const isTokenOf = (space: SpaceId, { causalContext, seen }: SessionToken): boolean =>
   [...causalContext.keys(), ...seen.keys()].every((key) => spaceOf(key) === space);
 
-/** The executors of a worker share its thread, so each gets a part of the time, by its number of nodes. */
+/**
+ * Computes this executor's CPU budget. The executors of a worker share its thread, so each gets a part of the
+ * time in proportion to its number of nodes.
+ */
 function cpuBudgetOf(
   { space, sliceMs, schedule }: MessageOf<'executor.start'>,
   worker: WorkerId,
@@ -257,16 +273,19 @@ export class LocalAttempt {
   hasInvoked = false;
   /** A call here has made a request with an idempotency key. */
   hasKeyedRequests = false;
-  /** Made at the first flush; see `FlushedWrites`. */
+  /** Created at the first flush; see `FlushedWrites`. */
   flushed: Map<Key, Capsule> | undefined;
-  /** Made at the first unsafe request or chunk whose call's commit is validated. */
+  /** Created at the first unsafe request or chunk from a call whose commit is validated. */
   requestBases: RequestBases | undefined;
   /**
-   * Set once a part of the response may have left, or `cloud.commit()` has been called: no call may then be
-   * repeated. It has the keys that the run has locked since then, or since its latest commit.
+   * Set once part of the response may have been sent, or `cloud.commit()` has been called. From then on no
+   * call may be repeated. Contains the keys that the run has locked since then, or since its latest commit.
    */
   lockedKeys: Set<Key> | undefined;
-  /** The values that it sees before they are durable. In a convoy, after its end those that it leaves. */
+  /**
+   * The values that the attempt sees before they are durable. In a convoy, once the attempt has ended, the
+   * values that it leaves to its successor.
+   */
   early: EarlyValues | undefined;
   /** `read`: a call may know an early value. `durable`: the scheduler has confirmed them all. */
   earlyStatus: 'unread' | 'read' | 'durable';
@@ -274,7 +293,7 @@ export class LocalAttempt {
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
   readonly inProgress = new Set<NodeId>();
-  /** Cancels each back-off that runs. */
+  /** The cancel functions of the back-off timers that are running. */
   readonly backOffs = new Set<Cancel>();
   /** The scheduler has been told that a call waits. */
   hasReportedWait = false;
@@ -284,7 +303,7 @@ export class LocalAttempt {
   isCancelled = false;
   /** When the invocation times out, in the worker's running time. */
   readonly deadlineUs: number;
-  /** How long the worker had been paused when the attempt came. */
+  /** The worker's total process pauses at the time the attempt arrived. */
   readonly processPauseBeforeUs: number;
   readonly #nodesHere: number;
   readonly #outgoing: Neighbours['outgoing'];
@@ -315,7 +334,8 @@ export class LocalAttempt {
     this.start = start;
     this.space = start.space;
     this.early = start.early;
-    // A node may get such a value along an edge, and an item from its list.
+    // With several calls, assume that the early values are read: a node may receive one along an edge, and an
+    // item from its list.
     this.earlyStatus = this.isOneCall ? 'unread' : 'read';
     this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
     this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
@@ -333,17 +353,17 @@ export class LocalAttempt {
     this.#incoming = incoming;
   }
 
-  /** Cancels each timer and request of a nested call. */
+  /** The cancel functions for the timers and requests of nested calls. */
   get cancels(): Set<Cancel> {
     return (this.#cancels ??= new Set());
   }
 
-  /** The lists of nodes here that wait for their shares. */
+  /** The lists of local nodes that are waiting for their shares. */
   get lists(): Map<NodeId, AwaitedList> {
     return (this.#lists ??= new Map());
   }
 
-  /** The shares that have come for lists of nodes elsewhere. */
+  /** The shares received for lists whose nodes run on other executors. */
   get shares(): Map<NodeId, RunningShare> {
     return (this.#shares ??= new Map());
   }
@@ -357,8 +377,8 @@ export class LocalAttempt {
   }
 
   /**
-   * The session of the source nodes, or with a token the session that it continues. Fails if the token is
-   * unreadable or of another space.
+   * The session with which the source nodes start. With a session token, it continues the token's session.
+   * Fails if the token is unreadable or belongs to another space.
    */
   firstSession(): Result<Session> {
     const { session, isTokenBinding } = this.start;
@@ -430,7 +450,7 @@ export class LocalAttempt {
     return incoming.some(({ from }) => triggers.get(from)?.isPending === true);
   }
 
-  /** @param triggers by upstream node, all of them */
+  /** @param triggers the triggers from all upstream nodes, keyed by node */
   decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
     const incoming = (this.#incoming.get(node) ?? []).map(
       ({ from, parameter, required, index }) => {

@@ -13,8 +13,8 @@ export interface Mail extends NumberedMail {
   /** Called once, just before the message becomes available to `recv`. */
   readonly onFirst: () => void;
   /**
-   * Acknowledges the message; called again for duplicates. Not called behind a gap or when the inbox is
-   * full.
+   * Acknowledges the message, and is called again for duplicates. Not called while an earlier message is
+   * missing, or when the inbox is full.
    */
   readonly onTaken: () => void;
 }
@@ -35,9 +35,9 @@ export class Mailbox {
   readonly #receivers: Receiver[] = [];
   /** Created on first use: most calls get no mail. */
   #senders: Map<string, Sender> | undefined;
-  /** Characters of the messages that `recv` can return. */
+  /** The total length of the messages that `recv` can return. */
   #mailLength = 0;
-  /** Characters of the messages behind a gap, over all senders. */
+  /** The total length of the out-of-order messages from all senders. */
   #earlyLength = 0;
   #isClosed = false;
 
@@ -102,8 +102,8 @@ export class Mailbox {
   }
 
   /**
-   * Whether the message may be kept. Early messages do not count against a sender's next one, because
-   * only that one can release them. So an inbox holds up to twice its limits.
+   * Whether there is room for the message. Out-of-order messages do not count against a sender's next message
+   * in sequence, because only that message can release them. So an inbox can hold up to twice its limits.
    */
   #hasRoom({ order }: Sender, { sequence, settled }: Mail): boolean {
     const isNext = sequence - 1 <= settled || order.isDone(sequence - 1);

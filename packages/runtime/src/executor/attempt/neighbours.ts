@@ -1,5 +1,5 @@
 /**
- * A DAG's edges by node, as an executor asks for them.
+ * Indexes a DAG's edges by node, for the executor.
  */
 import {
   type DagEdge,
@@ -12,7 +12,7 @@ import {
 import type { MessageOf } from '../../protocol/role-message.ts';
 
 export interface NumberedEdge extends DagEdge {
-  /** Its place among the DAG's edges. */
+  /** The edge's index among the DAG's edges. */
   readonly index: number;
 }
 
@@ -27,7 +27,7 @@ export interface Outgoing {
   readonly isPlain: boolean;
   readonly hasErrorEdge: boolean;
   readonly hasTimeoutEdge: boolean;
-  /** Only error edges leave the node, if any. */
+  /** The node has no outgoing edges other than error edges. */
   readonly isSink: boolean;
 }
 
@@ -71,8 +71,8 @@ export function neighboursIn(edges: readonly DagEdge[]): Neighbours {
 }
 
 /**
- * Makes each node wait for the one before it in `order`, and take its session. These hidden edges are only
- * among the targets and the upstream nodes, so they decide nothing about whether a node runs.
+ * Makes each node wait for its predecessor in `order` and continue its session. These hidden edges appear
+ * only among the targets and upstream nodes, so they do not affect whether a node runs.
  */
 export function inSequence(neighbours: Neighbours, order: readonly NodeId[]): Neighbours {
   const outgoing = new Map(neighbours.outgoing);
@@ -88,9 +88,9 @@ export function inSequence(neighbours: Neighbours, order: readonly NodeId[]): Ne
 }
 
 /**
- * The order of the nodes in a sequential attempt. It is topological, and begins with the nodes of the
- * `senders` and those before them. These then read what they had read side by side, and make the same
- * requests.
+ * The order of the nodes in a sequential attempt. It is topological, and begins with the nodes of `senders`
+ * and their upstream nodes. Those nodes then read the same values as when they ran in parallel, and so make
+ * the same requests.
  */
 export function sequenceOf(
   start: Pick<MessageOf<'executor.start'>, 'nodes' | 'edges' | 'senders'>,

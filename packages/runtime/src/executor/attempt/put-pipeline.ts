@@ -25,7 +25,10 @@ export class PutPipeline {
     return this.#steps.length >= FETCHES_AT_ONCE_MAX;
   }
 
-  /** Queues a put, which calls `next` when it is answered, with a refusal that the function has missed. */
+  /**
+   * Queues a put. The put calls `next` when it is answered, passing any refusal that the function has not
+   * seen.
+   */
   add(put: (next: (failure: Failure | undefined) => void) => void): void {
     this.#steps.add((next) =>
       put((failure) => {

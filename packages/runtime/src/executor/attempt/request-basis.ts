@@ -1,6 +1,6 @@
 /**
- * The part of a session that the scheduler settles before an unsafe request or a chunk leaves
- * (docs/internals/runs.md#what-leaves-a-run).
+ * Computes the part of a session that the scheduler must lock and validate before an unsafe request or a
+ * chunk is sent (docs/internals/runs.md#what-leaves-a-run).
  */
 import {
   type Key,
@@ -14,14 +14,20 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 
 type Basis = MessageOf<'scheduler.outbound'>['basis'];
 
-/** Remembers what one executor has told of one attempt, or each item of a list would repeat all before it. */
+/**
+ * Remembers what this executor has already reported for one attempt. Otherwise each item of a list would
+ * repeat the versions of all earlier items.
+ */
 export class RequestBases {
   readonly #validated = new Map<Key, VectorClock>();
   readonly #written = new Map<Key, unknown>();
 
   #last: Session | undefined;
 
-  /** `undefined` for the session of the last time, as between most chunks. */
+  /**
+   * Returns what has changed since the last call. `undefined` if the session is unchanged, as between most
+   * chunks.
+   */
   next(session: Session): Basis {
     if (session === this.#last) return undefined;
     this.#last = session;

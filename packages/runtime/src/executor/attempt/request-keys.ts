@@ -10,11 +10,11 @@ import {
 } from '../../protocol/values/outbound.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 
-/** A call's key is at most this much of its run's id, a hyphen, and a hash. */
+/** A call's key consists of up to this many characters of its run's id, a hyphen, and a hash. */
 const RUN_LENGTH_MAX = 39;
 const HASH_LENGTH = 24;
 const HASH = /^[\da-v]{24}$/u;
-/** A body may list the keys of many calls. So many tell it from another. */
+/** A body may list the keys of many calls. This many are enough to distinguish it from another body. */
 const KEYS_MAX = 16;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
@@ -32,7 +32,7 @@ function* keysInText(text: string, prefix: string): Generator<Found, void> {
   }
 }
 
-/** One character for each byte of whole groups. */
+/** Decodes complete base64 groups into a string with one character per byte. */
 const bytesOfBase64 = (base64: string): string =>
   base64.replaceAll(/.{4}/gu, (group) => {
     const bits = Array.from(group).reduce(
@@ -42,7 +42,10 @@ const bytesOfBase64 = (base64: string): string =>
     return String.fromCodePoint(bits >> 16, (bits >> 8) & 255, bits & 255);
   });
 
-/** Base64 spells three bytes at a time, so a text has one spelling for each place in a group. */
+/**
+ * Finds keys in base64 data. Base64 encodes three bytes at a time, so a string has three possible encodings,
+ * one for each offset within a group.
+ */
 function* keysInBase64(base64: string, prefix: string): Generator<Found, void> {
   for (const from of [0, 1, 2]) {
     const rest = prefix.slice(from);

@@ -20,7 +20,7 @@ import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.t
 import type { CallTimer } from './call-timer.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 
-/** Makes one call. If that fails in a way that can be caught, its session must lack the call's writes. */
+/** Makes one call. After a failure that can be caught, the session must not contain the call's writes. */
 type Once = (id: CallId, session: Session, then: (end: CallEnd) => void) => Abort;
 
 interface RetriedCall {
@@ -37,7 +37,7 @@ interface RetriesOptions {
   readonly executor: ExecutorId;
 }
 
-/** Calls `then` when the run's gateway knows of the call. */
+/** Notifies the run's gateway of a node's next try, and calls `then` once the gateway has acknowledged it. */
 type TellNextTry = (local: LocalAttempt, call: CallId, then: () => void) => void;
 
 export class Retries {

@@ -1,6 +1,6 @@
 /**
- * Confines the `cloud` requests of a call to its space. The space comes from the invocation, so no key that
- * a function makes up reaches another.
+ * Confines a call's `cloud` requests to its space. The space comes from the invocation, so no key that a
+ * function constructs can reach another space.
  */
 import {
   type Failure,

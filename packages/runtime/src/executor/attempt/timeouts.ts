@@ -1,7 +1,7 @@
 /**
  * Holds a timeout back until the scheduler has confirmed it (docs/internals/scheduling.md#process-pauses).
- * Only the scheduler knows whether the server has been paused, and a retry or an error edge must not catch a
- * timeout that is the platform's.
+ * Only the scheduler knows whether the server was paused, and a retry or an error edge must not catch a
+ * timeout that the platform caused.
  */
 import type { NodeId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -13,7 +13,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Abort, type CallEnd, STOPPED } from './call-end.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 
-/** The fields mean what they do in `scheduler.timed-out`. */
+/** The fields have the same meaning as in `scheduler.timed-out`. */
 export interface TimeOut extends Pick<
   MessageOf<'scheduler.timed-out'>,
   'spanUs' | 'stalledUs' | 'cutShortUs'
@@ -74,6 +74,9 @@ export class Timeouts {
   }
 }
 
-/** The most that one running call has waited for storage. A caller loses the time that its callee does. */
+/**
+ * The longest total time that any running call has waited for storage. A callee's wait also costs its caller
+ * time.
+ */
 export const stallsIn = ({ calls }: LocalAttempt): number =>
   calls.values().reduce((most, { timer }) => Math.max(most, timer.stallsUs()), 0);

@@ -69,13 +69,13 @@ export class TraceBudget {
       this.#events.emit({ kind: 'keys.listed', ...this.#origin, ...facts });
   }
 
-  /** Adds a query or a count to the trace. It counts as one read, beside its rows. */
+  /** Adds a query or a count to the trace. It counts as one read, in addition to its rows. */
   queried(facts: Omit<QueriedEvent, 'kind' | keyof CallOrigin>): void {
     if (this.take('keys.queried'))
       this.#events.emit({ kind: 'keys.queried', ...this.#origin, ...facts });
   }
 
-  /** @param calls all the nested calls of this one that the trace lacks so far */
+  /** @param calls the total number of this call's nested calls that have been omitted so far */
   omitCalls(calls: number): void {
     if (calls === (this.#omitted.calls ?? 0)) return;
     this.#omitted.calls = calls;

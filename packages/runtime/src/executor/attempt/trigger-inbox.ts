@@ -1,6 +1,6 @@
 /**
- * Collects the triggers of a node until every upstream node has sent its own. A trigger that comes
- * twice counts once (X4).
+ * Collects a node's edge triggers until every upstream node has sent its trigger. A duplicate trigger counts
+ * once (X4).
  */
 import type { NodeId, ProtocolStrategies } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -35,7 +35,9 @@ export class TriggerInbox {
   }
 }
 
-/** A chain would otherwise keep every intermediate result until its attempt ends. */
+/**
+ * Drops the values. A chain of nodes would otherwise keep every intermediate result until its attempt ends.
+ */
 function withoutValues(triggers: ReadonlyMap<NodeId, Trigger>): Map<NodeId, Trigger> {
   const kept = new Map<NodeId, Trigger>();
   for (const [from, trigger] of triggers)

@@ -34,7 +34,10 @@ export const NOT_THE_SINK: CloudReply = {
 export class CallCommits implements Committing {
   readonly #call: Call;
   #hasCommitted = false;
-  /** By key, the version that an update has read before the latest commit. Its put may still follow. */
+  /**
+   * For each key, the version that an update read before the latest commit. The update's put may still
+   * follow.
+   */
   readonly #updated = new Map<Key, VectorClock>();
 
   constructor(call: Call) {
@@ -82,7 +85,7 @@ export class CallCommits implements Committing {
     const call = this.#call;
     call.onAnswered = () => {
       call.onAnswered = undefined;
-      // The call has failed meanwhile, so its writes must not commit.
+      // Skip the commit if the call has failed in the meantime.
       if (call.onSettled === undefined && call.local.calls.has(call) && !call.local.hasReported)
         then();
     };

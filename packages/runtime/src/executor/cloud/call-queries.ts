@@ -61,7 +61,7 @@ interface Asking {
   found?: FoundPositions;
 }
 
-/** The reply to a query that has failed. A mistake in it is the function's own. */
+/** The reply to a failed query. An invalid query is reported as the function's own error. */
 export const replyOfQueryFailure = (method: string, failure: Failure): CloudReply =>
   failure.type === 'invalid-request'
     ? { status: 'misused', detail: `cloud.${method}: ${failure.detail}` }
@@ -79,7 +79,9 @@ export function replyOfQuery({ method }: QueryPlan, answer: QueryAnswer): CloudR
 const ownWritesOf = ({ session }: Call): ReadonlyMap<Key, Capsule> =>
   new Map(session.writes.entries().map(([key, capsule]) => [localName(key), capsule]));
 
-/** Leaves the receipts from which the scheduler warns of a list that the run has not read to its end. */
+/**
+ * Records the receipts that let the scheduler warn about a key listing that the run did not read to the end.
+ */
 export function notePage(
   call: Call,
   { prefix, limit, isDefaultLimit }: Extract<QueryRequest, { type: 'list' }>,

@@ -18,7 +18,7 @@ import type { Call, Streaming } from '../attempt/local-attempt.ts';
 type Reply = (reply: CloudReply) => void;
 
 interface Ways {
-  /** Asks the gateway. `isOpen` is false once the caller has hung up. */
+  /** Sends a request to the gateway. `isOpen` is false once the caller has disconnected. */
   readonly ask: (ask: OutboundAsk, then: (isOpen: boolean) => void) => void;
   readonly flush: (reply: Reply) => void;
 }
@@ -43,7 +43,10 @@ const bytesOfBase64 = (text: string): number =>
 
 const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 
-/** The callers of such a function may rely on finding its updates done when they have the response. */
+/**
+ * Whether the function's source mentions an update. Its callers may rely on those updates being committed by
+ * the time they get the response.
+ */
 const mayUpdate = ({ source, files = {} }: FunctionDefinition): boolean =>
   [source, ...Object.values(files)].some((text) => VALIDATED_WRITE.test(text));
 
@@ -51,8 +54,8 @@ const modeOf = ({ local, node, nesting }: Call) =>
   nesting === undefined && local.outgoing(node).isSink ? local.start.stream : undefined;
 
 /**
- * A call that may stream listens for a hang-up immediately, so that the first read of `cloud.signal` is
- * right.
+ * A call that may stream listens for a disconnect from the start, so that the first read of `cloud.signal` is
+ * accurate.
  */
 export const listensFromStart = (call: Call): boolean =>
   isLive(call.local.start.stream) && isLive(modeOf(call));
@@ -63,7 +66,10 @@ export class CallStream implements Streaming {
   readonly #call: Call;
   readonly #ways: Ways;
   #format: 'event' | 'bytes' | undefined;
-  /** It leaves with the first chunk, so that a failure before that can still be a problem. */
+  /**
+   * The response head. It is sent with the first chunk, so that an earlier failure can still become an error
+   * response.
+   */
   #head: EncodedValue | undefined;
   #isSending = false;
   #isListening = false;
@@ -78,11 +84,12 @@ export class CallStream implements Streaming {
   onChunk(chunk: Chunk, reply: Reply): void {
     const mode = modeOf(this.#call);
     if (chunk.kind === 'hang-up') this.#awaitHangUp(reply);
-    // A host that does not wait for its replies would fill the server's memory.
+    // Refuse overlapping chunks, since a host that does not wait for replies would fill the server's memory.
     else if (mode === undefined || this.#isSending) answer(reply, false);
     else if (chunk.kind === 'open') {
       const { response } = chunk;
-      // The scheduler judges a server error before the commit, and needs the whole response for that.
+      // Do not stream a response that may roll the run back. The scheduler needs the whole response to decide
+      // that before the commit.
       const isFit = response === undefined || !this.#mayRollBack(response);
       const opens = (isLive(mode) || mode === 'whole') && isFit && this.#format === undefined;
       if (opens)
@@ -151,7 +158,8 @@ export class CallStream implements Streaming {
 
   #respond(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
     const { session, updates, callings, writesWaiting, definition } = this.#call;
-    // Only a commit validates writes, and only the run's end rolls a server error back.
+    // Some responses must wait for the run's end: only a commit validates writes, and only the end can roll
+    // back after a server error.
     const needsEnd =
       isValidating(session) ||
       (updates ?? session.starts) !== undefined ||
@@ -161,7 +169,8 @@ export class CallStream implements Streaming {
     if (needsEnd) answer(reply, false);
     else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();
     else {
-      // The function has not asked for this flush, so it does not expect a new attempt to repeat it.
+      // The function did not request this flush, and would not expect a new attempt to repeat it. So rule out
+      // a restart.
       this.#noteSent();
       this.#ways.flush(({ status }) => (status === 'done' ? send() : answer(reply, false)));
     }

@@ -67,7 +67,7 @@ import { hideExpired } from '../../time/hide-expired.ts';
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 
-/** A function waits for the put of a longer value, so that a pipeline holds little memory. */
+/** A function waits for the put of any value longer than this, so that a pipeline holds little memory. */
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
 type List = Extract<CloudRequest, { type: 'list' }>;
@@ -126,7 +126,10 @@ export class CloudApi {
   readonly #cancels = new InFlightMap<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
   readonly #compacting = new Set<AttemptId>();
-  /** The last prefetched key that holds no register. The cache reports it before `send` returns. */
+  /**
+   * The last prefetched key that holds a lattice other than a register. The cache reports it before `send`
+   * returns.
+   */
   #lastOfOtherKind: Key | undefined;
 
   constructor(options: CloudApiOptions) {
@@ -297,8 +300,8 @@ export class CloudApi {
   }
 
   /**
-   * Begins no further access of a call whose function has ended, and calls `then` when its session has the
-   * answers to those in flight.
+   * Stops further accesses by a call whose function has ended. Calls `then` once the replies to the accesses
+   * in flight are in its session.
    */
   settle(call: Call, then: () => void): void {
     call.pipeline?.clear();
@@ -322,7 +325,7 @@ export class CloudApi {
     this.#options.ports.transport.send(this.#cache, message);
   }
 
-  /** Has the cache drop the stable reads of a finished session. `then` may run before this returns. */
+  /** Asks the cache to drop the stable reads from a finished session. `then` may run before this returns. */
   compactSession(session: Session, then: (compacted: Session) => void): void {
     const request = this.#nextCacheRequest();
     const message = { type: 'cache.end', request, from: this.#options.address, session } as const;
@@ -382,7 +385,7 @@ export class CloudApi {
     const write = operationOf(call, request);
     const { ports, address } = this.#options;
     ports.transport.send(this.#cache, { type: 'cache.prefetch', from: address, key });
-    // A refusal that can be foreseen goes to the put itself, where the function can catch it.
+    // If a refusal is foreseeable, the function waits for this put, so that it can catch the error there.
     const mayBeRefused = this.#lastOfOtherKind === key || call.session.writes.has(key);
     const isLarge = write.type === 'put' && write.value.length > PIPELINED_LENGTH_MAX;
     const mustWait = mayBeRefused || pipeline.isFull || isLarge;
@@ -398,7 +401,7 @@ export class CloudApi {
   #replace(call: Call, request: Replacement, reply: Reply, line: Line): void {
     const isAlone = call.writesWaiting === 0;
     this.#write(call, request.key, operationOf(call, request), line, reply);
-    // Puts that the function does not await one by one overlap anyway.
+    // Count only puts that the function awaits one at a time. Other puts already overlap.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
     if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline(this.#pieces);
@@ -521,7 +524,7 @@ export class CloudApi {
     });
   }
 
-  /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */
+  /** Returns the action that must wait for the scheduler's permission, or `undefined` if there is none. */
   #prepareEffect(
     call: Call,
     request: EffectRequest,
@@ -530,7 +533,7 @@ export class CloudApi {
   ): (() => void) | undefined {
     switch (request.type) {
       case 'flush':
-        // The scheduler carries it out, so it needs no permission.
+        // The scheduler performs the flush itself, so no permission is needed.
         if (call.keyOrder === undefined) this.#flushes.flush(call, reply);
         else call.keyOrder.flush(() => this.#flushes.flush(call, reply));
         return undefined;
@@ -564,7 +567,10 @@ export class CloudApi {
     return hideExpired(found, this.#options.ports.clock);
   }
 
-  /** Passes on the values of `found`: immediately, or after the turns that large sets and maps take. */
+  /**
+   * Passes on the values of `found`. That is immediate, except that large sets and maps take several
+   * event-loop turns.
+   */
   #withValues(found: readonly CapsuleOrAbsent[], valuesOf: ValuesOf, reader: ValuesReader): void {
     if (!found.some(isLargeCollection)) {
       reader.take(valuesOf(found));
@@ -612,7 +618,7 @@ export class CloudApi {
     });
   }
 
-  /** It reads its rows late, so the call's later accesses wait until it is answered. */
+  /** A query reads its rows only after its scan, so the call's later accesses wait until it is answered. */
   #query(call: Call, request: QueryRequest, reply: Reply, line: Line): void {
     (call.keyOrder ??= new KeyOrder(this.#pieces)).alone((end) =>
       this.#queries.ask(
@@ -718,7 +724,7 @@ export class CloudApi {
           (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
-      // A large set would be answered with its text.
+      // Bypass `#withValues`, which would answer with the text of a large set instead of its expiry.
       else if (isOfExpiry === true) reply({ status: 'values', values: valuesOf(result.found) });
       else {
         this.#withValues(result.found, valuesOf, {
@@ -828,7 +834,10 @@ export class CloudApi {
   }
 }
 
-/** The other values are picked in the first step, since they depend on the session as it is then. */
+/**
+ * Encodes large collections over several steps. All other values are computed in the first step, since they
+ * depend on the session at that moment.
+ */
 function* valuesInSteps(
   found: readonly CapsuleOrAbsent[],
   valuesOf: ValuesOf,

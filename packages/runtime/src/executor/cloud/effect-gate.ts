@@ -1,7 +1,7 @@
 /**
  * Holds back a call's first effect until the scheduler allows it. The scheduler either promises not to move
- * the attempt any more, or moves it now, before anything has happened that a move would repeat. A flush
- * needs no gate, since the scheduler carries it out.
+ * the attempt any more, or moves it now, before anything has happened that a move would repeat. A flush needs
+ * no gate, since the scheduler performs it.
  */
 import { REQUEST_RETRY_MS } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
@@ -44,7 +44,7 @@ export class EffectGate {
       node: call.path,
     };
     const open = (): void => {
-      // A step may add further ones, which stay behind those that were held before.
+      // A step may add more steps, which run after those already held.
       for (const step of held) step();
       if (this.#gates.has(call)) this.#gates.set(call, { status: 'open' });
     };

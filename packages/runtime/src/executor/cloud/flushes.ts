@@ -1,5 +1,5 @@
 /**
- * Takes the `cloud.flush()` and `cloud.commit()` of calls to the scheduler, which carries them out.
+ * Sends a call's `cloud.flush()` and `cloud.commit()` to the scheduler, which performs them.
  */
 import {
   emptySession,
@@ -61,7 +61,7 @@ export class Flushes {
     const isForResponse = call.stream?.hasSent === true && { isForResponse: true };
     this.#send(call, { session: flushedWrites.toSend(session), ...isForResponse }, (failure) => {
       if (failure === undefined) flushedWrites.noteDurable(session, call.session);
-      // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
+      // After `unavailable` the outcome is unknown, and a write that may be durable cannot be dropped.
       if (failure === undefined || failure.type === 'unavailable')
         call.session = recordFlush(call.session, session);
       reply(failure === undefined ? { status: 'done' } : { status: 'refused', failure });
@@ -73,13 +73,16 @@ export class Flushes {
     call.commits.commit(reply, (session, then) => this.#commit(call, { session, line }, then));
   }
 
-  /** Calls `then` when the writes that the call has read early are durable, as a flush of nothing does. */
+  /**
+   * Calls `then` when the uncommitted writes that the call has read are durable. An empty flush waits for
+   * exactly that.
+   */
   afterEarlyReads(call: Call, then: () => void): void {
     if (call.session.commitsAfter === undefined) then();
     else this.#flushNothing(call, then);
   }
 
-  /** The same for the attempt's early values, of which the scheduler knows. */
+  /** Like {@link afterEarlyReads}, for the attempt's early values, which the scheduler already tracks. */
   afterEarlyValues(call: Call, then: () => void): void {
     this.#flushNothing(call, () => {
       call.local.earlyStatus = 'durable';

@@ -1,7 +1,7 @@
 /**
- * Orders the requests of a call that commits, whose run cannot restart, or that has read an early value. A
- * commit and a lock change the call's session, and a read may have to wait for a save. The later requests
- * that need the session wait behind them.
+ * Serializes the requests of a call that commits, whose run cannot restart, or that has read an early value.
+ * A commit or a lock changes the call's session, and a read may have to wait until an early value is durable.
+ * Later requests that need the session wait behind them.
  */
 import { type Key, levelTraits, type Session, withRequirement } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
@@ -19,11 +19,11 @@ interface TurnOptions {
   readonly flushes: Flushes;
 }
 
-/** Whether the request reads or changes the session, or must not overtake one that does. */
+/** Whether the request reads or changes the session, or must not overtake a request that does. */
 const needsSession = ({ type }: CloudRequest): boolean =>
   type !== 'sleep' && type !== 'read' && type !== 'hmac' && type !== 'resumeUrl';
 
-/** The key that the request is about to replace on the condition that it stays unchanged. */
+/** The key that the request is about to replace with a validated write, if any. */
 function updatedKeyOf(request: CloudRequest, { level }: Session): Key | undefined {
   if (request.type === 'get') return request.isValidated === true ? request.keys[0] : undefined;
   const isWrite = request.type === 'put' || request.type === 'delete';
@@ -38,8 +38,9 @@ export function noteEarlyReads(local: LocalAttempt, keys: readonly Key[]): void 
 }
 
 /**
- * Whether the request may miss another write of the commit that has made an early value, as an item that a
- * counter names. A validated read need not wait for that commit, since its own would be refused.
+ * Whether the request must wait until the early values are durable. It could otherwise miss another write of
+ * the commit that produced an early value, such as the item that a counter refers to. A validated read need
+ * not wait, since the run's own commit would be refused in that case.
  */
 function needsEarlySaves({ local, session }: Call, request: CloudRequest): boolean {
   const { early, earlyStatus } = local;

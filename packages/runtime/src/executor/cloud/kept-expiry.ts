@@ -34,7 +34,10 @@ export const unstatedExpiry = (key: Key, language?: string): Failure => ({
   key,
 });
 
-/** The reason to refuse an update's put, since either guess about the value's expiry would lose something. */
+/**
+ * Refuses an update's put if the value has an expiry and the update does not say whether to keep it. Guessing
+ * either way would lose something.
+ */
 export function checkKeptExpiry(call: Call, request: CloudRequest): Failure | undefined {
   if (request.type !== 'put' || request.isValidated !== true) return undefined;
   const isUnstated =
@@ -49,7 +52,9 @@ export function onReadForUpdate(call: Call, key: Key, expiresAtMs: number | unde
   else (call.expiries ??= new Map()).set(key, expiresAtMs);
 }
 
-/** The expiry that an update's put keeps. Warns, once for a call, if the put drops one unasked. */
+/**
+ * The expiry that an update's put keeps. Warns once per call if a put drops an expiry without being asked to.
+ */
 export function keptExpiryMs(
   call: Call,
   { key, ttlMs, keepTtl }: Extract<CloudRequest, { type: 'put' }>,

@@ -1,6 +1,7 @@
 /**
- * Serves `cloud.list` below `serializable`: has one storage node scan them all, and lays the session's writes over the
- * result. No cache takes part, since none knows which keys it lacks, and the session records nothing.
+ * Serves `cloud.list` below `serializable`. One storage node scans all nodes, and the session's writes are
+ * applied on top of the result. Caches are not involved, since a cache does not know which keys it lacks, and
+ * nothing is recorded in the session.
  */
 import {
   type Capsule,
@@ -37,7 +38,7 @@ export interface Listing extends KeyRange {
   readonly writes: Session['writes'];
 }
 
-/** The keys of a list or a query that its event names. */
+/** How many keys of a list or a query appear in its event. */
 export const LISTED_KEYS_TRACED_MAX = 10;
 
 export const UNANSWERED: Failure = {
@@ -90,7 +91,7 @@ export class KeyLister {
     return () => cancel?.();
   }
 
-  /** The nodes take turns at being asked, so that no machine gathers all lists. */
+  /** Rotates which storage node is asked, so that no single machine gathers all lists. */
   nextGroups(): NodeGroups {
     const { storages } = this.#options;
     const first = this.#scanCount % storages.length;
@@ -109,8 +110,8 @@ function ownWritesIn({ writes, prefix, after = '' }: Listing): ReadonlyMap<Key, 
 }
 
 /**
- * Whether the session's write deletes a stored value of this epoch. Merging nothing into a set or map leaves
- * a write without a value too, but begins no epoch.
+ * Whether the session's write deletes a stored value of this epoch. An empty merge into a set or map also
+ * produces a write without a value, but it does not begin a new epoch.
  */
 const removes = (own: Capsule | undefined, epoch: number): boolean =>
   own !== undefined && isDeleted(own) && (own.kind === 'register' || own.epoch > epoch);

@@ -41,7 +41,7 @@ interface Channel {
 interface Outbox {
   /** By recipient. */
   readonly channels: Map<string, Channel>;
-  /** Characters of the messages without a receipt, which are kept for their retries. */
+  /** The total length of the unacknowledged messages, which are kept for retries. */
   waitingLength: number;
 }
 
@@ -88,7 +88,10 @@ export class Messenger {
     this.#calls.set(call.id, call);
   }
 
-  /** The call's record, with its unused mailbox, has passed from the call `from` to the next. */
+  /**
+   * Re-registers a call object, with its unused mailbox, that has been passed on from the call `from` to the
+   * next call.
+   */
   reopen(call: Call, from: string): void {
     this.#calls.delete(from);
     this.#calls.set(call.id, call);

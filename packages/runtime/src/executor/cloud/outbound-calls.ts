@@ -1,6 +1,6 @@
 /**
- * Takes a call's `fetch`, `cloud.hmac` and chunks to the server of its machine, since a worker has no network
- * and holds no secret, and adds each request to the trace.
+ * Forwards a call's `fetch`, `cloud.hmac` and stream chunks to its machine's server, since a worker has no
+ * network access and holds no secrets. Also adds each request to the trace.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
@@ -62,7 +62,7 @@ interface Fetch {
   readonly line: number | undefined;
   /** Set when the function has received the head of a response that streams. */
   body?: StreamedBody;
-  /** The gateway keeps it back, since it does not fit an earlier request. */
+  /** The gateway is holding the request back because it conflicts with an earlier request. */
   isKeptBack?: boolean;
 }
 
@@ -75,11 +75,14 @@ interface StreamedBody {
   isReading: boolean;
 }
 
-/** All by the bridge's id, oldest first. */
+/** A call's fetches. Each map is keyed by the bridge's id, oldest first. */
 interface Fetches {
   readonly sent: Map<number, Fetch>;
   readonly waiting: Map<number, Fetch>;
-  /** Those whose streamed body has not been read to its end. They are `sent` until the host has ended it. */
+  /**
+   * The fetches whose streamed body has not been read to the end. They also stay in `sent` until the host
+   * ends the body.
+   */
   readonly open: Map<number, Fetch>;
 }
 
@@ -94,10 +97,13 @@ const INTERRUPTED = {
   replayed: false,
 } as const;
 
-/** A call that has run for longer gets no remembered signature, so that it notices a rotation. */
+/**
+ * A call that has run longer than this does not use cached signatures, so that it notices when a secret is
+ * rotated.
+ */
 const STAMP_TRUSTED_MS = 1_000;
 const MEGABYTE = 1024 * 1024;
-/** More than HTTP servers commonly take. */
+/** More than HTTP servers commonly accept. */
 const HEAD_LENGTH_MAX = 128 * 1024;
 
 function isLarger({ body = '', isBase64Encoded }: FetchRequest, bytesMax: number): boolean {
@@ -179,7 +185,7 @@ export class OutboundCalls {
     this.#sendNext(call, fetches);
   }
 
-  /** The function has given the request up. */
+  /** Call when the function has aborted the request. */
   abort(call: Call, id: number): void {
     const fetches = this.#fetches.get(call);
     const fetch = fetches?.sent.get(id) ?? fetches?.waiting.get(id) ?? fetches?.open.get(id);
@@ -225,7 +231,10 @@ export class OutboundCalls {
     });
   }
 
-  /** For a chunk or a hang-up. `then` does not run once the call has ended. */
+  /**
+   * Sends a chunk to the endpoint's caller, or waits for it to disconnect. `then` does not run once the call
+   * has ended.
+   */
   askCaller(call: Call, ask: OutboundAsk, then: (isOpen: boolean) => void): void {
     this.#ask(call, ask, (answer) => then(answer.type === 'executor.streamed' && answer.isOpen));
   }
@@ -262,7 +271,7 @@ export class OutboundCalls {
     this.#signatures.clear();
   }
 
-  /** @param node a wait of the DAG that the call stands in */
+  /** @param node a wait node in the DAG that contains the call */
   resumeUrl(call: Call, node: string, reply: Fetch['reply']): void {
     const { start } = call.local;
     const { prefix, nodes } = call.nesting?.scope ?? { prefix: '', nodes: start.nodes };
@@ -311,8 +320,9 @@ export class OutboundCalls {
   }
 
   /**
-   * Adds to the trace the requests whose function has ended before their response came.
-   * @param wasEnded the function has not ended by itself, so it has given no stream up
+   * Traces the requests whose function ended before their response arrived.
+   * @param wasEnded whether the function was stopped from outside, and so did not abandon its streams by
+   * choice
    */
   traceUnanswered(call: Call, wasEnded: boolean): void {
     const fetches = this.#fetches.get(call);
@@ -329,24 +339,31 @@ export class OutboundCalls {
         });
       else if (body === undefined || (wasEnded && body.bytes !== undefined))
         this.#emit(call, fetch, { error: 'unanswered', bytes: body?.bytes ?? 0, replayed: false });
-      // Nobody will read the rest, so the host can stop making it.
+      // Nobody will read the rest, so the host can stop producing it.
       else if (body.bytes !== undefined) this.abort(call, id);
       else this.#emit(call, fetch, { status: body.status, bytes: 0, replayed: body.isReplayed });
     }
   }
 
-  /** A request that the gate still holds must not leave behind the back of the call's next try. */
+  /**
+   * Withdraws a request that is still held at the gate, so that it is not sent without the call's next try
+   * knowing.
+   */
   #withdraw(call: Call, { request, number }: Fetch): void {
     if (isSafeRequest(request)) return;
     const ask = { type: 'abort', ifUnsent: true } as const;
     this.#ports.transport.send(SCHEDULER, this.#message(call, number, ask));
   }
 
-  /** The server continues with the call's requests, since the next attempt may wait for them. */
+  /**
+   * Forgets an ended call. The server lets the call's requests continue, since the next attempt may wait for
+   * them.
+   */
   forget(call: Call): void {
     if (this.#fetches.size + this.#asks.size === 0) return;
     for (const fetch of this.#fetches.get(call)?.sent.values() ?? []) {
-      // It would leave as soon as the call's next try has repeated the request that it collides with.
+      // Otherwise the request would be sent as soon as the call's next try repeated the request that it
+      // conflicts with.
       if (fetch.isKeptBack === true) this.#withdraw(call, fetch);
       this.#requests.cancel(fetch.number);
     }
@@ -472,7 +489,7 @@ export class OutboundCalls {
     this.#emitEvent(call, {
       ...parts,
       ...(!isSafeRequest(request) && { idempotencyKey }),
-      // The function may have ended before the gateway could say so.
+      // The function may have ended before the gateway could report that the request was held.
       ...(holds === 'all' && { notSent: 'held' }),
       ...(holds &&
         body !== undefined &&

@@ -1,16 +1,19 @@
 /**
- * Runs one share of a list on this executor. A chain takes the next free item when its last has ended, and
- * keeps its session, so clocks grow with the number of chains and not with the list.
+ * Runs one share of a list on this executor. A *chain* runs items one after another in the same session,
+ * taking the next free item whenever it finishes an item. So clocks grow with the number of chains, not with
+ * the length of the list.
  *
- * Items begin in their order, and a failure stops only later ones. So the failure of a list is always that of
- * its first failing item, however the list is shared. An item that waits keeps its place in `concurrency`,
- * and a list with waits is not shared, so the next segment meets the items that have begun first.
+ * Items begin in order, and a failure stops only later items. So a list always fails with the failure of its
+ * first failing item, however it is split into shares.
  *
- * Items that return synchronously have one chain, since they could only take turns on the thread. Each hands
- * its entry over to the next (ADR 43).
+ * An item that waits still counts against `concurrency`, and a list with waits is not split into shares. So
+ * the next segment first reaches the items that have already begun.
  *
- * In a sequential attempt, the items that have sent unsafe requests before go ahead of the others. They then
- * read what they had read side by side, and make the same requests.
+ * Items that return synchronously use a single chain, since they could not overlap on the thread anyway. They
+ * run one after another within a single entry into the isolate (ADR 43).
+ *
+ * In a sequential attempt, items that have already sent unsafe requests run before the others. They then read
+ * the same values as when they ran in parallel, and so make the same requests.
  */
 import {
   type EncodedValue,
@@ -42,14 +45,14 @@ import { type RunStep, type Step, Steps, withValue } from './frame.ts';
 export type Share = Pick<MessageOf<'executor.share'>, 'share' | 'shares' | 'items' | 'chains'>;
 
 export interface ShareEnd {
-  /** One for each item, unless one has failed or the share was stopped. */
+  /** One result per item, unless an item has failed or the share was stopped. */
   readonly results: EncodedValue[];
   readonly failed: MessageOf<'executor.share-ended'>['failed'];
   /** The attempt is over, or the share was aborted. */
   readonly isStopped: boolean;
   /** If an item is pending: the share's part of the checkpoint. */
   readonly inside?: GivenOutcomes | undefined;
-  /** One for each chain. */
+  /** One session per chain. */
   readonly sessions: readonly Session[];
 }
 
@@ -61,11 +64,16 @@ export interface ListCall {
   readonly continuesOnError: boolean;
   /** How many items may have begun and not ended. */
   readonly places: number;
-  /** The indexes of the items that go ahead. Such a list has one chain, and no item of it waits. */
+  /**
+   * The indexes of the items that run before the others. Such a list has one chain, and none of its items
+   * waits.
+   */
   readonly ahead: ReadonlySet<number>;
-  /** The items return synchronously, and read no keys. */
+  /**
+   * Whether the items can run within one entry into the isolate: they return synchronously and read no keys.
+   */
   readonly sharesEntries: boolean;
-  /** The items can get at `cloud.invocation.key`. */
+  /** Whether the items have access to `cloud.invocation.key`. */
   readonly mayUseKeys: boolean;
   readonly runItem: RunStep;
   readonly loadParts: (parts: string[], then: (loaded: LoadedParts) => void) => void;
@@ -87,9 +95,9 @@ export const itemsAmong = (list: string, paths: readonly string[] = []): Readonl
 
 interface Chain {
   readonly steps: Steps;
-  /** The index in the list of its latest item. */
+  /** The index in the list of the chain's latest item. */
   index: number;
-  /** The place of that item in the share. */
+  /** That item's position in the share. */
   at: number;
 }
 
@@ -99,16 +107,16 @@ export class Chains {
   readonly #then: (end: ShareEnd) => void;
   readonly #running = new Set<Chain>();
   readonly #sessions: Session[] = [];
-  /** It has holes for the items that are pending, or among the `#done`. */
+  /** A sparse array, with holes for the items that are pending or in `#done`. */
   readonly #results: EncodedValue[] = [];
   /** The items that earlier segments have finished. */
   readonly #done: DoneItems | undefined;
   /** The outcomes that the pending items have left for the checkpoint. */
   readonly #pending: GivenOutcomes[] = [];
-  /** Places that no chain has, since a sequential attempt has one chain. */
+  /** Concurrency slots that no chain uses, since a sequential attempt has only one chain. */
   #sparePlaces: number;
   #length: number;
-  /** The items that go ahead and have not begun. */
+  /** The items that run before the others and have not begun yet. */
   readonly #ahead: Iterator<number, undefined>;
   #begun = 0;
   /** Items beyond this index of the list are not needed. */
@@ -186,7 +194,10 @@ export class Chains {
     );
   }
 
-  /** Declines wherever `#take` or `#passEnded` would have more to do. */
+  /**
+   * The fast path for items that share an entry. It declines whenever `#take` or `#passEnded` would have more
+   * to do.
+   */
   #takeNextIn(chain: Chain, sources: Step['sources']): TakeNext {
     const { frame, id: listId } = this.#list.step;
     const { share, shares, items } = this.#share;
@@ -215,7 +226,10 @@ export class Chains {
     };
   }
 
-  /** Passes the next items for as long as they go ahead, or earlier segments have their results. */
+  /**
+   * Skips the next items as long as they are among those that run first, or earlier segments have their
+   * results.
+   */
   #passEnded(): void {
     const { frame, id } = this.#list.step;
     const { share, shares, items } = this.#share;
@@ -261,7 +275,7 @@ export class Chains {
       this.#fail(index, { failure: resultsTooLarge(this.#list.step.id.path), isCatchable: true });
   }
 
-  /** @param index -1 for a failure that ends the run, and so goes before all others */
+  /** @param index -1 for a failure that ends the run, which takes precedence over all others */
   #fail(
     index: number,
     { failure, isCatchable }: Omit<NonNullable<ShareEnd['failed']>, 'index'>,
@@ -306,7 +320,7 @@ export class Chains {
   #checkpoint(): GivenOutcomes {
     const { id, frame } = this.#list.step;
     const results = new Map<number, EncodedValue>();
-    // It passes over the holes.
+    // `forEach` skips the holes.
     this.#results.forEach((result, index) => results.set(index, result));
     const ended = withDoneItems(frame.given, id.path, results);
     return new Map([...this.#pending.flatMap((one) => [...one]), ...ended]);

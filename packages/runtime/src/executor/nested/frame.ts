@@ -1,5 +1,5 @@
 /**
- * The context of a nested call, which it hands on to the calls inside it.
+ * The context of a nested call, which it passes on to the calls inside it.
  */
 import type { CallId, Failure, Key, Session } from '@stormglass/core';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
@@ -13,11 +13,11 @@ import type { LocalAttempt, Nesting } from '../attempt/local-attempt.ts';
 export interface Frame extends Nesting {
   readonly local: LocalAttempt;
   readonly callees: Callees;
-  /** The timer of the outermost call on this executor, which takes the times of those inside it. */
+  /** The timer of the outermost call on this executor, which accumulates the times of the calls inside it. */
   readonly timer: CallTimer;
-  /** How many chains of items run side by side around the call. */
+  /** How many chains of items run in parallel at the levels that enclose the call. */
   readonly width: number;
-  /** Absent inside a call that has begun again, such as a retry. */
+  /** The outcomes from the checkpoint. Absent inside a call that has started over, such as a retry. */
   readonly given: GivenOutcomes | undefined;
 }
 
@@ -29,11 +29,11 @@ export interface Step {
   readonly sources: readonly ArgumentSource[];
   /** Whether the attempt may continue after a failure of the call. */
   readonly mayDrop: boolean;
-  /** For a wait, and for each of its rounds: an edge takes its timeout. */
+  /** For a wait and each of its rounds: whether an edge handles its timeout. */
   readonly hasTimeoutEdge?: boolean | undefined;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
-  /** For an item whose list shares entries. */
+  /** Set for an item of a list whose items share an entry into the isolate. */
   readonly next?: TakeNext | undefined;
 }
 
@@ -42,7 +42,7 @@ export type RunStep = (step: Step, session: Session, then: (end: CallEnd) => voi
 
 export const NOTHING_TO_ABORT: Abort = () => undefined;
 
-/** The outcome of a node that has failed for what it was given, or for what its calls have returned. */
+/** The outcome of a node that has failed because of its input, or because of what its calls returned. */
 export const failedAt = ({ path }: CallId, failure: Failure): CallOutcome => ({
   status: 'failed',
   failure: { ...failure, node: path },
@@ -57,7 +57,7 @@ export const withValue = (
   sources.map((source) => (source.parameter === parameter ? { parameter, value } : source));
 
 /**
- * Keeps the abort of the latest of several steps that follow each other, each of which may end synchronously.
+ * Tracks the abort function of the current step in a sequence of steps, any of which may end synchronously.
  */
 export class Steps {
   isAborted = false;

@@ -43,7 +43,10 @@ const replyOfFailure = (failure: Failure): CloudReply =>
     ? { status: 'threw', error: failure.error }
     : { status: 'refused', failure };
 
-/** A wrong name or argument is an error in the caller's code. Uncaught, it must not blame the run's request. */
+/**
+ * A wrong name or argument is an error in the caller's code. If it goes uncaught, it must not be blamed on
+ * the run's request.
+ */
 function callerErrorReply(failure: Failure): CloudReply {
   if (failure.type === 'no-placement' || failure.type === 'nested-wait')
     return { status: 'refused', failure };
@@ -63,7 +66,7 @@ export class Invokes implements Callings {
   /** The invokes so far, by name. */
   readonly #counts = new Map<string, number>();
   readonly #running = new Set<Steps>();
-  /** In a sequential attempt, the invokes that wait for the one that runs. */
+  /** In a sequential attempt, the invokes that are waiting for the current invoke to end. */
   readonly #waiting: (() => void)[] = [];
   #starts: Starts | undefined;
   #unanswered = 0;
@@ -95,7 +98,7 @@ export class Invokes implements Callings {
       });
     if ((call.nesting?.depth ?? 0) >= FLOW_LIMITS.nestingMax)
       answer({ status: 'refused', failure: tooDeep(name) });
-    // The callee sees the writes that its caller has asked for before, awaited or not.
+    // The callee sees all writes that its caller requested earlier, whether or not they were awaited.
     else if (call.keyOrder === undefined) resolve();
     else call.keyOrder.flush(resolve);
   }
@@ -116,7 +119,7 @@ export class Invokes implements Callings {
     });
   }
 
-  /** The call does not end before this reply, even if its function has not awaited it. */
+  /** Wraps a reply so that the call cannot end before it, even if the function does not await it. */
   #awaited(reply: Reply): Reply {
     this.#unanswered += 1;
     return (given) => {
@@ -159,7 +162,7 @@ export class Invokes implements Callings {
       width: 1,
       given: undefined,
       tally: this.#tally,
-      // An invoked DAG counts as a level by itself.
+      // An invoked DAG adds its own level when it runs.
       depth: outer.depth + (node.dag === undefined ? 1 : 0),
       callers: outer.callers + 1,
     };

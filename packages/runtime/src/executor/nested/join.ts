@@ -1,5 +1,5 @@
 /**
- * Joins the sessions of nested calls that ran side by side, as a fan-in joins branches.
+ * Joins the sessions of nested calls that ran in parallel, in the same way as a fan-in joins branches.
  */
 import type { CallId, ProtocolStrategies, Session } from '@stormglass/core';
 import { reasonOf } from '../../protocol/values/restart-reason.ts';
@@ -9,7 +9,7 @@ import type { LocalAttempt } from '../attempt/local-attempt.ts';
 
 interface Joined {
   readonly session: Session;
-  /** Present if the sessions do not go together: the attempt then restarts, or the run fails. */
+  /** Present if the sessions conflict. The attempt then restarts, or the run fails. */
   readonly outcome?: CallOutcome;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Keeps a list from beginning if the keys of its items, or their places in a checkpoint, would no longer mean
- * the same items.
+ * Keeps a list from starting if its items' idempotency keys, or their positions in a checkpoint, would no
+ * longer refer to the same items.
  */
 import {
   changesOfList,
@@ -22,7 +22,7 @@ import { failedAt } from './frame.ts';
 const NAMED_MAX = 5;
 
 interface ListKeyOptions {
-  /** Asks what this run's attempts have sent of the list. */
+  /** Asks which of the list's idempotency keys this run's attempts have sent. */
   readonly askSent: (tag: string, then: (sent: SentList | undefined) => void) => void;
   readonly warn: (text: string) => void;
 }
@@ -34,7 +34,7 @@ const changedText = (path: string, changed: readonly number[]): string =>
 
 const outline = z.object({ eachKey: z.string().optional(), digests: z.string() });
 
-/** Only a retry or a move can give a list other items than its checkpoint has seen. */
+/** Only a retry or a move can give a list different items from those in its checkpoint. */
 const keptOutlineOf = ({ id, frame }: ListCall['step']) => ({
   text: textOf(frame.given?.get(id.path + STATE.outline)),
   mayDiffer: (frame.local.start.firstRun ?? frame.local.start.family) !== undefined,
@@ -54,7 +54,7 @@ function checkItemPositions(step: ListCall['step'], items: readonly string[]): F
   return checkMoves(path, outline.parse(JSON.parse(text)), begunIn(given, path), items);
 }
 
-/** Calls `then` with the outcome of a list that must not begin, or else with none. */
+/** Calls `then` with a failure if the list must not start, and without an argument otherwise. */
 export function checkKeys(
   { step, whole, mayUseKeys }: ListCall,
   items: readonly string[],
@@ -65,7 +65,7 @@ export function checkKeys(
   const { start } = frame.local;
   const unnamed: Failure | undefined =
     whole.eachKey === undefined ? undefined : checkItemNames(id.path, items, whole.eachKey);
-  // The `retry` of a node around the list runs it again within one attempt.
+  // A `retry` on an enclosing node can run the list again within the same attempt.
   const mayHaveSent = start.hasSent === true || id.name !== id.path;
   if (unnamed !== undefined) return then(failedAt(id, unnamed));
   const moved = checkItemPositions(step, items);

@@ -1,6 +1,6 @@
 /**
- * Runs an `each` node: deals its list out to the node's executors, one message to each and one back, and puts
- * their results in order.
+ * Runs an `each` node. It distributes the list among the node's executors, with one message to each and one
+ * back, and puts their results in order.
  */
 import {
   type EncodedValue,
@@ -41,7 +41,7 @@ export function itemsOf(
   return fail({ type: 'value-too-large', detail, parameter: port });
 }
 
-/** One of `parts` nearly equal parts of `total`; the first ones are the larger. */
+/** The size of one of `parts` nearly equal parts of `total`. The first parts are the larger. */
 const partOf = (total: number, part: number, parts: number): number =>
   Math.max(0, Math.ceil((total - part) / parts));
 
@@ -51,7 +51,7 @@ export interface ListsOptions {
   readonly join: Join;
 }
 
-/** A list at its node's own executor, until every share has ended. */
+/** Tracks a list on its node's own executor until every share has ended. */
 export class DealtList {
   readonly #options: ListsOptions;
   readonly #list: ListCall;
@@ -62,7 +62,7 @@ export class DealtList {
   readonly #then: (end: CallEnd) => void;
   readonly #ends = new Map<number, ShareEnd>();
   #own: Chains | undefined;
-  /** The room that the shares have used beyond one call for each item, once all have ended. */
+  /** Once all shares have ended: the trace budget that they used beyond one call per item. */
   #roomUsed = 0;
 
   constructor(
@@ -79,7 +79,7 @@ export class DealtList {
     this.#items = items;
     this.#then = then;
     this.#chains = Math.max(1, Math.min(concurrency, items.length));
-    // A list inside a nested call stays with that call.
+    // A list inside a nested call is not distributed, and runs on that call's executor.
     const others = id.path === id.node ? shareExecutorsOf(schedule, id.node) : [];
     this.#others = others.slice(0, this.#chains - 1);
   }
@@ -110,7 +110,7 @@ export class DealtList {
     const list = { ...this.#list, step: { ...step, frame: { ...step.frame, tally: ownTally } } };
     const own = new Chains(list, this.#shareOf(0, shares), (end) => {
       if (ownTally !== tally) this.#addTally(ownTally.room.left, ownTally.omitted);
-      // Waiting for a share is no progress, or a lost message would never be noticed.
+      // Waiting for a share must not count as progress, or a lost message would never be noticed.
       if (shares > 1) local.inProgress.delete(step.id.node);
       this.#take(0, end);
     });
@@ -126,7 +126,7 @@ export class DealtList {
     this.#take(share, { results, failed, isStopped: false, sessions: [session] });
   }
 
-  /** Divides the trace's room among the shares. Other nodes keep what the items alone do not need. */
+  /** Divides the trace budget among the shares. Other nodes keep what is left after one call per item. */
   #shareRoom(shares: number): (share: number) => number {
     const { room } = this.#list.step.frame.tally;
     const { left } = room;

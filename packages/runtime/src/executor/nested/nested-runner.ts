@@ -1,6 +1,7 @@
 /**
- * Runs nested calls: the nodes with `each`, `repeat`, `dag` or `wait`, and the callees of `cloud.invoke`. All
- * run whole on this executor, apart from the shares of a list, and none waits for room on it.
+ * Runs nested calls: the nodes with `each`, `repeat`, `dag` or `wait`, and the callees of `cloud.invoke`.
+ * Except for the shares of a list, they all run entirely on this executor, and none of them waits for a free
+ * call slot.
  */
 import {
   type CallId,
@@ -70,7 +71,8 @@ import { TraceBudget } from '../attempt/trace-budget.ts';
 import { latestMsOf } from '../../ports/clock.ts';
 
 /**
- * Calls that end synchronously begin the next on their stack. Beyond this depth it begins in a later turn.
+ * A call that ends synchronously starts the next call on the same stack. Beyond this depth, the next call
+ * starts in a later event-loop turn.
  */
 const STACKED_CALLS_MAX = 16;
 
@@ -124,7 +126,7 @@ export class NestedRunner {
     if (!this.#give(node, step, session, then)) this.#runNode(node, step, session, then);
   }
 
-  /** The server of the call's `cloud.invoke` and `cloud.start` requests. */
+  /** Creates the handler for the call's `cloud.invoke` and `cloud.start` requests. */
   callingsOf(call: Call): Callings {
     const { calls, ports, strategies: given } = this.#options;
     // In a sequential attempt a callee overlaps only with its caller, which has chosen not to await it.
@@ -211,7 +213,7 @@ export class NestedRunner {
     );
   }
 
-  /** Ends the call with its given outcome, and returns whether it has one. */
+  /** Ends the call with its given outcome, if it has one. Returns whether it did. */
   #give(node: DagNode, step: Step, session: Session, then: Then): boolean {
     const given = step.frame.given?.get(step.id.path);
     const outcome = outcomeOfGiven(step.id.path, given);
@@ -284,7 +286,7 @@ export class NestedRunner {
     if (retry === undefined) return this.#runOnce(node, step, session, then);
     const { frame, id } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
-    // The trace has the failure before a retry, and so must have what came of it.
+    // The failure before a retry is always traced, so the retry must be traced too.
     const retried = { ...frame, isTraced: frame.local.trace, given: undefined };
     const state = id.path + STATE.retry;
     const first = Number(textOf(frame.given?.get(state)) ?? 0);
@@ -340,12 +342,13 @@ export class NestedRunner {
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
     const mayWait = node.dag !== undefined && step.frame.given !== undefined;
-    // With one place, an item must see the writes of all earlier ones.
+    // With a concurrency of 1, an item must see the writes of all earlier items.
     const keepsOrder = mayWait || places === 1;
     const { local, callees } = step.frame;
     const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
-    // In a limited space the scheduler counts each item before it begins. Work that an item leaves behind
-    // costs an attempt, and must not cost another on each worker.
+    // Items share an entry only in the first attempt. Work that an item leaves behind costs an attempt, and
+    // must not cost another on each worker. They never do in a limited space, where the scheduler counts each
+    // item before it begins.
     const sharesEntries =
       local.attempt === 1 &&
       node.function !== undefined &&
@@ -371,7 +374,8 @@ export class NestedRunner {
     let digests: string | undefined;
     const list = this.#listOf(node, step, () => (digests ??= digestsOf(texts)));
     const steps = new Steps();
-    // The key may change while the run is suspended.
+    // A list that was read from a key is saved in the checkpoint, since the key may change while the run is
+    // suspended.
     const state = step.id.path + STATE.list;
     const kept = textOf(step.frame.given?.get(state));
     const isRead = step.sources.some((source) => source.parameter === list.port && 'ref' in source);
@@ -506,7 +510,8 @@ export class NestedRunner {
       (innerNode: DagNode): RunStep =>
       (innerStep, session, then) =>
         this.#nestedNode(innerNode)(innerStep, session, (end) => {
-          // The host may end a call at the deadline before the timer fires. No error edge must catch that.
+          // The host may end a call at the sub-DAG's deadline before our timer fires. No inner error edge may
+          // catch that.
           const isLate =
             end.outcome.status === 'failed' && ownDeadlineUs - runningUs(ports) < DEADLINE_SLACK_US;
           if (isLate) timeOut();
@@ -545,7 +550,7 @@ function withState(end: CallEnd, path: string, value: string | undefined): CallE
   return { ...end, outcome: pending([...outcome.inside, [path, returned(value)]]) };
 }
 
-/** Nothing catches it: which call is one too many depends on timing. */
+/** This failure cannot be caught, because which call exceeds the limit depends on timing. */
 function tooManyAt({ path }: CallId): CallOutcome {
   const detail =
     `With ${path}, more than ${NESTED_CALLS_IN_PROGRESS_MAX} nested calls would be in progress concurrently. ` +

@@ -1,6 +1,6 @@
 /**
- * A call that consists of nested calls: a list, the rounds of a node, or a sub-DAG. It has events like the
- * call of a function, and like one it leaves nothing if it fails.
+ * A composite call that consists of nested calls: a list, the rounds of a node, or a sub-DAG. Like a function
+ * call, it emits events and leaves no writes behind if it fails.
  */
 import {
   calleeOf,

@@ -1,5 +1,6 @@
 /**
- * Runs a `repeat` node: one call after another, for as long as its condition holds of the last.
+ * Runs a `repeat` node: one call after another, as long as the node's condition holds for the last call's
+ * outcome.
  */
 import {
   conditionOf,
@@ -20,11 +21,11 @@ import { openWait } from './wait.ts';
 interface Round {
   /** Counts from 0. */
   readonly index: number;
-  /** The latest result, once `into` has one. */
+  /** The latest result, which is passed to the `into` port of the next round. */
   readonly carried: Given | undefined;
 }
 
-/** @param wallMs tells the time at which a pause begins */
+/** @param wallMs returns the current time, from which a pause between rounds is measured */
 export function runRounds(
   { frame, id, sources: first, hasTimeoutEdge }: Step,
   repeat: Repeat,

@@ -1,7 +1,7 @@
 /**
- * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, for the target of
- * `cloud.start`, for the results of earlier segments' items, and for leave to begin under a shield or in a
- * limited space. A call also tells its result here, for the log of its run's requests.
+ * The requests that nested calls send to the scheduler. They resolve the callee of `cloud.invoke` or the
+ * target of `cloud.start`, load the item results of earlier segments, and ask for permission to begin under a
+ * shield or in a limited space. A call also reports its result here, for its run's request log.
  */
 import {
   type CallId,
@@ -43,9 +43,9 @@ type Request = MessageOf<
 >;
 type Take<Answer> = (answer: Result<Answer>) => void;
 
-/** An attempt asks once for each name. */
+/** Caches answers, so that an attempt asks only once for each name. */
 class Answers<Answer> {
-  /** By name, the answer or those that wait for it. */
+  /** For each name, the answer or the callbacks that are waiting for it. */
   readonly #known = new WeakMap<LocalAttempt, Map<string, Result<Answer> | Take<Answer>[]>>();
 
   get(
@@ -90,7 +90,7 @@ export class SchedulerRequests {
   }
 
   onReply(reply: Reply): void {
-    // The scheduler counts them as sent, even if the attempt has ended meanwhile.
+    // Keep the definitions even if the attempt has ended, since the scheduler counts them as sent.
     if ('outcome' in reply && 'definitions' in reply.outcome)
       this.#options.definitions.add(reply.outcome.definitions);
     this.#requests.onReply(reply.request, reply);
@@ -100,7 +100,7 @@ export class SchedulerRequests {
     this.#requests.close();
   }
 
-  /** `then` does not run if the call is one too many. */
+  /** `then` does not run if the call exceeds the space's limit. */
   count(local: LocalAttempt, id: CallId, then: () => void): void {
     this.#send(local, { type: 'scheduler.count-call', ...this.#fieldsOf(local, id) }, then);
   }
@@ -162,7 +162,9 @@ export class SchedulerRequests {
     );
   }
 
-  /** `then` runs once no cancellation can end the segment, and not at all if one has come first. */
+  /**
+   * `then` runs once cancellations can no longer end the segment. It never runs if a cancellation came first.
+   */
   shield(local: LocalAttempt, node: CallId, then: () => void): void {
     const ask = (take: Take<undefined>): void =>
       this.#send(
@@ -182,8 +184,8 @@ export class SchedulerRequests {
   }
 
   /**
-   * `then` runs once the repeat guard knows that this try replaces the ones before, which it may never
-   * repeat.
+   * `then` runs once the repeat guard knows that this try replaces the earlier tries, whose requests it might
+   * never repeat.
    */
   tellNextTry(local: LocalAttempt, call: CallId, then: () => void): void {
     const ask = { type: 'next-try', call: call.name } as const;

@@ -39,7 +39,7 @@ export class Starts {
   readonly #call: Call;
   /** The starts so far, by name. */
   readonly #counts = new Map<string, number>();
-  /** The characters of their arguments. The commit checks those of all calls together. */
+  /** The total length of the starts' arguments. The commit checks the total over all calls. */
   #length = 0;
   #signals = 0;
   #isAborted = false;
@@ -57,8 +57,8 @@ export class Starts {
     const { name } = request;
     const count = this.#counts.get(name) ?? 0;
     this.#counts.set(name, count + 1);
-    // Neither attempt nor retry is part of it, so a start that was flushed is not made twice. The segment is,
-    // since a sub-DAG that is retried behind its wait makes its calls again.
+    // The id excludes the attempt and the retry, so that a start that was flushed is not made twice. It
+    // includes the segment, since a sub-DAG that is retried after its wait makes its calls again.
     const id = noteIdOf(`${local.invocation} ${path} ${name} ${count}`);
     const check = (): void =>
       requests.parametersOf(local, call, name, (parameters) => {
@@ -78,7 +78,7 @@ export class Starts {
     const resume =
       request.type === 'resume' ? { node: request.node, value: request.value } : undefined;
     const ofFailed = request.type === 'cancel' && request.takesFailed && { takesFailed: true };
-    // The count in the middle keeps a call's signals in their order in the store.
+    // The counter in the middle keeps a call's signals in order in the store.
     const id = [
       noteIdOf(`${local.invocation} ${path}`),
       String(this.#signals).padStart(COUNT_DIGITS, '0'),

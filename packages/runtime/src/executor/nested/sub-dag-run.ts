@@ -90,14 +90,15 @@ export class SubDagRun {
 
   /** Ends the sub-DAG with this outcome once its calls have stopped. The first outcome counts. */
   stop(outcome: CallOutcome): void {
-    // Nothing must catch a failure of the run, and its calls' writes are not dropped.
+    // A failure of the whole run overrides an earlier outcome. Nothing may catch it, and its calls' writes
+    // are not dropped.
     const isFatal = outcome.status === 'failed' && !outcome.isCatchable;
     if (this.#outcome === undefined || isFatal) this.#outcome = outcome;
     for (const steps of [...this.#running]) steps.abort();
     this.#advance();
   }
 
-  /** A loop, since a long row of nodes may end synchronously. */
+  /** Uses a loop rather than recursion, since a long sequence of nodes may end synchronously. */
   #advance(): void {
     if (this.#isAdvancing || this.#hasEnded) return;
     this.#isAdvancing = true;
@@ -270,7 +271,7 @@ export class SubDagRun {
   #checkpoint(): CallOutcome | undefined {
     const isPending = (node: NodeId): boolean => this.#endOf(node).outcome.status === 'pending';
     if (!this.#ends.keys().some(isPending)) return undefined;
-    // A handler gets their results.
+    // Keep the results of shielded nodes, because a failure handler receives them.
     const shielded = new Set(this.#dag.nodes.flatMap(({ id, shield }) => (shield ? id : [])));
     return pending(
       this.#ends.entries().flatMap(([node, { outcome }]) => {
@@ -282,7 +283,9 @@ export class SubDagRun {
     );
   }
 
-  /** The result of the only sink that has succeeded, or else those of all by name, as for a run. */
+  /**
+   * The result of the only successful sink or, as for a run, an object with the results of all sinks by name.
+   */
   #result(): CallOutcome {
     const sinks = this.#dag.nodes.filter(({ id }) => this.#outgoing(id).isSink);
     const results = sinks.flatMap(({ id }) => {

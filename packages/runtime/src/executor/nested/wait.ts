@@ -45,9 +45,9 @@ export function openWait(
 }
 
 /**
- * Decides what a timeout is: the case of the wait's edge for it, or else a failure if the wait declares its
- * answer, or else a result like any other. A retry may have another version of the wait, so this is decided
- * where the edges are.
+ * Decides what a wait's timeout means. If the wait has a timeout edge, that edge is taken. Otherwise it is a
+ * failure if the wait declares its answer, and an ordinary result if not. This is decided here, next to the
+ * edges, because a retry may use a different version of the wait.
  */
 export function judged(
   { wait }: DagNode,
