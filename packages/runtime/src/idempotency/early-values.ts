@@ -1,13 +1,14 @@
 /**
- * The values for a wait in a loop whose path names no round (docs/guides/run-names.md#a-wait-in-a-loop). They
- * stand among a run's kept values, in their order, until a round takes them.
+ * Handles values sent to a wait in a loop under a path that names no round
+ * (docs/guides/run-names.md#a-wait-in-a-loop). They are stored in order among the run's kept values until a
+ * round takes them.
  */
 import type { GivenOutcomes } from '../protocol/values/given.ts';
 
-/** For each wait. */
+/** The limit per wait. */
 export const EARLY_VALUES_MAX = 100;
 
-/** Makes the path of each such value unique. No call's path ends so. */
+/** A suffix that makes each such value's path unique. No call's path ends this way. */
 const NUMBER = /:(?<number>\d+)$/u;
 
 /** The path that a kept value was sent to. */
@@ -22,7 +23,7 @@ export function nextEarlyPath(kept: ReadonlyMap<string, unknown>, sent: string):
   return `${sent}:${Math.max(0, ...numbers) + 1}`;
 }
 
-/** Whether the call is the one at the path, in some round of each loop for which the path names none. */
+/** Whether `call` matches the path `sent`. Where that path names no round of a loop, any round matches. */
 function isRoundOf(sent: string, call: string): boolean {
   const [wanted, parts] = [sent.split('/'), call.split('/')];
   return (
@@ -31,7 +32,7 @@ function isRoundOf(sent: string, call: string): boolean {
   );
 }
 
-/** The round that waits at the path, and has neither a value nor timed out. */
+/** The round that is waiting at the path, and has neither received a value nor timed out. */
 export function openRoundOf(
   given: GivenOutcomes,
   kept: ReadonlyMap<string, unknown>,

@@ -12,13 +12,16 @@ import type {
 import { differingParts, keyReused } from './request-identity.ts';
 
 interface Handlers<T> {
-  /** Runs with the lock held, and must see to it that {@link IdempotencyLocks.release} is called. */
+  /** Runs with the lock held, and must ensure that {@link IdempotencyLocks.release} is called. */
   readonly run: () => Promise<Result<T>>;
   /** Answers a duplicate from the answer to the first request. */
   readonly replay: (answer: InvocationAnswer) => T | Promise<T>;
   /** Answers a duplicate while the first request still runs. By default the duplicate waits. */
   readonly join?: ((running: InvocationId) => Promise<T>) | undefined;
-  /** The request is known to run on a machine, which will give its answer. So no record is waited for. */
+  /**
+   * The request is known to be running on a machine, which will provide the answer. So its record is not
+   * looked up.
+   */
   readonly isInProgress?: boolean | undefined;
 }
 
@@ -63,14 +66,17 @@ export class IdempotencyLocks {
       return succeed(await handlers.join(lock.invocation));
     const answer = recorded?.answer ?? (await lock.released.promise);
     if (answer === undefined) return this.runOnce(identity, invocation, handlers);
-    // A try on another machine may have succeeded while the platform failed the one here.
+    // A try on another machine may have succeeded while the try here failed with a platform fault.
     const isOpen = recorded === undefined && isPlatformFault(answer.failure);
     const found = isOpen ? await this.#lookUp(key, invocation) : undefined;
     const isOwn = found !== undefined && differingParts(found.identity, identity).length === 0;
     return succeed(await handlers.replay(isOwn ? found.answer : answer));
   }
 
-  /** Waiting duplicates get the answer. Without one the request did not run, and they try again. */
+  /**
+   * Releases the lock, and gives the answer to waiting duplicates. If there is no answer, the request did not
+   * run, and they try again.
+   */
   release(key: string, answer?: InvocationAnswer): void {
     const lock = this.#locks.get(key);
     this.#locks.delete(key);

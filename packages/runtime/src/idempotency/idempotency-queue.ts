@@ -1,6 +1,6 @@
 /**
- * Serializes a storage node's commits and look-ups per idempotency key, so that each sees the result of the
- * one before.
+ * Serializes a storage node's commits and lookups per idempotency key, so that each sees the result of the
+ * previous operation.
  */
 export class IdempotencyQueue {
   /** The first entry of each queue is running. */

@@ -1,8 +1,10 @@
 /**
- * The step from one segment of a run to the next. It is pure, so the controller and the simulator share it.
+ * Computes the step from one segment of a run to the next. It is pure, so the controller and the simulator
+ * share it.
  *
- * A run has the outcomes that its next segment will be `given`, among them its open waits. A value that comes
- * before its wait, or while a segment runs, is `kept` beside them until a checkpoint has that wait.
+ * A run stores the outcomes that its next segment will be `given`, including its open waits. A value that
+ * arrives before its wait opens, or while a segment is running, is `kept` separately until a checkpoint
+ * contains that wait.
  */
 import {
   fail,
@@ -36,7 +38,7 @@ import {
 export interface Resume {
   readonly value: string;
   readonly by: 'request' | 'link' | 'timeout';
-  /** The run that has called `cloud.resume`. That counts as a request. */
+  /** The run that called `cloud.resume`. Such a resume has `by: 'request'`. */
   readonly caller?: string | undefined;
   /** The named token that has sent the request. */
   readonly actor?: string | undefined;
@@ -74,7 +76,7 @@ export const alreadyResumed = (node: string, why: string): Failure => ({
 });
 
 /**
- * Keeps the value for a wait. The first value counts, and none after the timeout.
+ * Keeps a value for a wait. Only the first value is accepted, and none after the timeout.
  * @param nowMs milliseconds since 1970
  */
 export function withResume(
@@ -90,10 +92,12 @@ export function withResume(
   return keeping(given, new Map(kept).set(node, resume), node);
 }
 
-/** How a wait in a loop takes a value whose path names no round, while no round waits. */
+/** What a wait in a loop does with a value whose path names no round, while no round is waiting. */
 export type EarlyRule = 'keep' | 'refuse';
 
-/** Like {@link withResume}, for the round that waits now, or else for the next that has no value. */
+/**
+ * Like {@link withResume}, for the round that is waiting now, or else for the next round that has no value.
+ */
 export function withResumeOfRound(
   progress: Progress,
   node: string,
@@ -129,7 +133,7 @@ export function atCheckpoint({ given, kept }: Progress, checkpoint: GivenOutcome
     ([path, one]) => isMock(one) && !checkpoint.has(path) && !isPast(checkpoint, path),
   );
   const early = new Set(earlyPathsIn(kept));
-  // An early value that no round takes stays, so that the end of the run can tell of it.
+  // An early value that no round takes is kept, so that it can be reported when the run ends.
   const left = new Map(
     [...kept].filter(
       ([path, resume]) =>
@@ -145,7 +149,7 @@ export function atCheckpoint({ given, kept }: Progress, checkpoint: GivenOutcome
   return { given: new Map([...mocks, ...checkpoint]), kept: left };
 }
 
-/** A value that has come early was checked against an earlier version of its wait. */
+/** Rechecks a value that arrived early, since it was checked against an earlier version of its wait. */
 const fits = (wait: Given | undefined, { value, by }: Resume): boolean =>
   wait?.status !== 'waiting' ||
   by === 'timeout' ||

@@ -58,8 +58,8 @@ export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
 const AFTER_TIME_OUT = '\nafter a timeout';
 
 /**
- * The identity under which an accepted run continues once a synchronous call has recorded its timeout under
- * their common key. It follows from that key, so that only one of several such runs takes effect.
+ * The identity under which an accepted run continues once a synchronous call has recorded a timeout under
+ * their shared key. It is derived from that key, so that only one of several such runs takes effect.
  */
 export const identityAfterTimeOut = ({ key, digests }: RequestIdentity): RequestIdentity => ({
   key: key + AFTER_TIME_OUT,
@@ -67,13 +67,15 @@ export const identityAfterTimeOut = ({ key, digests }: RequestIdentity): Request
 });
 
 /**
- * The key that takes the place of an endpoint's key while that has the record of a failed run. A record stays
- * for its whole time, so every later request for the same event derives this key from it.
+ * The key that replaces an endpoint's idempotency key while that key holds the record of a failed run. A
+ * record is kept until it expires, so every later request for the same event derives the same key from it.
  */
 export const keyAfterFailure = (firstKey: string, failed: InvocationId): string =>
   `${firstKey}\n${failed}`;
 
-/** In place of a run's id in a lookup: it also finds an expired record that has not been removed yet. */
+/**
+ * Pass this instead of a run's id to make a lookup also find an expired record that has not been removed yet.
+ */
 export const INCLUDING_EXPIRED = '*';
 
 /** Whether a synchronous call may have this identity too. */
@@ -84,20 +86,28 @@ export const mayBeOfCall = ({ key }: RequestIdentity): boolean =>
 export const isOpenTimeOut = ({ failure, commit }: InvocationAnswer): boolean =>
   failure?.type === 'timeout' && commit === undefined;
 
-/** Begins the key of a record that only a commit's coordinator reads, and that goes with the reply. */
+/**
+ * The key prefix for a record that only a commit's coordinator reads, and that is discarded once the commit
+ * is answered.
+ */
 export const OWN_RECORD_PREFIX = 'commit\n';
 
 export const isKeyOfOwnRecord = (key: string): boolean => key.startsWith(OWN_RECORD_PREFIX);
 
-/** Begins the key of a request to an HTTP endpoint. */
+/** The key prefix for requests to an HTTP endpoint. */
 export const ENDPOINT_KEY_PREFIX = 'endpoint\n';
 
 /** False for a qualified key of a space other than `main`. */
 export const isKeyOfEndpoint = (key: string): boolean => key.startsWith(ENDPOINT_KEY_PREFIX);
 
-/** A part that is recorded and not compared: it says who may see the answer, whoever repeats the request. */
+/**
+ * A part of the identity that is recorded but not compared. It says who may see the answer, whoever repeats
+ * the request.
+ */
 export const READER_PART = '\nreader';
-/** Likewise: it tells a delivery that comes again from another one with the same key. */
+/**
+ * Also recorded but not compared. It distinguishes a redelivery from a different delivery with the same key.
+ */
 export const DELIVERY_PART = '\ndelivery';
 
 /** The parts in which two requests with one key differ, sorted; empty for the same request. */
@@ -108,9 +118,10 @@ export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly
     .toSorted();
 
 /**
- * Whether a recorded answer is the one that a commit brings again. An accepted invocation may run on two
- * machines under one id; the workers tell those runs apart, since each machine has its own. Its number passes
- * to the next machine only when all its commits are finished. Two tries on one machine differ in `attempts`.
+ * Whether a recorded answer is the same answer that a resent commit carries. An accepted invocation may run
+ * on two machines under one id. The worker ids distinguish those runs, since each machine has its own
+ * workers, and its number is reused only when all its commits have finished. Two tries on the same machine
+ * differ in `attempts`.
  */
 export const isSameRun = (a: InvocationAnswer, b: InvocationAnswer): boolean =>
   a.invocation === b.invocation &&
@@ -120,8 +131,8 @@ export const isSameRun = (a: InvocationAnswer, b: InvocationAnswer): boolean =>
   a.workers?.join() === b.workers?.join();
 
 /**
- * How an answer relates to a provisional one of the same try: it takes its place, or has been recorded
- * before. `undefined` for any other pair.
+ * How an answer relates to a provisional answer of the same try: it either replaces that answer or repeats
+ * something already recorded. `undefined` for any other pair.
  */
 export function successionOf(
   { commit: recorded }: InvocationAnswer,
@@ -141,9 +152,9 @@ export const keyReused = (key: string, differs: readonly string[]): Failure => (
 });
 
 /**
- * The *fact* that stays of an answer: which invocation has taken effect, and nothing that it has returned or
- * thrown. It is a failure, so that no reader takes it for a result. A run that was suspended keeps an empty
- * checkpoint, since its repeat only needs the run's id.
+ * Reduces an answer to a summary, called a *fact*: which invocation took effect, but nothing that it returned
+ * or threw. The summary is a failure, so that no reader mistakes it for a result. A suspended run keeps an
+ * empty checkpoint, since a repeated request needs only the run's id.
  */
 export function factOf(answer: InvocationAnswer): InvocationAnswer {
   if (isFact(answer)) return answer;
@@ -182,17 +193,19 @@ function responseStatusOf({ results, responder }: InvocationAnswer): number | un
 export const isSuccessfulAnswer = (answer: InvocationAnswer): boolean =>
   answer.wasSuccess ?? (answer.failure === undefined && (responseStatusOf(answer) ?? 204) < 400);
 
-/** The result that an endpoint answers with the status of these results, and with nothing else. */
+/**
+ * A result for which an endpoint responds with the same status as for these results, and with nothing else.
+ */
 function statusOnlyOf(answer: InvocationAnswer): EncodedValue | undefined {
   const status = responseStatusOf(answer);
   if (status === undefined) return undefined;
-  // A redirect would lack its `Location`.
+  // A redirect becomes 204, because it would lack its `Location` header.
   return `{"statusCode":${status >= 300 && status < 400 ? 204 : status}}`;
 }
 
 /**
- * The remainder of a forgotten run's answer. A sender of webhooks repeats a request until it gets a
- * success, so an endpoint keeps the status. Any other request gets a fact.
+ * What remains of a forgotten run's answer. A webhook sender repeats a request until it succeeds, so for an
+ * endpoint the status is kept. Any other request gets a summary, as from {@link factOf}.
  */
 export function forgottenAnswerOf(answer: InvocationAnswer, key: string): InvocationAnswer {
   const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;

@@ -1,5 +1,6 @@
 /**
- * Contract tests for the Engine port, and for the Store port over it. `open` must return an empty engine.
+ * Contract tests for the Engine port, and for the Store port on top of it. `open` must return an empty
+ * database.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import { EngineStores } from '../membership/engine-stores.ts';
@@ -18,7 +19,7 @@ const timers: Timers = {
   atTurnEnd: (step) => void setImmediate(step),
 };
 
-/** `position` is store, term and batch; a key without a string is removed. */
+/** The first argument is the store, term and batch number. A key whose value is `undefined` is removed. */
 export function batchOf(
   [store, term, batch]: readonly [string, number, number],
   texts: Readonly<Record<string, string | undefined>>,

@@ -14,7 +14,10 @@ export interface Behaviour {
   readonly sleepMs?: number;
   /** The time that storage needs for the commit of one call. */
   readonly commitMs?: number;
-  /** The function is Python, and all such calls share so many cores beside the workers' threads. */
+  /**
+   * Makes the function a Python function. All such calls share this many cores, separate from the workers'
+   * threads.
+   */
   readonly pythonCores?: number;
 }
 
@@ -32,7 +35,7 @@ interface Thread {
   freeAtMs: number;
 }
 
-/** The pace of a worker's watchdog. */
+/** When a worker's watchdog reports. */
 const FIRST_REPORT_MS = 30;
 const REPORT_INTERVAL_MS = 250;
 const WORKER_START_MS = 50;
@@ -95,7 +98,7 @@ export class LoadStage {
     return invocation;
   }
 
-  /** Lets time pass, and calls each function so many times a second, whatever the answers do. */
+  /** Advances time, and calls each function at the given rate per second, regardless of the answers. */
   run(ms: number, perSecond: Readonly<Record<string, number>> = {}): void {
     for (let at = 0; at < ms; at += 1) {
       for (const [name, rate] of Object.entries(perSecond)) {
@@ -191,7 +194,8 @@ export class LoadStage {
       this.#cancelled.has(`${invocation} ${attempt}`) ? 0 : this.#compute(start, worker);
     this.#queue(worker, () => {
       if (sleepMs !== undefined) this.#after(sleepMs, () => this.#queue(worker, resume));
-      // A worker reads a cancel only after the start, so it computes for an attempt that has moved, too.
+      // A worker reads a cancellation only after the start, so it computes even for an attempt that has
+      // moved.
       const forMs = sleepMs === undefined ? this.#compute(start, worker) : 0;
       if (start.reportsStart === true)
         this.#after(forMs, () =>

@@ -20,17 +20,17 @@ const WALL_MS = 1_767_225_600_000;
 
 /** One process. A test sets the first seven fields, and reads the others. */
 export class StagedMachine {
-  /** Its timers and incoming messages wait. */
+  /** While true, the machine's timers and incoming messages wait. */
   isPaused = false;
   /** `unanswered`: statements take effect, and their answers are lost. */
   engineFault: 'unreachable' | 'unanswered' | undefined;
   /** Messages from other machines that are lost. */
   loses: (to: Address, message: RoleMessage) => boolean = () => false;
-  /** Its saves fail without effect, while its beats get through. */
+  /** The machine's saves fail without effect, while its heartbeats succeed. */
   isSavingBlocked = false;
-  /** Its saves and loads get no answer within two seconds, while its beats get through. */
+  /** The machine's saves and loads time out after two seconds, while its heartbeats succeed. */
   areRecordsUnreachable = false;
-  /** Nothing has come over its links for a while, and they have not broken yet. */
+  /** Nothing has arrived over the machine's links for a while, but they have not broken yet. */
   areLinksQuiet = false;
   /** The total pause of the process, as its ports report it. */
   processPauseMs = 0;
@@ -39,7 +39,7 @@ export class StagedMachine {
   end: MachineEnd | undefined;
   controllerTerm: number | undefined;
   readonly conditions = new Map<string, string | undefined>();
-  /** The messages that its roles have sent, and those for its workers. */
+  /** The messages that the machine's roles have sent, including messages for its workers. */
   readonly sent: { readonly to: Address; readonly message: RoleMessage }[] = [];
   readonly roles = new Map<Address, Role>();
   link: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
@@ -56,7 +56,7 @@ export class StagedMachine {
     return [...this.roles.keys()].flatMap((address) => /^storage\/(.*)/u.exec(address)?.[1] ?? []);
   }
 
-  /** As one of its roles or workers does. */
+  /** Sends a message as one of the machine's roles or workers would. */
   readonly send = (to: Address, message: RoleMessage): void => {
     this.sent.push({ to, message });
     const role = this.roles.get(to);

@@ -30,7 +30,7 @@ export class RoleStage {
         return () => this.#wakes.delete(entry);
       },
       inLaterTurn: (step) => void this.ports.timers.after(0, step),
-      // A test's turn ends when it awaits something.
+      // In a test, the event-loop turn ends when the test awaits something.
       atTurnEnd: (step) => void Promise.resolve().then(step),
     },
     random: fixedRandom,

@@ -58,8 +58,8 @@ export function startScheduler(
     });
   for (let number = 1; number <= workers; number += 1) join(`w${number}`);
   /**
-   * Each executor says immediately that it has reached an attempt, if it is asked, as if the call had to
-   * wait.
+   * Takes the start messages. An executor that is asked to report the start does so immediately, as if the
+   * call had to wait.
    */
   function takeStarts(): MessageOf<'executor.start'>[] {
     const starts = stage.take('executor.start');
