@@ -27,7 +27,7 @@ const version = (writer: string, dependencies: Dependencies = NO_DEPENDENCIES): 
     value: JSON.stringify(writer),
   });
 
-/** One function reads l and k at the same time; k depends on a newer l than the one that it gets. */
+/** One function reads l and k concurrently. k depends on a newer version of l than the function gets. */
 function readTogether(level: ConsistencyLevel) {
   const stage = new ExecutorStage('w1', level);
   stage.start();
@@ -236,7 +236,9 @@ test.each([
   expect(stage.cpuBudgets[0]).toBe(stage.cpuBudgets[1]);
 });
 
-/** Starts a source with `k` pinned in the version of `writer`, and a token that requires that of `new`. */
+/**
+ * Starts a source node with `k` pinned at `writer`'s version, and a token that requires the version of `new`.
+ */
 function startPinned(writer: string): ExecutorStage {
   const stage = new ExecutorStage('w1');
   const read = (capsule: Capsule, isAhead: boolean) =>
@@ -328,7 +330,7 @@ const HERE = { worker: 'w1', executor: 'w1/e1' };
 const THROWN = { status: 'failed', failure: { type: 'function-failed', detail: 'no' } } as const;
 const argumentsOf = (value: string) => new Map([['f', new Map([['x', { value }]])]]);
 
-/** Both nodes are here, traced, and return synchronously. */
+/** Both nodes run on this executor, are traced, and return synchronously. */
 function startHere(x: string, more: Parameters<ExecutorStage['start']>[0] = {}): ExecutorStage {
   const stage = new ExecutorStage('w1', 'lww');
   const schedule = new Map(['f', 'g'].map((node) => [node, HERE]));

@@ -14,7 +14,7 @@ import { RunRequests } from './run-requests.ts';
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-/** The nodes of one DAG: `first`, then the list `all`, beside `other`. */
+/** The nodes of one DAG: `first` followed by the list `all`, with `other` in parallel. */
 const BEFORE: Record<string, string[]> = { first: ['first'], other: ['other'], all: ['first'] };
 
 function world(refusal?: Failure) {
@@ -26,8 +26,8 @@ function world(refusal?: Failure) {
     saveIntent: async (_id, record) => refusal ?? void records.set(record.key, record),
   } satisfies Partial<ResponseKeeper> as unknown as ResponseKeeper;
   /**
-   * Plays lines such as `all[0] POST a`, and gives those that were sent. One that ends in `…` gets no
-   * response.
+   * Plays lines such as `all[0] POST a`, and returns the lines that were sent. A line that ends in `…` gets
+   * no response.
    */
   const play = async (...lines: string[]) => {
     const sent: string[] = [];

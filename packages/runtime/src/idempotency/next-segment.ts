@@ -92,7 +92,9 @@ export function withResume(
   return keeping(given, new Map(kept).set(node, resume), node);
 }
 
-/** What a wait in a loop does with a value whose path names no round, while no round is waiting. */
+/**
+ * The rule for a value whose path names no round, if it reaches a wait in a loop while no round is waiting.
+ */
 export type EarlyRule = 'keep' | 'refuse';
 
 /**

@@ -204,7 +204,7 @@ function statusOnlyOf(answer: InvocationAnswer): EncodedValue | undefined {
 }
 
 /**
- * What remains of a forgotten run's answer. A webhook sender repeats a request until it succeeds, so for an
+ * Strips the answer of a forgotten run. A webhook sender repeats a request until it succeeds, so for an
  * endpoint the status is kept. Any other request gets a summary, as from {@link factOf}.
  */
 export function forgottenAnswerOf(answer: InvocationAnswer, key: string): InvocationAnswer {

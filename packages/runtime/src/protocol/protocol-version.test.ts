@@ -31,7 +31,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   29: '5b9eb1dc',
 };
 
-/** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */
+/** Versions that have since gained optional fields, which a released peer may ignore or omit. */
 const extended: Readonly<Record<number, string>> = { 19: '258e4cb5' };
 
 test('the schemas between processes are those of this protocol version', () => {

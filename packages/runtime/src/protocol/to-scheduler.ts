@@ -536,7 +536,7 @@ const schedulerInvoke = z.object({
    * the same stamp.
    */
   secretsStamp: z.string().optional(),
-  /** What a status of 500 or above does. Set if the result becomes the response of an HTTP endpoint. */
+  /** The handling of a status of 500 or above. Set if the result becomes the response of an HTTP endpoint. */
   on5xx: z.enum(['roll-back', 'warn']).optional(),
   /** Likewise for a status of 400 to 499. The run succeeds with either setting. */
   on4xx: z.enum(['roll-back', 'warn']).optional(),

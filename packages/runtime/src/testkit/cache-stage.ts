@@ -55,7 +55,7 @@ export class CacheStage extends RoleStage {
     this.cache = this.#start(options);
   }
 
-  /** Replaces the cache by that of the worker's next process. */
+  /** Replaces the cache with a new one, as when the worker's process restarts. */
   restart(incarnation: number): void {
     this.cache.close();
     this.cache = this.#start({ ...this.#options, incarnation });

@@ -1,21 +1,23 @@
 /**
- * Plays a script of keyed requests against the repeat guard, and returns the script with what really happened
- * after each `->`. So a test compares a script with its own play.
+ * Plays a script of keyed requests against the repeat guard, and returns the script with the actual result
+ * after each `->`. A test passes if the script comes back unchanged.
  *
- *     key=k0 body=ann -> sent, 201   A request. `k0`, `k1`… are texts of `cloud.invocation.key`. After the
- *                                    comma is its outcome: a status, `303 404` for a redirect, `lost`,
+ *     key=k0 body=ann -> sent, 201   A request. `k0`, `k1`… stand for values of `cloud.invocation.key`. After
+ *                                    the comma comes its outcome: a status, `303 404` for a redirect, `lost`,
  *                                    `forbidden`, or `…` while it is in flight
- *     by=pay~1                       Its call, by default `pay`. `retried=pay` lies in a node with `retry`
- *     shown, dropped                 Its key is in the body too. Its call's writes are dropped
- *     after=/ann, keys=own, to=llm   The lookup before it, `idempotencyKeys`, and its host. `llm` is harmless
- *     replays=1                      Its call finds the recorded outcome of the script's first request
+ *     by=pay~1                       The request's call, by default `pay`
+ *     retried=pay                    The call is inside the node `pay`, which has a `retry`
+ *     shown                          The key is in the body too
+ *     dropped                        The call's writes are dropped
+ *     after=/ann, keys=own, to=llm   The preceding lookup, `idempotencyKeys`, and the host. `llm` is harmless
+ *     replays=1                      The call finds the recorded outcome of the script's first request
  *     GET /ann                       A lookup
  *     try pay~1                      A node's `retry` begins this call
- *     restart, retry, retry blind    The last knows no requests of the failed run
- *     checkpoint in=pay passed=a     It lies inside the call `pay`, and the call `a` has ended
- *     end -> no mark                 The run succeeds, or with `cancel` is cancelled. Else the kinds of its
- *                                    findings follow, as they may after a checkpoint
- *     end without-receipts           The answer is one that 1.2.0 has stored
+ *     restart, retry, retry blind    A new attempt, a retry, or a retry without the failed run's requests
+ *     checkpoint in=pay passed=a     A checkpoint inside the call `pay`, after the call `a` has ended
+ *     end -> no mark                 The run succeeds (`cancel` cancels it). The result lists the kinds of
+ *                                    any findings, as it also may after a checkpoint
+ *     end without-receipts           The answer was stored by 1.2.0
  */
 import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';

@@ -1,4 +1,4 @@
-// The order of a call's accesses that the function does not await.
+// Tests the order of a call's accesses when the function does not await them.
 import { type Failure, recordWrite, registerOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { CloudRequest } from '../../ports/function-host.ts';
@@ -83,7 +83,7 @@ test('[EXEC10] the waiting writes of a call that has failed are dropped', () => 
   expect(stage.take('cache.write')).toEqual([]);
 });
 
-/** Steps of the latest call, with the cache and the scheduler played by the test. */
+/** Helpers that drive the latest call. The test plays the cache and the scheduler. */
 function writesAndFlushes(stage: ExecutorStage) {
   let counter = 0;
   const write = (key: string) => {

@@ -295,7 +295,7 @@ export class LocalAttempt {
   readonly inProgress = new Set<NodeId>();
   /** The cancel functions of the back-off timers that are running. */
   readonly backOffs = new Set<Cancel>();
-  /** The scheduler has been told that a call waits. */
+  /** The scheduler has been notified that a call is waiting. */
   hasReportedWait = false;
   /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
   hasReported = false;

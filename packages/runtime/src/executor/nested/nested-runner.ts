@@ -346,9 +346,9 @@ export class NestedRunner {
     const keepsOrder = mayWait || places === 1;
     const { local, callees } = step.frame;
     const ahead = itemsAmong(step.id.path, keepsOrder ? [] : local.start.senders);
-    // Items share an entry only in the first attempt. Work that an item leaves behind costs an attempt, and
-    // must not cost another on each worker. They never do in a limited space, where the scheduler counts each
-    // item before it begins.
+    // Items share an entry only in the first attempt: work that an item leaves behind causes a restart, and
+    // must not cause another restart on each worker. Items never share an entry in a limited space, where the
+    // scheduler counts each item before it begins.
     const sharesEntries =
       local.attempt === 1 &&
       node.function !== undefined &&

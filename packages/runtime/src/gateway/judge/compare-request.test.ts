@@ -1,4 +1,4 @@
-// What becomes of a keyed request. `request-script.ts` explains the scripts.
+// Tests the decision for each keyed request. `request-script.ts` explains the scripts.
 import type { MismatchRule } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { linesOf, playRequests } from '../../testkit/request-script.ts';
@@ -16,7 +16,7 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
     rejected: ['400', '499', 'forbidden'],
     unknown: ['500', '599', 'lost'],
   };
-  /** The retry's use of `key=k0 body=ann`, which the failed run has sent. */
+  /** How the retry uses `key=k0 body=ann`, which the failed run sent. */
   const BEFORE = {
     open: () => [],
     repeated: (answer: string) => [`key=k0 body=ann -> sent, ${answer}`],

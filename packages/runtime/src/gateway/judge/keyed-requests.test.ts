@@ -1,4 +1,4 @@
-// The repeat guard's state, as sendings and saved records make it.
+// Tests how transmissions and saved records build up the repeat guard's state.
 import { describe, expect, test } from 'vitest';
 import { textOfKeyedRequests } from '../../protocol/values/keyed-requests.ts';
 import { idOfRequest } from './earlier-request.ts';

@@ -61,7 +61,10 @@ function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: Earlie
   else group.push(entry);
 }
 
-/** Joins a second stored entry of the same request, such as that of a dry run. */
+/**
+ * Merges a second stored entry for the same request, such as an entry from a dry run. The greater effect
+ * wins.
+ */
 function takeGreaterEffect(entry: EarlierRequest, kept: KeptRequest): void {
   const { effect } = fromStored(kept).state;
   if (!outweighs(effect, entry.state.effect)) return;

@@ -91,7 +91,7 @@ test.each([
 });
 
 describe('two concurrent calls', () => {
-  /** The failed run has sent `ann` under `k0`, which is still in flight, or has had a redirect. */
+  /** The failed run sent `ann` under `k0`. That request is still in flight, or has received a redirect. */
   function start(onMismatch = 'stop', status?: number) {
     const timers = new Set<() => void>();
     const after = (_ms: number, due: () => void) => (timers.add(due), () => timers.delete(due));

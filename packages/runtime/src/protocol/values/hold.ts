@@ -27,6 +27,6 @@ export const hold = z.object({
 });
 export type Hold = z.infer<typeof hold>;
 
-/** What replaced the service's response. `held` means that nothing did, so the call stops. */
+/** The substitute for the service's response. `held` means that there is none, so the call stops. */
 export const notSent = z.enum(['mocked', 'recorded', 'held']);
 export type NotSent = z.infer<typeof notSent>;

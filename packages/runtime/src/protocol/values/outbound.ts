@@ -49,7 +49,7 @@ const fetchResponse = z.object({
   delivery,
 });
 
-/** `code` is that of the `TypeError` which the function gets. */
+/** `code` becomes the `code` of the `TypeError` that the function receives. */
 const outboundError = z.object({
   type: z.literal('error'),
   code: z.string(),

@@ -61,7 +61,7 @@ test('[WIRE4] the join of decoded maps has the higher clock, even if a later map
   expect(joinDependencies(third!, second!).get('k')?.get('w')).toBe(5);
 });
 
-/** A session that puts so many keys, each after it has read it, and merges into one in between. */
+/** A session that reads and then puts `count` keys, and merges into one key in between. */
 function sessionOf(count: number) {
   let session = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
   for (let counter = 1; counter <= count; counter += 1) {

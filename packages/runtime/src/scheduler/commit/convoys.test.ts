@@ -1,4 +1,4 @@
-// Which run may begin right behind the one that has asked for its locks before it.
+// Tests which runs may start directly behind the run that is ahead of them in the lock queue.
 import { expect, test } from 'vitest';
 import { Convoys } from './convoys.ts';
 

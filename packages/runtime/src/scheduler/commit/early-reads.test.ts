@@ -18,7 +18,7 @@ function start() {
     onDurable: () => log.push('durable'),
     onLost: () => log.push('lost'),
   });
-  /** A message asks again when it is released, as the scheduler's do. */
+  /** A released message repeats the check, as it does in the scheduler. */
   const send = (name: string, how = 'holds') =>
     void (early[how](run, () => send(name, how)) || log.push(name));
   const inConvoy = () => {

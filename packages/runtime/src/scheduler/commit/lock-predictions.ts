@@ -292,8 +292,8 @@ const newContended = (): Contended => ({
 });
 
 /**
- * A dry run must not delay other runs. The other excluded runs already wait for competing runs by another
- * mechanism.
+ * A dry run must not delay other runs. Runs that were started together, and runs in a space that runs one
+ * invocation at a time, already wait for each other in another way.
  */
 const mayBePredicted = ({ contention, request, plan }: Invocation): boolean =>
   contention.lost === undefined &&

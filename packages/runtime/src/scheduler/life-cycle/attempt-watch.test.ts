@@ -4,7 +4,7 @@ import { startScheduler } from '../../testkit/scheduler-stage.ts';
 const PROBE_MS = 30_000;
 const CALL = { invocation: 'run', attempt: 1 };
 
-/** A run whose workers answer no probe, with time for ten. */
+/** A run whose workers answer no probes. Its timeout is long enough for ten probes. */
 function silentRun({ hasResponded }) {
   const pool = startScheduler(2);
   pool.invoke('main', 'run', '', 10 * PROBE_MS + 1_000);

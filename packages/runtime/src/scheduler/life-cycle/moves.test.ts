@@ -158,7 +158,7 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
     expect(scene.invokeAgain('main', 'sliced')).toMatchObject([{ sliceMs: SLICE_MS }]);
     scene.stage.sent.length = 0;
     expect(effect(scene, 'unsliced', 1)).toBe(false);
-    // The old calls have gone before a new one can join their isolate.
+    // The old calls are cancelled before a new call can join their isolate.
     const types = scene.stage.sent.map(({ message }) => message.type);
     expect(types.lastIndexOf('executor.cancel')).toBeLessThan(types.indexOf('executor.start'));
     expect(scene.started().map(({ sliceMs }) => sliceMs)).toEqual([undefined, undefined]);
@@ -169,7 +169,7 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
     scene.invoke('main', 'unsliced');
     expect(scene.invokeAgain('main', 'sliced')).toMatchObject([{ sliceMs: SLICE_MS }]);
     scene.cancel('sliced');
-    // If the worker cut off the cancelled call now, it would take the other one with it.
+    // If the worker cut off the cancelled call now, that would end the other call too.
     expect(effect(scene, 'unsliced', 1)).toBe(false);
     expect(effect(scene, 'unsliced', 2)).toBe(true);
   });
@@ -201,7 +201,8 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
       define('f', 'other');
       scene.invokeAgain(space, 'both');
       expect(effect(scene, 'both', 1) || effect(scene, 'both', 2)).toBe(true);
-      // A space runs one invocation at a time, so no cut-off can hit the one that has had the effect.
+      // A limited space runs one invocation at a time, so no cut-off can hit the invocation that had the
+      // effect.
       if (space !== 'main') scene.cancel('both');
       scene.started();
       define('other');

@@ -13,7 +13,10 @@ const p95 = (answers) =>
 const served = (answers) => answers.filter(({ failure }) => failure === undefined);
 const failures = (answers) => answers.flatMap(({ failure }) => failure?.type ?? []);
 
-/** Calls a second: one worker stays free beside long calls, and storage commits one call at a time. */
+/**
+ * Capacities are in calls per second. With long calls one worker stays free, and storage commits one call at
+ * a time.
+ */
 const loads = [
   { kind: 'short', busy: { computeMs: 20 }, capacity: 150 },
   { kind: 'longer', busy: { computeMs: 50 }, capacity: 40 },
@@ -72,7 +75,7 @@ test.each([
   },
 );
 
-// Half a core is a busy machine, on which the pace is too quick.
+// Half a core simulates a busy machine, on which the pacing is too fast.
 test.each([2, 0.5])(
   '[QUEUE1] Python on %d cores withstands an overload from its first call',
   (pythonCores) => {
@@ -126,7 +129,7 @@ test('[QUEUE1] a large QUEUE_MS refuses nothing, and a deployment does not end t
   expect(load.answers.at(-1)).toMatchObject({ invocation, attempts: 0, refusal: 'queue' });
 });
 
-/** Offers calls as a server does that heeds `fullForMs`. Returns the share that the scheduler has refused. */
+/** Offers calls like a server that respects `fullForMs`. Returns the fraction that the scheduler refused. */
 function offerHeeding(load, perSecond) {
   let [seen, fullUntilMs, refusedBefore] = [load.answers.length, 0, 0];
   for (let ms = 0; ms < LOAD_MS; ms += 1_000 / perSecond) {

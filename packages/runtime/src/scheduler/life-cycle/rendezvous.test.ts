@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Rendezvous } from './rendezvous.ts';
 
-/** `a` has come to its commit, and the scheduler has not heard of `b`. */
+/** `a` has reached its commit, and `b` has not yet arrived at the scheduler. */
 function afterFirst() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

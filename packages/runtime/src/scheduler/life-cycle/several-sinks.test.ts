@@ -45,7 +45,10 @@ function invoked(request: Partial<MessageOf<'scheduler.invoke'>> = {}) {
       session,
       value,
     });
-  /** Runs more turns than any test needs. Returns the most map lookups in one of them. */
+  /**
+   * Runs more event-loop turns than any test needs. Returns the highest number of map lookups in a single
+   * turn.
+   */
   const runTurns = (): number =>
     Math.max(...Array.from({ length: 500 }, () => entriesLookedUp(() => stage.advance(0))));
   return { scheduler, stage, sink, cancel, runTurns };

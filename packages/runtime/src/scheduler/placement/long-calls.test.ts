@@ -16,7 +16,7 @@ function poolOfTwo(workersMax = 6) {
     const code = { language: 'javascript', source: '', javascript: '' } as const;
     registry.putFunction({ name, version: 1, parameters, ...code, ...limits });
   }
-  /** Returns the attempts that have begun since the last look. */
+  /** Invokes a function, and returns the attempts that have begun since the last check. */
   function call(invocation: string, name: string, ms = 0) {
     scheduler.receive({
       type: 'scheduler.invoke',

@@ -15,11 +15,11 @@ interface Described {
   readonly load?: number;
   readonly cached: number;
   readonly utilisation?: number;
-  /** Periods since it was reported. */
+  /** The age of the utilisation report, in reporting periods. */
   readonly age?: number;
 }
 
-/** E1, E2 and E3 on workers of their own; one call runs on each where nothing else is said. */
+/** E1, E2 and E3 on separate workers. Unless stated otherwise, one call is running on each. */
 function fleetOf(executors: Readonly<Record<string, Described>>): Fleet {
   const fleet = new Fleet();
   for (const [id, { load = 1, cached, utilisation, age = 0 }] of Object.entries(executors)) {

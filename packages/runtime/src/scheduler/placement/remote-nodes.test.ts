@@ -177,7 +177,7 @@ test('C18: when the machine dies the node runs on another, and without one the r
   answer('w9');
   placed();
   report('w9', 'lost');
-  // It is still a member.
+  // The dead machine is still a member of the cluster.
   expect(answer()).toBe('m2');
   expect(answer('w10')).toBe('m3');
   expect(placed()).toEqual([['w1', 'w10']]);

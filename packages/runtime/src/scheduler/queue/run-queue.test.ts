@@ -5,7 +5,7 @@ import { Backlog } from './backlog.ts';
 import { FunctionQueue } from './function-queue.ts';
 import { RunQueue } from './run-queue.ts';
 
-// A real clock continues between the refusal of a call and the setting of the queue's timer.
+// A real clock advances between a failed placement and the moment the queue's timer is set.
 test.each(['arrives', 'is tried again'])(
   '[QUEUE3] a paced call begins if its turn comes just after it %s',
   (moment) => {

@@ -96,7 +96,7 @@ export class RunQueue {
     const byPlan = isAccepted ? this.#ofAccepted : this.#ofCalls;
     const known = byPlan.get(plan);
     if (known !== undefined) return known;
-    // The costs of a draft must not count as those of the published code.
+    // A draft gets its own queue, so that its costs are not attributed to the published code.
     const label = request.definitions === undefined ? plan.label : `draft:${plan.label}`;
     const functionQueue = this.#open(label === plan.label ? plan : { ...plan, label }, isAccepted);
     byPlan.set(plan, functionQueue);

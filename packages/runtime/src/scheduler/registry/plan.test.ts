@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { makePlan } from './plan.ts';
 import { Registry } from './registry.ts';
 
-/** The timeout of the DAG a → b, a → c, whose functions have these. */
+/** The timeout of the DAG a → b, a → c, whose functions have the timeouts `timesMs`. */
 function timeoutOf(timesMs, timeoutMs?: number) {
   const registry = new Registry();
   const code = { language: 'javascript', source: '', javascript: '', memoryMb: 32 } as const;

@@ -8,7 +8,7 @@ const USUAL = 2;
 const START_MS = 500;
 const STEP_MS = 50;
 
-/** Workers that are there, and calls that compute; one each, the rest waits. */
+/** Simulates workers and calls that compute. Each worker runs one call, and the remaining calls wait. */
 class Load {
   readonly stage = new RoleStage();
   readonly fleet = new Fleet();
