@@ -199,3 +199,12 @@ test('a file with a failed or skipped test gets no stamp, and after a failure of
   expect(namesOf(greenParts(parts, results))).toEqual([STUDIO]);
   expect(greenParts(parts, [{ ...result, file: '', status: 'failed' }])).toEqual([]);
 });
+
+test('a change to the runtime reruns the tests of the test kit, which is built from it', () => {
+  const { root, write } = smallCheckout();
+  const kitTest = 'apps/cli/src/kit.long.test.ts';
+  write(kitTest, '');
+  const stamps = new Map(partsOf(root, ['--long']).map(({ id, digest }) => [id, digest]));
+  write('packages/runtime/src/worker-main.ts', 'changed');
+  expect(namesOf(partsOf(root, ['--long', '--changed'], stamps))).toContain(kitTest);
+});

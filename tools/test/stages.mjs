@@ -81,6 +81,14 @@ function isUnitFile(file, suite, checkout) {
   return kind === suite || (suite === 'soak' && HAS_PROPERTIES.test(String(checkout.read(file))));
 }
 
+/** @type {Tests['folders']} */
+function foldersOfUnitFile(file) {
+  if (file.startsWith('tools/')) return ['.'];
+  // The command's long tests build the test kit, which is made of the server's sources.
+  const usesKit = file.startsWith('apps/cli/') && isLongFile(file);
+  return usesKit ? ['apps/cli', 'apps/server'] : [packageOf(file)];
+}
+
 /** End-to-end tests run the server and the commands of its packages. */
 const SERVER_SIDE = ['e2e', 'apps/cli', 'apps/server', 'tools/launch'];
 
@@ -198,7 +206,7 @@ export const stages = [
     projects: ['shared', 'isolated', 'studio', 'tools'],
     needsInLong: ['bubblewrap', 'postgres', 'python'],
     has: isUnitFile,
-    folders: (file) => [file.startsWith('tools/') ? '.' : packageOf(file)],
+    folders: foldersOfUnitFile,
   },
   {
     name: 'sweep',
