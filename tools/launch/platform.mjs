@@ -32,7 +32,7 @@ export const isOlder = (version, other) =>
   version.localeCompare(other, 'en', { numeric: true }) < 0;
 
 /** @returns {Machine} */
-function thisMachine() {
+export function thisMachine() {
   /** @type {{ header?: { glibcVersionRuntime?: string }, sharedObjects?: string[] }} */
   const { header, sharedObjects } = process.report.getReport();
   const library = sharedObjects?.find((path) => path.includes('/libstdc++.') && existsSync(path));
@@ -77,6 +77,23 @@ export function packagesFor(machine) {
     return `Stormglass does not run on Node ${node}: it needs Node ${LAUNCHER_NODE_MIN} or newer.`;
   }
   return { ...packages, pnpmPackage: `@pnpm/exe.${platform}` };
+}
+
+/** @param {string} node */
+const runsVite = (node) => !isOlder(node, node.startsWith('20.') ? '20.19' : '22.12');
+
+/**
+ * The registry packages that bundle the test kit, on any platform that has pnpm. `nodePackage` is absent if
+ * the machine's own Node will do, or if the registry has no other for it.
+ *
+ * @param {Machine} machine
+ */
+export function bundlingPackagesFor({ platform, node, glibc }) {
+  const isMusl = platform.startsWith('linux-') && glibc === undefined;
+  return {
+    pnpmPackage: `@pnpm/exe.${platform}${isMusl ? '-musl' : ''}`,
+    nodePackage: runsVite(node) || isMusl ? undefined : platforms.get(platform)?.nodePackage,
+  };
 }
 
 /** The packages for this machine. Where there are none, the launcher says so and ends. */

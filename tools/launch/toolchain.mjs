@@ -18,7 +18,15 @@ const stampFile = join(toolchainFolder, 'stamp');
 const nodePath = join(projectRoot, NODE_BINARY);
 export const pnpmPath = join(binFolder, 'pnpm');
 
-const PNPM_VERSION = '12.31.0';
+export const PNPM_VERSION = '12.31.0';
+/** Options of `npm install` that write only `node_modules`, and run no install script. */
+export const QUIET_NPM_INSTALL = [
+  '--no-save',
+  '--no-audit',
+  '--no-fund',
+  '--no-package-lock',
+  '--ignore-scripts',
+];
 
 /** The environment in which `node` and `pnpm` are the project's own. */
 export function toolchainEnvironment() {
@@ -80,12 +88,11 @@ export async function ensureToolchain({ usesThisNode = false } = {}) {
   }
   mkdirSync(binFolder, { recursive: true });
   writeFileSync(join(toolchainFolder, 'package.json'), '{ "private": true }\n');
-  const quiet = ['--no-save', '--no-audit', '--no-fund', '--no-package-lock', '--ignore-scripts'];
   const packages = usesThisNode ? [pnpm] : [`${nodePackage}@^${nodeMin}`, pnpm];
   await step(
     `Installing ${usesThisNode ? '' : `Node ${nodeMajor} and `}pnpm ${PNPM_VERSION} into .toolchain (once)`,
     'npm',
-    ['install', '--prefix', toolchainFolder, ...quiet, ...packages],
+    ['install', '--prefix', toolchainFolder, ...QUIET_NPM_INSTALL, ...packages],
     process.env,
   );
   symlinkSync(

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { withBuildLock } from './build-lock.mjs';
 import { attempt, step } from './progress.mjs';
 import { NODE_BINARY, pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
 import { sourcesBelow, whenChanged } from './when-changed.mjs';
@@ -11,8 +12,9 @@ export const BUILT_SERVER = 'apps/server/dist/main.js';
 export const BUILT_STUDIO = 'apps/studio/dist/index.html';
 /** The Lab's engine as one module, for the isolates of `stormglass races`. */
 export const BUILT_LAB = 'packages/lab/dist/isolated-lab.js';
-/** The test kit as this checkout's sources give it. The one in git is that of the last release. */
+/** The test kit, which the loaders in apps/cli/template/kit import. */
 export const BUILT_KIT = 'apps/cli/.cache/kit/testing.mjs';
+export const KIT_BUNDLER = 'tools/launch/kit/bundle-kit-main.mjs';
 
 const packageFolders = readdirSync(join(projectRoot, 'packages'))
   .toSorted()
@@ -161,24 +163,30 @@ export async function ensureBothBuilt() {
   return server;
 }
 
-/** Builds the test kit in a checkout that is installed. A package has only the kit in git. */
-export async function ensureKitBuilt() {
-  const builder = join(projectRoot, 'tools/kit/build-kit-main.ts');
-  if (!existsSync(builder) || !existsSync(join(projectRoot, 'node_modules/vite'))) return;
+/** @returns {Command} */
+export const kitBuildCommand = () => [
+  join(projectRoot, NODE_BINARY),
+  [KIT_BUNDLER, BUILT_KIT].map((path) => join(projectRoot, path)),
+  toolchainEnvironment(),
+];
+
+/** Builds the test kit in a checkout that is installed, if its sources have changed. */
+export function ensureKitBuilt() {
   const server = builtApp('server', BUILT_KIT);
-  const own = ['apps/cli/src', 'tools/kit'].flatMap((folder) => sourcesBelow(projectRoot, folder));
-  const files = [...server.files, ...own];
-  await whenChanged({ ...server, files, stampFile: `${BUILT_KIT}.stamp` }, async () => {
-    // No progress is shown, since the output is that of the command that needs the kit.
-    await promisify(execFile)(
-      join(projectRoot, NODE_BINARY),
-      [builder, join(projectRoot, BUILT_KIT)],
-      {
-        env: { ...toolchainEnvironment(), NODE_ENV: 'production' },
-      },
-    );
-    return true;
-  });
+  const own = ['apps/cli/src', 'tools/launch/kit'].flatMap((folder) =>
+    sourcesBelow(projectRoot, folder),
+  );
+  const buildStep = {
+    ...server,
+    files: [...server.files, ...own],
+    stampFile: `${BUILT_KIT}.stamp`,
+  };
+  return withBuildLock(join(projectRoot, `${BUILT_KIT}.lock`), () =>
+    whenChanged(buildStep, async () => {
+      await ensureStartable();
+      return step('Building the test kit', ...kitBuildCommand());
+    }),
+  );
 }
 
 /** Whether this is a checkout whose dependencies are installed, as after `npm start`. */

@@ -52,7 +52,8 @@ const rules: readonly Rule[] = [
   },
   {
     says: 'launchers and the command line import only Node, since they run before anything is installed',
-    of: /^(?:apps\/cli\/src|tools\/launch|tools\/test)\/.*\.mjs$/u,
+    // The kit's bundler runs after the installation.
+    of: /^(?:apps\/cli\/src|tools\/launch|tools\/test)\/(?!kit\/bundle-kit-main).*\.mjs$/u,
     refuses: (target) =>
       !target.startsWith('node:') && !(isOwnFile(target) && target.endsWith('.mjs')),
   },

@@ -17,7 +17,6 @@ const skippedFolders = new Set([
   'test-results',
   'playwright-report',
 ]);
-const BUILT_KIT = 'apps/cli/template/kit/testing.mjs';
 const textEndings = /\.(?:ts|tsx|mjs|js|css|html|md|json)$/u;
 
 function* walk(folder: string): Generator<RepositoryFile> {
@@ -27,7 +26,7 @@ function* walk(folder: string): Generator<RepositoryFile> {
       if (!skippedFolders.has(entry.name) && !entry.name.startsWith('.')) yield* walk(absolute);
     } else if (entry.isFile() && textEndings.test(entry.name)) {
       const path = relative(repositoryRoot, absolute).split(sep).join('/');
-      if (path !== BUILT_KIT) yield { path, text: readFileSync(absolute, 'utf8') };
+      yield { path, text: readFileSync(absolute, 'utf8') };
     }
   }
 }

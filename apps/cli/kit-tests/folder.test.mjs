@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { lattice, testCloud, testFolder } from '../.cache/kit/testing.mjs';
+import { lattice, testCloud, testFolder } from '../template/kit/testing.mjs';
 import { writeFolder } from './write-folder.mjs';
 
 const DAY = 86_400_000;

@@ -2,7 +2,7 @@
 // KIT_SERVER_URL. Each has keys of its own, which begin with `k`.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lattice, testCloud, testFolder } from '../.cache/kit/testing.mjs';
+import { lattice, testCloud, testFolder } from '../template/kit/testing.mjs';
 import { writeFolder } from './write-folder.mjs';
 
 const SECRETS = {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { testFolder } from '../.cache/kit/testing.mjs';
+import { testFolder } from '../template/kit/testing.mjs';
 import { writeFolder } from './write-folder.mjs';
 
 const open = (files, options) => testFolder(writeFolder(files), options);

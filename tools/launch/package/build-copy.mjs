@@ -9,6 +9,7 @@ import {
   FOR_A_START,
   FOR_THE_SERVER,
   installCommand,
+  kitBuildCommand,
   labBuildCommand,
   manifests,
 } from '../workspace.mjs';
@@ -20,6 +21,7 @@ await Promise.all([
   step('Building the studio', ...buildCommand('studio')),
   step('Building the server', ...buildCommand('server')),
   step('Building the Lab', ...labBuildCommand()),
+  step('Building the test kit', ...kitBuildCommand()),
 ]);
 for (const path of manifests.filter((each) => basename(each) === 'package.json')) {
   rmSync(join(projectRoot, dirname(path), 'node_modules'), { recursive: true, force: true });

@@ -28,16 +28,44 @@ function isComplete(copy) {
   return parts.every((path) => existsSync(join(copy, path)));
 }
 
+/** A container image is itself a built copy. A checkout is not: it still has pnpm, and may have changed. */
+export const isBuiltCopy = () => isComplete(projectRoot) && !existsSync(pnpmPath);
+
 /**
+ * The folder in the cache for a build of these files.
+ *
  * @param {ReadonlyMap<string, Buffer>} files
- * @param {string} folder
- * @param {NodeJS.WriteStream} progress
+ * @param {string} variant the platform of a whole copy, or `kit` for the test kit alone
  */
-async function build(files, folder, progress) {
+export function copyFolderFor(files, variant = `${process.platform}-${process.arch}`) {
+  // The version alone is not unique: commits share it, and different machines may share a home folder.
+  const contents = digest([...files.keys()], (path) => files.get(path) ?? '').slice(0, 12);
+  return join(cacheFolder(), [manifest.version, variant, contents].join('-'));
+}
+
+/**
+ * Writes the files into a new folder in the cache, which is removed when this process exits.
+ *
+ * @param {ReadonlyMap<string, Buffer>} files
+ */
+export function unpackUnfinished(files) {
+  const cache = cacheFolder();
+  mkdirSync(cache, { recursive: true });
+  removeUnused(cache);
+  const folder = mkdtempSync(join(cache, UNFINISHED_PREFIX));
+  process.once('exit', () => discard(folder));
   for (const [path, contents] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), contents);
   }
+  return folder;
+}
+
+/**
+ * @param {string} folder
+ * @param {NodeJS.WriteStream} progress
+ */
+async function build(folder, progress) {
   const builder = startProcess(process.execPath, ['tools/launch/package/build-copy.mjs'], {
     cwd: folder,
     stdio: ['ignore', progress, 'inherit'],
@@ -57,13 +85,9 @@ async function build(files, folder, progress) {
  * @param {NodeJS.WriteStream} progress
  */
 async function install(files, copy, progress) {
-  const cache = dirname(copy);
-  mkdirSync(cache, { recursive: true });
-  removeUnused(cache);
-  const unfinished = mkdtempSync(join(cache, UNFINISHED_PREFIX));
-  process.once('exit', () => discard(unfinished));
+  const unfinished = unpackUnfinished(files);
   progress.write(`  The first start installs into ${copy}\n`);
-  await build(files, unfinished, progress);
+  await build(unfinished, progress);
   if (existsSync(copy) && !isComplete(copy)) discard(copy);
   try {
     renameSync(unfinished, copy);
@@ -80,13 +104,9 @@ async function install(files, copy, progress) {
  * @param {NodeJS.WriteStream} progress takes the output of a first start
  */
 export async function ensureCopy(progress = process.stdout) {
-  // A container image is itself a built copy. A checkout is not: it still has pnpm, and may have changed.
-  if (isComplete(projectRoot) && !existsSync(pnpmPath)) return projectRoot;
+  if (isBuiltCopy()) return projectRoot;
   const files = packageFiles();
-  // The version alone is not unique: commits share it, and different machines may share a home folder.
-  const contents = digest([...files.keys()], (path) => files.get(path) ?? '').slice(0, 12);
-  const name = [manifest.version, process.platform, process.arch, contents].join('-');
-  const copy = join(cacheFolder(), name);
+  const copy = copyFolderFor(files);
   if (!isComplete(copy)) await install(files, copy, progress);
   keepInUse(copy);
   return copy;

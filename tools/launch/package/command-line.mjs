@@ -33,7 +33,7 @@ With \`--hold\` the restored data runs and sends nothing until \`stormglass unho
 ${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.
 
-Each of these has a --help. Most work with a running server, and only \`races\` installs anything:
+Each of these has a --help. Most work with a running server, and only \`new\`, \`init\` and \`races\` install anything:
 
 ${COMMAND_LIST}`;
 

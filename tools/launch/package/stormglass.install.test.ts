@@ -163,6 +163,54 @@ test.each([
   expect(next.output()).not.toContain('Installing');
 });
 
+const NO_REGISTRY = {
+  npm_config_registry: 'http://127.0.0.1:9',
+  npm_config_cache: join(home, 'empty-npm-cache'),
+};
+
+function writeKitTests() {
+  const source = `import { test } from 'node:test';
+    import { testCloud } from 'stormglass/testing';
+    test('a put', () => testCloud().put('key', 1));`;
+  const files = ['a', 'b', 'c'].map((name) => `${name}.test.mjs`);
+  for (const file of files) writeFileSync(join(folder, file), source);
+  return files;
+}
+
+test('without a registry, the first use of the test kit says what it needs, and `new` writes nothing', async () => {
+  const variables = { ...NO_REGISTRY, XDG_CACHE_HOME: join(home, 'no registry') };
+  const stderr = expect.stringContaining(
+    'could not be built. Its first use needs npm and its registry',
+  );
+  await expect(run(usersNode, [writeKitTests()[0]], variables)).rejects.toMatchObject({ stderr });
+  const project = join(home, 'new project');
+  await expect(run(command, ['new', project], variables)).rejects.toMatchObject({
+    code: 3,
+    stderr,
+  });
+  expect(existsSync(project)).toBe(false);
+  expect(readdirSync(join(home, 'no registry/stormglass'))).toEqual([]);
+});
+
+test('test files that start in parallel build the test kit once, and later ones need no registry', async () => {
+  const cache = { XDG_CACHE_HOME: join(home, 'kit alone') };
+  const runAll = async (variables) => {
+    const results = await Promise.all(
+      writeKitTests().map((file) => run(usersNode, [file], variables)),
+    );
+    return results.filter(({ stderr }) => stderr.includes('Building the test kit')).length;
+  };
+  expect([await runAll(cache), await runAll({ ...cache, ...NO_REGISTRY })]).toEqual([1, 0]);
+  expect(readdirSync(join(home, 'kit alone/stormglass'))).toEqual([
+    expect.stringContaining('-kit-'),
+  ]);
+});
+
+test('after the server has started once, the test kit needs no registry', async () => {
+  await start().url();
+  expect(await run(usersNode, [writeKitTests()[0]], NO_REGISTRY)).toMatchObject({ stderr: '' });
+});
+
 test('a solution is graded, with nothing but JSON on stdout', async () => {
   writeFileSync(join(folder, 'tern.txt'), 'level causal-cut');
   const { stdout } = await run(command, ['lesson', 'grade', 'a-causal-cut', 'tern.txt']);

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
 // user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy,
-// except `races`. A checkout that is installed runs in place.
+// except `races`; `new` and `init` need only the test kit. A checkout that is installed runs in place.
 import { join } from 'node:path';
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
@@ -14,7 +14,6 @@ import { ensureToolchain, projectRoot } from '../toolchain.mjs';
 import {
   BUILT_SERVER,
   ensureBothBuilt,
-  ensureKitBuilt,
   ensureLabBuilt,
   ensureStartable,
   ensureStudioBuilt,
@@ -86,7 +85,6 @@ function read(args) {
 async function main() {
   const found = findCommand(process.argv.slice(2));
   if (found !== undefined) {
-    if (found.name === 'init' || found.name === 'new') await ensureKitBuilt();
     const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
     return runCommand(found.name, found.args, searchRaces);
   }

@@ -14,8 +14,9 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { projectNameOf } from '../folder/project-name.mjs';
 import { EDITIONS } from '../folder/settings.mjs';
-import { wrongUsage } from '../base/command-failure.mjs';
+import { unreachable, wrongUsage } from '../base/command-failure.mjs';
 import { remark } from '../base/output.mjs';
+import { locateKit } from '../kit/locate-kit.mjs';
 
 const IGNORED = 'node_modules\nstormglass-data\n.env\n';
 const TYPES = 'stormglass.d.ts';
@@ -35,10 +36,16 @@ const KIT_MANIFEST = {
 /** @param {string} file */
 const template = (file) => readFileSync(new URL(`../../template/${file}`, import.meta.url));
 
-/** In a checkout, the launcher has just built the kit from the sources. */
+/** @type {Buffer | undefined} */
+let builtKit;
+
+/** The built test kit. The first use of an installed package builds it. */
 function kit() {
-  const fresh = new URL('../../.cache/kit/testing.mjs', import.meta.url);
-  return existsSync(fresh) ? readFileSync(fresh) : template('kit/testing.mjs');
+  try {
+    return (builtKit ??= readFileSync(locateKit()));
+  } catch (error) {
+    throw unreachable(error instanceof Error ? error.message : String(error));
+  }
 }
 
 /** @param {object} value */
@@ -76,6 +83,18 @@ function hasPackage(folder) {
     .some((path) => existsSync(join(path, 'stormglass/package.json')));
 }
 
+/** @param {string} folder */
+const getsOwnKit = (folder) => !hasPackage(folder) || existsSync(join(folder, KIT));
+
+/**
+ * Builds the kit before any file is written. If that fails, the same command can simply be repeated.
+ * @param {string} folder
+ * @param {boolean} python
+ */
+function prepareKit(folder, python) {
+  if (python || getsOwnKit(folder)) kit();
+}
+
 /**
  * Makes `stormglass/testing` importable in a folder that lacks the package.
  * @param {string} folder
@@ -83,7 +102,7 @@ function hasPackage(folder) {
  */
 async function provideKit(folder, isNew) {
   const isInstalled = hasPackage(folder);
-  if (!isInstalled || existsSync(join(folder, KIT))) {
+  if (getsOwnKit(folder)) {
     write(folder, join(KIT, 'testing.mjs'), kit());
     write(folder, join(KIT, 'testing.d.mts'), template('kit/testing.d.mts'));
     write(folder, join(KIT, 'package.json'), jsonFile(KIT_MANIFEST));
@@ -227,6 +246,7 @@ export async function newProject({ operands: [folder = '.'], options: { python =
     throw wrongUsage(
       `${folder} is a project already. To give it the edition, add "edition": ${edition} to its ${SETTINGS_FILE}, and see what \`stormglass deploy --dry-run\` says.`,
     );
+  prepareKit(folder, python);
   // Two people's folders may have one name.
   const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
   await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, edition, exclusive: true }));
@@ -237,6 +257,7 @@ export async function newProject({ operands: [folder = '.'], options: { python =
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function init({ operands: [folder = '.'], options: { python = false } }) {
   const isNew = !isProject(folder);
+  prepareKit(folder, python);
   // A script makes its folder from scratch for each deploy, and that has to be the same project.
   const settings = jsonFile({ project: projectNameOf(folder), exclusive: true });
   if (isNew) await writeIfMissing(folder, SETTINGS_FILE, settings);

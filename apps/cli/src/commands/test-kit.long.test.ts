@@ -11,16 +11,35 @@ const COMMAND = join(ROOT, 'tools/launch/package/stormglass.mjs');
 
 beforeAll(ensureKitBuilt);
 
-test.for([BUILT_KIT, 'apps/cli/template/kit/testing.mjs'])(
-  '%s has the licence notices of the libraries in it',
-  (file) => {
-    const notices = readFileSync(join(ROOT, file), 'utf8').split('\n// ===== ').slice(1);
-    const named = notices
-      .filter((notice) => /copyright/iu.test(notice))
-      .map((notice) => notice.split(' ')[0]);
-    expect(named).toEqual(expect.arrayContaining(['acorn', 'core-js', 'sucrase', 'zod']));
+test('the built kit has the licence notices of the libraries in it', () => {
+  const notices = readFileSync(join(ROOT, BUILT_KIT), 'utf8').split('\n// ===== ').slice(1);
+  const named = notices
+    .filter((notice) => /copyright/iu.test(notice))
+    .map((notice) => notice.split(' ')[0]);
+  expect(named).toEqual(expect.arrayContaining(['acorn', 'core-js', 'sucrase', 'zod']));
+});
+
+test.for(['testing.mjs', 'testing-sync.mjs'])(
+  'the loader %s has every export of the built kit',
+  (loader) => {
+    const exportsOf = (file) =>
+      execFileSync(
+        process.execPath,
+        [
+          '-e',
+          'import(process.argv[1]).then((kit) => console.log(Object.keys(kit)))',
+          join(ROOT, file),
+        ],
+        { encoding: 'utf8' },
+      );
+    expect(exportsOf(`apps/cli/template/kit/${loader}`)).toBe(exportsOf(BUILT_KIT));
   },
 );
+
+test('a CommonJS test can require the kit', () => {
+  const args = ['-p', 'typeof require("stormglass/testing").testCloud'];
+  expect(execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' })).toBe('function\n');
+});
 
 test('the test that init writes passes with nothing installed, even after npm install', () => {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-kit-'));
@@ -60,7 +79,7 @@ test.for([
   'examples/quiz/test/quiz.test.mjs',
 ])('%s passes on the Node that ran npm test, which may be Node 20', (file) => {
   const node = process.env['npm_node_execpath'] ?? process.execPath;
-  const args = ['--conditions=stormglass-fresh', '--test', '--test-reporter=tap', join(ROOT, file)];
+  const args = ['--test', '--test-reporter=tap', join(ROOT, file)];
   const { stdout } = spawnSync(node, args, { encoding: 'utf8' });
   expect(stdout).toMatch(/^# pass [1-9]\d*\n# fail 0\n# cancelled 0$/mu);
 });

@@ -1,5 +1,5 @@
 /**
- * `stormglass/testing`. Users import its build, which is in apps/cli/template/kit with its types.
+ * `stormglass/testing`. Users import its build through the loaders in apps/cli/template/kit, beside its types.
  */
 // Users may have Node 20, which lacks these.
 /* oxlint-disable import/no-unassigned-import -- polyfills */

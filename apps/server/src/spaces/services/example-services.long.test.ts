@@ -12,7 +12,6 @@ import { promisify } from 'node:util';
 import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, onTestFinished, test } from 'vitest';
 import { builderLoaderOf } from '../../adapters/functions/load-builder.ts';
-import { ensureKitBuilt } from '../../../../../tools/launch/workspace.mjs';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, postJson } from '../../testkit/test-endpoints.ts';
 import { startTestRegistry } from '../../testkit/test-registry.ts';
@@ -206,7 +205,6 @@ test("the shop's store agrees with the ledger of its payment service", async () 
 });
 
 test('small programs end alike on a server and under the test kit', async () => {
-  await ensureKitBuilt();
   await using server = await makeTestApp();
   const env = { ...process.env, KIT_SERVER_URL: await server.listen() };
   const args = ['--test', '--test-reporter=tap', PROGRAMS];

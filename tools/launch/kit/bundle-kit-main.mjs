@@ -1,15 +1,15 @@
-/**
- * Builds `stormglass/testing` into the file that is named. It runs on the user's Node from node_modules, so it
- * is one file without types, with the notices of the libraries in it.
- */
+// Bundles `stormglass/testing` into the file that is named. The kit runs on the user's Node, and `init`
+// copies it into projects. So it is one file without types, with the notices of the libraries in it.
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { build } from 'vite';
-import { noticesOf } from './notices.ts';
+import { noticesOf } from './notices.mjs';
 
-const ROOT = join(import.meta.dirname, '../..');
+const ROOT = join(import.meta.dirname, '../../..');
 const ENTRY = 'apps/server/src/testing/kit.ts';
 
+// The kit is cached, so it must not depend on the caller's environment.
+process.env['NODE_ENV'] = 'production';
 const built = await build({
   root: ROOT,
   configFile: false,
@@ -33,6 +33,6 @@ const head = `// Built from ${ENTRY} of Stormglass. Do not edit it.
 
 const file = resolve(process.argv[2] ?? '');
 mkdirSync(dirname(file), { recursive: true });
-// Tests build it side by side, and none may read half of it.
+// Rename it into place, so that no test imports a partly written file.
 writeFileSync(`${file}.${process.pid}`, `${head}\n${code}\n${noticesOf(moduleIds)}`);
 renameSync(`${file}.${process.pid}`, file);

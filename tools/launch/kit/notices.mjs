@@ -1,6 +1,4 @@
-/**
- * The licence notices of the libraries in a bundle, as comments.
- */
+// The licence notices of the libraries in a bundle, as comments.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -8,9 +6,12 @@ const PACKAGE_FOLDER = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/u;
 const NOTICE_FILE = /^(?:licen[cs]e|copying|notice)(?:$|[.-])/iu;
 const LICENCE_SECTION = /^#*\s*licen[cs]e\b[^]*/imu;
 
-function noticeOf(folder: string): string {
-  const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-  const { name, version }: { name: string; version: string } = JSON.parse(read('package.json'));
+/** @param {string} folder */
+function noticeOf(folder) {
+  /** @param {string} file */
+  const read = (file) => readFileSync(join(folder, file), 'utf8');
+  /** @type {{ name: string, version: string }} */
+  const { name, version } = JSON.parse(read('package.json'));
   const files = readdirSync(folder).toSorted();
   let texts = files.filter((file) => NOTICE_FILE.test(file)).map(read);
   if (texts.length === 0) {
@@ -21,8 +22,8 @@ function noticeOf(folder: string): string {
   return [`===== ${name} ${version} =====`, ...texts.map((text) => text.trim())].join('\n\n');
 }
 
-/** @param moduleIds the paths of the bundle's modules */
-export function noticesOf(moduleIds: readonly string[]): string {
+/** @param {readonly string[]} moduleIds the paths of the bundle's modules */
+export function noticesOf(moduleIds) {
   const folders = new Set(
     moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replace(/^\0/u, ''))?.[0] ?? []),
   );
