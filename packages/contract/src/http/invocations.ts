@@ -209,6 +209,8 @@ export const invocationStatus = z.object({
   isDryRun: z.boolean().optional(),
   /** Set for a failed or cancelled run of a function that was accepted. No other such run can be retried. */
   isAccepted: z.boolean().optional(),
+  /** For an endpoint's run that has ended: whether its caller got the run's response, rather than 202. */
+  wasAwaited: z.boolean().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
   /** While the run is `suspended`. */
   waits: z.array(openWait).optional(),

@@ -96,6 +96,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A key of `traffic` has a `join`, and its copies have `siblings` and `shares`.
  *     A watch of traffic may have the `kind` "function".
  *     The summary of a run may have `items` and `stoppedAt`.
+ *     An endpoint's run may say `wasAwaited`.
  */
 export const CONTRACT_VERSION = 24;
 

@@ -56,6 +56,11 @@ export interface RunRecord {
   readonly isTraced: boolean;
   /** The run was answered with 202. Its caller depends on the record, so it outlasts its first block. */
   readonly isAccepted: boolean;
+  /**
+   * For an endpoint's accepted run that has ended: whether its caller was still waiting for the result. If not,
+   * the caller got 202. Also `false` for a trigger's run that could not start. Absent before data format 19.
+   */
+  readonly wasAwaited?: boolean | undefined;
   /** The block that was open when the run started. Dropping that block drops the run. */
   readonly firstBlock: number;
   /** Empty for runs of earlier releases. */
@@ -98,6 +103,7 @@ const NAME_WORD = LACKS_WORD + 1;
 const NOMINAL_START_WORD = NAME_WORD + 1;
 const KEY_SOURCE_WORD = NOMINAL_START_WORD + 1;
 const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
+const AWAITED_WORD = DELIVERY_KEY_WORD + 1;
 
 /** The words that most runs do without. */
 function optionalText({
@@ -110,6 +116,7 @@ function optionalText({
   lacksArguments: lacks,
   name,
   nominalStartMs,
+  wasAwaited,
 }: RunRecord): string {
   const moved = moves && encodeURIComponent(JSON.stringify(moves));
   const tail = [
@@ -119,6 +126,7 @@ function optionalText({
     nominalStartMs,
     related?.keySource,
     related?.deliveryKey && encodeURIComponent(related.deliveryKey),
+    wasAwaited === undefined ? undefined : Number(wasAwaited),
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -240,6 +248,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(LACKS_WORD) !== '' && { lacksArguments: word(LACKS_WORD) === '1' }),
       ...(word(NAME_WORD) !== '' && { name: decodeURIComponent(word(NAME_WORD)) }),
       ...(word(NOMINAL_START_WORD) !== '' && { nominalStartMs: Number(word(NOMINAL_START_WORD)) }),
+      ...(word(AWAITED_WORD) !== '' && { wasAwaited: word(AWAITED_WORD) === '1' }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

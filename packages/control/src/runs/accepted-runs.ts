@@ -131,6 +131,8 @@ export class AcceptedRuns {
   readonly answers: OwnAnswers;
   /** An entry lasts only while the caller waits: after a 202, nobody is notified of its failure. */
   readonly failuresOfCalls = new Map<InvocationId, FailureOfCall>();
+  /** The runs whose caller is waiting for the result, and has not been answered with 202. */
+  readonly withWaitingCaller = new Set<InvocationId>();
   readonly #deps: AcceptedRunsDependencies;
   readonly #records: RunRecords;
   #withWaits = 0;
@@ -540,7 +542,8 @@ export class AcceptedRuns {
         this.concerns.noteLeftValues(after.saved);
         if (isUnreported) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
-        const started = { ...recordOf(masking, before), related, times };
+        const wasAwaited = request?.isOfEndpoint ? this.withWaitingCaller.has(id) : undefined;
+        const started = { ...recordOf(masking, before), related, times, wasAwaited };
         const record = this.#records.end(started, answer, first !== undefined);
         this.#leaveSegment(before);
         if (waiting !== undefined) this.programs.sweepLater();

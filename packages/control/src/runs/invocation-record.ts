@@ -57,6 +57,7 @@ export interface InvocationRecord {
   /** The attempts before its last checkpoint, without the first of each segment. */
   readonly restarts?: number | undefined;
   readonly times?: AcceptedInvocation['times'];
+  readonly wasAwaited?: RunRecord['wasAwaited'];
 }
 
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
@@ -257,6 +258,7 @@ export function runOf(
     workers: answer?.workers ?? [],
     isTraced: record.traced,
     isAccepted,
+    ...(record.wasAwaited !== undefined && { wasAwaited: record.wasAwaited }),
     firstBlock: record.firstBlock,
     arguments: args,
     ...((answer?.failure !== undefined || args.includes(NOT_KEPT)) && {

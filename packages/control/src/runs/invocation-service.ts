@@ -241,7 +241,8 @@ export class InvocationService {
     const showInMemory = (): void => {
       const request = { ...origin, arguments: new Map(), trace: true };
       const record = this.#records.track(request, this.#records.arrive(this.newId(), request));
-      this.#deps.onSettled(this.#records.end(record, failedAnswer(record, failure)), false);
+      const ended = this.#records.end(record, failedAnswer(record, failure));
+      this.#deps.onSettled({ ...ended, wasAwaited: false }, false);
     };
     // Only a handler needs the disk.
     if (this.#deps.catalog.onFailureOf(target) === undefined) showInMemory();
@@ -428,6 +429,7 @@ export class InvocationService {
       return succeed(submissionOf(id, await answered.answer));
     } finally {
       this.accepted.failuresOfCalls.delete(id);
+      this.accepted.withWaitingCaller.delete(id);
       if (holdsLock && identity !== undefined) cluster.gateway.idempotency.release(identity.key);
     }
   }
@@ -555,6 +557,7 @@ export class InvocationService {
     onRun?.(id);
     if (isKeptBack(this.accepted.table.get(id))) return {};
     this.#awaited.add(id);
+    this.accepted.withWaitingCaller.add(id);
     const answer = new Promise<InvocationAnswer | undefined>((resolve) => {
       const stop = this.accepted.table.watch(id, (update) => {
         stop();

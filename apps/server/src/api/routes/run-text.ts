@@ -90,6 +90,13 @@ async function sinceThen(catalog: Catalog, { program, draft }: RunRecord): Promi
   };
 }
 
+/** A run that was not accepted has a caller who waits, unless its record says that it had none. */
+function wasAwaited(run: RunRecord): boolean | undefined {
+  if (run.trigger === undefined || run.related?.retryOf !== undefined || !hasRunEnded(run))
+    return undefined;
+  return run.wasAwaited ?? (run.isAccepted ? undefined : true);
+}
+
 const INPUT_FIELDS_MAX = 8;
 
 /** A long value is left out and not cut, since the role `read` must not get a part of a resume link. */
@@ -117,6 +124,7 @@ export async function statusText(
     durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
     isAccepted:
       (run.isAccepted && run.program.kind === 'function' && hasRunFailed(run)) || undefined,
+    wasAwaited: wasAwaited(run),
     queuedMs: run.queuedMs,
     waitedMs: run.waitedMs,
     attempts: run.attempts,

@@ -39,14 +39,9 @@ function Refused({ name }: { readonly name: string }) {
   );
 }
 
-interface EndpointRunProps {
-  readonly run: InvocationStatus;
-  readonly isAsync: boolean | undefined;
-}
-
 const NOTHING = { ok: true, value: null } as const;
 
-function EndpointRun({ run, isAsync }: EndpointRunProps) {
+function EndpointRun({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
   const { dag: name, dagVersion, invocation, error } = run;
   const dag =
@@ -55,18 +50,16 @@ function EndpointRun({ run, isAsync }: EndpointRunProps) {
         ? NOTHING
         : getDagVersion(backend, name, dagVersion),
     ).value ?? undefined;
-  const isTraceNeeded = needsTrace(run, dag);
+  const isTraceNeeded = needsTrace(run);
   const events = useRequest(
     ['trace for status', invocation, isTraceNeeded],
     async (): Promise<ApiResult<InvocationTrace | null>> =>
       isTraceNeeded ? getTrace(backend, invocation) : NOTHING,
   ).value?.events;
-  const response = events
+  const rolledBack = events
     ?.filter((event) => event.kind === 'function.finished')
     .findLast(({ node }) => node === (error?.['node'] ?? node))?.result;
-  const hasWaited = events?.some(({ kind }) => kind === 'invocation.suspended') === true;
-  const trace = events?.length ? { hasWaited, response } : undefined;
-  return <RunRow run={run} code={sentStatusOf(run, { isAsync, dag, trace })} />;
+  return <RunRow run={run} code={sentStatusOf(run, { dag, rolledBack })} />;
 }
 
 export function LastRuns({ trigger: { name, http } }: { readonly trigger: TriggerDetail }) {
@@ -90,7 +83,7 @@ export function LastRuns({ trigger: { name, http } }: { readonly trigger: Trigge
             http === undefined ? (
               <RunRow key={run.invocation} run={run} />
             ) : (
-              <EndpointRun key={run.invocation} run={run} isAsync={http.async} />
+              <EndpointRun key={run.invocation} run={run} />
             ),
           )}
         </ol>

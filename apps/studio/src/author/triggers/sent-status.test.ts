@@ -10,17 +10,16 @@ const RUN: InvocationStatus = {
   startedAt: '2027-01-04T09:00:00Z',
   durationMs: 3,
   attempts: 1,
+  wasAwaited: true,
 };
 
-const dag = { nodes: [], sinks: ['keep', 'yes', 'no'], respondWith: ['yes', 'no'] };
-const waiting = { ...dag, nodes: [{ id: 'pause', wait: { timeoutMs: 0 } }] };
+const dag = { sinks: ['keep', 'yes', 'no'], respondWith: ['yes', 'no'] };
 
 const failed = (type: string, fields: Partial<Problem> = {}): Partial<InvocationStatus> => ({
   status: 'failed',
   error: { type, title: '', detail: '', status: 422, ...fields },
 });
 const badField = (code?: string) => ({ error: { code: 'bad-field', cause: { code } } });
-const traced = (hasWaited: boolean, response?: string) => ({ trace: { hasWaited, response } });
 
 test.each<[string, Partial<InvocationStatus>, StatusEvidence, number | undefined]>([
   ['a request that the start refuses', failed('invalid-request', { parameter: 'total' }), {}, 400],
@@ -32,7 +31,7 @@ test.each<[string, Partial<InvocationStatus>, StatusEvidence, number | undefined
   ],
   ['a field of a service’s answer', failed('function-failed', badField()), {}, 500],
   ['a fault of the platform', failed('overloaded', { status: 503 }), {}, 503],
-  ['a rolled-back response', failed('rolled-back'), traced(false, '{"statusCode":502,"he'), 502],
+  ['a rolled-back response', failed('rolled-back'), { rolledBack: '{"statusCode":502,"he' }, 502],
   ['a rolled-back response without a trace', failed('rolled-back'), {}, undefined],
   ['one Respond of several', { results: { keep: 1, no: { statusCode: 404 } } }, {}, 404],
   [
@@ -46,19 +45,14 @@ test.each<[string, Partial<InvocationStatus>, StatusEvidence, number | undefined
   ['a function', { dag: undefined, result: { statusCode: '302' } }, { dag: undefined }, 302],
   ['a waiting run', { status: 'suspended' }, {}, 202],
   ['a failure after a wait', { ...failed('function-failed'), waitedMs: 9 }, {}, 202],
+  ['a queued request', { ...failed('function-failed'), wasAwaited: false }, {}, 202],
+  ['a skipped wait', { results: { yes: { statusCode: 201 } }, queuedMs: 4 }, {}, 201],
   [
-    'a wait of 0 s',
-    { results: { yes: { statusCode: 201 } } },
-    { dag: waiting, ...traced(true) },
-    202,
+    'a queued run that an earlier release recorded',
+    { wasAwaited: undefined, queuedMs: 4 },
+    {},
+    undefined,
   ],
-  [
-    'a skipped wait',
-    { results: { yes: { statusCode: 201 } } },
-    { dag: waiting, ...traced(false) },
-    201,
-  ],
-  ['a queued request', failed('function-failed'), { isAsync: true }, 202],
   ['a retry, which has no caller', { retryOf: 'b' }, {}, undefined],
 ])('the status sent for %s', (_, run, evidence, status) => {
   expect(sentStatusOf({ ...RUN, ...run }, { dag, ...evidence })).toBe(status);

@@ -4,26 +4,15 @@ import { ownMemberOf } from '@stormglass/core';
 import { memberAt } from '../../base/blocks/preview.ts';
 
 export interface StatusEvidence {
-  /** The endpoint queues its requests. */
-  readonly isAsync?: boolean | undefined;
   /** The version of the DAG that ran. Absent for a function, or if the history no longer has it. */
-  readonly dag?: Pick<DagDetail, 'nodes' | 'sinks' | 'respondWith'> | undefined;
-  /** From the run's trace, where {@link needsTrace} asks for it. */
-  readonly trace?:
-    | {
-        readonly hasWaited: boolean;
-        /** The beginning of the JSON text of the response that was rolled back. */
-        readonly response: string | undefined;
-      }
-    | undefined;
+  readonly dag?: Pick<DagDetail, 'sinks' | 'respondWith'> | undefined;
+  /** The beginning of the JSON text of the response that was rolled back, from the run's trace. */
+  readonly rolledBack?: string | undefined;
 }
 
-/** A wait of 0 s may leave no time in the run's record. */
-const mayHaveWaited = (run: InvocationStatus, dag: StatusEvidence['dag']): boolean =>
-  run.waitedMs === undefined && dag?.nodes.some(({ wait }) => wait !== undefined) === true;
-
-export const needsTrace = (run: InvocationStatus, dag: StatusEvidence['dag']): boolean =>
-  run.durationMs !== undefined && (run.error?.type === 'rolled-back' || mayHaveWaited(run, dag));
+/** Whether the status is in the run's trace only. */
+export const needsTrace = (run: InvocationStatus): boolean =>
+  run.wasAwaited === true && run.error?.type === 'rolled-back';
 
 /** A run that has sent a request before it met the field keeps the block's own error. */
 const isFaultOfRequest = (error: Problem): boolean =>
@@ -61,20 +50,21 @@ function statusOfSuccess(run: InvocationStatus, dag: StatusEvidence['dag']): num
   return (result ?? results) === undefined && result !== null ? 204 : 200;
 }
 
-/** `undefined` while the caller waits, for a run without a caller, or if the history cannot tell. */
+/**
+ * `undefined` while the run is in progress, for a run without a caller, or if the history cannot tell. The
+ * endpoint's settings are no evidence, because they may have changed since the run.
+ */
 export function sentStatusOf(
   run: InvocationStatus,
-  { isAsync = false, dag, trace }: StatusEvidence = {},
+  { dag, rolledBack }: StatusEvidence = {},
 ): number | undefined {
-  const { status, error } = run;
+  const { status, error, wasAwaited } = run;
   if (run.retryOf !== undefined) return undefined;
-  const wasAccepted = status === 'suspended' || (run.queuedMs ?? run.waitedMs) !== undefined;
-  if (isAsync || wasAccepted || trace?.hasWaited === true) return 202;
-  if (status === 'running' || (run.dag !== undefined && dag === undefined && error === undefined))
-    return undefined;
-  if (needsTrace(run, dag) && trace === undefined) return undefined;
-  if (error === undefined) return statusOfSuccess(run, dag);
-  if (error.type === 'rolled-back') return statusInText(trace?.response);
+  if (wasAwaited === false || status === 'suspended' || run.waitedMs !== undefined) return 202;
+  if (wasAwaited === undefined) return undefined;
+  if (error === undefined)
+    return run.dag !== undefined && dag === undefined ? undefined : statusOfSuccess(run, dag);
+  if (error.type === 'rolled-back') return statusInText(rolledBack);
   if (isFaultOfRequest(error)) return 400;
   return error.status === 503 ? 503 : 500;
 }

@@ -121,7 +121,7 @@
  * 19: an endpoint may say `stableKeys`, and its run have a `deliveryKey` and a `keySource`. An answer may say
  *    `leavesKeyFree`, and a fact `wasSuccess`. A failed run may have a record under `superseded/`, and a retry
  *    one under `retry-request/`. The end of a wait may have a `valueTag`. A mark or a concern may say
- *    `isAbandoned`.
+ *    `isAbandoned`. A run may say `wasAwaited`.
  */
 export const STORAGE_VERSION = 19;
 
